@@ -6,6 +6,7 @@ use crate::raft::{CampaignReason, Config, Note, Out, Raft};
 use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 impl Raft {
+    /// Carries out an operator's command, or reports why it is refused.
     pub(super) fn handle_admin_command(&mut self, config: &Config, command: AdminCommand, out: Out<'_>) {
         fired!(out, Operator);
         if let Err(why) = self.check_command(config, command) {
@@ -26,45 +27,64 @@ impl Raft {
         }
     }
 
-    /// Why this node cannot carry out a command now. Changes of members have their own checks in `reconfigure`.
+    /// Checks that this node can carry out a command now.
     pub(super) fn check_command(&self, config: &Config, command: AdminCommand) -> Result<(), Refusal> {
         if let Some(node) = invalid_node(command) {
             return Err(refusal!("invalid-node"(node), "{node} is not a valid node: expected n1 to n{}", MAX_NODES));
         }
         let node = self.id;
-        Err(match command {
-            AdminCommand::Campaign if self.is_leader() => refusal!("already-leader"(node), "{node} leads already"),
+        match command {
+            AdminCommand::Campaign if self.is_leader() => Err(refusal!("already-leader"(node), "{node} leads already")),
             AdminCommand::Campaign if !self.may_campaign() => {
-                refusal!("not-voter"(node), "{node} does not vote, so it cannot be elected")
+                Err(refusal!("not-voter"(node), "{node} does not vote, so it cannot be elected"))
             }
             AdminCommand::Forget if self.is_leader() => {
-                refusal!("not-follower"(node), "{node} leads: expected a node that follows")
+                Err(refusal!("not-follower"(node), "{node} leads: expected a node that follows"))
             }
             AdminCommand::Forget if self.leader().is_none() && !self.heard_leader_recently => {
-                refusal!("no-leader-known"(node), "{node} knows no leader")
+                Err(refusal!("no-leader-known"(node), "{node} knows no leader"))
             }
-            AdminCommand::Campaign | AdminCommand::Forget if self.is_bound_by_lease(config) => refusal!(
+            // Either command could help to elect a new leader while the old one still serves reads from its lease.
+            AdminCommand::Campaign | AdminCommand::Forget if self.is_bound_by_lease(config) => Err(refusal!(
                 "bound-by-lease"(node),
                 "{node} recently heard from its leader, which may hold a lease: try again after an election timeout"
-            ),
-            AdminCommand::Compact if self.is_compacted() => refusal!(
+            )),
+            AdminCommand::Compact if self.is_compacted() => Err(refusal!(
                 "nothing-to-compact"(node),
                 "{node} has nothing to compact: its snapshot already contains all applied entries"
-            ),
+            )),
             AdminCommand::ForceNewCluster(_) if self.is_alone() => {
-                refusal!("already-alone"(node), "{node} is the only member already")
+                Err(refusal!("already-alone"(node), "{node} is the only member already"))
             }
+            // These need no leader.
             AdminCommand::Campaign
             | AdminCommand::Forget
             | AdminCommand::Compact
-            | AdminCommand::ForceNewCluster(_) => return Ok(()),
-            // Only a leader carries out the others.
-            _ if !self.is_leader() => match self.leader() {
-                Some(leader) => refusal!("not-leader"(node, leader), "{node} does not lead: expected {leader}"),
-                None => refusal!("not-leader"(node), "{node} does not lead and knows no leader"),
-            },
-            AdminCommand::Transfer(to) => return self.check_transfer(to),
-            _ => return self.check_membership_change(config, command),
+            | AdminCommand::ForceNewCluster(_) => Ok(()),
+            AdminCommand::Transfer(target) => {
+                self.check_is_leader()?;
+                self.check_transfer(target)
+            }
+            AdminCommand::Add(_)
+            | AdminCommand::Learn(_)
+            | AdminCommand::Remove(_)
+            | AdminCommand::Members { .. }
+            | AdminCommand::Leave
+            | AdminCommand::Cancel(_) => {
+                self.check_is_leader()?;
+                self.check_membership_change(config, command)
+            }
+        }
+    }
+
+    fn check_is_leader(&self) -> Result<(), Refusal> {
+        if self.is_leader() {
+            return Ok(());
+        }
+        let node = self.id;
+        Err(match self.leader() {
+            Some(leader) => refusal!("not-leader"(node, leader), "{node} does not lead: expected {leader}"),
+            None => refusal!("not-leader"(node), "{node} does not lead and knows no leader"),
         })
     }
 }

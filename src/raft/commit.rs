@@ -3,109 +3,128 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::{After, Answer};
+use crate::protocol::Answer;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::state::Role;
-use crate::raft::{Applied, Config, Content, Members, Note, Out, Raft};
+use crate::raft::{Applied, Config, Content, Members, NO_WAIT, Note, Out, Raft};
 use crate::types::{LogIndex, NodeSet, Term};
 
 impl Raft {
-    /// Entries up to `last` are on this node's own disk. From now on this node counts itself towards their majority.
+    /// The entries up to `last`, whose term is `term`, have reached this node's own disk. From now on a leader counts
+    /// itself toward their majority.
     pub(super) fn handle_entries_flushed(&mut self, config: &Config, last: LogIndex, term: Term, out: Out<'_>) {
-        // The log may have changed since the write started.
-        if self.log.term_at(last) == Some(term) {
-            self.flushed = self.flushed.max(last);
-            if last > self.commit {
-                self.maybe_commit(config, out);
-            }
+        // The entries may have been replaced while they were being written. Their replacements are not on disk yet.
+        let is_still_in_log = self.log.term_at(last) == Some(term);
+        if !is_still_in_log {
+            return;
+        }
+        self.flushed = self.flushed.max(last);
+        if last > self.commit {
+            self.maybe_commit(config, out);
         }
     }
 
-    /// Commits the highest entry that a majority has on disk, if it is from the leader's own term. Entries of earlier
-    /// terms are never committed by counting copies, only together with a later entry of this term (§5.4.2, Figure 8).
+    /// The leader's commit rule (Figure 2): commits the highest entry that a majority has on disk, provided that it is
+    /// from the current term. Does nothing on other nodes.
     pub(super) fn maybe_commit(&mut self, config: &Config, out: Out<'_>) {
         let Role::Leader(leader) = &self.role else { return };
+        // The leader's own copy counts like any other: only once it is on disk.
         let match_index = |id| if id == self.id { self.flushed } else { leader.matched(id) };
         let replicated = config.majority_match_index(self.members(), self.id, match_index);
-        let any_term = !config.own_term_only || config.has_bug(RaftBug::CommitOldTerm);
-        let commits =
-            replicated > self.commit && self.log.term_at(replicated).is_some_and(|term| any_term || term == self.term);
+        let commits = replicated > self.commit && self.may_commit_by_counting(config, replicated);
+
+        // This block only reports to observers. If no new entry has a majority, the next one shows what is missing.
         if out.keeps_rules() {
-            // Without a majority for any new entry, the next one shows what is missing.
-            let (n, Members { voters, outgoing, .. }) = (replicated.max(self.commit.next()), *self.members());
+            let n = replicated.max(self.commit.next());
+            let Members { voters, outgoing, .. } = *self.members();
             let stored: NodeSet = voters.or(outgoing).iter().filter(|id| match_index(*id) >= n).collect();
             fired!(out, Commit, n, self.commit, self.log.term_at(n), self.term, stored, voters, outgoing, commits);
         }
         if commits {
             self.advance_commit(config, replicated, out);
-            // These may have waited for the first commit of the term, or for the commit of a membership change.
+            // Reads wait for the first commit of the term, and a joint configuration ends once it is committed.
             self.start_read_round(config, out);
             self.finish_joint_change(config, out);
         }
     }
 
-    /// Raises `commitIndex` to `to` and applies the entries in between. Never lowers it.
-    pub(super) fn advance_commit(&mut self, config: &Config, to: LogIndex, out: Out<'_>) {
-        if to <= self.commit {
+    /// Whether a majority of replicas is enough to commit the entry at `index`. For an entry of an earlier term it is
+    /// not: a node whose log ends in a later term could still be elected and overwrite it (§5.4.2, Figure 8). Such an
+    /// entry is committed only together with a later one of the current term.
+    fn may_commit_by_counting(&self, config: &Config, index: LogIndex) -> bool {
+        let Some(entry_term) = self.log.term_at(index) else { return false };
+        let is_rule_off = !config.own_term_only || config.has_bug(RaftBug::CommitOldTerm);
+        entry_term == self.term || is_rule_off
+    }
+
+    /// Raises `commitIndex` to `new_commit` and applies the newly committed entries in order (Figure 2, Rules for All
+    /// Servers). Never lowers it, because a delayed message can carry an old `leaderCommit`.
+    pub(super) fn advance_commit(&mut self, config: &Config, new_commit: LogIndex, out: Out<'_>) {
+        if new_commit <= self.commit {
             return;
         }
-        assert!(to <= self.log.last_index(), "committed entries are in the log");
-        let from = std::mem::replace(&mut self.commit, to);
+        assert!(new_commit <= self.log.last_index(), "committed entries are in the log");
+        let old_commit = self.commit;
+        self.commit = new_commit;
         let joint = self.members().is_joint();
-        out.note(Note::Committed { first: from.next(), last: to, led: self.is_leader(), joint });
+        out.note(Note::Committed { first: old_commit.next(), last: new_commit, led: self.is_leader(), joint });
+
         fired!(out, Apply, self.commit, self.applied);
         while self.applied < self.commit {
-            self.applied = self.applied.next();
-            self.apply(out);
+            self.apply_next_entry(out);
         }
+
+        // Each of these may have been waiting for an entry to be committed or applied.
         self.answer_follower_reads(out);
-        self.step_down_if_removed(config, from, out);
+        self.step_down_if_removed(config, old_commit, out);
         self.compact_if_due(config, out);
     }
 
-    /// Applies the entry at `self.applied` to the state machine.
-    fn apply(&mut self, out: Out<'_>) {
-        let entry = self.log.get(self.applied).expect("committed entries are in the log");
-        let term = entry.term;
-        let time = entry.time;
-        let bytes = entry.bytes();
+    /// Increments `lastApplied` and applies that entry to the state machine. It must be committed.
+    fn apply_next_entry(&mut self, out: Out<'_>) {
+        self.applied = self.applied.next();
+        let index = self.applied;
+        let entry = self.log.get(index).expect("committed entries are in the log");
         match &entry.content {
-            // Members are in effect since the entry was appended (§6).
-            Content::Members(members) => {
-                out.note(Note::MembersCommitted { index: self.applied, members: *members });
-            }
+            // There is nothing to do: the members took effect when the entry was appended (§6).
+            Content::Members(members) => out.note(Note::MembersCommitted { index, members: *members }),
+            // A real server applies the commands to its own state machine, see `hosted`.
             Content::Command { .. } if self.is_hosted => {}
             Content::Command { request, session } => {
-                let request = request.clone();
                 let applied = match session {
-                    Some(timeout) => self.state_machine.apply_once(&request, time, *timeout),
-                    None => self.state_machine.apply(&request),
+                    Some(timeout) => self.state_machine.apply_once(request, entry.time, *timeout),
+                    None => self.state_machine.apply(request),
                 };
-                self.answer_client(&request, &applied, out);
-                let index = self.applied;
-                out.note_with(|| Note::Applied { index, request, applied });
+                self.answer_client(request, &applied, out);
+                out.note_with(|| Note::Applied { index, request: request.clone(), applied });
             }
         }
+
+        // The entry no longer counts against the limit `uncommitted_bytes`, which makes room for new requests.
         if let Role::Leader(leader) = &mut self.role {
-            let is_own = term == self.term;
-            let uncommitted = if is_own { &mut leader.uncommitted_own } else { &mut leader.uncommitted_earlier };
-            *uncommitted = uncommitted.saturating_sub(bytes);
+            let is_own_term = entry.term == self.term;
+            let uncommitted = if is_own_term { &mut leader.uncommitted_own } else { &mut leader.uncommitted_earlier };
+            *uncommitted = uncommitted.saturating_sub(entry.bytes());
         }
     }
 
-    /// The leader answers the client, even if an earlier leader received the request: the client may still wait for it.
+    /// If this node leads, sends the client the result of the entry that was just applied. It does so even if an
+    /// earlier leader received the request, because the client may still be waiting.
     fn answer_client(&self, request: &Arc<Request>, applied: &Applied, out: Out<'_>) {
+        if !self.is_leader() {
+            return;
+        }
         let answer = match applied {
-            _ if !self.is_leader() => return,
             Applied::Executed(outcome) | Applied::Duplicate(outcome) => Answer::Done(outcome.clone()),
             Applied::Expired => Answer::Expired,
+            // The client has moved on to a later request.
             Applied::Superseded => return,
         };
         if let Some((client, _)) = request.origin {
             fired!(out, AnswerClient, self.applied, client.0);
         }
         // Committed entries are on the disks of a majority, so the answer need not wait for this node's own disk.
-        out.reply_after(request, answer, After::Write(0));
+        out.reply_after(request, answer, NO_WAIT);
     }
 }

@@ -22,7 +22,7 @@ pub struct Disk {
     pub(super) snapshot: Option<Arc<Snapshot>>,
     /// The incomplete last write, if a crash interrupted one.
     pub(super) torn: Option<TornWrite>,
-    /// What a scenario has given besides.
+    /// The rest of the node's initial state, if a scenario gives one.
     pub(super) given: Option<Arc<GivenStart>>,
 }
 
@@ -134,6 +134,7 @@ impl Disk {
         self.given.as_deref()
     }
 
+    /// Enters the new term that a write carries, if any. A new term begins without a vote.
     fn enter_term(&mut self, term: Option<Term>) {
         if let Some(term) = term {
             assert!(term > self.term, "a vote stays until the next term");
@@ -176,23 +177,27 @@ impl Durable for Disk {
         }
     }
 
-    /// Each entry has a checksum of its own, so the complete ones stay. Any other incomplete write changes nothing,
-    /// since it does not replace the old data until it is complete.
+    /// Carries out a write that a crash interrupts after `whole` entries. Each entry has a checksum of its own, so the
+    /// complete ones stay. Any other incomplete write changes nothing, since it does not replace the old data until it
+    /// is complete.
     fn tear(&mut self, write: &Write, whole: u64) {
-        let mut stated = match write {
+        let stated = match write {
             Write::TermAndVote { term, .. } => term.0,
             Write::Compact { snapshot, .. } | Write::Install { snapshot, .. } => snapshot.checksum(),
-            Write::Entries { .. } => 0,
-        };
-        if let Write::Entries { term, after, entries } = write {
-            let whole = usize::try_from(whole).unwrap_or(0).min(entries.len().saturating_sub(1));
-            if whole > 0 {
-                self.enter_term(*term);
-                self.log.replace_after(*after, &entries[..whole]);
+            Write::Entries { term, after, entries } => {
+                // At least the last entry is incomplete, or the write would not be torn.
+                let most_complete = entries.len().saturating_sub(1);
+                let complete = usize::try_from(whole).unwrap_or(0).min(most_complete);
+                if complete > 0 {
+                    self.enter_term(*term);
+                    self.log.replace_after(*after, &entries[..complete]);
+                }
+                entries.get(complete).map_or(0, Entry::digest)
             }
-            stated = entries.get(whole).map_or(0, Entry::digest);
-        }
-        self.torn = Some(TornWrite { stated, found: StableHasher::of(&(stated, "torn")) });
+        };
+        // The damaged bytes are not simulated. All that matters is that their checksum differs from the stated one.
+        let found = StableHasher::of(&(stated, "torn"));
+        self.torn = Some(TornWrite { stated, found });
     }
 
     fn forget_first_start(&mut self) {

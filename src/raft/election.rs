@@ -12,16 +12,18 @@
 
 use crate::protocol::After;
 use crate::quorum::VoteResult;
-use crate::raft::bugs::RaftBug;
+use crate::raft::bugs::{RaftBug, Votes};
 use crate::raft::fired::fired;
 use crate::raft::progress::Progress;
 use crate::raft::state::{Candidate, Leader, Role};
-use crate::raft::{CampaignReason, Config, Entry, Message, Note, Out, Raft, RequestVote, Timer};
+use crate::raft::{CampaignReason, Config, Entry, Members, Message, Note, Out, Raft, RequestVote, Timer};
 use crate::types::{LogIndex, NodeId, NodeSet, Spread, Term};
 
 /// An answer to a candidate: a RequestVoteReply, or its own vote.
+#[derive(Clone, Copy)]
 pub(super) struct Vote {
     pub(super) from: NodeId,
+    /// The voter's term. In a granted pre-vote, the term of the election to come.
     pub(super) term: Term,
     pub(super) granted: bool,
     /// Whether it answers a pre-vote.
@@ -32,27 +34,30 @@ impl Raft {
     /// Whether this node may become a candidate: it is a voter, either now or if its uncommitted membership changes are
     /// lost. A node that has removed itself may have to lead until that change is committed (dissertation, §4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
-        self.membership.from(self.commit).any(|members| members.electorate().contains(self.id))
+        self.membership.since(self.commit).any(|members| members.electorate().contains(self.id))
     }
 
-    /// Starts an election, or a pre-vote if that is on.
+    /// Starts an election (Figure 2, Rules for Followers and for Candidates), or first a pre-vote if that option is on.
     pub(super) fn campaign(&mut self, config: &Config, why: CampaignReason, out: Out<'_>) {
         if self.is_leader() || !self.may_campaign() {
             return;
         }
         self.election_attempts = self.election_attempts.saturating_add(1);
-        let is_retry = self.election_attempts > 1 && why == CampaignReason::Timeout;
+        let is_retry = why == CampaignReason::Timeout && self.election_attempts > 1;
         let why = if is_retry { CampaignReason::Retry } else { why };
         if config.pre_vote {
-            self.start_pre_vote(config, why, out);
-        } else {
-            match self.role {
-                _ if why == CampaignReason::Operator => {}
-                Role::Candidate(Candidate { pre: false, .. }) => fired!(out, CandidateTimeout, self.term),
-                _ => fired!(out, FollowerTimeout, self.term),
-            }
-            self.start_election(config, why, out);
+            return self.start_pre_vote(config, why, out);
         }
+
+        // Figure 2 has one timeout rule for candidates and one for followers, and none for an operator's command.
+        if why != CampaignReason::Operator {
+            if self.is_candidate() {
+                fired!(out, CandidateTimeout, self.term);
+            } else {
+                fired!(out, FollowerTimeout, self.term);
+            }
+        }
+        self.start_election(config, why, out);
     }
 
     /// The leader hands over to this node (dissertation, §3.10). There is no pre-vote, since the leader agrees.
@@ -77,7 +82,8 @@ impl Raft {
     fn start_election(&mut self, config: &Config, why: CampaignReason, out: Out<'_>) {
         self.term = self.term.next();
         self.vote = Some(self.id);
-        // The node counts its own vote once it is on disk.
+        // The node counts its own vote only once this write is on disk, in `handle_flushed`. If it won earlier and then
+        // crashed, it would forget the vote and could help a second node win the same term.
         self.persist_term_and_vote(config, out);
         let leadership_transfer = matches!(why, CampaignReason::LeadershipTransfer(_));
         self.role = Role::Candidate(Candidate { leadership_transfer, ..Candidate::default() });
@@ -87,7 +93,8 @@ impl Raft {
         self.request_votes(config, self.voting_peers(), out);
     }
 
-    /// Each election draws a new random timeout, so that split votes are rare (§5.2).
+    /// Starts the timers of a candidate. Each election draws a new random timeout, so that two candidates that split
+    /// the vote are unlikely to split it again (§5.2).
     fn start_vote_timers(&self, config: &Config, out: Out<'_>) {
         out.arm(Timer::Election, self.election_timeout(config));
         out.arm(Timer::Retry, Spread::exactly(config.heartbeat));
@@ -97,81 +104,80 @@ impl Raft {
         self.members().electorate().without(self.id)
     }
 
+    /// Sends this candidate's RequestVote to `voters`.
     fn request_votes(&self, config: &Config, voters: NodeSet, out: Out<'_>) {
         let Role::Candidate(Candidate { pre, leadership_transfer, .. }) = self.role else { return };
-        let term = if pre { self.term.next() } else { self.term };
-        let last_index = self.log.last_index();
-        let last_term = self.log.last_term();
-        let apart = config.has_bug(RaftBug::TermAndVoteApart);
-        let after = if apart { After::Write(self.writes.term_and_vote) } else { After::Everything };
+        let request = RequestVote {
+            // A pre-vote asks about the next term without entering it.
+            term: if pre { self.term.next() } else { self.term },
+            last_index: self.log.last_index(),
+            last_term: self.log.last_term(),
+            pre,
+            leadership_transfer,
+        };
+        // The request waits until the candidate's term and its own vote are on disk (Figure 2, "Persistent state").
+        let mut after = After::Everything;
+        if config.has_bug(RaftBug::TermAndVoteApart) {
+            after = After::Write(self.writes.term_and_vote);
+        }
         for to in voters.iter() {
-            let request = RequestVote { term, last_index, last_term, pre, leadership_transfer };
             out.send_after(to, Message::RequestVote(request), after);
         }
     }
 
-    /// Asks the voters that have not answered again, since messages can be lost (§5.1).
+    /// Repeats the request to the voters that have not answered, since messages can be lost (§5.1).
     pub(super) fn retry_vote_requests(&mut self, config: &Config, out: Out<'_>) {
-        if let Role::Candidate(Candidate { granted, refused, .. }) = self.role {
-            fired!(out, AskAgain);
-            out.arm(Timer::Retry, Spread::exactly(config.heartbeat));
-            self.request_votes(config, self.voting_peers().minus(granted).minus(refused), out);
-        }
+        let Role::Candidate(Candidate { granted, refused, .. }) = self.role else { return };
+        fired!(out, AskAgain);
+        out.arm(Timer::Retry, Spread::exactly(config.heartbeat));
+        let silent_voters = self.voting_peers().minus(granted).minus(refused);
+        self.request_votes(config, silent_voters, out);
     }
 
-    /// Counts a vote, including the candidate's own. Ignores duplicates and answers to earlier elections.
+    /// Counts a vote or a refusal, including the candidate's own vote, and ends the election if that decides it (§5.2).
+    /// Ignores duplicates and answers to earlier elections.
     pub(super) fn count_vote(&mut self, config: &Config, vote: Vote, out: Out<'_>) {
-        let Vote { from, term, granted, pre } = vote;
         let Role::Candidate(candidate) = &mut self.role else { return };
-        let expected_term = match (candidate.pre, granted) {
-            (false, _) => self.term,
-            (true, true) => self.term.next(),
-            // A node that refuses a pre-vote answers with its own term.
-            (true, false) => term,
-        };
-        let old = config.has_bug(RaftBug::CountVotesOfOldTerm) && granted && term < expected_term;
-        if pre != candidate.pre || term != expected_term && !old {
+        // A pre-vote promises nothing, so it must never count as a vote.
+        if vote.pre != candidate.pre {
             return;
         }
-        let answers = if granted { &mut candidate.granted } else { &mut candidate.refused };
-        let is_duplicate = !answers.insert(from);
-        if is_duplicate && !(granted && candidate.count_duplicate(config, from)) {
+        // A vote from an earlier term must not count: the voter may have chosen another candidate in this one.
+        let expected_term = vote.expected_term(self.term);
+        let counts_old_vote = config.has_bug(RaftBug::CountVotesOfOldTerm) && vote.granted && vote.term < expected_term;
+        if vote.term != expected_term && !counts_old_vote {
             return;
         }
-        let granted_by = candidate.granted;
-        let refused_by = candidate.refused;
-        let twice = candidate.counted_twice();
+        let is_new_answer = candidate.record(config, vote);
+        if !is_new_answer {
+            return;
+        }
+
+        let votes = candidate.votes();
         let members = *self.members();
-        if from != self.id {
-            let count =
-                |voters: NodeSet| (granted_by.and(voters).len() + twice.and(voters).len(), config.quorum_size(voters));
-            let (votes, needed) = count(members.voters);
-            let old = members.is_joint().then(|| count(members.outgoing));
-            out.note(Note::VoteCounted { from, granted, votes, needed, old, pre });
+        if vote.from != self.id {
+            out.note(vote_counted_note(config, &members, vote, votes));
         }
-        let result = config.vote_result(&members, (granted_by, twice), refused_by);
-        if pre {
+        let result = config.vote_result(&members, votes);
+        if vote.pre {
             fired!(out, PreVote);
         } else {
-            fired!(out, CountVotes, granted_by, members.voters, members.outgoing, result == VoteResult::Won);
+            fired!(out, CountVotes, votes.granted, members.voters, members.outgoing, result == VoteResult::Won);
         }
+
         match result {
             VoteResult::Pending => {}
-            VoteResult::Won if pre => self.start_election(config, CampaignReason::PreVoteWon, out),
+            VoteResult::Won if vote.pre => self.start_election(config, CampaignReason::PreVoteWon, out),
             VoteResult::Won => {
-                let electorate = members.electorate();
-                out.note(Note::Elected {
-                    term: self.term,
-                    votes: granted_by.and(electorate).len(),
-                    of: electorate.len(),
-                });
+                let voters = members.electorate();
+                out.note(Note::Elected { term: self.term, votes: votes.granted.and(voters).len(), of: voters.len() });
                 self.become_leader(out);
                 self.start_leading(config, out);
             }
             // Another candidate may win. If none does, the election timer starts the next election.
             VoteResult::Lost => {
                 fired!(out, ElectionLost);
-                out.note(Note::ElectionLost { term: expected_term, pre });
+                out.note(Note::ElectionLost { term: expected_term, pre: vote.pre });
                 self.become_follower(config, self.term, None, out);
             }
         }
@@ -179,16 +185,20 @@ impl Raft {
 
     /// Becomes the leader of its term. [`Raft::start_leading`] then announces it to the other nodes.
     pub(super) fn become_leader(&mut self, out: Out<'_>) {
+        // The leader first assumes that each follower has its whole log, and backs up when one disagrees (§5.3).
         let next = self.log.last_index().next();
-        let nodes = self.members().all().with(self.id).iter().last().map_or(0, |last| usize::from(last.0));
+        // `progress` is indexed by node, so it must reach up to the highest ID.
+        let highest_id = self.members().all().with(self.id).iter().last().map_or(0, |id| usize::from(id.0));
         let uncommitted = (self.commit.0 + 1..next.0).filter_map(|index| self.log.get(LogIndex(index)));
         let leader = Leader {
-            progress: vec![Progress::new(next); nodes],
+            progress: vec![Progress::new(next); highest_id],
             uncommitted_earlier: uncommitted.map(Entry::bytes).sum(),
             clock: self.log.last_time(),
             ..Leader::default()
         };
         self.role = Role::Leader(Box::new(leader));
+
+        // Drop what only followers and candidates need.
         self.election_attempts = 0;
         self.priority_refusals = 0;
         self.incoming_snapshot = None;
@@ -208,7 +218,48 @@ impl Raft {
     }
 }
 
+impl Vote {
+    /// The term that this answer carries if it belongs to the current election of a candidate in `candidate_term`.
+    fn expected_term(&self, candidate_term: Term) -> Term {
+        if !self.pre {
+            candidate_term
+        } else if self.granted {
+            candidate_term.next()
+        } else {
+            // A node that refuses a pre-vote answers with its own term, so any term is possible.
+            self.term
+        }
+    }
+}
+
+/// The event for a counted `vote`, with the tally that results.
+fn vote_counted_note(config: &Config, members: &Members, vote: Vote, votes: Votes) -> Note {
+    let old_tally = || (votes.granted_among(members.outgoing), config.quorum_size(members.outgoing));
+    Note::VoteCounted {
+        from: vote.from,
+        granted: vote.granted,
+        votes: votes.granted_among(members.voters),
+        needed: config.quorum_size(members.voters),
+        old: members.is_joint().then(old_tally),
+        pre: vote.pre,
+    }
+}
+
 impl Candidate {
+    /// Records an answer, and returns whether it changes the tally. The answers are sets rather than counters, because
+    /// the network may duplicate a message.
+    fn record(&mut self, config: &Config, vote: Vote) -> bool {
+        if !vote.granted {
+            return self.refused.insert(vote.from);
+        }
+        let is_first_answer = self.granted.insert(vote.from);
+        is_first_answer || self.count_duplicate(config, vote.from)
+    }
+
+    fn votes(&self) -> Votes {
+        Votes { granted: self.granted, refused: self.refused, counted_twice: self.counted_twice() }
+    }
+
     /// Injected bug: counts the second answer of a voter. Returns whether it does.
     fn count_duplicate(&mut self, config: &Config, from: NodeId) -> bool {
         #[cfg(feature = "bugs")]

@@ -40,10 +40,12 @@ pub enum Content {
 impl Content {
     /// The size of an entry with this content in a message, in bytes.
     pub(super) fn bytes(&self) -> u64 {
-        16 + match self {
+        const TERM_AND_TIME_BYTES: u64 = 16;
+        let content_bytes = match self {
             Content::Command { request, .. } => request.bytes(),
             Content::Members(_) => Entry::MEMBERS_BYTES,
-        }
+        };
+        TERM_AND_TIME_BYTES + content_bytes
     }
 }
 
@@ -105,7 +107,8 @@ impl Entry {
         match &self.content {
             Content::Command { request, session } => {
                 hasher.fold(request.digest());
-                hasher.fold(session.map_or(0, |session| session.0 + 1));
+                // Adding 1 distinguishes a timeout of zero from no session.
+                hasher.fold(session.map_or(0, |timeout| timeout.0 + 1));
             }
             Content::Members(members) => members.hash(hasher),
         }

@@ -1,6 +1,7 @@
 //! A node in a real server. It follows the same rules, but the server has the state machine: the server applies the
 //! committed entries, and it encodes snapshots while the node goes on (dissertation, §5.1.1).
 
+use std::iter::once;
 use std::sync::Arc;
 
 use crate::protocol::{Effect, Effects, Input, Protocol};
@@ -51,7 +52,7 @@ impl Hosted {
     }
 
     pub(crate) fn committed_members(&self) -> Members {
-        self.node.membership.at(self.node.commit).1
+        self.node.membership.at(self.node.commit).members
     }
 
     pub(crate) fn snapshot(&self) -> Option<&Snapshot> {
@@ -63,9 +64,12 @@ impl Hosted {
         if let Role::Leader(leader) = &self.node.role { leader.matched(id) } else { LogIndex::ZERO }
     }
 
+    /// What this node knows of `id`, if it leads and sends its log there.
     fn progress(&self, id: NodeId) -> Option<&Progress> {
         let Role::Leader(leader) = &self.node.role else { return None };
-        leader.progress.get(id.index()).filter(|_| self.node.replication_targets().any(|target| target == id))
+        // `progress` also has outdated elements for former members, and one for the leader itself.
+        let receives_log = self.node.replication_targets().any(|target| target == id);
+        if receives_log { leader.progress.get(id.index()) } else { None }
     }
 
     /// The snapshot that this leader is sending to a follower.
@@ -89,7 +93,7 @@ impl Hosted {
     /// The entry that defines the current members, or that of a later snapshot. Zero if the founders are all that the
     /// log has ever had.
     pub(crate) fn members_index(&self) -> LogIndex {
-        self.node.membership.last().0
+        self.node.membership.last().index
     }
 
     pub(crate) fn is_transferring(&self) -> bool {
@@ -99,13 +103,17 @@ impl Hosted {
     /// Whether a follower's answer to a new round says that its log ends before entries that it has acknowledged.
     pub(crate) fn has_lost_its_log(&self, id: NodeId, round: u64, last: LogIndex) -> bool {
         let Role::Leader(leader) = &self.node.role else { return false };
-        let is_new = leader.progress.get(id.index()).is_some_and(|peer| round > peer.round);
-        is_new && leader.matched(id) > last && self.members().all().contains(id)
+        // A delayed answer to an earlier round may name a shorter log without anything being lost.
+        let is_new_round = leader.progress.get(id.index()).is_some_and(|peer| round > peer.round);
+        let lacks_acknowledged_entries = last < leader.matched(id);
+        is_new_round && lacks_acknowledged_entries && self.members().all().contains(id)
     }
 
-    /// Within a term, no log loses an entry that it has acknowledged, so the leader would never send it again.
+    /// Whether this follower's log ends before `index`, which its current leader says it has acknowledged. Then it has
+    /// lost data, and cannot recover by itself: within a term, a leader never sends acknowledged entries again.
     pub(crate) fn lacks_acknowledged(&self, leader: NodeId, term: Term, index: LogIndex) -> bool {
-        (self.leader(), self.term()) == (Some(leader), term) && self.log().last_index() < index
+        let is_current_leader = self.leader() == Some(leader) && self.term() == term;
+        is_current_leader && self.log().last_index() < index
     }
 
     /// Tells a follower what is committed, without waiting for the next heartbeat.
@@ -123,32 +131,43 @@ impl Hosted {
         // An old snapshot is of no use without the entries after it, so a follower that returns gets the new one at
         // once.
         let base = self.node.log.base().index;
-        for peer in self.node.as_leader().into_iter().flat_map(|leader| &mut leader.progress) {
-            if matches!(&peer.state, ProgressState::Snapshot { snapshot, .. } if snapshot.index < base) {
-                peer.start_probe();
+        if let Some(leader) = self.node.as_leader() {
+            for peer in &mut leader.progress {
+                if matches!(&peer.state, ProgressState::Snapshot { snapshot, .. } if snapshot.index < base) {
+                    peer.start_probe();
+                }
             }
         }
         is_newer
     }
 
-    /// False if this part would complete a snapshot whose data are not readable, which only the server can tell.
+    /// Whether the node may be given this part of a snapshot. False if the part would complete a snapshot that the
+    /// server cannot decode, which the node would install without noticing. Also reserves memory for the part.
     pub(crate) fn can_take_part(&mut self, part: &InstallSnapshot, is_readable: fn(&[u8]) -> bool) -> bool {
-        let incoming = self.node.incoming_snapshot.as_mut();
-        let same = incoming.filter(|incoming| (incoming.base, incoming.total) == (part.base, part.total));
-        let mut nothing = Vec::new();
-        let data = same.map_or(&mut nothing, |incoming| &mut incoming.data);
-        let before = data.len();
+        /// The buffer grows by at most this many times the bytes that have arrived.
+        const MAX_GROWTH: usize = 16;
+        let mut no_data = Vec::new();
+        let data = match &mut self.node.incoming_snapshot {
+            Some(incoming) if incoming.is_snapshot_of(part) => &mut incoming.data,
+            _ => &mut no_data,
+        };
+        let received = data.len();
+        let with_part = received + part.part.len();
         let total = usize::try_from(part.total).unwrap_or(usize::MAX);
-        if data.capacity() < before + part.part.len() {
-            // Doubling would copy all of a large snapshot once more. The total alone is only what a peer claims.
-            data.reserve_exact((total - before).min(16 * before));
+        if data.capacity() < with_part {
+            // Doubling would copy all of a large snapshot once more. Reserving the total at once is not safe either,
+            // since it is only what a peer claims.
+            data.reserve_exact((total - received).min(MAX_GROWTH * received));
         }
-        if before as u64 != part.offset || before + part.part.len() != total {
+
+        let completes_snapshot = part.offset == received as u64 && with_part == total;
+        if !completes_snapshot {
             return true;
         }
+        // Try the part in place, which avoids a copy of the snapshot. The node appends it for good when it handles it.
         data.extend_from_slice(&part.part);
         let can_take = is_readable(data);
-        data.truncate(before);
+        data.truncate(received);
         can_take
     }
 }
@@ -170,11 +189,15 @@ impl Disk {
         match write {
             Write::TermAndVote { term, .. } => (self.term.0..STORED_LIMIT).contains(&term.0),
             Write::Entries { term, after, entries } => {
-                let Some(previous) = self.log.term_at(*after).filter(|_| after.0 < STORED_LIMIT) else { return false };
-                let terms = [previous].into_iter().chain(entries.iter().map(|entry| entry.term));
-                term.is_none_or(|term| (self.term.0 + 1..STORED_LIMIT).contains(&term.0))
-                    && terms.chain([term.unwrap_or(self.term)]).is_sorted()
-                    && entries.iter().filter_map(Entry::members).all(Members::is_valid)
+                // The entries must continue the log without a gap.
+                let Some(previous_term) = self.log.term_at(*after) else { return false };
+                let is_new_term_later = term.is_none_or(|term| (self.term.0 + 1..STORED_LIMIT).contains(&term.0));
+                // Terms never decrease along the log, and none is later than the node's own.
+                let entry_terms = entries.iter().map(|entry| entry.term);
+                let node_term = term.unwrap_or(self.term);
+                let are_terms_in_order = once(previous_term).chain(entry_terms).chain(once(node_term)).is_sorted();
+                let are_members_valid = entries.iter().filter_map(Entry::members).all(Members::is_valid);
+                after.0 < STORED_LIMIT && is_new_term_later && are_terms_in_order && are_members_valid
             }
             Write::Compact { .. } | Write::Install { .. } => false,
         }

@@ -65,7 +65,9 @@ impl Log {
 
     /// The position of an index in `entries`, which may be past the end. None if the index is compacted.
     fn position(&self, index: LogIndex) -> Option<usize> {
-        usize::try_from(index.0.checked_sub(self.base.index.0)?).ok()?.checked_sub(1)
+        let distance_from_base = usize::try_from(index.0.checked_sub(self.base.index.0)?).ok()?;
+        // The base itself is compacted, so position 0 is the entry after it.
+        distance_from_base.checked_sub(1)
     }
 
     /// The entry at `index`, unless it is compacted or past the end.
@@ -103,6 +105,7 @@ impl Log {
     /// Whether a voter with this log may vote for a candidate whose last entry has this term and index: the candidate's
     /// log must be at least as up to date (§5.4.1).
     pub fn allows_vote_for(&self, last_term: Term, last_index: LogIndex) -> bool {
+        // The later last term wins. Only if those are equal does the longer log win.
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
@@ -111,14 +114,17 @@ impl Log {
     pub fn slice(&self, from: LogIndex, count: u64, bytes: u64) -> Arc<[Entry]> {
         let count = usize::try_from(count).unwrap_or(usize::MAX);
         let Some(position) = self.position(from) else { return Arc::new([]) };
+        let mut taken = 0;
         let mut size = 0;
-        let fits = |entry: &&Entry| {
-            let is_first = size == 0;
+        for entry in self.entries.range(position).take(count) {
             size += entry.bytes();
-            is_first || size <= bytes
-        };
-        let count = self.entries.range(position).take(count).take_while(fits).count();
-        self.entries.slice(position, count)
+            // The first entry is taken even if it is too large, or it could never be replicated.
+            if size > bytes && taken > 0 {
+                break;
+            }
+            taken += 1;
+        }
+        self.entries.slice(position, taken)
     }
 
     /// Appends an entry.
@@ -141,7 +147,9 @@ impl Log {
         let keep = usize::try_from(after.0 - self.base.index.0).unwrap_or(usize::MAX);
         self.entries.truncate(keep);
         self.digests.truncate(keep);
-        entries.iter().for_each(|entry| self.append(entry.clone()));
+        for entry in entries {
+            self.append(entry.clone());
+        }
     }
 
     /// The base that this log has after [`Log::compact`] up to `index`. None if there is no entry.
@@ -157,9 +165,9 @@ impl Log {
     /// Removes the entries up to `to`, which are in a snapshot.
     pub fn compact(&mut self, to: LogIndex) {
         let Some(base) = self.base_at(to) else { return };
-        let rest = self.position(to.next()).unwrap_or(0);
-        self.entries.remove_first(rest);
-        self.digests.remove_first(rest);
+        let first_kept = self.position(to.next()).unwrap_or(0);
+        self.entries.remove_first(first_kept);
+        self.digests.remove_first(first_kept);
         self.base = base;
     }
 

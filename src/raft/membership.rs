@@ -64,22 +64,31 @@ impl Members {
         self.quorums().map(result_of).reduce(joint_result).unwrap_or(VoteResult::Pending)
     }
 
+    /// Whether `nodes` include a majority of the voters, or both majorities of a joint configuration.
+    pub(super) fn is_majority(&self, nodes: NodeSet) -> bool {
+        self.vote_result(nodes, NodeSet::EMPTY) == VoteResult::Won
+    }
+
     /// The highest value that a majority has reached, such as a `matchIndex`. In a joint configuration, both
     /// majorities.
     pub fn reached_by_majority<T: Ord + Copy + Default>(&self, value_of: impl Fn(NodeId) -> T) -> T {
+        // An array, because this runs for every acknowledgement and should not allocate.
         let mut values = [T::default(); MAX_NODES as usize];
-        let mut reached_by = |voters: NodeSet| {
-            let count = voters.len() as usize;
-            voters.iter().zip(values.iter_mut()).for_each(|(id, value)| *value = value_of(id));
-            reached_by_majority(&values[..count.min(MAX_NODES as usize)])
+        let mut reached_among = |voters: NodeSet| {
+            for (id, value) in voters.iter().zip(&mut values) {
+                *value = value_of(id);
+            }
+            let count = values.len().min(voters.len() as usize);
+            reached_by_majority(&values[..count])
         };
-        let reached = reached_by(self.voters);
-        if self.is_joint() { reached.min(reached_by(self.outgoing)) } else { reached }
+        let reached = reached_among(self.voters);
+        if self.is_joint() { reached.min(reached_among(self.outgoing)) } else { reached }
     }
 
     /// The joint configuration between these members and new ones.
     #[must_use]
     pub fn joint_with(&self, voters: NodeSet, learners: NodeSet, stays: bool) -> Self {
+        // A voter that becomes a learner still votes among the old voters, so it cannot be a learner yet.
         let demoted = learners.and(self.voters);
         Members { voters, outgoing: self.voters, learners: learners.minus(demoted), demoted, stays }
     }
@@ -93,15 +102,18 @@ impl Members {
     /// Whether a change to these voters needs a joint configuration: more than one voter changes, so a majority of the
     /// old voters need not overlap with one of the new voters.
     pub fn needs_joint(&self, voters: NodeSet) -> bool {
-        self.voters.minus(voters).len() + voters.minus(self.voters).len() > 1
+        let removed = self.voters.minus(voters);
+        let added = voters.minus(self.voters);
+        removed.len() + added.len() > 1
     }
 
     /// Whether a cluster can have these members. Checked when they arrive in a message.
     pub fn is_valid(&self) -> bool {
         let possible = (1..=MAX_NODES).map(NodeId).collect::<NodeSet>();
-        self.all().minus(possible).is_empty()
-            && self.learners.and(self.electorate()).is_empty()
-            && self.demoted.minus(self.outgoing).is_empty()
+        let all_can_exist = self.all().minus(possible).is_empty();
+        let no_learner_votes = self.learners.and(self.electorate()).is_empty();
+        let only_old_voters_are_demoted = self.demoted.minus(self.outgoing).is_empty();
+        all_can_exist && no_learner_votes && only_old_voters_are_demoted
     }
 }
 
@@ -123,67 +135,78 @@ impl fmt::Display for Members {
 
 impl_part!(Members);
 
+/// Members, and the log index from which they are in effect.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct MembersSince {
+    /// The entry that defines the members, or the last entry of the snapshot that does. Zero for the first members.
+    pub index: LogIndex,
+    pub members: Members,
+}
+
 /// All membership changes in a node's log, with their indexes. It changes together with the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct MembershipLog {
     /// The members at the beginning of the log, followed by one element for each entry that changes them. Never empty.
-    changes: Vec<(LogIndex, Members)>,
+    changes: Vec<MembersSince>,
 }
 
 impl MembershipLog {
     /// The members at the beginning of a log, up to the entry at `base`.
     pub(super) fn new(base: LogIndex, members: Members) -> Self {
-        MembershipLog { changes: vec![(base, members)] }
+        MembershipLog { changes: vec![MembersSince { index: base, members }] }
     }
 
     /// The current members and the entry that defines them.
-    pub(super) fn last(&self) -> &(LogIndex, Members) {
+    pub(super) fn last(&self) -> &MembersSince {
         self.changes.last().expect("the members at the beginning of the log stay")
     }
 
     /// The members before the latest change, if known.
     pub(super) fn previous(&self) -> Option<&Members> {
-        self.changes.iter().rev().nth(1).map(|(_, members)| members)
+        self.changes.iter().rev().nth(1).map(|change| &change.members)
     }
 
     /// The members according to the entries up to `index`, and the entry that defines them.
-    pub(super) fn at(&self, index: LogIndex) -> &(LogIndex, Members) {
-        let earlier = self.changes.iter().rev().find(|(at, _)| *at <= index);
-        earlier.unwrap_or(&self.changes[0])
+    pub(super) fn at(&self, index: LogIndex) -> &MembersSince {
+        let latest = self.changes.iter().rev().find(|change| change.index <= index);
+        // If the changes up to `index` are compacted, the oldest known members have to do.
+        latest.unwrap_or(&self.changes[0])
     }
 
     /// The members at `index`, followed by those of each later change.
-    pub(super) fn from(&self, index: LogIndex) -> impl Iterator<Item = &Members> {
-        let later = self.changes.iter().filter(move |(at, _)| *at > index);
-        std::iter::once(self.at(index)).chain(later).map(|(_, members)| members)
+    pub(super) fn since(&self, index: LogIndex) -> impl Iterator<Item = &Members> {
+        let later = self.changes.iter().filter(move |change| change.index > index);
+        std::iter::once(self.at(index)).chain(later).map(|change| &change.members)
     }
 
-    /// The entry since which a former member is none, if the log still shows that.
+    /// The entry that removed a node. `None` if it is still a member, or if the log does not show that it ever was.
     pub(super) fn removal_of(&self, id: NodeId) -> Option<LogIndex> {
-        let last_as_member = self.changes.iter().rposition(|(_, members)| members.all().contains(id))?;
-        self.changes.get(last_as_member + 1).map(|(at, _)| *at)
+        let last_as_member = self.changes.iter().rposition(|change| change.members.all().contains(id))?;
+        self.changes.get(last_as_member + 1).map(|change| change.index)
     }
 
     /// How many changes there are after `index`.
     pub(super) fn count_after(&self, index: LogIndex) -> usize {
-        self.changes.iter().filter(|(at, _)| *at > index).count()
+        self.changes.iter().filter(|change| change.index > index).count()
     }
 
     /// The entry at `index` changes the members.
     pub(super) fn push(&mut self, index: LogIndex, members: Members) {
-        self.changes.push((index, members));
+        self.changes.push(MembersSince { index, members });
     }
 
     /// The entries after `after` were removed from the log.
     pub(super) fn truncate(&mut self, after: LogIndex) {
-        let keep = self.changes.iter().take_while(|(at, _)| *at <= after).count();
+        let keep = self.changes.iter().take_while(|change| change.index <= after).count();
+        // The members at the beginning of the log always stay.
         self.changes.truncate(keep.max(1));
     }
 
     /// The entries up to `to` were replaced by a snapshot.
     pub(super) fn compact(&mut self, to: LogIndex) {
-        let gone = self.changes.iter().take_while(|(at, _)| *at <= to).count().saturating_sub(1);
-        self.changes.drain(..gone);
+        let compacted = self.changes.iter().take_while(|change| change.index <= to).count();
+        // The last of them stays, as the members at the beginning of the log.
+        self.changes.drain(..compacted.saturating_sub(1));
     }
 }
 
@@ -226,11 +249,11 @@ mod tests {
         let mut membership = MembershipLog::new(LogIndex::ZERO, Members::first(1));
         membership.push(LogIndex(3), Members::first(2));
         membership.push(LogIndex(5), Members::first(3));
-        assert_eq!(membership.at(LogIndex(4)).1, Members::first(2));
-        assert_eq!(*membership.last(), (LogIndex(5), Members::first(3)));
+        assert_eq!(membership.at(LogIndex(4)).members, Members::first(2));
+        assert_eq!(*membership.last(), MembersSince { index: LogIndex(5), members: Members::first(3) });
         membership.truncate(LogIndex(4));
-        assert_eq!(*membership.last(), (LogIndex(3), Members::first(2)));
+        assert_eq!(*membership.last(), MembersSince { index: LogIndex(3), members: Members::first(2) });
         membership.compact(LogIndex(3));
-        assert_eq!((membership.at(LogIndex(0)).1, membership.changes.len()), (Members::first(2), 1));
+        assert_eq!((membership.at(LogIndex(0)).members, membership.changes.len()), (Members::first(2), 1));
     }
 }

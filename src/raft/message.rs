@@ -7,7 +7,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::kv::Request;
-use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign};
 use crate::raft::{Base, Entry, Members};
 use crate::types::{ClientId, LogIndex, Term};
 
@@ -116,6 +115,18 @@ pub struct AppendEntries {
     pub round: u64,
 }
 
+impl AppendEntries {
+    /// The log index of the `number`th entry in this message, counted from 1. For 0 it is `prev_index`.
+    pub(super) fn index_of_entry(&self, number: usize) -> LogIndex {
+        LogIndex(self.prev_index.0 + number as u64)
+    }
+
+    /// The log index of the last entry in this message, or `prev_index` if there is none.
+    pub(super) fn last_index(&self) -> LogIndex {
+        self.index_of_entry(self.entries.len())
+    }
+}
+
 /// The result of an AppendEntries.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum AppendResult {
@@ -167,123 +178,12 @@ impl Message {
         }
     }
 
-    /// Whether the sender is in the message's term. Only then the receiver may have to adopt it.
+    /// Whether the sender is in the message's term. The receiver must not adopt the term otherwise.
     pub(super) fn has_senders_term(&self) -> bool {
         match self {
             Message::RequestVote(request) => !request.pre,
             Message::RequestVoteReply { granted, pre, .. } => !(*pre && *granted),
             _ => true,
         }
-    }
-}
-
-impl DescribeMessage for Message {
-    fn kind(&self) -> &'static str {
-        match self {
-            Message::RequestVote(RequestVote { pre: true, .. }) => "PreVote",
-            Message::RequestVote(_) => "RequestVote",
-            Message::RequestVoteReply { pre: true, .. } => "PreVoteReply",
-            Message::RequestVoteReply { .. } => "RequestVoteReply",
-            Message::AppendEntries(_) => "AppendEntries",
-            Message::AppendEntriesReply { .. } => "AppendEntriesReply",
-            Message::InstallSnapshot(_) => "InstallSnapshot",
-            Message::InstallSnapshotReply { .. } => "InstallSnapshotReply",
-            Message::TimeoutNow { .. } => "TimeoutNow",
-            Message::Forward { .. } => "Forward",
-            Message::ReadIndex { .. } => "ReadIndex",
-            Message::ReadIndexReply { .. } => "ReadIndexReply",
-        }
-    }
-
-    fn bytes(&self) -> u64 {
-        1 + match self {
-            Message::RequestVote(_) => 3 * 8 + 2,
-            Message::RequestVoteReply { .. } => 8 + 2,
-            Message::AppendEntries(append) => 5 * 8 + append.entries.iter().map(Entry::bytes).sum::<u64>(),
-            Message::AppendEntriesReply { result: AppendResult::Matched(_), .. } => 3 * 8 + 1 + 8,
-            Message::AppendEntriesReply { result: AppendResult::Mismatch { hint, .. }, .. } => {
-                3 * 8 + 1 + 8 + 1 + if hint.is_some() { 2 * 8 } else { 0 }
-            }
-            // Two numbers, four in the base, and two for total and offset.
-            Message::InstallSnapshot(part) => (2 + 4 + 2) * 8 + Entry::MEMBERS_BYTES + part.part.len() as u64,
-            Message::InstallSnapshotReply { .. } => 4 * 8,
-            Message::TimeoutNow { .. } => 8,
-            Message::Forward { request, .. } => 8 + request.bytes(),
-            Message::ReadIndex { .. } => 8 + 1 + 8,
-            Message::ReadIndexReply { .. } => 8 + 1 + 8 + 8,
-        }
-    }
-
-    fn view(&self) -> MessageView {
-        let sign = |yes| Some(if yes { Sign::Plus } else { Sign::Minus });
-        let (shape, reply, sign, label, mut facts) = match self {
-            Message::RequestVote(request) => {
-                let facts =
-                    vec![Fact::new("lastLogIndex", request.last_index), Fact::new("lastLogTerm", request.last_term)];
-                let label = if request.pre { "pre-vote?" } else { "vote?" };
-                (Shape::Triangle, false, None, label.to_string(), facts)
-            }
-            Message::RequestVoteReply { granted, .. } => {
-                let facts = vec![Fact::new("voteGranted", granted)];
-                (Shape::Triangle, true, sign(*granted), String::new(), facts)
-            }
-            Message::AppendEntries(append) => {
-                let texts: Vec<String> =
-                    append.entries.iter().map(|entry| format!("{} (term {})", entry.text(), entry.term)).collect();
-                let label = match &*append.entries {
-                    [] => String::new(),
-                    [one] => one.text(),
-                    many => format!("{} entries", many.len()),
-                };
-                let facts = vec![
-                    Fact::new("prevLogIndex", append.prev_index),
-                    Fact::new("prevLogTerm", append.prev_term),
-                    Fact::new("entries", if texts.is_empty() { "none".to_string() } else { texts.join(", ") }),
-                    Fact::new("leaderCommit", append.commit),
-                ];
-                (if append.entries.is_empty() { Shape::Dot } else { Shape::Square }, false, None, label, facts)
-            }
-            Message::AppendEntriesReply { result, .. } => {
-                let (yes, fact) = match result {
-                    AppendResult::Matched(index) => (true, Fact::new("matchIndex", index)),
-                    AppendResult::Mismatch { prev, .. } => (false, Fact::new("had no matching entry at", prev)),
-                };
-                let mut facts = vec![Fact::new("success", yes), fact];
-                if let AppendResult::Mismatch { hint: Some((index, term)), .. } = result {
-                    facts.push(Fact::new("might match at", format!("{index} (term {term})")));
-                }
-                (Shape::Square, true, sign(yes), String::new(), facts)
-            }
-            Message::InstallSnapshot(part) => {
-                let facts = vec![
-                    Fact::new("lastIncludedIndex", part.base.index),
-                    Fact::new("lastIncludedTerm", part.base.term),
-                    Fact::new("members", part.members),
-                    Fact::new("offset", part.offset),
-                    Fact::new("bytes", format!("{} of {}", part.part.len(), part.total)),
-                ];
-                (Shape::Block, false, None, format!("up to {}", part.base.index), facts)
-            }
-            Message::InstallSnapshotReply { index, received, .. } => {
-                let facts = vec![Fact::new("lastIncludedIndex", index), Fact::new("bytes received", received)];
-                (Shape::Block, true, None, String::new(), facts)
-            }
-            Message::TimeoutNow { .. } => (Shape::Diamond, false, None, "take over".to_string(), Vec::new()),
-            Message::Forward { request, .. } => {
-                let origin = request.origin.map(|(client, seq)| Fact::new("request", format!("{seq} of {client}")));
-                let facts = origin.into_iter().chain([Fact::new("command", &request.command)]).collect();
-                (Shape::Tag, false, None, request.command.to_string(), facts)
-            }
-            Message::ReadIndex { request: (client, seq), .. } => {
-                let facts = vec![Fact::new("for request", format!("{seq} of {client}"))];
-                (Shape::Diamond, false, None, "read index?".to_string(), facts)
-            }
-            Message::ReadIndexReply { request: (client, seq), index, .. } => {
-                let facts = vec![Fact::new("for request", format!("{seq} of {client}")), Fact::new("readIndex", index)];
-                (Shape::Diamond, true, None, format!("{index}"), facts)
-            }
-        };
-        facts.insert(0, Fact::new("term", self.term()));
-        MessageView { kind: self.kind(), shape, reply, sign, epoch: Some(self.term().into()), label, facts }
     }
 }

@@ -53,6 +53,10 @@
 //! timeout, and adds effects to `out`, such as messages to send and data to write. [`crate::protocol`] explains this
 //! interface. To read the code, begin with `state` and with `handle_message` below, and follow one kind of message.
 //!
+//! Some lines in the rules are not a part of the algorithm. To read correct Raft, assume that every `has_bug(..)` is
+//! false and every `follows(..)` is true: the first injects a bug, and the second lets old runs replay without a rule
+//! that was added later. `fired!` and `out.note` only tell observers what happened.
+//!
 //! Term, vote, log and snapshot survive a crash. Each message says which write must be on disk before it may leave the
 //! node, so a node never promises what it could forget. Messages can be lost, delayed, duplicated and reordered at any
 //! time.
@@ -149,14 +153,17 @@ use verify::invariants;
 use crate::kv::{Read, ShownKeys};
 use crate::protocol::view::{NodeView, Retry, Vocabulary, Window};
 use crate::protocol::{
-    self, AdminCommand, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant, NodeChange,
-    Protocol, ProtocolOption, StepContext, Topic,
+    self, AdminCommand, After, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant,
+    NodeChange, Protocol, ProtocolOption, StepContext, Topic,
 };
 use crate::rng::Ratio;
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet};
 
 /// Where a node puts the effects of an input.
 type Out<'a> = &'a mut Effects<Raft>;
+
+/// For a message that promises nothing about this node's disk, and so need not wait for any write.
+const NO_WAIT: After = After::Write(0);
 
 impl Protocol for Raft {
     type Config = Config;
@@ -211,11 +218,14 @@ impl Protocol for Raft {
     }
 
     fn share(nodes: &mut [Option<Self>], disks: Vec<&mut Disk>) {
-        let nodes = nodes.iter_mut().flatten().map(|node| &mut node.log);
-        let mut logs: Vec<&mut Log> = nodes.chain(disks.into_iter().map(|disk| &mut disk.log)).collect();
+        let in_memory = nodes.iter_mut().flatten().map(|node| &mut node.log);
+        let on_disk = disks.into_iter().map(|disk| &mut disk.log);
+        let mut logs: Vec<&mut Log> = in_memory.chain(on_disk).collect();
+        // The longest log has the most entries to share with the others.
         logs.sort_by_key(|log| std::cmp::Reverse(log.last_index()));
-        if let Some((longest, others)) = logs.split_first_mut() {
-            others.iter_mut().for_each(|log| log.share(longest));
+        let Some((longest, others)) = logs.split_first_mut() else { return };
+        for log in others {
+            log.share(longest);
         }
     }
 
@@ -363,6 +373,7 @@ impl Protocol for Raft {
 
 /// Each input leads from here to the file that handles it.
 impl Raft {
+    /// Applies the rules that hold for every message, and then passes it to the handler for its kind.
     fn handle_message(&mut self, config: &Config, from: NodeId, message: Message, out: Out<'_>) {
         if let Err(what) = self.validate(from, &message) {
             fired!(out, Invalid);
@@ -371,9 +382,11 @@ impl Raft {
         if config.has_bug(RaftBug::TimerResetOnAnyRpc) && !self.is_leader() {
             self.reset_election_timer(config, out);
         }
-        // These come before the check of the term, so that the sender's later term does not depose the leader.
+
+        // These two exceptions come before the term check, so that the sender's later term does not depose the leader.
         if let Message::RequestVote(request) = &message {
-            self.remember_untold(NodeSet::EMPTY.with(from));
+            // A candidate that is not a member may not know of its removal.
+            self.remember_non_members(NodeSet::EMPTY.with(from));
             if self.withholds_vote(config, from, request) {
                 return self.withhold_vote(from, request, out);
             }
@@ -382,16 +395,18 @@ impl Raft {
             fired!(out, Members);
             return;
         }
-        let new_term = self.step_down_if_newer(config, from, &message, out);
+
+        // Figure 2, Rules for All Servers: a later term makes this node a follower in that term.
+        let is_new_term = self.step_down_if_newer(config, from, &message, out);
         match message {
-            // These persist a new term together with their other changes.
+            // These three persist a new term themselves, in the same write as the vote, the entries or the snapshot.
             Message::RequestVote(request) if !request.pre => {
-                self.handle_vote_request(config, from, &request, new_term, out);
+                self.handle_vote_request(config, from, &request, is_new_term, out);
             }
-            Message::AppendEntries(append) => self.handle_append_entries(config, from, &append, new_term, out),
-            Message::InstallSnapshot(part) => self.handle_install_snapshot(config, from, &part, new_term, out),
+            Message::AppendEntries(append) => self.handle_append_entries(config, from, &append, is_new_term, out),
+            Message::InstallSnapshot(part) => self.handle_install_snapshot(config, from, &part, is_new_term, out),
             message => {
-                if new_term {
+                if is_new_term {
                     self.persist_term_and_vote(config, out);
                 }
                 self.handle_other_message(config, from, message, out);
@@ -399,23 +414,28 @@ impl Raft {
         }
     }
 
-    /// Handles the messages that never change the log. Ignores answers to requests of an earlier term.
+    /// Handles replies, pre-votes and the messages of the extensions. Drops replies of an earlier term: what they say
+    /// about the sender's log may no longer be true.
     fn handle_other_message(&mut self, config: &Config, from: NodeId, message: Message, out: Out<'_>) {
         match message {
             Message::RequestVote(request) => self.handle_pre_vote_request(config, from, &request, out),
             Message::RequestVoteReply { term, granted, pre } => {
                 self.count_vote(config, election::Vote { from, term, granted, pre }, out);
             }
+            // The sender may have lost its disk since it answered, see `removal`.
             Message::AppendEntriesReply { round, .. } | Message::InstallSnapshotReply { round, .. }
                 if self.is_before_rejoin(from, round) => {}
             Message::AppendEntriesReply { term, round, last, result } if term == self.term => {
-                let may_be_old = matches!(result, AppendResult::Mismatch { hint: None, .. });
-                self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_be_old), out);
+                // A node rejects a leader of an earlier term without a hint.
+                let may_reject_old_term = matches!(result, AppendResult::Mismatch { hint: None, .. });
+                self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_reject_old_term), out);
                 self.handle_append_result(config, from, result, out);
                 self.detect_loss(config, from, last, round, out);
             }
             Message::InstallSnapshotReply { term, round, index, received } if term == self.term => {
-                self.record_answer(config, from, heartbeat::confirmed_round(config, round, received == 0), out);
+                // A node rejects a leader of an earlier term by reporting no bytes.
+                let may_reject_old_term = received == 0;
+                self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_reject_old_term), out);
                 self.handle_snapshot_reply(config, from, index, received, out);
             }
             Message::TimeoutNow { term } if term == self.term => self.handle_timeout_now(config, from, out),
@@ -448,16 +468,22 @@ impl Raft {
                 self.count_vote(config, election::Vote { from: self.id, term, granted: true, pre: false }, out);
             }
             Receipt::Entries(last, term) => self.handle_entries_flushed(config, last, term, out),
-            Receipt::Snapshot(index) => self.flushed = self.flushed.max(index.min(self.log.last_index())),
+            // The entries in a snapshot are as durable as the snapshot.
+            Receipt::Snapshot(index) => {
+                let last_included = index.min(self.log.last_index());
+                self.flushed = self.flushed.max(last_included);
+            }
         }
     }
 
+    /// Brings a leader in line with options that have just changed.
     fn handle_config_change(&mut self, config: &Config, out: Out<'_>) {
         let Some(leader) = self.as_leader() else { return };
         // The old leases relied on the old options.
         leader.leases = Default::default();
         out.disarm(Timer::LeaseA);
         out.disarm(Timer::LeaseB);
+        // `check_quorum` may have been turned on or off.
         out.disarm(Timer::Quorum);
         self.start_quorum_timer(config, out);
         self.compact_if_due(config, out);

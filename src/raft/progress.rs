@@ -27,6 +27,9 @@ use std::sync::Arc;
 use crate::raft::{Config, Snapshot};
 use crate::types::LogIndex;
 
+/// Without the rule `early_probe`, how many rounds a leader waits for an answer before it sends the entries again.
+const ROUNDS_UNTIL_OVERDUE: u64 = 4;
+
 /// What a leader knows of one follower.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Progress {
@@ -47,7 +50,7 @@ pub(super) struct Progress {
 pub(super) enum ProgressState {
     /// One message at a time, until the logs match.
     Probe {
-        /// The message without an answer.
+        /// The probe that has not been answered yet, if any.
         waiting: Option<InFlight>,
     },
     /// Several messages at a time.
@@ -59,7 +62,7 @@ pub(super) enum ProgressState {
         /// How many bytes of it the follower has.
         offset: u64,
         /// Whether a part was sent since the last heartbeat.
-        sent: bool,
+        sent_since_heartbeat: bool,
     },
 }
 
@@ -78,13 +81,17 @@ pub(super) struct InFlight {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct InFlightWindow {
     sent: VecDeque<InFlight>,
+    /// The total size of their entries.
     bytes: u64,
 }
 
 impl InFlightWindow {
-    /// Whether the next message must wait for an answer. One message may always be in flight.
+    /// Whether the next message must wait for an answer. An empty window is never full, even if a limit is zero,
+    /// because replication would stop for good.
     pub(super) fn is_full(&self, config: &Config) -> bool {
-        self.sent.len() as u64 >= config.window.max(1) || self.bytes > 0 && self.bytes >= config.window_bytes
+        let has_max_messages = self.sent.len() as u64 >= config.window.max(1);
+        let has_max_bytes = self.bytes >= config.window_bytes.max(1);
+        has_max_messages || has_max_bytes
     }
 
     pub(super) fn push(&mut self, sent: InFlight) {
@@ -110,9 +117,10 @@ impl InFlightWindow {
 }
 
 impl Progress {
-    /// The follower may have any log. The leader first tries the entry at `next`.
+    /// A follower about whose log nothing is known. The leader first tries to send it the entry at `next`.
     pub(super) fn new(next: LogIndex) -> Self {
         let state = ProgressState::Probe { waiting: None };
+        // It counts as heard, because it may not have time to answer before the next quorum check.
         Progress { matched: LogIndex::ZERO, next, state, heard: true, round: 0 }
     }
 
@@ -121,90 +129,124 @@ impl Progress {
         self.state != ProgressState::Probe { waiting: None } || self.matched > LogIndex::ZERO
     }
 
-    /// The follower's log matches up to `index`. Returns whether that increases `matchIndex`.
-    pub(super) fn acknowledge(&mut self, index: LogIndex) -> bool {
-        // Answers can arrive out of order, so an old one may name an earlier entry.
-        let is_news = index > self.matched;
-        self.matched = self.matched.max(index);
-        self.next = self.next.max(self.matched.next());
-        match &mut self.state {
-            ProgressState::Replicate(window) => window.free(index),
-            ProgressState::Snapshot { snapshot, .. } if self.matched < snapshot.index => {}
-            // This answers an earlier probe. Whether the logs match just before `next` is still unknown.
-            ProgressState::Probe { .. } if self.matched.next() < self.next => {}
-            ProgressState::Probe { waiting } => {
-                let mut window = InFlightWindow::default();
-                self.next = self.matched.next();
-                // The probe may carry later entries that are still in flight.
-                if let Some(sent) = waiting.filter(|sent| sent.last > self.matched) {
-                    self.next = sent.last.next();
-                    window.push(sent);
-                }
-                self.state = ProgressState::Replicate(window);
-            }
-            ProgressState::Snapshot { .. } => {
-                self.next = self.matched.next();
-                self.state = ProgressState::Replicate(InFlightWindow::default());
-            }
+    /// Whether flow control allows another AppendEntries with entries now.
+    pub(super) fn may_send_entries(&self, config: &Config) -> bool {
+        match &self.state {
+            ProgressState::Probe { waiting: None } => true,
+            // A probe without entries does not delay the first entries.
+            ProgressState::Probe { waiting: Some(probe) } => probe.last < self.next,
+            ProgressState::Replicate(window) => !window.is_full(config),
+            ProgressState::Snapshot { .. } => false,
         }
-        is_news
     }
 
-    /// The follower has no entry at `prev`, or one of another term. The logs may match at `may_match`. Returns whether
-    /// the leader should send entries from an earlier index; answers to old messages are ignored.
+    /// Records that an AppendEntries is in flight.
+    pub(super) fn record_sent(&mut self, sent: InFlight) {
+        match &mut self.state {
+            ProgressState::Probe { waiting } => *waiting = Some(sent),
+            // The logs match, so the leader expects success and moves on without waiting (dissertation, §10.2.2).
+            ProgressState::Replicate(window) => {
+                window.push(sent);
+                self.next = sent.last.next();
+            }
+            ProgressState::Snapshot { .. } => {}
+        }
+    }
+
+    /// The follower's log matches up to `index`. Ends a probe or a snapshot transfer if this is the answer that it was
+    /// waiting for. Returns whether `matchIndex` has increased.
+    pub(super) fn acknowledge(&mut self, index: LogIndex) -> bool {
+        // Answers can arrive out of order, so an old one must not lower either index.
+        let has_advanced = index > self.matched;
+        self.matched = self.matched.max(index);
+        self.next = self.next.max(self.matched.next());
+
+        match &mut self.state {
+            ProgressState::Replicate(window) => window.free(index),
+            ProgressState::Probe { waiting } => {
+                // An answer to an earlier message leaves open whether the logs match just before `next`.
+                let has_found_match = self.next == self.matched.next();
+                if has_found_match {
+                    let probe = *waiting;
+                    self.start_replicating();
+                    // The probe may carry later entries that are still in flight. They need not be sent twice.
+                    if let Some(probe) = probe
+                        && probe.last > self.matched
+                    {
+                        self.record_sent(probe);
+                    }
+                }
+            }
+            ProgressState::Snapshot { snapshot, .. } => {
+                if self.matched >= snapshot.index {
+                    self.start_replicating();
+                }
+            }
+        }
+        has_advanced
+    }
+
+    /// The follower has no entry at `prev`, or one of another term, and `may_match` is the last entry at which the logs
+    /// may match. Lowers `nextIndex` and returns true, unless the rejection is out of date.
     pub(super) fn reject(&mut self, prev: LogIndex, may_match: LogIndex) -> bool {
-        let is_current = match self.state {
+        let answers_current_attempt = match self.state {
+            // Only the answer to the latest probe counts, or each duplicate would move `next` and send a probe again.
             ProgressState::Probe { .. } => prev == self.next.prev(),
             ProgressState::Replicate(_) => true,
             ProgressState::Snapshot { .. } => false,
         };
-        if !is_current || prev <= self.matched {
+        let has_matched_since = prev <= self.matched;
+        if !answers_current_attempt || has_matched_since {
             return false;
         }
-        self.next = may_match.next().min(prev).max(self.matched.next());
+        // Whatever the hint says, go back at least one entry, but not into the part that is known to match.
+        self.next = may_match.next().clamp(self.matched.next(), prev);
         self.state = ProgressState::Probe { waiting: None };
         true
     }
 
-    /// The follower's log ended with entry `last` when it answered a message of `round`. If entries from earlier rounds
-    /// are not in its log, they were lost: returns true and starts to probe.
-    pub(super) fn probe_if_lost(&mut self, last: LogIndex, round: u64) -> bool {
+    /// Whether entries were lost: they were sent before `round`, but the follower's log still ended before them, with
+    /// `follower_last`, when it answered a message of that round.
+    pub(super) fn has_lost_entries(&self, follower_last: LogIndex, round: u64) -> bool {
         let ProgressState::Replicate(window) = &self.state else { return false };
-        let is_lost = window.sent.iter().any(|sent| sent.last > last && sent.round < round);
-        if is_lost {
-            self.start_probe();
-        }
-        is_lost
+        window.sent.iter().any(|sent| sent.round < round && sent.last > follower_last)
     }
 
-    /// Without the option `early_probe`: if a message is still unanswered four rounds later, returns true and starts to
-    /// probe.
-    pub(super) fn probe_if_overdue(&mut self, round: u64) -> bool {
+    /// Whether entries are still unacknowledged although the follower has answered `round`, which is much later.
+    pub(super) fn has_overdue_entries(&self, round: u64) -> bool {
         let ProgressState::Replicate(window) = &self.state else { return false };
-        let is_overdue = window.sent.iter().any(|sent| sent.round + 4 <= round);
-        if is_overdue {
-            self.start_probe();
-        }
-        is_overdue
+        window.sent.iter().any(|sent| sent.round + ROUNDS_UNTIL_OVERDUE <= round)
     }
 
-    /// Starts again after the last entry that is known to match.
+    /// Streams entries from the first one that the follower lacks.
+    fn start_replicating(&mut self) {
+        self.next = self.matched.next();
+        self.state = ProgressState::Replicate(InFlightWindow::default());
+    }
+
+    /// Forgets what is in flight, and starts again after the last entry that is known to match.
     pub(super) fn start_probe(&mut self) {
         self.next = self.matched.next();
         self.state = ProgressState::Probe { waiting: None };
     }
 
-    /// The follower's log ended with `last` when it answered a heartbeat, or something later. If it has entries that
-    /// were sent before that heartbeat and has not acknowledged them, its answer was lost, or its disk is slow. Returns
-    /// the last such entry, once for each heartbeat.
-    pub(super) fn unacknowledged(&mut self, last: LogIndex, heartbeat_round: u64) -> Option<LogIndex> {
+    /// The last entry that was sent before `heartbeat_round` and is in the follower's log, which ends with
+    /// `follower_last`, but is still unacknowledged. Either the answer was lost or the follower's disk is slow.
+    ///
+    /// The entries then count as sent in `heartbeat_round`, so that they are returned only once per heartbeat.
+    pub(super) fn take_unacknowledged(&mut self, follower_last: LogIndex, heartbeat_round: u64) -> Option<LogIndex> {
         let ProgressState::Replicate(window) = &mut self.state else { return None };
-        let mut index = None;
-        for sent in window.sent.iter_mut().take_while(|sent| sent.last <= last && sent.round < heartbeat_round) {
+        let mut last_unacknowledged = None;
+        for sent in &mut window.sent {
+            let has_arrived = sent.last <= follower_last;
+            let is_before_heartbeat = sent.round < heartbeat_round;
+            if !has_arrived || !is_before_heartbeat {
+                break;
+            }
             sent.round = heartbeat_round;
-            index = Some(sent.last);
+            last_unacknowledged = Some(sent.last);
         }
-        index
+        last_unacknowledged
     }
 
     /// The name of the state, as the page shows it.
@@ -289,14 +331,15 @@ mod tests {
         let mut peer = replicating(3, 7);
         let ProgressState::Replicate(window) = &mut peer.state else { unreachable!("it replicates") };
         window.push(InFlight { last: LogIndex(6), bytes: 1, round: 5 });
-        assert!(!peer.probe_if_lost(LogIndex(6), 6), "the entries arrived, but are not on disk yet");
-        assert!(!peer.probe_if_lost(LogIndex(3), 5), "the answer may be older than the entries");
-        assert_eq!(peer.clone().unacknowledged(LogIndex(6), 5), None, "the answer may be in flight");
-        assert_eq!(peer.clone().unacknowledged(LogIndex(5), 6), None, "the entries themselves are lost");
+        assert!(!peer.has_lost_entries(LogIndex(6), 6), "the entries arrived, but are not on disk yet");
+        assert!(!peer.has_lost_entries(LogIndex(3), 5), "the answer may be older than the entries");
+        assert_eq!(peer.clone().take_unacknowledged(LogIndex(6), 5), None, "the answer may be in flight");
+        assert_eq!(peer.clone().take_unacknowledged(LogIndex(5), 6), None, "the entries themselves are lost");
         let mut asked = peer.clone();
-        let answers = [6, 6, 7].map(|round| asked.unacknowledged(LogIndex(6), round));
+        let answers = [6, 6, 7].map(|round| asked.take_unacknowledged(LogIndex(6), round));
         assert_eq!(answers, [Some(LogIndex(6)), None, Some(LogIndex(6))], "once for each heartbeat");
-        assert!(peer.probe_if_lost(LogIndex(3), 6));
+        assert!(peer.has_lost_entries(LogIndex(3), 6));
+        peer.start_probe();
         assert_eq!((peer.state_name(), peer.next), ("probe", LogIndex(4)));
     }
 
@@ -305,7 +348,7 @@ mod tests {
         let base = Base { index: LogIndex(6), ..Base::default() };
         let snapshot = Arc::new(Snapshot::new(base, Members::first(3), Arc::new([])));
         let mut peer = Progress::new(LogIndex(7));
-        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent: true };
+        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: true };
         assert!(peer.acknowledge(LogIndex(4)));
         assert!(!peer.reject(LogIndex(6), LogIndex(2)), "an answer from before the snapshot");
         assert_eq!(peer.state_name(), "snapshot");

@@ -20,28 +20,32 @@
 use std::sync::Arc;
 
 use crate::kv::{Read, Request};
-use crate::protocol::{After, Answer};
-use crate::quorum::VoteResult;
+use crate::protocol::Answer;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::heartbeat::RoundFor;
-use crate::raft::state::{FollowerRead, Leader, LeaderRead, Lease, Reader, Role};
-use crate::raft::{Config, Message, Note, Out, Raft, Timer};
+use crate::raft::state::{FollowerRead, LEASE_TIMERS, Leader, LeaderRead, Lease, Reader, Role};
+use crate::raft::{Config, Message, NO_WAIT, Note, Out, Raft};
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Spread};
 
 impl Config {
-    /// The length of a lease on the leader's clock. Followers withhold their votes for the minimum election timeout. So
-    /// the lease is shorter than that, even if the leader's clock is as slow and a follower's clock as fast as allowed.
-    fn lease(&self) -> Span {
+    /// The length of a lease on the leader's clock: `minimum election timeout * (1 - drift) / (1 + drift)`.
+    ///
+    /// Followers withhold their votes for the minimum election timeout. The lease must end before that, even if the
+    /// leader's clock is as slow and a follower's clock as fast as the drift bound allows.
+    fn lease_duration(&self) -> Span {
+        /// The rate of a clock without drift, in parts per million.
+        const EXACT_RATE: u64 = 1_000_000;
         let drift = if self.has_bug(RaftBug::LeaseWithoutDriftBound) { 0 } else { u64::from(self.drift_bound.ppm()) };
-        let million = 1_000_000;
-        Span(self.election.min.0.saturating_mul(million - drift.min(million)) / (million + drift))
+        let slowest_rate = EXACT_RATE.saturating_sub(drift);
+        let fastest_rate = EXACT_RATE + drift;
+        Span(self.election.min.0.saturating_mul(slowest_rate) / fastest_rate)
     }
 }
 
 impl Reader {
-    /// The client's request: its client and number.
-    fn origin(&self) -> Option<(ClientId, u64)> {
+    /// The client that wants the read, and the number of its request.
+    pub(super) fn origin(&self) -> Option<(ClientId, u64)> {
         match self {
             Reader::Client(request) => request.origin,
             Reader::Follower(_, origin) => Some(*origin),
@@ -50,6 +54,11 @@ impl Reader {
 }
 
 impl LeaderRead {
+    /// Whether a majority for `round` confirms this read: its own round has started, and no later than `round`.
+    fn is_confirmed_by(&self, round: u64) -> bool {
+        self.round.is_some_and(|own| own <= round)
+    }
+
     /// The request, if a client of this node waits for the answer.
     pub(super) fn into_client_request(self) -> Option<Arc<Request>> {
         if let Reader::Client(request) = self.reader { Some(request) } else { None }
@@ -57,7 +66,7 @@ impl LeaderRead {
 }
 
 impl Raft {
-    /// Handles a `get` that needs no entry in the log.
+    /// Handles a `get` that needs no entry in the log, in the way that the request or else the configuration asks for.
     pub(super) fn handle_read(
         &mut self,
         config: &Config,
@@ -65,127 +74,131 @@ impl Raft {
         forwarded_by: Option<NodeId>,
         out: Out<'_>,
     ) {
-        let read = request.read.unwrap_or(config.reads);
-        let leader = self.leader();
-        match read {
-            Read::Log | Read::Index | Read::Lease if config.has_bug(RaftBug::LocalRead) && self.is_leader() => {
-                self.answer_read(request, if read == Read::Log { Read::Index } else { read }, out);
+        let how = request.read.unwrap_or(config.reads);
+        if how == Read::Local {
+            return self.answer_read(request, how, out);
+        }
+
+        // Any other read needs the leader: for the whole request, or with `Read::Follower` only for the read index.
+        let Role::Leader(leader) = &self.role else {
+            if how != Read::Follower {
+                return self.forward_or_redirect(config, request, forwarded_by, out);
             }
-            Read::Local => self.answer_read(request, read, out),
-            Read::Follower if !self.is_leader() => match (leader, request.origin) {
+            return match (self.leader(), request.origin) {
                 (Some(leader), Some(origin)) => self.request_read_index(leader, request, origin, out),
                 _ => self.redirect(request, None, out),
-            },
-            _ if !self.is_leader() => self.forward_or_redirect(config, request, forwarded_by, out),
-            Read::Lease
-                if self.knows_committed(config) && self.as_leader().is_some_and(|leader| leader.has_lease()) =>
-            {
-                self.answer_read(request, read, out);
-            }
-            _ => self.queue_read(config, Reader::Client(request.clone()), out),
+            };
+        };
+
+        if config.has_bug(RaftBug::LocalRead) && how != Read::Follower {
+            let reported_as = if how == Read::Log { Read::Index } else { how };
+            return self.answer_read(request, reported_as, out);
+        }
+        // A lease rules out a newer leader, but a new leader may still not know what its predecessors have committed.
+        let may_use_lease = how == Read::Lease && self.knows_all_committed(config) && leader.has_lease();
+        if may_use_lease {
+            self.answer_read(request, how, out);
+        } else {
+            self.queue_read(config, Reader::Client(request.clone()), out);
         }
     }
 
-    /// Whether this leader knows all committed entries.
-    fn knows_committed(&self, config: &Config) -> bool {
+    /// Whether this leader's `commitIndex` covers everything that earlier leaders have committed. Its log has those
+    /// entries, but it learns which they are only by committing one of its own term (§8). A read before that could miss
+    /// a completed write.
+    fn knows_all_committed(&self, config: &Config) -> bool {
         self.has_committed_in_term() || config.has_bug(RaftBug::ReadIndexBeforeOwnTermCommit)
     }
 
-    /// Adds a read to the next round.
+    /// Adds a read to the next round. A round that is in progress began before the read arrived, and so cannot show
+    /// that this node still led at that time.
     fn queue_read(&mut self, config: &Config, reader: Reader, out: Out<'_>) {
         let index = self.commit;
-        let knows_committed = self.knows_committed(config);
+        let must_commit_first = !self.knows_all_committed(config);
         let Some(leader) = self.as_leader() else { return };
-        if let (Reader::Client(request), false) = (&reader, knows_committed) {
+        if must_commit_first && let Reader::Client(request) = &reader {
             out.note(Note::ReadDelayed { request: request.clone() });
         }
         // A retry replaces the first attempt.
-        let origin = reader.origin();
-        leader.reads.retain(|read| origin.is_none() || read.reader.origin() != origin);
+        if let Some(origin) = reader.origin() {
+            leader.reads.retain(|read| read.reader.origin() != Some(origin));
+        }
         leader.reads.push_back(LeaderRead { reader, round: None, index });
         self.start_read_round(config, out);
     }
 
-    /// Starts a round for all waiting reads, unless one is already in progress. A leader that has not committed an
-    /// entry of its own term must do that first: only then does it know all committed entries (§6.4, step 1).
+    /// Starts a round for all waiting reads if it can (dissertation, §6.4). It is called again after each commit and
+    /// each confirmed round, the two things that it may have to wait for.
     pub(super) fn start_read_round(&mut self, config: &Config, out: Out<'_>) {
-        let knows_committed = self.knows_committed(config);
-        let commit = self.commit;
-        let me = self.id;
         let has_reads = self.as_leader().is_some_and(|leader| !leader.reads.is_empty());
-        if !knows_committed && has_reads && self.log.last_term() < self.term {
-            // There is no entry of this term to commit, so the leader appends one.
-            let batch = self.append_noop(out);
-            return self.replicate_to_all(config, &batch, out);
-        }
-        let Some(leader) = self.as_leader() else { return };
-        let confirmed = leader.confirmed_round;
-        let next = leader.round + 1;
-        let in_progress = leader.reads.iter().any(|read| read.round.is_some_and(|round| round > confirmed));
-        if !knows_committed || in_progress || leader.reads.is_empty() {
+        if !has_reads {
             return;
         }
+
+        // Step 1: commit an entry of this term. Without `noop` there may be none, and the reads would wait for a write.
+        if !self.knows_all_committed(config) {
+            let has_own_entry = self.log.last_term() >= self.term;
+            if !has_own_entry {
+                let batch = self.append_noop(out);
+                self.replicate_to_all(config, &batch, out);
+            }
+            return;
+        }
+
+        // One round at a time, so that all reads that arrive in the meantime share the next one.
+        let Role::Leader(leader) = &mut self.role else { return };
+        let awaits_answers = |read: &LeaderRead| read.round.is_some_and(|round| round > leader.confirmed_round);
+        if leader.reads.iter().any(awaits_answers) {
+            return;
+        }
+
+        // Step 2: save the commit index as the read index.
+        let next_round = leader.round + 1;
         for read in &mut leader.reads {
+            read.round = Some(next_round);
+            read.index = self.commit;
             if config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller)
                 && let Some((client, _)) = read.reader.origin()
             {
-                leader.acks_by_client.begin_round(next, client);
+                leader.acks_by_client.begin_round(next_round, client);
             }
-            read.round = Some(next);
-            read.index = commit;
         }
-        let reads = leader.reads.len() as u64;
-        out.note(Note::ReadRoundStarted { round: next, reads });
+
+        // Step 3: ask a majority whether this node still leads. `answer_confirmed_reads` continues from there.
+        out.note(Note::ReadRoundStarted { round: next_round, reads: leader.reads.len() as u64 });
         self.start_round(config, RoundFor::Reads, out);
-        // The only voter of a cluster is a majority by itself.
-        self.record_answer(config, me, 0, out);
+        self.record_own_answer(config, out);
     }
 
-    /// Whether a read waits at this leader that the answers to `round` would confirm.
+    /// Whether the read with this client and number waits at this leader, and the answers to `round` would confirm it.
     pub(super) fn confirms_read(&self, round: u64, origin: (ClientId, u64)) -> bool {
-        let waits =
-            |read: &LeaderRead| read.reader.origin() == Some(origin) && read.round.is_some_and(|own| own <= round);
-        matches!(&self.role, Role::Leader(leader) if leader.reads.iter().any(waits))
+        let Role::Leader(leader) = &self.role else { return false };
+        leader.reads.iter().any(|read| read.reader.origin() == Some(origin) && read.is_confirmed_by(round))
     }
 
-    /// Answers the reads whose round is confirmed.
+    /// Answers the reads whose round a majority has confirmed, and starts a round for those that have arrived since.
     pub(super) fn answer_confirmed_reads(&mut self, config: &Config, out: Out<'_>) {
-        let term = self.term;
         let Some(leader) = self.as_leader() else { return };
-        let confirmed = leader.confirmed_round;
-        let ready = leader.reads.iter().take_while(|read| read.round.is_some_and(|round| round <= confirmed)).count();
-        for read in leader.reads.drain(..ready).collect::<Vec<_>>() {
-            if config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller)
-                && let (Some(leader), Some((client, _))) = (self.as_leader(), read.reader.origin())
-            {
+        // Reads are queued in order of arrival, so the confirmed ones are at the front.
+        let count = leader.reads.iter().take_while(|read| read.is_confirmed_by(leader.confirmed_round)).count();
+        let confirmed_reads: Vec<LeaderRead> = leader.reads.drain(..count).collect();
+        if config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller) {
+            for (client, _) in confirmed_reads.iter().filter_map(|read| read.reader.origin()) {
                 leader.acks_by_client.clear(client);
             }
+        }
+
+        for read in confirmed_reads {
             match read.reader {
+                // A node applies entries as soon as they are committed, so the leader has reached the read index.
                 Reader::Client(request) => self.answer_read(&request, Read::Index, out),
-                Reader::Follower(to, request) => {
-                    let message = Message::ReadIndexReply { term, request, index: read.index };
-                    self.send_as_leader(config, to, message, out);
+                Reader::Follower(follower, request) => {
+                    let reply = Message::ReadIndexReply { term: self.term, request, index: read.index };
+                    self.send_as_leader(config, follower, reply, out);
                 }
             }
         }
         self.start_read_round(config, out);
-    }
-
-    /// Injected bug: counts any answer of a follower for the current read of each client whose earlier read started the
-    /// answered round.
-    pub(super) fn count_acks_by_client(&mut self, config: &Config, from: NodeId, round: u64, out: Out<'_>) {
-        let members = *self.members();
-        let me = self.id;
-        let Some(leader) = self.as_leader() else { return };
-        leader.acks_by_client.record_ack(from, round);
-        for read in leader.reads.iter_mut().filter(|read| read.round.is_some()) {
-            let origin = read.reader.origin();
-            let acks = origin.map_or(NodeSet::EMPTY, |(client, _)| leader.acks_by_client.acks(client));
-            if members.vote_result(acks.with(me), NodeSet::EMPTY) == VoteResult::Won {
-                read.round = Some(leader.confirmed_round);
-            }
-        }
-        self.answer_confirmed_reads(config, out);
     }
 
     /// Answers a read from this node's state machine.
@@ -194,7 +207,7 @@ impl Raft {
         let Some(key) = request.command.key() else { return };
         let outcome = self.state_machine.store.get(key);
         out.note(Note::ReadAnswered { request: request.clone(), how, index: self.applied, outcome: outcome.clone() });
-        out.reply_after(request, Answer::Done(outcome), After::Write(0));
+        out.reply_after(request, Answer::Done(outcome), NO_WAIT);
     }
 }
 
@@ -203,10 +216,11 @@ impl Raft {
     /// Asks the leader for the read index of a client's request.
     fn request_read_index(&mut self, leader: NodeId, request: &Arc<Request>, origin: (ClientId, u64), out: Out<'_>) {
         // A client waits for one request at a time, so it has given up the earlier one.
-        self.follower_reads.retain(|read| read.request.origin.is_none_or(|(client, _)| client != origin.0));
+        let (client, _) = origin;
+        self.follower_reads.retain(|read| read.request.origin.is_none_or(|(other, _)| other != client));
         self.follower_reads.push(FollowerRead { request: request.clone(), index: None });
         out.note(Note::ReadIndexRequested { leader, request: request.clone() });
-        out.send_after(leader, Message::ReadIndex { term: self.term, request: origin }, After::Write(0));
+        out.send_after(leader, Message::ReadIndex { term: self.term, request: origin }, NO_WAIT);
     }
 
     /// Asks a new leader for the read indexes that the previous one has not sent.
@@ -214,7 +228,7 @@ impl Raft {
         let Some(leader) = self.leader() else { return };
         for read in self.follower_reads.iter().filter(|read| read.index.is_none()) {
             let Some(request) = read.request.origin else { continue };
-            out.send_after(leader, Message::ReadIndex { term: self.term, request }, After::Write(0));
+            out.send_after(leader, Message::ReadIndex { term: self.term, request }, NO_WAIT);
         }
     }
 
@@ -240,33 +254,39 @@ impl Raft {
         }
         let applied = self.applied;
         let is_ready = |read: &FollowerRead| read.index.is_some_and(|index| index <= applied);
-        let (ready, rest) = std::mem::take(&mut self.follower_reads).into_iter().partition(is_ready);
-        self.follower_reads = rest;
-        ready.iter().for_each(|read| self.answer_read(&read.request, Read::Follower, out));
+        let (ready, waiting) = std::mem::take(&mut self.follower_reads).into_iter().partition(is_ready);
+        self.follower_reads = waiting;
+        for read in ready {
+            self.answer_read(&read.request, Read::Follower, out);
+        }
     }
 }
 
 /// Leader leases.
 impl Raft {
-    /// Starts the time of a new lease. It is held once a majority has answered the current round. While one lease is
-    /// held, the other one is requested, so that a leader with a majority always has one.
+    /// Starts the clock of a new lease, which is held once a majority has answered the current round. There are two
+    /// slots so that the leader can request the next lease while it still holds the last one.
     pub(super) fn request_lease(&mut self, config: &Config, out: Out<'_>) {
-        let Some(Leader { leases, round, sent_timeout_now, .. }) = self.as_leader() else { return };
-        if config.reads != Read::Lease || !config.withhold_votes || *sent_timeout_now {
+        let Some(leader) = self.as_leader() else { return };
+        // A lease rests on followers that withhold their votes, and they do not withhold them from a chosen successor.
+        let can_rely_on_followers = config.withhold_votes && !leader.sent_timeout_now;
+        if config.reads != Read::Lease || !can_rely_on_followers {
             return;
         }
-        let slot = match leases {
+        let slot = match leader.leases {
             [Lease::None, _] => 0,
             [_, Lease::None] => 1,
-            // Replace the older one.
-            [Lease::Held(one), Lease::Held(other)] => usize::from(one > other),
+            // Both are held: replace the one of the earlier round, which ends first.
+            [Lease::Held(first), Lease::Held(second)] if first <= second => 0,
+            [Lease::Held(_), Lease::Held(_)] => 1,
+            // A request is still waiting for its majority.
             _ => return,
         };
-        leases[slot] = Lease::Requested(*round);
-        out.arm([Timer::LeaseA, Timer::LeaseB][slot], Spread::exactly(config.lease()));
+        leader.leases[slot] = Lease::Requested(leader.round);
+        out.arm(LEASE_TIMERS[slot], Spread::exactly(config.lease_duration()));
     }
 
-    /// The time of a lease is over.
+    /// The time of the lease in this slot of [`Leader::leases`] is over.
     pub(super) fn end_lease(&mut self, slot: usize, out: Out<'_>) {
         let Some(leader) = self.as_leader() else { return };
         let had_lease = leader.has_lease();
@@ -297,5 +317,28 @@ impl Leader {
     /// Whether a majority currently votes for no other node.
     pub(super) fn has_lease(&self) -> bool {
         !self.sent_timeout_now && self.leases.iter().any(|lease| matches!(lease, Lease::Held(_)))
+    }
+}
+
+/// The injected bug `read_index_acks_keyed_by_caller`. None of this runs in a correct node.
+impl Raft {
+    /// Counts an answer to `round` for the clients whose reads started that round, and answers each client's *current*
+    /// read once it has a majority. So a late answer for an earlier read confirms a later one.
+    pub(super) fn count_acks_by_client(&mut self, config: &Config, from: NodeId, round: u64, out: Out<'_>) {
+        let members = *self.members();
+        let me = self.id;
+        let Some(leader) = self.as_leader() else { return };
+        leader.acks_by_client.record_ack(from, round);
+        for read in leader.reads.iter_mut().filter(|read| read.round.is_some()) {
+            let acks = match read.reader.origin() {
+                Some((client, _)) => leader.acks_by_client.acks(client),
+                None => NodeSet::EMPTY,
+            };
+            if members.is_majority(acks.with(me)) {
+                // This makes the read look confirmed to `answer_confirmed_reads`.
+                read.round = Some(leader.confirmed_round);
+            }
+        }
+        self.answer_confirmed_reads(config, out);
     }
 }

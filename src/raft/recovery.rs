@@ -10,37 +10,47 @@
 //! If the other nodes return, there are two clusters. etcd calls this `--force-new-cluster`.
 
 use crate::protocol::{Refusal, refusal};
+use crate::raft::membership::MembersSince;
 use crate::raft::{Config, Content, Members, Note, Out, Raft};
 use crate::types::NodeSet;
 
 impl Raft {
-    /// Why this leader cannot cancel the current membership change.
+    /// Checks that this leader can cancel the latest membership change. That is safe only for an uncommitted change of
+    /// its own term; the top of this file has the argument.
     pub(super) fn check_cancel(&self) -> Result<(), Refusal> {
-        let (at, now) = self.membership.last();
-        if *at <= self.commit {
-            return Err(match now.is_joint() {
-                true => {
-                    refusal!("change-committed"(index = at), "entry {index}, `{}`, is committed: expected `leave`", now)
-                }
-                false => refusal!("no-change-pending"(), "no change is under way"),
-            });
-        }
-        let started = self.log.term_at(*at).unwrap_or_default();
-        if started != self.term {
+        let MembersSince { index, members } = self.membership.last();
+        let is_committed = *index <= self.commit;
+        if is_committed && members.is_joint() {
             return Err(refusal!(
-                "change-of-earlier-term"(term = started),
+                "change-committed"(index),
+                "entry {index}, `{}`, is committed: expected `leave`",
+                members
+            ));
+        }
+        if is_committed {
+            return Err(refusal!("no-change-pending"(), "no change is under way"));
+        }
+
+        let term_of_change = self.log.term_at(*index).unwrap_or_default();
+        if term_of_change != self.term {
+            return Err(refusal!(
+                "change-of-earlier-term"(term = term_of_change),
                 "the change began in term {term}: since then another leader may have gone on with it"
             ));
         }
-        let before = self.membership.previous().copied().unwrap_or_default();
-        let is_cancelling = before.is_joint() && before.outgoing == now.voters;
-        if is_cancelling || self.membership.count_after(self.commit) > 1 {
-            Err(refusal!("already-cancelling"(), "the change is being cancelled already"))
-        } else if before.is_joint() {
-            Err(refusal!("change-agreed"(), "both sides have agreed to the change already"))
-        } else {
-            Ok(())
+
+        // Either of these shows that the latest entry is itself a cancellation.
+        let previous = self.membership.previous().copied().unwrap_or_default();
+        let returns_to_old_voters = previous.is_joint() && previous.outgoing == members.voters;
+        let follows_uncommitted_change = self.membership.count_after(self.commit) > 1;
+        if returns_to_old_voters || follows_uncommitted_change {
+            return Err(refusal!("already-cancelling"(), "the change is being cancelled already"));
         }
+        // The latest entry only ends a joint configuration that is committed, so it is too late to go back.
+        if previous.is_joint() {
+            return Err(refusal!("change-agreed"(), "both sides have agreed to the change already"));
+        }
+        Ok(())
     }
 
     /// Returns to the members before an uncommitted change.
@@ -64,20 +74,23 @@ impl Raft {
     pub(super) fn force_new_cluster(&mut self, config: &Config, out: Out<'_>) {
         let members = self.only_this_node();
         let index = self.log.last_index().next();
+        // This comes first, so that `become_leader` starts from the new members.
+        self.membership.push(index, members);
+
         let must_take_over = !self.is_leader();
         if must_take_over {
+            // An election with one voter. It needs a new term, since the current one may already have a leader.
             self.term = self.term.next();
             self.vote = Some(self.id);
             self.persist_term_and_vote(config, out);
-        }
-        self.membership.push(index, members);
-        if must_take_over {
             out.note(Note::Elected { term: self.term, votes: 1, of: 1 });
             self.become_leader(out);
         }
         self.append_entry(Content::Members(members), out);
         out.note(Note::MembersChanged { index, members });
-        self.untold = NodeSet::EMPTY;
+
+        // Nodes that were removed earlier are not notified either.
+        self.non_members_to_notify = NodeSet::EMPTY;
         if let Some(leader) = self.as_leader() {
             leader.removed.clear();
         }

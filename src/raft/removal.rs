@@ -17,6 +17,7 @@ use std::cmp::Reverse;
 
 use crate::raft::bugs::RaftBug;
 use crate::raft::config::{IGNORE_OLD_ACKS, IGNORE_REMOVED, TELL_REMOVED};
+use crate::raft::membership::MembersSince;
 use crate::raft::progress::Progress;
 use crate::raft::state::{Leader, RemovedNode, Role};
 use crate::raft::{Config, Message, Note, Out, Raft};
@@ -27,15 +28,23 @@ const ROUNDS_AFTER_REMOVAL: u64 = 100;
 
 impl Leader {
     /// Sends the log to these nodes until they know that the entry at `index` is committed.
-    pub(super) fn start_telling(&mut self, nodes: NodeSet, index: LogIndex) {
+    pub(super) fn start_notifying(&mut self, nodes: NodeSet, index: LogIndex) {
         let until_round = self.round + ROUNDS_AFTER_REMOVAL;
         self.removed.extend(nodes.iter().map(|node| RemovedNode { node, index, until_round }));
     }
 
-    /// Called when a node is added. If this leader has sent it anything before, only answers to later messages count.
-    pub(super) fn disown_earlier_answers(&mut self, config: &Config, node: NodeId) {
-        let is_on = config.follows(IGNORE_OLD_ACKS) && !config.has_bug(RaftBug::LateAckAfterRejoin);
-        if is_on && self.progress.get(node.index()).is_some_and(Progress::was_contacted) {
+    /// Stops sending to the removed nodes that have not answered for [`ROUNDS_AFTER_REMOVAL`], since they may be gone.
+    pub(super) fn give_up_on_silent_removed_nodes(&mut self) {
+        self.removed.retain(|removed| removed.until_round > self.round);
+    }
+
+    /// Invalidates the answers that `node` has already sent. Call it when the node is added, before its progress is
+    /// reset: it may have been a member before, and have acknowledged entries on a disk that has been wiped since.
+    pub(super) fn ignore_earlier_answers(&mut self, config: &Config, node: NodeId) {
+        let is_rule_on = config.follows(IGNORE_OLD_ACKS) && !config.has_bug(RaftBug::LateAckAfterRejoin);
+        let may_have_answered = self.progress.get(node.index()).is_some_and(Progress::was_contacted);
+        if is_rule_on && may_have_answered {
+            // Each answer repeats the round of its request, so a new round separates old answers from new ones.
             self.round += 1;
             self.rejoined.insert(node, self.round);
         }
@@ -48,64 +57,82 @@ impl Leader {
 }
 
 impl Raft {
-    /// Remembers those of `nodes` that are not members, and forgets the nodes that are members again.
-    pub(super) fn remember_untold(&mut self, nodes: NodeSet) {
-        self.untold = self.untold.or(nodes).minus(self.members().all()).without(self.id);
+    /// Remembers to notify those of `nodes` that are not members, and forgets the nodes that are members again.
+    pub(super) fn remember_non_members(&mut self, nodes: NodeSet) {
+        let known = self.non_members_to_notify.or(nodes);
+        self.non_members_to_notify = known.minus(self.members().all()).without(self.id);
     }
 
-    /// A new leader takes on the nodes that it has remembered. `next` is the index of its first own entry.
-    pub(super) fn start_telling_untold(&mut self, config: &Config, next: LogIndex) {
-        let untold = std::mem::take(&mut self.untold);
+    /// A new leader starts to send its log to the nodes from [`Raft::remember_non_members`], so that they learn of
+    /// their removal and stop campaigning.
+    pub(super) fn notify_remembered_non_members(&mut self, config: &Config, first_own_entry: LogIndex) {
+        let nodes = std::mem::take(&mut self.non_members_to_notify);
+        if !config.follows(TELL_REMOVED) {
+            return;
+        }
         let last = self.log.last_index();
-        let Some(leader) = self.as_leader().filter(|_| config.follows(TELL_REMOVED)) else { return };
-        untold.iter().for_each(|node| leader.reset_progress(node, next));
-        // The whole log, since a node may be a voter by an entry that only the new leader's own entry overwrites.
-        leader.start_telling(untold, last);
+        let Some(leader) = self.as_leader() else { return };
+        for node in nodes.iter() {
+            leader.reset_progress(node, first_own_entry);
+        }
+        // They need the whole log: a node may be a voter by an entry that only the new leader's own entry overwrites.
+        leader.start_notifying(nodes, last);
     }
 
     /// Whether an answer to `round` dates from before this leader added its sender again.
     pub(super) fn is_before_rejoin(&self, from: NodeId, round: u64) -> bool {
-        matches!(&self.role, Role::Leader(leader) if leader.rejoined.get(&from).is_some_and(|first| round < *first))
+        let Role::Leader(leader) = &self.role else { return false };
+        leader.rejoined.get(&from).is_some_and(|first_valid_round| round < *first_valid_round)
     }
 
-    /// A removed node that answers gets as much time as it needs.
-    pub(super) fn extend_telling(&mut self, config: &Config, from: NodeId) {
-        let Some(leader) = self.as_leader().filter(|_| config.follows(TELL_REMOVED)) else { return };
+    /// If `from` is a removed node, postpones the round in which the leader gives up on it. It has just answered, so it
+    /// is alive and gets as much time as it needs to catch up.
+    pub(super) fn extend_time_if_removed(&mut self, config: &Config, from: NodeId) {
+        if !config.follows(TELL_REMOVED) {
+            return;
+        }
+        let Some(leader) = self.as_leader() else { return };
         if let Some(removed) = leader.removed.iter_mut().find(|removed| removed.node == from) {
             removed.until_round = leader.round + ROUNDS_AFTER_REMOVAL;
         }
     }
 
-    /// Stops sending to a removed node once it has the entry that removes it. A last heartbeat tells it that the entry
-    /// is committed.
+    /// If `from` is a removed node, stops sending to it once it has the entry that removes it and that entry is
+    /// committed. A last heartbeat tells it so.
     pub(super) fn release_removed_node(&mut self, config: &Config, from: NodeId, out: Out<'_>) {
-        let commit = self.commit;
-        // A heartbeat that starts at a compacted entry commits nothing.
-        let base = if config.follows(TELL_REMOVED) { self.log.base().index } else { LogIndex::ZERO };
-        let Some(leader) = self.as_leader() else { return };
-        let Some(place) = leader.removed.iter().position(|removed| removed.node == from) else { return };
-        let index = leader.removed[place].index;
-        if index <= commit && leader.matched(from) >= index.max(base) {
-            leader.removed.remove(place);
+        let Role::Leader(leader) = &mut self.role else { return };
+        let Some(position) = leader.removed.iter().position(|removed| removed.node == from) else { return };
+        let removal = leader.removed[position].index;
+        let mut must_have = removal;
+        if config.follows(TELL_REMOVED) {
+            // A heartbeat that starts at a compacted entry commits nothing, so the node must be past those.
+            must_have = must_have.max(self.log.base().index);
+        }
+        if removal <= self.commit && leader.matched(from) >= must_have {
+            leader.removed.remove(position);
             self.send_heartbeat(config, from, out);
         }
     }
 
     /// Tells the removed nodes what is committed, so that they do not compete with the successor. The message follows
     /// the entries in flight, because the leader cannot wait for their answers.
-    fn tell_before_retiring(&mut self, config: &Config, out: Out<'_>) {
-        let Some(leader) = self.as_leader().filter(|_| config.follows(TELL_REMOVED)) else { return };
+    fn notify_before_retiring(&mut self, config: &Config, out: Out<'_>) {
+        if !config.follows(TELL_REMOVED) {
+            return;
+        }
+        let Some(leader) = self.as_leader() else { return };
         for node in leader.removed_nodes().iter() {
-            if let Some(peer) = self.as_leader().and_then(|leader| leader.progress.get(node.index())) {
+            if let Some(peer) = self.progress_mut(node) {
                 let last_sent = peer.next.prev();
                 self.send_empty_append(config, node, last_sent, out);
             }
         }
     }
 
-    /// Whether the sender is no member, and `withhold_votes` is to keep its term from this node.
-    pub(super) fn shuts_out(&self, config: &Config, from: NodeId) -> bool {
-        config.withhold_votes && config.follows(IGNORE_REMOVED) && !self.members().all().contains(from)
+    /// Whether `from` is not a member, and the options say that the term of such a node must not depose the leader.
+    pub(super) fn is_ignored_non_member(&self, config: &Config, from: NodeId) -> bool {
+        let ignores_non_members = config.withhold_votes && config.follows(IGNORE_REMOVED);
+        ignores_non_members && !self.members().all().contains(from)
     }
 
     /// Whether this node drops a message that would only bring it the later term of a removed node. A node that is
@@ -119,36 +146,49 @@ impl Raft {
                 | Message::InstallSnapshot(_)
                 | Message::TimeoutNow { .. }
         );
-        message.term() > self.term && !leads_or_campaigns && self.shuts_out(config, from)
+        message.term() > self.term && !leads_or_campaigns && self.is_ignored_non_member(config, from)
     }
 
-    /// Called after `commitIndex` rose from `old_commit`. A leader that is no longer a voter steps down once that
-    /// change is committed, and asks the most up-to-date voter to take over (§6; dissertation, §4.2.2). A follower that
-    /// is no longer a member stops campaigning.
+    /// Acts on a committed membership change that takes this node's vote away (§6; dissertation, §4.2.2): a leader
+    /// steps down, and the node stops campaigning. Called after `commitIndex` has risen from `old_commit`.
     pub(super) fn step_down_if_removed(&mut self, config: &Config, old_commit: LogIndex, out: Out<'_>) {
+        let is_newly_committed = |index: LogIndex| old_commit < index && index <= self.commit;
+        // A leader reports that it retires instead.
         if let Some(index) = self.membership.removal_of(self.id)
-            && old_commit < index
-            && index <= self.commit
+            && is_newly_committed(index)
             && !self.is_leader()
         {
             out.note(Note::Removed { index });
         }
-        let (at, members) = *self.membership.last();
-        if at > self.commit || members.electorate().contains(self.id) {
+
+        // Until the change is committed, the cluster may still need this node as its leader.
+        let MembersSince { index, members } = *self.membership.last();
+        let has_lost_vote = index <= self.commit && !members.electorate().contains(self.id);
+        if !has_lost_vote {
             return;
         }
-        if let Some(leader) = self.as_leader() {
-            let up_to_date = |id: &NodeId| (leader.matched(*id), Reverse(*id));
-            let successor = members.electorate().iter().max_by_key(up_to_date);
-            out.note(Note::LeaderRetired { successor });
-            self.tell_before_retiring(config, out);
-            if let Some(successor) = successor {
-                self.send_timeout_now(config, successor, out);
-            }
-            self.become_follower(config, self.term, None, out);
-        } else if at > old_commit && !members.all().contains(self.id) {
+        // A voter that became a learner is still a member, and keeps following its leader.
+        let has_just_left = is_newly_committed(index) && !members.all().contains(self.id);
+        if self.is_leader() {
+            self.retire(config, members.electorate(), out);
+        } else if has_just_left {
             self.become_follower(config, self.term, None, out);
         }
+        // The node may no longer campaign, so this stops the timer.
         self.reset_election_timer(config, out);
+    }
+
+    /// Steps down as leader, and asks the most up-to-date of `voters` to take over. That spares the cluster an election
+    /// timeout without a leader.
+    fn retire(&mut self, config: &Config, voters: NodeSet, out: Out<'_>) {
+        let Some(leader) = self.as_leader() else { return };
+        // The lowest ID breaks a tie.
+        let successor = voters.iter().max_by_key(|id| (leader.matched(*id), Reverse(*id)));
+        out.note(Note::LeaderRetired { successor });
+        self.notify_before_retiring(config, out);
+        if let Some(successor) = successor {
+            self.send_timeout_now(config, successor, out);
+        }
+        self.become_follower(config, self.term, None, out);
     }
 }

@@ -9,16 +9,18 @@ use crate::kv::Request;
 use crate::raft::bugs::RaftBug;
 use crate::raft::config::EARLY_PROBE;
 use crate::raft::fired::fired;
+use crate::raft::heartbeat::RoundFor;
 use crate::raft::progress::{InFlight, ProgressState};
 use crate::raft::state::Role;
 use crate::raft::{AppendEntries, AppendResult, Config, Content, Entry, Message, Note, Out, Raft, Write};
-use crate::types::{LogIndex, NodeId, Span};
+use crate::types::{LogIndex, NodeId, Span, Term};
 
 /// Entries that were just appended to the leader's log.
 pub(super) struct Batch {
     /// The entry before them.
     pub after: LogIndex,
     pub entries: Arc<[Entry]>,
+    /// The total size of the entries.
     bytes: u64,
 }
 
@@ -28,10 +30,11 @@ impl Batch {
         LogIndex(self.after.0 + self.entries.len() as u64)
     }
 
-    /// Whether all entries fit in one AppendEntries.
+    /// Whether all entries fit in one AppendEntries. A single entry always does, or a large one could never be sent.
     fn fits(&self, config: &Config) -> bool {
         let count = self.entries.len() as u64;
-        count == 1 || count <= config.batch && self.bytes <= config.batch_bytes
+        let is_within_limits = count <= config.batch && self.bytes <= config.batch_bytes;
+        count == 1 || is_within_limits
     }
 }
 
@@ -41,7 +44,7 @@ impl Raft {
         self.append_entry(Content::Command { request: Request::noop(), session: None }, out)
     }
 
-    /// Appends an entry that no client has requested.
+    /// Appends an entry that no client has requested. Unlike a request, it is never refused because of its size.
     pub(super) fn append_entry(&mut self, content: Content, out: Out<'_>) -> Batch {
         if let Some(leader) = self.as_leader() {
             leader.uncommitted_own += content.bytes();
@@ -49,7 +52,8 @@ impl Raft {
         self.append_to_log(once(content), out)
     }
 
-    /// Appends entries of the current term to the leader's log, in one write.
+    /// Appends entries of the current term to the leader's log, in one write. The caller counts their size in
+    /// `uncommitted_own`, and replicates them.
     pub(super) fn append_to_log(&mut self, contents: impl Iterator<Item = Content>, out: Out<'_>) -> Batch {
         let term = self.term;
         let after = self.log.last_index();
@@ -60,7 +64,7 @@ impl Raft {
         Batch { after, bytes: entries.iter().map(Entry::bytes).sum(), entries }
     }
 
-    /// Sends each follower the entries that it is missing, as far as its window allows.
+    /// Sends each follower the entries that it is missing, as far as its window allows. `batch` was just appended.
     pub(super) fn replicate_to_all(&mut self, config: &Config, batch: &Batch, out: Out<'_>) {
         for peer in self.replication_targets() {
             self.send_missing_entries(config, peer, Some(batch), out);
@@ -72,161 +76,201 @@ impl Raft {
         self.send_missing_entries(config, to, None, out);
     }
 
+    /// Sends AppendEntries while `last log index >= nextIndex` (Figure 2, Rules for Leaders) and flow control allows.
     fn send_missing_entries(&mut self, config: &Config, to: NodeId, batch: Option<&Batch>, out: Out<'_>) {
         let last = self.log.last_index();
-        loop {
-            let Role::Leader(leader) = &self.role else { return };
-            let Some(peer) = leader.progress.get(to.index()) else { return };
-            let may_send = match &peer.state {
-                // A probe without entries does not delay the first entries.
-                ProgressState::Probe { waiting } => waiting.is_none_or(|sent| sent.last < peer.next),
-                ProgressState::Replicate(window) => !window.is_full(config),
-                ProgressState::Snapshot { .. } => false,
-            };
-            if !may_send || peer.next > last || !self.send_append(config, to, batch, out) {
+        while let Some(peer) = self.progress_mut(to)
+            && peer.next <= last
+            && peer.may_send_entries(config)
+        {
+            let has_more = self.send_append(config, to, batch, out);
+            if !has_more {
                 return;
             }
         }
     }
 
-    /// Sends a follower its message of a new round: entries if there are any to send, else a heartbeat. `is_heartbeat`:
-    /// also sends an unanswered part of a snapshot again.
-    pub(super) fn contact(&mut self, config: &Config, to: NodeId, is_heartbeat: bool, out: Out<'_>) {
+    /// Sends a follower its message of a new round: whatever it needs next, or else an empty AppendEntries. It always
+    /// gets one, because its answer confirms the round.
+    pub(super) fn send_round_message(&mut self, config: &Config, to: NodeId, purpose: RoundFor, out: Out<'_>) {
         let last = self.log.last_index();
-        let Some(peer) = self.as_leader().and_then(|leader| leader.progress.get_mut(to.index())) else { return };
+        let Some(peer) = self.progress_mut(to) else { return };
         match &mut peer.state {
-            // Without an answer, the probe is sent again, even if it carries no entries.
+            // The last probe or its answer may have been lost, so send it again, even if it carries no entries.
             ProgressState::Probe { waiting } => {
                 *waiting = None;
                 self.send_append(config, to, None, out);
             }
-            ProgressState::Snapshot { sent, .. } if is_heartbeat && !*sent => self.send_snapshot_part(config, to, out),
-            ProgressState::Snapshot { sent, .. } => {
-                *sent &= !is_heartbeat;
-                self.send_heartbeat(config, to, out);
+            ProgressState::Replicate(window) => {
+                let can_send_entries = peer.next <= last && !window.is_full(config);
+                if can_send_entries {
+                    self.send_append(config, to, None, out);
+                } else {
+                    self.send_heartbeat(config, to, out);
+                }
             }
-            ProgressState::Replicate(window) if peer.next <= last && !window.is_full(config) => {
-                self.send_append(config, to, None, out);
+            // Rounds for reads can follow each other quickly, so they say nothing about whether a part is overdue.
+            ProgressState::Snapshot { .. } if purpose == RoundFor::Reads => self.send_heartbeat(config, to, out),
+            // A part counts as lost, and is sent again, only if it stays unanswered from one heartbeat to the next.
+            ProgressState::Snapshot { sent_since_heartbeat, .. } => {
+                if *sent_since_heartbeat {
+                    *sent_since_heartbeat = false;
+                    self.send_heartbeat(config, to, out);
+                } else {
+                    self.send_snapshot_part(config, to, out);
+                }
             }
-            ProgressState::Replicate(_) => self.send_heartbeat(config, to, out),
         }
     }
 
-    /// Sends one AppendEntries with the entries from `nextIndex` on, or a snapshot if the log no longer has them.
-    /// Returns whether there are more entries to send. `batch` saves copying the entries for each follower.
+    /// Sends one AppendEntries with the entries from `nextIndex` on, or starts to send a snapshot if the log no longer
+    /// has them. Returns whether the log has further entries that another AppendEntries could carry.
+    ///
+    /// If `batch` holds exactly what the follower needs next, the message shares its entries instead of copying them.
     fn send_append(&mut self, config: &Config, to: NodeId, batch: Option<&Batch>, out: Out<'_>) -> bool {
-        let last = self.log.last_index();
-        let commit = self.commit;
-        let term = self.term;
         let Role::Leader(leader) = &mut self.role else { return false };
         let Some(peer) = leader.progress.get_mut(to.index()) else { return false };
         let prev_index = peer.next.prev();
         let Some(prev_term) = self.log.term_at(prev_index) else {
+            // The entry is compacted (§7).
             self.start_sending_snapshot(config, to, out);
             return false;
         };
-        let is_next = |batch: &&Batch| batch.after == prev_index && batch.fits(config);
-        let (entries, bytes) = match batch.filter(is_next) {
-            Some(batch) => (batch.entries.clone(), batch.bytes),
-            None => {
+
+        let (entries, bytes) = match batch {
+            Some(batch) if batch.after == prev_index && batch.fits(config) => (batch.entries.clone(), batch.bytes),
+            _ => {
                 let entries = self.log.slice(peer.next, config.batch.max(1), config.batch_bytes);
                 let bytes = entries.iter().map(Entry::bytes).sum();
                 (entries, bytes)
             }
         };
-        let last_sent = LogIndex(prev_index.0 + entries.len() as u64);
-        if !entries.is_empty() {
+        let round = leader.round;
+        let append = AppendEntries { term: self.term, prev_index, prev_term, entries, commit: self.commit, round };
+        let last_sent = append.last_index();
+        let last = self.log.last_index();
+        if !append.entries.is_empty() {
             fired!(out, SendEntries, to, last, peer.next, last_sent);
         }
-        let round = leader.round;
-        let in_flight = InFlight { last: last_sent, bytes, round };
-        match &mut peer.state {
-            ProgressState::Probe { waiting } => *waiting = Some(in_flight),
-            ProgressState::Replicate(window) => {
-                window.push(in_flight);
-                peer.next = last_sent.next();
-            }
-            ProgressState::Snapshot { .. } => {}
-        }
-        let append = AppendEntries { term, prev_index, prev_term, entries, commit, round };
+
+        peer.record_sent(InFlight { last: last_sent, bytes, round });
         self.send_as_leader(config, to, Message::AppendEntries(append), out);
         last_sent < last
     }
 
-    /// Updates `matchIndex` and `nextIndex` after an AppendEntries was accepted or rejected (Figure 2, Rules for
-    /// Leaders).
+    /// Handles a follower's answer to an AppendEntries of the current term (Figure 2, Rules for Leaders).
     pub(super) fn handle_append_result(&mut self, config: &Config, from: NodeId, result: AppendResult, out: Out<'_>) {
-        let last = self.log.last_index();
-        let Role::Leader(leader) = &mut self.role else { return };
-        let Some(peer) = leader.progress.get_mut(from.index()) else { return };
-        let result = match result {
-            AppendResult::Matched(_) if config.has_bug(RaftBug::MatchIsLeaderLast) => AppendResult::Matched(last),
-            // Injected bugs can make a follower acknowledge too much.
-            AppendResult::Matched(index) if config.bugs.any() => AppendResult::Matched(index.min(last)),
-            result => result,
-        };
-        let old_match = peer.matched;
-        let old_next = peer.next;
         match result {
-            AppendResult::Matched(index) if index > last => {
-                out.note(Note::InvalidMessage { from, what: "acknowledges entries that were never sent" });
-            }
-            AppendResult::Matched(index) => {
-                let is_news = peer.acknowledge(index);
-                fired!(out, Accepted, index, old_match, peer.matched, old_next, peer.next);
-                if is_news && index > self.commit {
-                    self.maybe_commit(config, out);
-                }
-                self.replicate_to(config, from, out);
-                self.release_removed_node(config, from, out);
-                self.continue_transfer(config, from, out);
-            }
-            AppendResult::Mismatch { prev, .. } if prev > last => {
-                out.note(Note::InvalidMessage { from, what: "rejects entries that were never sent" });
-            }
-            AppendResult::Mismatch { prev, hint } => {
-                // The hint skips all entries of conflicting terms at once (§5.3, last paragraphs). Without it, the
-                // leader goes back one entry at a time.
-                let may_match = match hint.filter(|_| config.hints) {
-                    Some((index, term)) => self.log.find_conflict_by_term(index, term),
-                    None => LogIndex(prev.0.saturating_sub(1)),
-                };
-                let retries = peer.reject(prev, may_match);
-                fired!(out, Rejected, prev, old_next, peer.next, retries);
-                if retries {
-                    let next = peer.next;
-                    out.note(Note::NextIndexLowered { peer: from, next });
-                    self.send_append(config, from, None, out);
-                }
-            }
+            AppendResult::Matched(index) => self.handle_acknowledgement(config, from, index, out),
+            AppendResult::Mismatch { prev, hint } => self.handle_rejection(config, from, prev, hint, out),
         }
     }
 
-    /// Detects lost messages. The follower's log ended with entry `last` when it answered a message of `round`. Entries
-    /// that were sent before that round and are not in its log were lost, so they are sent again. If they are in its
-    /// log but were not acknowledged, the answer was lost, so the leader asks for it again.
-    pub(super) fn detect_loss(&mut self, config: &Config, from: NodeId, last: LogIndex, round: u64, out: Out<'_>) {
+    /// The follower has this leader's log on disk up to `matched`: raises its `matchIndex` and `nextIndex`, and commits
+    /// what now has a majority.
+    fn handle_acknowledgement(&mut self, config: &Config, from: NodeId, mut matched: LogIndex, out: Out<'_>) {
+        let last = self.log.last_index();
+        let Some(peer) = self.progress_mut(from) else { return };
+        if config.has_bug(RaftBug::MatchIsLeaderLast) {
+            matched = last;
+        } else if config.bugs.any() {
+            // Injected bugs can make a follower acknowledge too much. Believe it, so that the damage becomes visible.
+            matched = matched.min(last);
+        }
+        if matched > last {
+            return out.note(Note::InvalidMessage { from, what: "acknowledges entries that were never sent" });
+        }
+
+        let old_match = peer.matched;
+        let old_next = peer.next;
+        let has_advanced = peer.acknowledge(matched);
+        fired!(out, Accepted, matched, old_match, peer.matched, old_next, peer.next);
+        if has_advanced && matched > self.commit {
+            self.maybe_commit(config, out);
+        }
+        // The answer may have made room in the follower's window.
+        self.replicate_to(config, from, out);
+        // A removal and a leadership transfer both wait for a follower to catch up.
+        self.release_removed_node(config, from, out);
+        self.continue_transfer(config, from, out);
+    }
+
+    /// The follower's log does not match at `prev`: lowers its `nextIndex` and tries again (§5.3). `hint` is the last
+    /// entry of the follower that may match.
+    fn handle_rejection(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        prev: LogIndex,
+        hint: Option<(LogIndex, Term)>,
+        out: Out<'_>,
+    ) {
+        let Role::Leader(leader) = &mut self.role else { return };
+        let Some(peer) = leader.progress.get_mut(from.index()) else { return };
+        if prev > self.log.last_index() {
+            return out.note(Note::InvalidMessage { from, what: "rejects entries that were never sent" });
+        }
+
+        // The hint skips all entries of conflicting terms at once (§5.3, last paragraphs). Without it, the leader goes
+        // back one entry per round trip.
+        let may_match = match hint {
+            Some((index, term)) if config.hints => self.log.find_conflict_by_term(index, term),
+            _ => LogIndex(prev.0.saturating_sub(1)),
+        };
+        let old_next = peer.next;
+        let must_retry = peer.reject(prev, may_match);
+        fired!(out, Rejected, prev, old_next, peer.next, must_retry);
+        if must_retry {
+            out.note(Note::NextIndexLowered { peer: from, next: peer.next });
+            self.send_append(config, from, None, out);
+        }
+    }
+
+    /// Recovers from lost messages, without a timer for each. The follower has answered a message of `round`, and its
+    /// log then ended with `follower_last`. Entries that were sent in earlier rounds should have arrived by then:
+    ///
+    /// - If they are not in its log, they were lost, so the leader sends them again.
+    /// - If they are in its log but still unacknowledged, the answer may have been lost, so the leader asks again.
+    pub(super) fn detect_loss(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        follower_last: LogIndex,
+        round: u64,
+        out: Out<'_>,
+    ) {
         let Some(leader) = self.as_leader() else { return };
         let heartbeat_round = leader.heartbeat_round;
         let Some(peer) = leader.progress.get_mut(from.index()) else { return };
-        let is_early = config.follows(EARLY_PROBE);
-        if peer.probe_if_lost(last, round) || !is_early && peer.probe_if_overdue(round) {
-            let next = peer.next;
+        let asks_for_lost_answers = config.follows(EARLY_PROBE);
+
+        // Runs that were stored before that rule recover from a lost answer by sending the entries again, later.
+        let gives_up_waiting = !asks_for_lost_answers && peer.has_overdue_entries(round);
+        if peer.has_lost_entries(follower_last, round) || gives_up_waiting {
+            peer.start_probe();
             fired!(out, Resend);
-            out.note(Note::EntriesResent { peer: from, next });
-            self.replicate_to(config, from, out);
-        } else if is_early
-            && round >= heartbeat_round
-            && let Some(index) = peer.unacknowledged(last, heartbeat_round)
-        {
-            if self.log.term_at(index).is_some() {
-                return self.send_empty_append(config, from, index, out);
-            }
-            // That entry is compacted by now, so the leader cannot ask about it.
-            if let Some(peer) = self.as_leader().and_then(|leader| leader.progress.get_mut(from.index())) {
-                peer.start_probe();
-            }
-            self.replicate_to(config, from, out);
+            out.note(Note::EntriesResent { peer: from, next: peer.next });
+            return self.replicate_to(config, from, out);
         }
+
+        let has_answered_last_heartbeat = round >= heartbeat_round;
+        if asks_for_lost_answers
+            && has_answered_last_heartbeat
+            && let Some(index) = peer.take_unacknowledged(follower_last, heartbeat_round)
+        {
+            self.ask_for_acknowledgement(config, from, index, out);
+        }
+    }
+
+    /// Asks a follower whether it has the log up to `index`, without sending the entries again.
+    fn ask_for_acknowledgement(&mut self, config: &Config, to: NodeId, index: LogIndex, out: Out<'_>) {
+        if self.log.term_at(index).is_some() {
+            return self.send_empty_append(config, to, index, out);
+        }
+        // The question needs the term of that entry, which is compacted by now. Start over from `matchIndex`.
+        if let Some(peer) = self.progress_mut(to) {
+            peer.start_probe();
+        }
+        self.replicate_to(config, to, out);
     }
 }

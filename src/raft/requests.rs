@@ -5,12 +5,12 @@ use std::iter::once;
 use std::sync::Arc;
 
 use crate::kv::{Command, Read, Request};
-use crate::protocol::{After, Answer};
+use crate::protocol::Answer;
 use crate::raft::bugs::RaftBug;
 use crate::raft::config::COUNT_INHERITED_BYTES;
 use crate::raft::fired::fired;
-use crate::raft::state::Leader;
-use crate::raft::{Config, Content, Message, Note, Out, Raft};
+use crate::raft::state::{HeldRequest, Leader};
+use crate::raft::{Config, Content, Message, NO_WAIT, Note, Out, Raft};
 use crate::types::{LogIndex, NodeId};
 
 impl Raft {
@@ -55,8 +55,7 @@ impl Raft {
         matches!(request.command, Command::Get { .. }) && (!through_log || reads_locally)
     }
 
-    /// Forwards a request to the leader if that is allowed, else redirects the client. A request is forwarded only
-    /// once.
+    /// On a node that does not lead: forwards a request to the leader if that is allowed, or else redirects the client.
     pub(super) fn forward_or_redirect(
         &mut self,
         config: &Config,
@@ -64,34 +63,36 @@ impl Raft {
         forwarded_by: Option<NodeId>,
         out: Out<'_>,
     ) {
-        let leader = self.leader();
-        match leader.filter(|_| config.forwarding && forwarded_by.is_none()) {
-            Some(leader) => {
-                out.note(Note::Forwarded { leader, request: request.clone() });
-                let message = Message::Forward { term: self.term, request: request.clone() };
-                out.send_after(leader, message, After::Write(0));
-            }
-            None => self.redirect(request, leader, out),
+        // A request is forwarded only once, so that it cannot keep traveling among nodes that do not lead.
+        let may_forward = config.forwarding && forwarded_by.is_none();
+        if may_forward && let Some(leader) = self.leader() {
+            out.note(Note::Forwarded { leader, request: request.clone() });
+            let message = Message::Forward { term: self.term, request: request.clone() };
+            out.send_after(leader, message, NO_WAIT);
+        } else {
+            self.redirect(request, self.leader(), out);
         }
     }
 
     /// Answers a client with the name of the leader, if that is known.
     pub(super) fn redirect(&self, request: &Request, leader: Option<NodeId>, out: Out<'_>) {
         out.note(Note::Redirected { leader });
-        out.reply_after(request, Answer::Redirect(leader), After::Write(0));
+        out.reply_after(request, Answer::Redirect(leader), NO_WAIT);
     }
 
-    /// Redirects all clients that wait for a former leader to the new one.
-    pub(super) fn redirect_waiting_clients(&self, old: Leader, leader: Option<NodeId>, out: Out<'_>) {
-        let hint = leader.or(old.transfer.map(|transfer| transfer.target));
-        let reads = old.reads.into_iter().filter_map(|read| read.into_client_request());
-        for request in old.held.into_iter().map(|(request, _)| request).chain(reads) {
-            self.redirect(&request, hint, out);
+    /// Redirects the clients whose held requests and reads this node had queued in `old_state`, when it was the leader.
+    pub(super) fn redirect_waiting_clients(&self, old_state: Leader, new_leader: Option<NodeId>, out: Out<'_>) {
+        // The target of a transfer is the best guess as long as the new leader is unknown.
+        let likely_leader = new_leader.or(old_state.transfer.map(|transfer| transfer.target));
+        let held = old_state.held.into_iter().map(|held| held.request);
+        let reads = old_state.reads.into_iter().filter_map(|read| read.into_client_request());
+        for request in held.chain(reads) {
+            self.redirect(&request, likely_leader, out);
         }
     }
 
-    /// The content of the entry for a request. None if the leader cannot take it now: it holds requests back while it
-    /// hands over leadership, and refuses them while too many bytes are uncommitted.
+    /// Decides whether this leader takes a request now. If so, counts its size as uncommitted and returns the content
+    /// of its entry, which the caller must append. If not, the request has been held back or refused.
     fn admit(
         &mut self,
         config: &Config,
@@ -100,22 +101,29 @@ impl Raft {
         out: Out<'_>,
     ) -> Option<Content> {
         let leader = self.as_leader()?;
+        // The target of a transfer might never catch up with a log that keeps growing (dissertation, §3.10).
         if let Some(transfer) = leader.transfer {
-            leader.held.push((request.clone(), forwarded_by));
+            leader.held.push(HeldRequest { request: request.clone(), forwarded_by });
             out.note_with(|| Note::RequestHeld { request: request.clone(), target: transfer.target });
             return None;
         }
-        let has_session = config.sessions && !config.has_bug(RaftBug::NoSessions) && request.origin.is_some();
+
+        // Without a session, a request that the client retries is applied twice (dissertation, §6.3).
+        let has_session = config.sessions && request.origin.is_some() && !config.has_bug(RaftBug::NoSessions);
         let session = has_session.then_some(config.session_timeout);
         let content = Content::Command { request: request.clone(), session };
+
+        // Back-pressure: the log of a leader that cannot commit must not grow without bound.
         let bytes = content.bytes();
         let uncommitted =
             if config.follows(COUNT_INHERITED_BYTES) { leader.uncommitted_bytes() } else { leader.uncommitted_own };
-        // A leader always takes the first entry of its own term. Without one it commits nothing, and would stay busy.
-        let is_full = leader.uncommitted_own > 0 && uncommitted.saturating_add(bytes) > config.uncommitted_bytes;
-        if config.uncommitted_bytes > 0 && is_full {
+        let has_limit = config.uncommitted_bytes > 0;
+        let exceeds_limit = has_limit && uncommitted.saturating_add(bytes) > config.uncommitted_bytes;
+        // A leader that has no uncommitted entry of its own term takes the request anyway. It needs one to commit the
+        // entries of earlier terms, so it would otherwise stay busy forever.
+        if exceeds_limit && leader.uncommitted_own > 0 {
             out.note(Note::Busy { bytes: uncommitted });
-            out.reply_after(request, Answer::Busy, After::Write(0));
+            out.reply_after(request, Answer::Busy, NO_WAIT);
             return None;
         }
         leader.uncommitted_own = leader.uncommitted_own.saturating_add(bytes);

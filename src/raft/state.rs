@@ -29,7 +29,7 @@ pub struct Raft {
     /// The members of the cluster, according to snapshot and log.
     pub(super) membership: MembershipLog,
     /// Nodes that are not members and may not know it. This node tells them when it next becomes the leader.
-    pub(super) untold: NodeSet,
+    pub(super) non_members_to_notify: NodeSet,
     /// The last entry on this node's own disk. Later entries do not count towards a majority.
     pub(super) flushed: LogIndex,
     /// The writes of this node since it started.
@@ -63,6 +63,13 @@ pub(super) struct WriteCount {
     pub started: u64,
     /// The latest write that contains a term and a vote.
     pub term_and_vote: u64,
+}
+
+impl WriteCount {
+    /// Records that the latest write contains the current term, so that messages of this term wait for it.
+    pub(super) fn mark_latest_as_term_write(&mut self) {
+        self.term_and_vote = self.started;
+    }
 }
 
 /// What a node is in its term, with the state that only this role has (paper, Figure 4).
@@ -128,8 +135,36 @@ pub(super) struct Leader {
     pub acks_by_client: AcksByClient,
     /// The leadership transfer in progress.
     pub transfer: Option<Transfer>,
-    /// Requests held back during the transfer, with the follower that forwarded them.
-    pub held: Vec<(Arc<Request>, Option<NodeId>)>,
+    /// Requests held back during the transfer.
+    pub held: Vec<HeldRequest>,
+}
+
+impl Leader {
+    /// All uncommitted entries, in bytes.
+    pub(super) fn uncommitted_bytes(&self) -> u64 {
+        self.uncommitted_own.saturating_add(self.uncommitted_earlier)
+    }
+
+    /// Forgets all about a node's log, so that replication starts over with a probe at `next`.
+    pub(super) fn reset_progress(&mut self, id: NodeId, next: LogIndex) {
+        if self.progress.len() <= id.index() {
+            self.progress.resize(id.index() + 1, Progress::new(next));
+        }
+        self.progress[id.index()] = Progress::new(next);
+    }
+
+    /// `matchIndex`: the last entry that is known to be on the node's disk.
+    pub(super) fn matched(&self, id: NodeId) -> LogIndex {
+        self.progress.get(id.index()).map_or(LogIndex::ZERO, |peer| peer.matched)
+    }
+}
+
+/// A request that waits for the end of a leadership transfer.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) struct HeldRequest {
+    pub request: Arc<Request>,
+    /// The follower that passed it on, unless it came straight from the client.
+    pub forwarded_by: Option<NodeId>,
 }
 
 /// A node that was removed and may not know it yet. It still receives the log, so that it learns about its removal and
@@ -167,7 +202,7 @@ pub(super) struct LeaderRead {
 pub(super) enum Reader {
     /// A client of this node, which gets the value itself.
     Client(Arc<Request>),
-    /// A follower that answers a client's request.
+    /// A follower, which answers the request with this client and number.
     Follower(NodeId, (ClientId, u64)),
 }
 
@@ -255,41 +290,61 @@ impl TimerName for Timer {
     }
 }
 
+/// The timer that ends each of [`Leader::leases`].
+pub(super) const LEASE_TIMERS: [Timer; 2] = [Timer::LeaseA, Timer::LeaseB];
+
+/// With `growing_timeouts`, how many failed elections in a row widen the range of election timeouts.
+const MAX_TIMEOUT_WIDENINGS: u8 = 7;
+
+/// The membership changes on a disk: the members at the end of the snapshot, or else the first members, and each change
+/// from there on.
+fn stored_membership(id: NodeId, config: &Config, disk: &Disk) -> MembershipLog {
+    let (start, members) = if let Some(snapshot) = &disk.snapshot {
+        (snapshot.index, snapshot.members)
+    } else if let Some(given) = disk.given() {
+        (LogIndex::ZERO, given.members)
+    } else if id.0 <= config.nodes {
+        (LogIndex::ZERO, Members::first(config.nodes))
+    } else {
+        // A node that joins later knows no members until a leader contacts it.
+        (LogIndex::ZERO, Members::default())
+    };
+    let mut membership = MembershipLog::new(start, members);
+    for index in (start.0 + 1..=disk.log.last_index().0).map(LogIndex) {
+        if let Some(members) = disk.log.get(index).and_then(|entry| entry.members()) {
+            membership.push(index, *members);
+        }
+    }
+    membership
+}
+
 impl Raft {
-    /// Starts a node from its disk, for the first time or after a crash.
+    /// Starts a node from its disk, for the first time or after a crash. It always starts as a follower (§5.2).
     pub(super) fn start(id: NodeId, config: &Config, disk: &Disk, out: Out<'_>) -> Self {
         if disk.torn.as_ref().is_some_and(|torn| !torn.is_intact()) {
             out.note(Note::TornWrite { last: disk.log.last_index() });
         }
+        // `commitIndex` is not stored. The node knows only that its snapshot is committed, and applies the later
+        // entries again once a leader has told it which of them are.
         let snapshot = disk.snapshot.clone();
-        let applied = snapshot.as_ref().map_or(LogIndex::ZERO, |snapshot| snapshot.index);
-        let mut membership = match (&snapshot, disk.given()) {
-            (Some(snapshot), _) => MembershipLog::new(snapshot.index, snapshot.members),
-            (None, Some(given)) => MembershipLog::new(LogIndex::ZERO, given.members),
-            _ if id.0 <= config.nodes => MembershipLog::new(LogIndex::ZERO, Members::first(config.nodes)),
-            // A node that joins later knows no members until a leader contacts it.
-            _ => MembershipLog::new(LogIndex::ZERO, Members::default()),
-        };
-        for index in (applied.0 + 1..=disk.log.last_index().0).map(LogIndex) {
-            if let Some(members) = disk.log.get(index).and_then(|entry| entry.members()) {
-                membership.push(index, *members);
-            }
-        }
+        let snapshot_index = snapshot.as_ref().map_or(LogIndex::ZERO, |snapshot| snapshot.index);
         let state_machine =
             snapshot.as_ref().and_then(|snapshot| StateMachine::decode(&snapshot.data)).unwrap_or_default();
+        // A node that forgets its vote can vote twice in one term.
+        let keeps_vote = config.keep_vote && !config.has_bug(RaftBug::ForgetVote);
         let mut node = Raft {
             id,
             term: disk.term,
-            vote: disk.vote.filter(|_| config.keep_vote && !config.has_bug(RaftBug::ForgetVote)),
+            vote: if keeps_vote { disk.vote } else { None },
             log: disk.log.clone(),
             snapshot,
-            membership,
-            untold: NodeSet::EMPTY,
+            membership: stored_membership(id, config, disk),
+            non_members_to_notify: NodeSet::EMPTY,
             flushed: disk.log.last_index(),
             writes: WriteCount::default(),
             role: Role::Follower { leader: None },
-            commit: applied,
-            applied,
+            commit: snapshot_index,
+            applied: snapshot_index,
             state_machine,
             is_hosted: false,
             heard_leader_recently: false,
@@ -298,11 +353,13 @@ impl Raft {
             incoming_snapshot: None,
             follower_reads: Vec::new(),
         };
+
+        // A scenario can start a node with entries that are already committed.
         if let Some(given) = disk.given() {
             node.advance_commit(config, given.commit, out);
         }
-        // The node may have heard from a leader just before the crash. A leader's lease relies on it, so the node
-        // withholds its vote for a while.
+        // The node may have heard from a leader just before the crash. That leader's lease relies on it, so the node
+        // withholds its vote for a while. Term 0 has no leader.
         if config.withhold_votes && node.term > Term::default() {
             node.record_leader_contact(config, out);
         }
@@ -312,7 +369,7 @@ impl Raft {
 
     /// The current members: those of the latest entry that changes them, committed or not (§6).
     pub(super) fn members(&self) -> &Members {
-        &self.membership.last().1
+        &self.membership.last().members
     }
 
     /// Starts a write and counts it.
@@ -321,19 +378,23 @@ impl Raft {
         out.persist(write);
     }
 
-    /// Writes term and vote. Both must be on disk before the node sends anything that depends on them (Figure 2).
+    /// Writes term and vote. Both must be on disk before the node sends anything that depends on them (Figure 2). They
+    /// share one write, because a crash between two would leave the node in the new term without its vote.
     pub(super) fn persist_term_and_vote(&mut self, config: &Config, out: Out<'_>) {
-        let apart = config.has_bug(RaftBug::TermAndVoteApart) && self.vote.is_some();
-        self.persist(Write::TermAndVote { term: self.term, vote: self.vote.filter(|_| !apart) }, out);
-        self.writes.term_and_vote = self.writes.started;
-        if apart {
-            self.persist(Write::TermAndVote { term: self.term, vote: self.vote }, out);
+        let write = Write::TermAndVote { term: self.term, vote: self.vote };
+        if config.has_bug(RaftBug::TermAndVoteApart) && self.vote.is_some() {
+            self.persist(Write::TermAndVote { term: self.term, vote: None }, out);
+            self.writes.mark_latest_as_term_write();
+            return self.persist(write, out);
         }
+        self.persist(write, out);
+        self.writes.mark_latest_as_term_write();
     }
 
     /// The write that must be flushed before this node may claim to have all entries up to `index`.
     pub(super) fn flush_of_entry(&self, config: &Config, index: LogIndex) -> After {
-        if index > self.flushed || !config.async_writes { After::Everything } else { self.flush_of_term(config) }
+        let is_on_disk = index <= self.flushed;
+        if is_on_disk { self.flush_of_term(config) } else { After::Everything }
     }
 
     /// The write that must be flushed before this node may claim to be in its term.
@@ -350,21 +411,24 @@ impl Raft {
     /// Becomes a follower in `term`, which may be the current term. The caller must persist a new term.
     pub(super) fn become_follower(&mut self, config: &Config, term: Term, leader: Option<NodeId>, out: Out<'_>) {
         assert!(term >= self.term, "the term never decreases");
+        // Only a new term frees the vote. A node that cleared it within a term could vote twice.
         if term > self.term {
             self.term = term;
             self.vote = None;
         }
-        match std::mem::replace(&mut self.role, Role::Follower { leader }) {
+        let old_role = std::mem::replace(&mut self.role, Role::Follower { leader });
+        match old_role {
             Role::Follower { .. } => {}
             Role::Candidate(_) => out.disarm(Timer::Retry),
-            Role::Leader(old) => {
+            Role::Leader(old_state) => {
                 for timer in [Timer::Heartbeat, Timer::Quorum, Timer::Transfer, Timer::LeaseA, Timer::LeaseB] {
                     out.disarm(timer);
                 }
                 // A leader has no election timer, so a former leader must start one.
                 self.reset_election_timer(config, out);
-                self.remember_untold(old.removed_nodes());
-                self.redirect_waiting_clients(*old, leader, out);
+                // Removed nodes that it has not reached yet, and clients that wait for it, must not be forgotten.
+                self.remember_non_members(old_state.removed_nodes());
+                self.redirect_waiting_clients(*old_state, leader, out);
             }
         }
     }
@@ -378,7 +442,9 @@ impl Raft {
         message: &Message,
         out: Out<'_>,
     ) -> bool {
-        if message.term() <= self.term || !message.has_senders_term() {
+        // A pre-vote names a term that its sender has not entered. Adopting it would depose the leader after all.
+        let is_newer_term = message.term() > self.term && message.has_senders_term();
+        if !is_newer_term {
             return false;
         }
         let stays_leader = config.has_bug(RaftBug::HigherTermStayLeader) && self.is_leader();
@@ -404,12 +470,14 @@ impl Raft {
         }
     }
 
-    /// The range from which the next election timeout is drawn. With `growing_timeouts`, it gets wider after each
-    /// failed election, up to eight times.
+    /// The range from which the next election timeout is drawn. With `growing_timeouts`, each failed election adds the
+    /// configured width to it once more, which makes another split vote less likely.
     pub(super) fn election_timeout(&self, config: &Config) -> Spread {
         let Spread { min, max } = config.election;
-        let extra = if config.growing_timeouts { u64::from(self.election_attempts.min(7)) } else { 0 };
-        Spread { min, max: Span(max.0.saturating_add((max.0 - min.0).saturating_mul(extra)).min(Span::LONGEST.0)) }
+        let widenings = if config.growing_timeouts { self.election_attempts.min(MAX_TIMEOUT_WIDENINGS) } else { 0 };
+        let extra_width = (max.0 - min.0).saturating_mul(u64::from(widenings));
+        let widened_max = max.0.saturating_add(extra_width).min(Span::LONGEST.0);
+        Spread { min, max: Span(widened_max) }
     }
 
     /// Remembers for the minimum election timeout that a leader was heard. Meanwhile this node can withhold its vote
@@ -423,13 +491,24 @@ impl Raft {
 
     /// Forgets that a leader was heard.
     pub(super) fn forget_leader_contact(&mut self, out: Out<'_>) {
-        if std::mem::take(&mut self.heard_leader_recently) {
+        if self.heard_leader_recently {
+            self.heard_leader_recently = false;
             out.disarm(Timer::Quiet);
         }
     }
 
     pub(super) fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
+    }
+
+    /// Whether this node is a candidate in a real election, as opposed to a pre-vote.
+    pub(super) fn is_candidate(&self) -> bool {
+        matches!(self.role, Role::Candidate(Candidate { pre: false, .. }))
+    }
+
+    /// What this node knows of a follower, if it leads.
+    pub(super) fn progress_mut(&mut self, follower: NodeId) -> Option<&mut Progress> {
+        self.as_leader()?.progress.get_mut(follower.index())
     }
 
     /// The leader state, if this node leads.

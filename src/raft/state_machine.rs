@@ -51,21 +51,29 @@ impl StateMachine {
     pub fn apply_once(&mut self, request: &Request, time: Span, timeout: Span) -> Applied {
         self.expire_sessions(time, timeout);
         let Some((client, seq)) = request.origin else { return self.apply(request) };
-        match self.sessions.get(&client) {
-            Some(session) if seq < session.seq => return Applied::Superseded,
-            Some(session) if seq == session.seq => {
-                return session.reply.clone().map_or(Applied::Expired, Applied::Duplicate);
+        // A client numbers its requests and sends one at a time, so its last number is enough to recognize a retry.
+        if let Some(session) = self.sessions.get(&client) {
+            if seq < session.seq {
+                return Applied::Superseded;
             }
-            _ => {}
+            if seq == session.seq {
+                return match &session.reply {
+                    Some(outcome) => Applied::Duplicate(outcome.clone()),
+                    None => Applied::Expired,
+                };
+            }
         }
         let outcome = self.store.execute(request);
         self.sessions.insert(client, Session { seq, reply: Some(outcome.clone()), at: time });
         Applied::Executed(outcome)
     }
 
+    /// Drops the results of sessions that have been idle for longer than `timeout`. `time` comes from the log and not
+    /// from a clock, because all nodes must expire a session at the same entry.
     fn expire_sessions(&mut self, time: Span, timeout: Span) {
         for (_, session) in self.sessions.iter_mut() {
-            if session.at.0.saturating_add(timeout.0) < time.0 {
+            let expires_at = session.at.0.saturating_add(timeout.0);
+            if expires_at < time.0 {
                 session.reply = None;
             }
         }

@@ -5,12 +5,12 @@
 //! before.
 
 use crate::protocol::{Refusal, refusal};
-use crate::raft::state::Transfer;
+use crate::raft::state::{HeldRequest, Transfer};
 use crate::raft::{Config, Message, Note, Out, Raft, Timer};
 use crate::types::{NodeId, Spread};
 
 impl Raft {
-    /// Why this leader cannot hand over to a node.
+    /// Checks that this leader can hand over to `node`.
     pub(super) fn check_transfer(&self, node: NodeId) -> Result<(), Refusal> {
         let electorate = self.members().electorate();
         if node == self.id {
@@ -27,24 +27,24 @@ impl Raft {
         let last = self.log.last_index();
         let Some(leader) = self.as_leader() else { return };
         leader.transfer = Some(Transfer { target, sent_timeout_now: false });
-        let lacks = last.0 - leader.matched(target).0.min(last.0);
+        let lacks = last.0.saturating_sub(leader.matched(target).0);
         out.note(Note::TransferStarted { target, lacks });
         out.arm(Timer::Transfer, Spread::exactly(config.election.min));
         self.replicate_to(config, target, out);
+        // The target may have the whole log already, and then there is no acknowledgement to wait for.
         self.continue_transfer(config, target, out);
     }
 
-    /// Sends TimeoutNow as soon as the target has the whole log. Called when `node` acknowledges entries.
+    /// Sends TimeoutNow, once, if `node` is the target of a transfer and has the whole log. With less, up-to-date
+    /// voters would refuse it (§5.4.1). Called whenever `node` acknowledges entries.
     pub(super) fn continue_transfer(&mut self, config: &Config, node: NodeId, out: Out<'_>) {
         let last = self.log.last_index();
         let Some(leader) = self.as_leader() else { return };
-        let is_up_to_date = leader.matched(node) == last;
-        match &mut leader.transfer {
-            Some(transfer) if transfer.target == node && !transfer.sent_timeout_now && is_up_to_date => {
-                transfer.sent_timeout_now = true;
-                self.send_timeout_now(config, node, out);
-            }
-            _ => {}
+        let has_whole_log = leader.matched(node) == last;
+        let Some(transfer) = &mut leader.transfer else { return };
+        if transfer.target == node && has_whole_log && !transfer.sent_timeout_now {
+            transfer.sent_timeout_now = true;
+            self.send_timeout_now(config, node, out);
         }
     }
 
@@ -52,6 +52,7 @@ impl Raft {
     pub(super) fn send_timeout_now(&mut self, config: &Config, to: NodeId, out: Out<'_>) {
         let term = self.term;
         let Some(leader) = self.as_leader() else { return };
+        // This ends the leases for the rest of the term: the message may arrive, and the node win, at any later time.
         leader.sent_timeout_now = true;
         out.note(Note::TimeoutNowSent { target: to });
         self.send_as_leader(config, to, Message::TimeoutNow { term }, out);
@@ -63,7 +64,7 @@ impl Raft {
         let Some(transfer) = leader.transfer.take() else { return };
         let held = std::mem::take(&mut leader.held);
         out.note(Note::TransferAborted { target: transfer.target, held: held.len() as u64 });
-        for (request, forwarded_by) in held {
+        for HeldRequest { request, forwarded_by } in held {
             self.handle_request(config, &request, forwarded_by, out);
         }
     }

@@ -35,32 +35,38 @@ impl Raft {
     }
 }
 
-/// Whether terms neither decrease from one entry to the next nor exceed the leader's term, and each entry is valid.
+/// Whether a leader of `leader_term` could have these entries in its log, after one with `prev_index` and `prev_term`.
 fn are_entries_valid(prev_index: LogIndex, prev_term: Term, entries: &[Entry], leader_term: Term) -> bool {
+    // Index zero stands for the empty beginning of a log, which has term zero.
+    let has_term_before_log = prev_index == LogIndex::ZERO && prev_term != Term::default();
+    if prev_index.0 > LIMIT || has_term_before_log {
+        return false;
+    }
+    // Terms never decrease along a log. `Log::find_conflict_by_term` relies on that.
     let mut last_term = prev_term;
-    let mut is_in_order = |entry: &Entry| entry.term >= std::mem::replace(&mut last_term, entry.term);
-    prev_index.0 <= LIMIT
-        && (prev_index != LogIndex::ZERO || prev_term == Term::default())
-        && entries.iter().all(|entry| is_in_order(entry) && entry.term.0 > 0 && is_content_valid(entry))
-        && last_term <= leader_term
+    for entry in entries {
+        if entry.term < last_term || entry.term.0 == 0 || !is_content_valid(entry) {
+            return false;
+        }
+        last_term = entry.term;
+    }
+    last_term <= leader_term
 }
 
 fn is_content_valid(entry: &Entry) -> bool {
-    let timeout = match &entry.content {
-        Content::Members(members) if !members.is_valid() => return false,
-        Content::Command { session: Some(timeout), .. } => timeout.0,
-        _ => 0,
+    let is_valid = match &entry.content {
+        Content::Members(members) => members.is_valid(),
+        Content::Command { session, .. } => session.is_none_or(|timeout| timeout.0 <= LIMIT),
     };
-    entry.time.0.max(timeout) <= LIMIT
+    is_valid && entry.time.0 <= LIMIT
 }
 
+/// Whether a leader could have sent this part of a snapshot. Its data is checked only once the snapshot is complete.
 fn is_part_valid(part: &InstallSnapshot) -> bool {
+    let has_valid_terms = part.term.0 > 0 && part.base.term <= part.term;
+    // A snapshot contains at least one entry.
+    let has_valid_base = (1..=LIMIT).contains(&part.base.index.0) && part.base.time.0 <= LIMIT;
     let end = part.offset.checked_add(part.part.len() as u64);
-    part.term.0 > 0
-        && (1..=LIMIT).contains(&part.base.index.0)
-        && part.base.term <= part.term
-        && part.base.time.0 <= LIMIT
-        && part.total <= LIMIT
-        && end.is_some_and(|end| end <= part.total)
-        && part.members.is_valid()
+    let is_within_snapshot = part.total <= LIMIT && end.is_some_and(|end| end <= part.total);
+    has_valid_terms && has_valid_base && is_within_snapshot && part.members.is_valid()
 }

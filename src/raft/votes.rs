@@ -4,39 +4,134 @@
 //! own. So two nodes cannot win the same term, and each new leader has all committed entries. The candidate's side is
 //! in `election`.
 
-use crate::quorum::VoteResult;
 use crate::raft::bugs::RaftBug;
 use crate::raft::config::PRIORITY_YIELDS;
 use crate::raft::fired::fired;
 use crate::raft::{Config, Message, Note, Out, Raft, RequestVote, VoteRefusal};
 use crate::types::{NodeId, NodeSet, Term};
 
-/// How often a node may refuse its vote because of priority before it hears from a leader. Until then the preferred
-/// node has had time for its own election. If it has not won, the candidate may be the only node that can.
+/// How many votes a node may refuse because of priority before it hears from a leader again. By then the preferred
+/// node has had time for an election of its own. If it has not won, the candidate may be the only node that can.
 const MAX_PRIORITY_REFUSALS: u8 = 2;
 
 impl Raft {
-    /// Whether this node ignores a candidate because there already is a leader: this node, or one that it recently
-    /// heard (dissertation, §4.2.3). So a node that was cut off, or was removed and does not know it, does not depose
-    /// the leader. If the leader itself asked the candidate to campaign, the node does not withhold its vote.
-    pub(super) fn withholds_vote(&self, config: &Config, from: NodeId, request: &RequestVote) -> bool {
-        let enabled = config.withhold_votes || request.pre && config.pre_vote;
-        // This node may already be in the candidate's term without having voted in it.
-        let is_open = request.term > self.term || !request.pre && request.term == self.term && self.vote.is_none();
-        // A successor may have been removed since it was asked. One that was just added has a later log.
-        let is_ahead = (request.last_term, request.last_index) > (self.log.last_term(), self.log.last_index());
-        let is_successor = request.leadership_transfer && (is_ahead || !self.shuts_out(config, from));
-        enabled && !is_successor && is_open && (self.heard_leader_recently || self.is_leader())
+    /// Grants or refuses a vote (Figure 2, RequestVote RPC). If `is_new_term`, this node has just adopted the
+    /// candidate's term and has yet to persist it.
+    pub(super) fn handle_vote_request(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        request: &RequestVote,
+        is_new_term: bool,
+        out: Out<'_>,
+    ) {
+        let refusal = self.decide_vote(config, from, request, out);
+        let granted = refusal.is_none();
+        // A candidate asks again if the answer was lost. It then gets the same vote, which needs no second write.
+        let is_repeat = self.vote == Some(from);
+        let is_new_vote = granted && !is_repeat;
+        if is_new_vote {
+            self.vote = Some(from);
+        }
+        // A node that forgot its vote in a crash could vote for a second candidate in the same term.
+        if is_new_term || is_new_vote {
+            self.persist_term_and_vote(config, out);
+        }
+
+        if let Some(why) = refusal {
+            out.note(Note::VoteRefused { candidate: from, why, pre: false });
+        } else {
+            // Give the candidate time to win (§5.2). A refusal must not do this, or a candidate that cannot win would
+            // keep the others from campaigning.
+            self.reset_election_timer(config, out);
+            out.note(Note::VoteGranted { candidate: from, term: self.term, again: is_repeat });
+        }
+        self.report_response(granted, out);
+        // `send` holds the reply back until the write above is on disk.
+        out.send(from, Message::RequestVoteReply { term: self.term, granted, pre: false });
     }
 
-    /// Refuses a vote without adopting the candidate's term.
-    pub(super) fn withhold_vote(&self, from: NodeId, request: &RequestVote, out: Out<'_>) {
-        fired!(out, VoteWithheld);
-        let why = if self.is_leader() { VoteRefusal::IsLeader } else { VoteRefusal::LeaderHeard };
-        out.note(Note::VoteRefused { candidate: from, why, pre: request.pre });
-        out.send(from, Message::RequestVoteReply { term: self.term, granted: false, pre: request.pre });
+    /// Makes the two checks of Figure 2. Returns why the vote is refused, or `None` if it is granted.
+    fn decide_vote(
+        &mut self,
+        config: &Config,
+        candidate: NodeId,
+        request: &RequestVote,
+        out: Out<'_>,
+    ) -> Option<VoteRefusal> {
+        // 1. Refuse a candidate of an earlier term (§5.1).
+        let is_old_term = request.term < self.term;
+        fired!(out, VoteTerm, request.term, self.term, !is_old_term);
+        if is_old_term {
+            return Some(VoteRefusal::OldTerm(request.term));
+        }
+
+        // 2. Vote for only one candidate per term, or two could win it (§5.2), and only if its log is up to date.
+        let refusal = match self.vote {
+            Some(other) if other != candidate && !config.has_bug(RaftBug::IgnoreVotedFor) => {
+                Some(VoteRefusal::VotedFor(other))
+            }
+            // A leader has voted for itself, so only an injected bug lets it get past the first case.
+            _ if self.is_leader() => Some(VoteRefusal::VotedFor(self.id)),
+            _ => self.log_or_priority_refusal(config, candidate, request),
+        };
+        let own_index = self.log.last_index();
+        let own_term = self.log.last_term();
+        fired!(out, Vote, self.vote, request.last_index, request.last_term, own_index, own_term, refusal.is_none());
+        refusal
     }
 
+    /// The checks that votes and pre-votes share. Returns why the candidate is refused, or `None` if it passes. Counts
+    /// a refusal because of priority in `priority_refusals`.
+    fn log_or_priority_refusal(
+        &mut self,
+        config: &Config,
+        candidate: NodeId,
+        request: &RequestVote,
+    ) -> Option<VoteRefusal> {
+        let theirs = (request.last_term, request.last_index);
+        let ours = (self.log.last_term(), self.log.last_index());
+        // A candidate whose log is behind may lack committed entries, and as leader it would overwrite them (§5.4.1).
+        if !self.is_candidate_up_to_date(config, request) {
+            return Some(VoteRefusal::LogBehind { theirs, ours });
+        }
+
+        // Priority only breaks ties: a candidate whose log is ahead may be the only node that can win.
+        let own_priority = config.priority_of(self.id);
+        let candidate_priority = config.priority_of(candidate);
+        let prefers_itself = theirs == ours && own_priority > candidate_priority;
+        if prefers_itself && !self.waives_priority(config, request) {
+            self.priority_refusals = self.priority_refusals.saturating_add(1);
+            return Some(VoteRefusal::LowerPriority { own: own_priority, other: candidate_priority });
+        }
+        None
+    }
+
+    /// Whether the candidate's log is at least as up to date as this node's (§5.4.1).
+    fn is_candidate_up_to_date(&self, config: &Config, request: &RequestVote) -> bool {
+        if config.has_bug(RaftBug::SkipUpToDate) {
+            return true;
+        }
+        if config.has_bug(RaftBug::LengthOnly) {
+            return request.last_index >= self.log.last_index();
+        }
+        if config.has_bug(RaftBug::LastTermOnly) {
+            return request.last_term >= self.log.last_term();
+        }
+        self.log.allows_vote_for(request.last_term, request.last_index)
+    }
+
+    /// Whether this node votes for a candidate of lower priority after all: because it has refused often enough, or
+    /// because the leader chose this candidate as its successor.
+    fn waives_priority(&self, config: &Config, request: &RequestVote) -> bool {
+        let has_refused_enough =
+            self.priority_refusals >= MAX_PRIORITY_REFUSALS && !config.has_bug(RaftBug::PriorityNeverDecays);
+        config.follows(PRIORITY_YIELDS) && (has_refused_enough || request.leadership_transfer)
+    }
+}
+
+/// Two extensions that keep a node from deposing a working leader: pre-votes and withheld votes.
+impl Raft {
     /// Answers a pre-vote: would this node vote for the candidate (dissertation, §9.6)? The answer promises nothing and
     /// changes neither term nor vote.
     pub(super) fn handle_pre_vote_request(
@@ -47,97 +142,59 @@ impl Raft {
         out: Out<'_>,
     ) {
         fired!(out, PreVote);
-        if config.has_bug(RaftBug::PreVoteAnswersDropped) && request.term <= self.term {
+        // The request names the term that the candidate would start, which is one after its own.
+        let is_old_term = request.term <= self.term;
+        if is_old_term && config.has_bug(RaftBug::PreVoteAnswersDropped) {
             return;
         }
-        let refusal = if request.term <= self.term {
-            // The request names the term after the candidate's own.
-            Some(VoteRefusal::OldTerm(Term(request.term.0.saturating_sub(1))))
+        let refusal = if is_old_term {
+            let candidate_term = Term(request.term.0.saturating_sub(1));
+            Some(VoteRefusal::OldTerm(candidate_term))
         } else {
             self.log_or_priority_refusal(config, from, request)
         };
-        let granted = refusal.is_none();
-        match refusal {
-            Some(why) => out.note(Note::VoteRefused { candidate: from, why, pre: true }),
-            None => out.note(Note::PreVoteGranted { candidate: from, term: request.term }),
-        }
-        let term = if granted { request.term } else { self.term };
-        out.send(from, Message::RequestVoteReply { term, granted, pre: true });
-    }
 
-    /// Grants or refuses a vote (Figure 2, RequestVote RPC). `new_term`: this node has just adopted the candidate's
-    /// term and must persist it.
-    pub(super) fn handle_vote_request(
-        &mut self,
-        config: &Config,
-        from: NodeId,
-        request: &RequestVote,
-        new_term: bool,
-        out: Out<'_>,
-    ) {
-        let other = self.vote.filter(|other| *other != from && !config.has_bug(RaftBug::IgnoreVotedFor));
-        let is_old = request.term < self.term;
-        fired!(out, VoteTerm, request.term, self.term, !is_old);
-        let refusal = if is_old {
-            Some(VoteRefusal::OldTerm(request.term))
-        } else if let Some(other) = other {
-            Some(VoteRefusal::VotedFor(other))
-        } else if self.is_leader() {
-            Some(VoteRefusal::VotedFor(self.id))
-        } else {
-            self.log_or_priority_refusal(config, from, request)
-        };
-        let granted = refusal.is_none();
-        if !is_old {
-            let index = self.log.last_index();
-            let term = self.log.last_term();
-            fired!(out, Vote, self.vote, request.last_index, request.last_term, index, term, granted);
-        }
-        let again = self.vote == Some(from);
-        if granted {
-            self.vote = Some(from);
-        }
-        if new_term || granted && !again {
-            self.persist_term_and_vote(config, out);
-        }
         if let Some(why) = refusal {
-            out.note(Note::VoteRefused { candidate: from, why, pre: false });
+            out.note(Note::VoteRefused { candidate: from, why, pre: true });
+            // The reply carries this node's term, so that a candidate that is behind catches up.
+            out.send(from, Message::RequestVoteReply { term: self.term, granted: false, pre: true });
         } else {
-            // Give the candidate time to win (§5.2).
-            self.reset_election_timer(config, out);
-            out.note(Note::VoteGranted { candidate: from, term: self.term, again });
+            out.note(Note::PreVoteGranted { candidate: from, term: request.term });
+            // The reply repeats the requested term, so that the candidate can tell which election it is about.
+            out.send(from, Message::RequestVoteReply { term: request.term, granted: true, pre: true });
         }
-        self.report_response(granted, out);
-        out.send(from, Message::RequestVoteReply { term: self.term, granted, pre: false });
     }
 
-    /// Refuses a candidate whose log is less up to date (§5.4.1). If both logs end alike, refuses one of lower
-    /// priority, and counts that refusal.
-    fn log_or_priority_refusal(&mut self, config: &Config, from: NodeId, request: &RequestVote) -> Option<VoteRefusal> {
-        let theirs = (request.last_term, request.last_index);
-        let ours = (self.log.last_term(), self.log.last_index());
-        let is_up_to_date = if config.has_bug(RaftBug::SkipUpToDate) {
-            true
-        } else if config.has_bug(RaftBug::LengthOnly) {
-            theirs.1 >= ours.1
-        } else if config.has_bug(RaftBug::LastTermOnly) {
-            theirs.0 >= ours.0
-        } else {
-            self.log.allows_vote_for(request.last_term, request.last_index)
-        };
-        if !is_up_to_date {
-            return Some(VoteRefusal::LogBehind { theirs, ours });
+    /// Whether this node turns a candidate away because there already is a leader: this node, or one that it heard from
+    /// recently (dissertation, §4.2.3). Otherwise a node that was cut off, or was removed and does not know it, would
+    /// depose the leader with its later term.
+    pub(super) fn withholds_vote(&self, config: &Config, from: NodeId, request: &RequestVote) -> bool {
+        // Pre-vote includes this rule for its own requests (dissertation, §9.6).
+        let is_enabled = config.withhold_votes || (request.pre && config.pre_vote);
+        let has_leader = self.heard_leader_recently || self.is_leader();
+        if !is_enabled || !has_leader {
+            return false;
         }
-        let own = config.priority_of(self.id);
-        let other = config.priority_of(from);
-        let enforced = self.priority_refusals < MAX_PRIORITY_REFUSALS || config.has_bug(RaftBug::PriorityNeverDecays);
-        // The leader's choice of a successor matters more than priority.
-        let yields = config.follows(PRIORITY_YIELDS) && (!enforced || request.leadership_transfer);
-        if theirs == ours && own > other && !yields {
-            self.priority_refusals = self.priority_refusals.saturating_add(1);
-            return Some(VoteRefusal::LowerPriority { own, other });
-        }
-        None
+
+        // A request that can neither raise the term nor get a new vote is harmless, and gets the ordinary answer.
+        let has_vote_left = request.term == self.term && self.vote.is_none();
+        let could_depose_leader = request.term > self.term || (has_vote_left && !request.pre);
+
+        // The leader wants to be replaced by the successor that it chose, unless that node has been removed since. A
+        // successor that was just added may look removed, too, but its log is ahead: it has the entry that adds it.
+        let is_log_ahead = (request.last_term, request.last_index) > (self.log.last_term(), self.log.last_index());
+        let was_removed = self.is_ignored_non_member(config, from) && !is_log_ahead;
+        let is_successor = request.leadership_transfer && !was_removed;
+
+        could_depose_leader && !is_successor
+    }
+
+    /// Refuses a vote without adopting the candidate's term.
+    pub(super) fn withhold_vote(&self, from: NodeId, request: &RequestVote, out: Out<'_>) {
+        fired!(out, VoteWithheld);
+        let why = if self.is_leader() { VoteRefusal::IsLeader } else { VoteRefusal::LeaderHeard };
+        out.note(Note::VoteRefused { candidate: from, why, pre: request.pre });
+        out.send(from, Message::RequestVoteReply { term: self.term, granted: false, pre: request.pre });
     }
 }
 
@@ -150,15 +207,18 @@ pub(super) fn electable(config: &Config, nodes: &[Option<Raft>], linked: &dyn Fn
     if !config.pre_vote || !config.withhold_votes || !config.check_quorum {
         return NodeSet::EMPTY;
     }
-    let can_win = |node: &&Raft| {
-        let last_term = node.log.last_term();
-        let last_index = node.log.last_index();
+    let mut electable = NodeSet::EMPTY;
+    for candidate in nodes.iter().flatten() {
         let would_vote = |id: &NodeId| {
-            let voter = nodes.get(id.index()).and_then(Option::as_ref);
-            voter.is_some_and(|voter| voter.log.allows_vote_for(last_term, last_index)) && linked(node.id, *id)
+            // A node that is down, or does not exist yet, gives no vote.
+            let Some(Some(voter)) = nodes.get(id.index()) else { return false };
+            let is_up_to_date = voter.log.allows_vote_for(candidate.log.last_term(), candidate.log.last_index());
+            is_up_to_date && linked(candidate.id, *id)
         };
-        let votes = node.members().electorate().iter().filter(would_vote).collect();
-        node.may_campaign() && node.members().vote_result(votes, NodeSet::EMPTY) == VoteResult::Won
-    };
-    nodes.iter().filter_map(Option::as_ref).filter(can_win).map(|node| node.id).collect()
+        let votes = candidate.members().electorate().iter().filter(would_vote).collect();
+        if candidate.may_campaign() && candidate.members().is_majority(votes) {
+            electable.insert(candidate.id);
+        }
+    }
+    electable
 }

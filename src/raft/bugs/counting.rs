@@ -1,4 +1,4 @@
-//! Counting votes and copies of entries.
+//! Counting votes and replicas.
 //!
 //! Without injected bugs these functions do the same as those of [`Members`]. They exist because several bugs change
 //! how a majority is counted.
@@ -8,6 +8,22 @@ use crate::raft::bugs::RaftBug;
 use crate::raft::{Config, Members};
 use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet};
 
+/// The answers that a candidate has received.
+#[derive(Clone, Copy, Default)]
+pub(in crate::raft) struct Votes {
+    pub granted: NodeSet,
+    pub refused: NodeSet,
+    /// Empty unless the bug `count_duplicate_votes` is on.
+    pub counted_twice: NodeSet,
+}
+
+impl Votes {
+    /// How many votes the candidate has from these voters.
+    pub(in crate::raft) fn granted_among(&self, voters: NodeSet) -> u32 {
+        self.granted.and(voters).len() + self.counted_twice.and(voters).len()
+    }
+}
+
 impl Config {
     /// How many of these voters must agree: a majority.
     pub(in crate::raft) fn quorum_size(&self, voters: NodeSet) -> u32 {
@@ -15,22 +31,22 @@ impl Config {
         if self.has_bug(RaftBug::HalfQuorum) { (count / 2).max(1) } else { majority(count) }
     }
 
-    /// The result of a vote among the members. With the bug `count_duplicate_votes`, the votes of the nodes in `twice`
-    /// count twice.
-    pub(in crate::raft) fn vote_result(
-        &self,
-        members: &Members,
-        (granted, twice): (NodeSet, NodeSet),
-        refused: NodeSet,
-    ) -> VoteResult {
+    /// The result of an election. In a joint configuration, the candidate must win among the old and the new voters.
+    pub(in crate::raft) fn vote_result(&self, members: &Members, votes: Votes) -> VoteResult {
         if !self.bugs.any() {
-            return members.vote_result(granted, refused);
+            return members.vote_result(votes.granted, votes.refused);
         }
-        let result = |voters: NodeSet| {
-            let votes = granted.and(voters).len() + twice.and(voters).len();
-            vote_result_with(self.quorum_size(voters), voters.len(), votes, refused.and(voters).len())
+        let result_among = |voters: NodeSet| {
+            let granted = votes.granted_among(voters);
+            let refused = votes.refused.and(voters).len();
+            vote_result_with(self.quorum_size(voters), voters.len(), granted, refused)
         };
-        members.quorums().map(result).reduce(joint_result).unwrap_or(VoteResult::Pending)
+        members.quorums().map(result_among).reduce(joint_result).unwrap_or(VoteResult::Pending)
+    }
+
+    /// Whether `nodes` include a majority of the voters, or both majorities of a joint configuration.
+    pub(in crate::raft) fn is_majority(&self, members: &Members, nodes: NodeSet) -> bool {
+        self.vote_result(members, Votes { granted: nodes, ..Votes::default() }) == VoteResult::Won
     }
 
     /// The highest value that a majority has reached. In joint consensus: that both majorities have reached.
@@ -39,10 +55,10 @@ impl Config {
         members: &Members,
         value_of: impl Fn(NodeId) -> T,
     ) -> T {
-        match self.bugs.any() {
-            true => self.reached_with(members, NodeSet::EMPTY, value_of),
-            false => members.reached_by_majority(value_of),
+        if !self.bugs.any() {
+            return members.reached_by_majority(value_of);
         }
+        self.reached_with_bugs(members, NodeSet::EMPTY, value_of)
     }
 
     /// The highest entry that a majority has, so that the leader may commit it. `match_index` returns the highest entry
@@ -53,32 +69,37 @@ impl Config {
         leader: NodeId,
         match_index: impl Fn(NodeId) -> LogIndex,
     ) -> LogIndex {
-        let mut extra = NodeSet::EMPTY;
+        if !self.bugs.any() {
+            return members.reached_by_majority(match_index);
+        }
+        let mut wrongly_counted = NodeSet::EMPTY;
         if self.has_bug(RaftBug::LearnersInQuorum) {
-            extra = extra.or(members.learners);
+            wrongly_counted = wrongly_counted.or(members.learners);
         }
         if self.has_bug(RaftBug::RemovedLeaderCountsItself) {
-            extra = extra.with(leader);
+            wrongly_counted = wrongly_counted.with(leader);
         }
-        match self.bugs.any() {
-            true => self.reached_with(members, extra, match_index),
-            false => members.reached_by_majority(match_index),
-        }
+        self.reached_with_bugs(members, wrongly_counted, match_index)
     }
 
-    /// The highest value that enough nodes have reached, if the nodes in `extra` count in addition to the voters.
-    fn reached_with<T: Ord + Copy + Default>(
+    /// The highest value that a quorum has reached. The nodes in `wrongly_counted` count toward the quorum as if they
+    /// were voters, but do not increase its size.
+    fn reached_with_bugs<T: Ord + Copy + Default>(
         &self,
         members: &Members,
-        extra: NodeSet,
+        wrongly_counted: NodeSet,
         value_of: impl Fn(NodeId) -> T,
     ) -> T {
-        let reached = |voters: NodeSet| {
+        let reached_among = |voters: NodeSet| {
+            let counted = voters.or(wrongly_counted);
+            // An array, because this runs for every acknowledgement and should not allocate.
             let mut values = [T::default(); MAX_NODES as usize];
-            let counted = voters.or(extra);
-            counted.iter().zip(values.iter_mut()).for_each(|(id, value)| *value = value_of(id));
-            reached_by(self.quorum_size(voters) as usize, &values[..(counted.len() as usize).min(values.len())])
+            for (id, value) in counted.iter().zip(&mut values) {
+                *value = value_of(id);
+            }
+            let count = values.len().min(counted.len() as usize);
+            reached_by(self.quorum_size(voters) as usize, &values[..count])
         };
-        members.quorums().map(reached).min().unwrap_or_default()
+        members.quorums().map(reached_among).min().unwrap_or_default()
     }
 }

@@ -10,6 +10,7 @@ mod acks_by_client;
 mod counting;
 
 pub(super) use acks_by_client::AcksByClient;
+pub(super) use counting::Votes;
 
 use crate::protocol::{Need, injected_bugs};
 use crate::raft::Config;

@@ -1,6 +1,8 @@
-//! What users see of Raft: the sentences of events, the view of a node, explanations, and the options by name.
+//! What users see of Raft: the sentences of events, the views of nodes and messages, explanations, and the options by
+//! name.
 
 pub(super) mod explain;
+mod message_view;
 mod note_text;
 pub(super) mod options;
 mod reason_text;

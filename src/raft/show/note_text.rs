@@ -30,9 +30,10 @@ impl DescribeNote for Note {
                 (Story, "dissertation §9.6", text)
             }
             Note::ElectionLost { term, pre } => {
-                let text = match pre {
-                    true => sentence!("election-lost"(term, pre), "stays in its term: too few nodes would vote for it"),
-                    false => sentence!("election-lost"(term, pre), "gives up the election: it cannot win term {term}"),
+                let text = if *pre {
+                    sentence!("election-lost"(term, pre), "stays in its term: too few nodes would vote for it")
+                } else {
+                    sentence!("election-lost"(term, pre), "gives up the election: it cannot win term {term}")
                 };
                 (Story, "Raft §5.2", text)
             }

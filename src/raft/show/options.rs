@@ -365,9 +365,16 @@ pub(in crate::raft) const PRESET: ProtocolOption<Config> = ProtocolOption {
     kind: Kind::Word(&["paper", "practice"]),
     safety: false,
     get: |config| {
-        let presets = [("paper", Config::new as fn(u8) -> Config), ("practice", Config::in_practice)];
-        let matches = |make: fn(u8) -> Config| Config { bugs: config.bugs, ..make(config.nodes) } == *config;
-        presets.iter().find(|(_, make)| matches(*make)).map_or("own", |(name, _)| name).to_string()
+        // Injected bugs and the options for compatibility are not a part of a preset.
+        let matches = |preset: Config| Config { bugs: config.bugs, ..preset } == *config;
+        let name = if matches(Config::new(config.nodes)) {
+            "paper"
+        } else if matches(Config::in_practice(config.nodes)) {
+            "practice"
+        } else {
+            "own"
+        };
+        name.to_string()
     },
     set: |config, text| {
         let preset = match text {
@@ -457,17 +464,28 @@ pub(in crate::raft) const RECOVERY_OPTIONS: &[(&str, &str)] = &[
     ("chunk", "1000"),
 ];
 
+/// The highest value of a numeric option.
+const MAX_NUMBER: u64 = 1_000_000_000;
+
+// The parsers for values. Each error names what is expected, and the caller builds a sentence around it.
+
 fn switch(text: &str) -> Result<bool, String> {
     text.parse().map_err(|_| "true or false".to_string())
 }
 
 fn number(text: &str) -> Result<u64, String> {
-    let most = 1_000_000_000;
-    text.parse().ok().filter(|number| *number <= most).ok_or_else(|| format!("a whole number from 0 to {most}"))
+    number_from(0, text)
 }
 
 fn at_least_one(text: &str) -> Result<u64, String> {
-    number(text).ok().filter(|number| *number > 0).ok_or_else(|| "a whole number from 1 to 1000000000".to_string())
+    number_from(1, text)
+}
+
+fn number_from(lowest: u64, text: &str) -> Result<u64, String> {
+    match text.parse() {
+        Ok(number) if (lowest..=MAX_NUMBER).contains(&number) => Ok(number),
+        _ => Err(format!("a whole number from {lowest} to {MAX_NUMBER}")),
+    }
 }
 
 fn positive_span(text: &str) -> Result<Span, String> {
@@ -475,23 +493,28 @@ fn positive_span(text: &str) -> Result<Span, String> {
     if span.0 > 0 { Ok(span) } else { Err("a duration above 0".to_string()) }
 }
 
-/// The duration of a timer that fires again and again. With a very short one, a run would need too many steps per
-/// second.
-fn recurring(config: &Config, span: Span, shortest: Span) -> Result<Span, String> {
-    let is_allowed = span >= shortest || span.0 > 0 && !config.follows(TIMER_LIMITS);
-    let why = "since a shorter timer keeps a run from ending";
-    if is_allowed { Ok(span) } else { Err(format!("at least {shortest}, {why}")) }
+/// Checks the duration of a timer that fires again and again. With one below `shortest`, a run would need too many
+/// steps per second.
+fn check_recurring_timer(config: &Config, duration: Span, shortest: Span) -> Result<(), String> {
+    // Runs that were stored before this limit may use any duration above zero.
+    let is_allowed = if config.follows(TIMER_LIMITS) { duration >= shortest } else { duration > Span::ZERO };
+    if !is_allowed {
+        return Err(format!("at least {shortest}, since a shorter timer keeps a run from ending"));
+    }
+    Ok(())
 }
 
 fn set_heartbeat(config: &mut Config, text: &str) -> Result<(), String> {
-    config.heartbeat = recurring(config, text.parse()?, Span::millis(1))?;
+    let heartbeat: Span = text.parse()?;
+    check_recurring_timer(config, heartbeat, Span::millis(1))?;
+    config.heartbeat = heartbeat;
     Ok(())
 }
 
 /// Elections need more messages than heartbeats, so their minimum is higher.
 fn set_election(config: &mut Config, text: &str) -> Result<(), String> {
     let spread: Spread = text.parse()?;
-    recurring(config, spread.min, Span::millis(10))?;
+    check_recurring_timer(config, spread.min, Span::millis(10))?;
     config.election = spread;
     Ok(())
 }

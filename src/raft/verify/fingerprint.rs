@@ -10,7 +10,7 @@ use std::hash::{Hash, Hasher};
 use crate::kv::Read;
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::raft::bugs::RaftBug;
-use crate::raft::state::{Candidate, Leader, Role, Timer};
+use crate::raft::state::{Role, Timer};
 use crate::raft::{Config, Disk, InvariantState, Members, Message, Raft};
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, NodeId, NodeSet, Renaming};
@@ -40,41 +40,39 @@ impl Explorable for Raft {
         let all_unchanged = nodes.len() == usize::from(config.nodes)
             && nodes.iter().all(|node| node.as_ref().is_some_and(is_unchanged));
         // These options keep node IDs in waiting requests.
-        let has_other_ids =
+        let has_ids_in_requests =
             config.reads == Read::Follower || config.forwarding || config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller);
-        if all_unchanged && config.priority.is_empty() && !has_other_ids {
+        if all_unchanged && config.priority.is_empty() && !has_ids_in_requests {
             vec![NodeSet::first(config.nodes)]
         } else {
             Vec::new()
         }
     }
 
+    /// Hashes all that does not depend on the names of the nodes. `vote`, and the parts of the role that name nodes,
+    /// are left to `fold_names`. `unflushed` is the number of this node's writes that are not on disk yet.
     fn fold_node(&self, unflushed: u64, hasher: &mut StableHasher) {
-        let Raft {
-            id: _, vote: _, election_attempts: _, term, log, snapshot, membership, flushed, writes, role, ..
-        } = self;
-        let Raft { commit, applied, state_machine, heard_leader_recently, priority_refusals, .. } = self;
-        let Raft { incoming_snapshot, follower_reads, untold, .. } = self;
-        (term, log, snapshot, membership, flushed, commit, applied, heard_leader_recently, priority_refusals)
-            .hash(hasher);
-        (state_machine, incoming_snapshot, follower_reads).hash(hasher);
+        (self.term, &self.log, &self.snapshot, &self.membership).hash(hasher);
+        (self.flushed, self.commit, self.applied).hash(hasher);
+        (self.heard_leader_recently, self.priority_refusals).hash(hasher);
+        (&self.state_machine, &self.incoming_snapshot, &self.follower_reads).hash(hasher);
         // These are not members, so no renaming concerns them.
-        if !untold.is_empty() {
-            untold.hash(hasher);
+        if !self.non_members_to_notify.is_empty() {
+            self.non_members_to_notify.hash(hasher);
         }
-        // How many writes ago the term was written; irrelevant once it is on disk.
-        hasher.fold((writes.started - writes.term_and_vote).min(unflushed));
-        match role {
+        // It matters which of the unflushed writes contains the term, but not how long ago a flushed one was.
+        let writes_since_term = self.writes.started - self.writes.term_and_vote;
+        hasher.fold(writes_since_term.min(unflushed));
+
+        // The first number tells the roles apart.
+        match &self.role {
             Role::Follower { .. } => hasher.fold(0),
-            Role::Candidate(Candidate { pre, leadership_transfer, .. }) => {
-                (1u8, pre, leadership_transfer).hash(hasher);
-            }
+            Role::Candidate(candidate) => (1u8, candidate.pre, candidate.leadership_transfer).hash(hasher),
             Role::Leader(leader) => {
-                let Leader { progress: _, removed, uncommitted_own, clock, leases, .. } = &**leader;
-                let Leader { round, heartbeat_round, confirmed_round, .. } = &**leader;
-                let Leader { sent_timeout_now, reads, acks_by_client, transfer, held, .. } = &**leader;
-                (2u8, removed, uncommitted_own, clock, round, heartbeat_round, confirmed_round, leases).hash(hasher);
-                (sent_timeout_now, reads, acks_by_client, transfer, held).hash(hasher);
+                (2u8, &leader.removed, leader.uncommitted_own, leader.clock).hash(hasher);
+                (leader.round, leader.heartbeat_round, leader.confirmed_round).hash(hasher);
+                (&leader.leases, leader.sent_timeout_now, &leader.reads, &leader.acks_by_client).hash(hasher);
+                (&leader.transfer, &leader.held).hash(hasher);
                 if !leader.rejoined.is_empty() {
                     leader.rejoined.hash(hasher);
                 }
@@ -90,21 +88,21 @@ impl Explorable for Raft {
                 let answers = [candidate.granted, candidate.refused, candidate.counted_twice()];
                 answers.map(|nodes| names.of_all(nodes)).hash(hasher);
             }
-            // A sum does not depend on the order of the followers, which the renaming changes.
-            Role::Leader(leader) => hasher.fold(
-                NodeId::all(u8::MAX)
-                    .zip(&leader.progress)
-                    .filter(|(id, _)| *id != self.id)
-                    .map(|(id, progress)| StableHasher::of(&(names.of(id), progress)))
-                    .fold(0, u64::wrapping_add),
-            ),
+            Role::Leader(leader) => {
+                let followers = NodeId::all(u8::MAX).zip(&leader.progress).filter(|(id, _)| *id != self.id);
+                let hashes = followers.map(|(id, progress)| StableHasher::of(&(names.of(id), progress)));
+                // A sum does not depend on the order of the followers, which the renaming changes.
+                hasher.fold(hashes.fold(0, u64::wrapping_add));
+            }
         }
     }
 
     fn fold_disk(disk: &Disk, hasher: &mut StableHasher) {
         let Disk { term, vote: _, log, snapshot, torn, given } = disk;
         (term, log, snapshot, torn).hash(hasher);
-        given.iter().for_each(|given| given.members.hash(hasher));
+        if let Some(given) = given {
+            given.members.hash(hasher);
+        }
     }
 
     fn fold_disk_names(disk: &Disk, names: &Renaming, hasher: &mut StableHasher) {
@@ -127,31 +125,36 @@ impl Explorable for Raft {
         if BUGS_IN_COUNTING_ANSWERS.iter().any(|bug| config.has_bug(*bug)) {
             return false;
         }
-        let known = self.term.min(disk.term);
+        // A crash can take the node back to the term on its disk, but no further.
+        let durable_term = self.term.min(disk.term);
+        let is_earlier_term = message.term() < durable_term;
+        let is_same_term = message.term() == durable_term;
         match message {
-            Message::RequestVoteReply { pre: true, granted, term } => *granted && *term <= known,
-            Message::RequestVoteReply { pre: false, term, .. } => {
-                *term < known || *term == known && !matches!(self.role, Role::Candidate(Candidate { pre: false, .. }))
+            // A granted pre-vote names the term after the candidate's, so it is out of date one term sooner.
+            Message::RequestVoteReply { pre: true, granted, .. } => *granted && (is_earlier_term || is_same_term),
+            Message::RequestVoteReply { pre: false, .. } => is_earlier_term || (is_same_term && !self.is_candidate()),
+            Message::AppendEntriesReply { .. } | Message::InstallSnapshotReply { .. } => {
+                let is_follower = matches!(self.role, Role::Follower { .. });
+                is_earlier_term || (is_same_term && is_follower)
             }
-            Message::AppendEntriesReply { term, .. } | Message::InstallSnapshotReply { term, .. } => {
-                *term < known || *term == known && matches!(self.role, Role::Follower { .. })
-            }
-            Message::TimeoutNow { term } | Message::ReadIndexReply { term, .. } => *term < known,
+            Message::TimeoutNow { .. } | Message::ReadIndexReply { .. } => is_earlier_term,
             _ => false,
         }
     }
 
     /// Messages of an earlier term, and vote requests of the current term if another candidate already has the vote.
     fn is_stale(&self, disk: &Disk, from: NodeId, message: &Message) -> bool {
-        let term = message.term();
-        let known = self.term.min(disk.term);
+        // Term and vote count only as far as they are on disk, because a crash would undo the rest.
+        let durable_term = self.term.min(disk.term);
         let is_for_other = |vote: Option<NodeId>| vote.is_some_and(|candidate| candidate != from);
-        let has_voted = self.term == disk.term && is_for_other(self.vote) && is_for_other(disk.vote);
-        let is_vote_request = matches!(message, Message::RequestVote(request) if !request.pre);
-        term < known || term == known && is_vote_request && has_voted
+        let has_voted_for_other = self.term == disk.term && is_for_other(self.vote) && is_for_other(disk.vote);
+        let asks_for_current_vote =
+            matches!(message, Message::RequestVote(request) if !request.pre && request.term == durable_term);
+        message.term() < durable_term || (asks_for_current_vote && has_voted_for_other)
     }
 }
 
+/// Hashes the new name of a node, or 0 for no node.
 fn fold_name(id: Option<NodeId>, names: &Renaming, hasher: &mut StableHasher) {
     hasher.write_u8(id.map_or(0, |id| names.of(id).0));
 }

@@ -1,7 +1,7 @@
 //! Why a leader has not committed an entry, and which lost entries it counts on.
 
 use super::members::add_joint;
-use super::{State, relevant_leader, voter_groups};
+use super::{State, VoterGroup, relevant_leader, voter_groups};
 use crate::protocol::{Claims, Listed, claim};
 use crate::raft::Raft;
 use crate::raft::bugs::RaftBug;
@@ -11,89 +11,126 @@ use crate::types::{LogIndex, NodeId, NodeSet, Term};
 /// Explains why the leader's `commitIndex` has not reached `slot`. `asked` is the node whose entry is meant.
 pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, out: &mut Claims) {
     let Some((raft, leader)) = relevant_leader(state, asked) else {
-        return out
-            .add("Raft §5.3", claim!("only-leaders-commit"(), "Only a leader commits entries, and no node leads."));
+        let claim = claim!("only-leaders-commit"(), "Only a leader commits entries, and no node leads.");
+        return out.add("Raft §5.3", claim);
     };
     let node = raft.id;
     let term = raft.term;
     let index = LogIndex(slot);
     out.waiting = Some(node);
-    let asked_term = asked.and_then(|id| state.nodes.get(id.index())?.as_ref()?.log.term_at(index));
-    match raft.log.term_at(index) {
-        _ if index <= raft.commit => {}
-        None => out.add(
-            "Raft §5.3",
-            claim!(
-                "leader-lacks-entry"(node, term, slot, last = raft.log.last_index()),
-                "{node} leads term {term} and has no entry {slot}: its log has {last} {}.",
-                if raft.log.last_index().0 == 1 { "entry" } else { "entries" }
-            ),
-        ),
-        Some(entry_term) if asked_term.is_some_and(|asked| asked != entry_term) => out.add(
-            "Raft §5.3",
-            claim!(
-                "leader-has-other-entry"(node, term, slot, entry_term),
-                "{node} leads term {term} and has another entry {slot}, of term {entry_term}."
-            ),
-        ),
-        Some(entry_term) => {
-            let majority = has_majority(state, raft, leader, index, out);
-            if entry_term < term && state.config.own_term_only && !state.config.has_bug(RaftBug::CommitOldTerm) {
-                let claim = claim!(
-                    "entry-of-earlier-term"(node, term, slot, entry_term, majority),
-                    "{} {slot}{} is of term {entry_term}, and a leader counts copies only of entries of its own term. \
-                     So {node} commits it only together with an entry of term {term}.",
-                    if majority { "A majority has entry" } else { "Besides, entry" },
-                    if majority { ", but it" } else { "" }
-                );
-                out.add("Raft §5.4.2", claim);
-                let own = raft.log.find_conflict_by_term(raft.log.last_index(), Term(term.0 - 1)).next();
-                if majority && own <= raft.log.last_index() {
-                    has_majority(state, raft, leader, own, out);
-                }
-            }
-            if raft.flushed < index {
-                let claim = claim!(
-                    "leader-not-flushed"(node, slot),
-                    "{node} has not written entry {slot} to its own disk yet, so it does not count itself."
-                );
-                out.add("dissertation §10.2.1", claim);
-            }
+    if index <= raft.commit {
+        return;
+    }
+
+    // The leader can commit the entry only if it has that very entry: one with the same index and term.
+    let Some(entry_term) = raft.log.term_at(index) else {
+        let last = raft.log.last_index();
+        let claim = claim!(
+            "leader-lacks-entry"(node, term, slot, last),
+            "{node} leads term {term} and has no entry {slot}: its log has {last} {}.",
+            if last.0 == 1 { "entry" } else { "entries" }
+        );
+        return out.add("Raft §5.3", claim);
+    };
+    let asked_node = asked.and_then(|id| state.nodes.get(id.index())?.as_ref());
+    let asked_term = asked_node.and_then(|asked| asked.log.term_at(index));
+    if asked_term.is_some_and(|asked_term| asked_term != entry_term) {
+        let claim = claim!(
+            "leader-has-other-entry"(node, term, slot, entry_term),
+            "{node} leads term {term} and has another entry {slot}, of term {entry_term}."
+        );
+        return out.add("Raft §5.3", claim);
+    }
+
+    explain_commit_rule(state, raft, leader, index, entry_term, out);
+}
+
+/// Says which conditions of the commit rule the leader's entry at `index`, of `entry_term`, does not meet yet.
+fn explain_commit_rule(
+    state: &State<'_>,
+    raft: &Raft,
+    leader: &Leader,
+    index: LogIndex,
+    entry_term: Term,
+    out: &mut Claims,
+) {
+    let node = raft.id;
+    let term = raft.term;
+    let slot = index.0;
+    let has_majority = state.config.is_majority(raft.members(), known_replicas(raft, leader, index));
+    if !has_majority {
+        add_missing_replicas(state, raft, leader, index, out);
+    }
+
+    let counts_own_term_only = state.config.own_term_only && !state.config.has_bug(RaftBug::CommitOldTerm);
+    if entry_term < term && counts_own_term_only {
+        let claim = claim!(
+            "entry-of-earlier-term"(node, term, slot, entry_term, majority = has_majority),
+            "{} {slot}{} is of term {entry_term}, and a leader counts copies only of entries of its own term. \
+             So {node} commits it only together with an entry of term {term}.",
+            if has_majority { "A majority has entry" } else { "Besides, entry" },
+            if has_majority { ", but it" } else { "" }
+        );
+        out.add("Raft §5.4.2", claim);
+        // If that is the only obstacle, the entry waits for the leader's first own entry, so explain that one.
+        let last = raft.log.last_index();
+        let last_of_earlier_terms = raft.log.find_conflict_by_term(last, Term(term.0 - 1));
+        let first_own = last_of_earlier_terms.next();
+        if has_majority && first_own <= last {
+            add_missing_replicas(state, raft, leader, first_own, out);
         }
+    }
+
+    if raft.flushed < index {
+        let claim = claim!(
+            "leader-not-flushed"(node, slot),
+            "{node} has not written entry {slot} to its own disk yet, so it does not count itself."
+        );
+        out.add("dissertation §10.2.1", claim);
     }
 }
 
-/// Whether the leader knows that a majority has an entry. Adds a claim for each group of voters in which it does not.
-fn has_majority(state: &State<'_>, raft: &Raft, leader: &Leader, slot: LogIndex, out: &mut Claims) -> bool {
+/// The voters that have the entry at `index` on disk, as far as the leader knows.
+fn known_replicas(raft: &Raft, leader: &Leader, index: LogIndex) -> NodeSet {
+    let last_on_disk = |voter: NodeId| if voter == raft.id { raft.flushed } else { leader.matched(voter) };
+    raft.members().electorate().iter().filter(|voter| last_on_disk(*voter) >= index).collect()
+}
+
+/// Adds a claim for each group of voters in which the leader knows of no majority with the entry at `slot`. Adds
+/// nothing if there is no such group.
+fn add_missing_replicas(state: &State<'_>, raft: &Raft, leader: &Leader, slot: LogIndex, out: &mut Claims) {
+    let replicas = known_replicas(raft, leader, slot);
+    if state.config.is_majority(raft.members(), replicas) {
+        return;
+    }
+    add_joint(state, raft, out);
     let node = raft.id;
     let term = raft.term;
-    let has_entry = |voter: &NodeId| slot <= if *voter == node { raft.flushed } else { leader.matched(*voter) };
-    let mut is_enough = true;
-    for (group, voters) in voter_groups(raft.members()) {
-        let (have, needed): (NodeSet, _) =
-            (voters.iter().filter(has_entry).collect(), state.config.quorum_size(voters));
+    for VoterGroup { prefix, voters } in voter_groups(raft.members()) {
+        let have = voters.and(replicas);
+        let needed = state.config.quorum_size(voters);
         if have.len() >= needed {
             continue;
         }
-        if std::mem::take(&mut is_enough) {
-            add_joint(state, raft, out);
-        }
-        out.waiting_for = out.waiting_for.or(voters.minus(have));
-        // Learners and the other group of voters may have it, too.
-        let only = if voters == raft.members().all() { "only " } else { "of these only " };
-        let voters = Listed(voters);
-        let have = Listed(have);
+        let only = if have.is_empty() {
+            ""
+        } else if voters == raft.members().all() {
+            "only "
+        } else {
+            // Learners and the other group of voters may have the entry, too.
+            "of these only "
+        };
         let claim = claim!(
-            "copies-missing"(node, term, slot, needed, voters, have),
+            "copies-missing"(node, term, slot, needed, voters = Listed(voters), have = Listed(have)),
             "Entry {slot} must be on the disks of a majority, {needed} of {}{voters}. As far as {node}, the leader of \
              term {term}, knows, {}{have} {} it.",
-            group,
-            if have.0.is_empty() { "" } else { only },
-            if have.0.len() > 1 { "have" } else { "has" }
+            prefix,
+            only,
+            if have.len() > 1 { "have" } else { "has" }
         );
         out.add("Raft §5.3", claim);
+        out.waiting_for = out.waiting_for.or(voters.minus(have));
     }
-    is_enough
 }
 
 /// Says if the leader counts on entries that a node has lost.
@@ -103,12 +140,14 @@ pub(super) fn lost_data(state: &State<'_>, node: NodeId, out: &mut Claims) {
     let log = state.nodes[node.index()].as_ref().map_or(&disk.log, |running| &running.log);
     let matched = leader.matched(node);
     let last = log.last_index();
-    let leader = raft.id;
-    if node == leader || matched <= last || !raft.members().all().contains(node) {
+    // The leader's `matchIndex` for itself and for former members means nothing.
+    let is_follower = node != raft.id && raft.members().all().contains(node);
+    let lacks_acknowledged_entries = last < matched;
+    if !is_follower || !lacks_acknowledged_entries {
         return;
     }
     let claim = claim!(
-        "not-refilled"(node, last, leader, matched),
+        "not-refilled"(node, last, leader = raft.id, matched),
         "{leader} still believes that {node} has the log up to entry {matched}, because matchIndex only grows."
     );
     out.add("Raft §5.3", claim);

@@ -2,9 +2,8 @@
 
 use std::borrow::Cow;
 
-use super::{State, voter_groups};
+use super::{State, VoterGroup, voter_groups};
 use crate::protocol::{Claims, Effects, Listed, Protocol, claim, listed};
-use crate::quorum::VoteResult;
 use crate::raft::{Members, Raft};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
@@ -19,11 +18,18 @@ pub(super) fn all_nodes<'a>(state: &State<'a>) -> Vec<Cow<'a, Raft>> {
     nodes.filter(|node| !node.members().electorate().is_empty()).collect()
 }
 
+/// The term and index of a node's last entry. The higher pair belongs to the more up-to-date log (§5.4.1).
 pub(super) fn log_end(node: &Raft) -> (Term, LogIndex) {
     (node.log.last_term(), node.log.last_index())
 }
 
-fn agree(a: &Members, b: &Members) -> bool {
+/// The node with the most up-to-date log.
+pub(super) fn newest<'a>(all: &'a [Cow<'_, Raft>]) -> Option<&'a Raft> {
+    all.iter().map(|node| &**node).max_by_key(|node| log_end(node))
+}
+
+/// Whether two configurations need the same majorities. Learners make no difference to that.
+fn have_same_voters(a: &Members, b: &Members) -> bool {
     (a.voters, a.outgoing) == (b.voters, b.outgoing)
 }
 
@@ -32,16 +38,16 @@ pub(super) fn eligible<'a>(all: &'a [Cow<'_, Raft>]) -> impl Iterator<Item = &'a
     all.iter().map(|node| &**node).filter(|node| {
         let newer: NodeSet = all.iter().filter(|other| log_end(other) > log_end(node)).map(|other| other.id).collect();
         let votes = node.members().electorate().minus(newer);
-        node.may_campaign() && node.members().vote_result(votes, NodeSet::EMPTY) == VoteResult::Won
+        node.may_campaign() && node.members().is_majority(votes)
     })
 }
 
 /// Whether every node that could be elected has these members.
 pub(super) fn is_agreed(all: &[Cow<'_, Raft>], members: &Members) -> bool {
-    eligible(all).all(|node| agree(node.members(), members))
+    eligible(all).all(|node| have_same_voters(node.members(), members))
 }
 
-/// Says that the joint configuration of a node needs two majorities.
+/// If a node is in a joint configuration, says that this needs two majorities.
 pub(super) fn add_joint(state: &State<'_>, raft: &Raft, out: &mut Claims) {
     let members = raft.members();
     if !members.is_joint() {
@@ -59,18 +65,17 @@ pub(super) fn add_joint(state: &State<'_>, raft: &Raft, out: &mut Claims) {
     out.add("Raft §6", claim);
 }
 
-/// Says if a log that is at least as up to date as that of a node, which could be elected, has other members.
+/// Says if the most up-to-date log, or that of a node that could be elected, has other voters than the log of `raft`.
 pub(super) fn add_disagreement(all: &[Cow<'_, Raft>], raft: &Raft, out: &mut Claims) {
-    let newest = all.iter().map(|node| &**node).max_by_key(|node| log_end(node));
-    let Some(other) = newest.into_iter().chain(eligible(all)).find(|node| !agree(node.members(), raft.members()))
-    else {
-        return;
-    };
+    let mut relevant_nodes = newest(all).into_iter().chain(eligible(all));
+    let Some(other) = relevant_nodes.find(|node| !have_same_voters(node.members(), raft.members())) else { return };
+    // For example: "of the old members n1 and n2 and of the new members n2 and n3"
     let majorities = |members: &Members| {
-        let majority = |(group, voters): (&str, NodeSet)| format!("of {group}{}", listed(voters.iter()));
+        let majority = |VoterGroup { prefix, voters }| format!("of {prefix}{}", listed(voters.iter()));
         voter_groups(members).map(majority).collect::<Vec<_>>().join(" and ")
     };
-    let nodes = Listed(all.iter().filter(|node| agree(node.members(), other.members())).map(|node| node.id).collect());
+    let like_other = all.iter().filter(|node| have_same_voters(node.members(), other.members()));
+    let nodes = Listed(like_other.map(|node| node.id).collect());
     let claim = claim!(
         "change-not-committed"(
             nodes,
@@ -88,34 +93,42 @@ pub(super) fn add_disagreement(all: &[Cow<'_, Raft>], raft: &Raft, out: &mut Cla
     out.add("Raft §6", claim);
 }
 
-/// Says which of the nodes that start elections are no voters for any node that could be elected.
+/// Names the nodes in `out.electable` that still start elections although they are no longer voters: neither by the
+/// most up-to-date log, nor by that of any node that could be elected.
 pub(super) fn add_non_voters(all: &[Cow<'_, Raft>], out: &mut Claims) {
-    let Some(newest) = all.iter().max_by_key(|node| log_end(node)) else { return };
-    let voters =
-        eligible(all).fold(newest.members().electorate(), |voters, node| voters.or(node.members().electorate()));
-    let nodes = Listed(out.electable.minus(voters));
-    if nodes.0.is_empty() {
+    let Some(newest) = newest(all) else { return };
+    let mut voters = newest.members().electorate();
+    for node in eligible(all) {
+        voters = voters.or(node.members().electorate());
+    }
+    let non_voters = out.electable.minus(voters);
+    if non_voters.is_empty() {
         return;
     }
-    // The others include nodes whose addition was overwritten, and those whose removal no node knows to be committed.
-    let was_voter =
-        |node: &Raft| node.membership.from(node.commit).next().is_some_and(|it| it.electorate().contains(node.id));
-    let knows_removal = |node: &Raft| {
-        log_end(node) == log_end(newest)
-            && node.membership.from(node.commit).all(|members| members.electorate().and(nodes.0).is_empty())
+
+    // Speak of a committed removal only if there is one. A node may instead have been added by an entry that was
+    // overwritten, or no node may know yet that its removal is committed.
+    let was_voter = |node: &Raft| node.membership.at(node.commit).members.electorate().contains(node.id);
+    let all_were_voters = all.iter().filter(|node| non_voters.contains(node.id)).all(|node| was_voter(node));
+    let knows_removal_is_committed = |node: &Raft| {
+        let excludes_them = |members: &Members| members.electorate().and(non_voters).is_empty();
+        log_end(node) == log_end(newest) && node.membership.since(node.commit).all(excludes_them)
     };
-    let committed = all.iter().any(|node| knows_removal(node))
-        && all.iter().filter(|node| nodes.0.contains(node.id)).all(|node| was_voter(node));
+    let committed = all_were_voters && all.iter().any(|node| knows_removal_is_committed(node));
+
+    let nodes = Listed(non_voters);
+    let status = if committed {
+        nodes.verb(
+            "is removed from the voters, but does not know that this is committed and",
+            "are removed from the voters, but do not know that this is committed and",
+        )
+    } else {
+        nodes.verb("is not among the voters, but", "are not among the voters, but")
+    };
     let claim = claim!(
         "removed-but-campaigning"(nodes, committed),
         "According to the most up-to-date log, {nodes} {} still {} elections.",
-        match committed {
-            true => nodes.verb(
-                "is removed from the voters, but does not know that this is committed and",
-                "are removed from the voters, but do not know that this is committed and"
-            ),
-            false => nodes.verb("is not among the voters, but", "are not among the voters, but"),
-        },
+        status,
         nodes.verb("starts", "start")
     );
     out.add("dissertation §4.2.3", claim);

@@ -32,7 +32,7 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::Busy(node) => requests::busy(state, node, out),
         Topic::LostData(node) => entries::lost_data(state, node, out),
         Topic::Quorum(node) => quorum(state, node, out),
-        Topic::Timing(delays, node) => timing::compare(state, delays, node, out),
+        Topic::Timing(delays, node) => timing::explain(state, delays, node, out),
         Topic::Repeated if !config.sessions => out.add(
             "dissertation §6.3",
             claim!(
@@ -45,37 +45,50 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
     claims
 }
 
-/// Says if a leader cannot exchange messages with a majority.
+/// If the leader `node` cannot exchange messages with a majority, says so, once for each majority that it needs.
 fn quorum(state: &State<'_>, node: NodeId, out: &mut Claims) {
     let Some(raft) = &state.nodes[node.index()] else { return };
     // A paused leader is connected to no node, not even to itself.
-    if !(state.connected)(node, node) {
+    let is_paused = !(state.connected)(node, node);
+    if is_paused {
         return;
     }
-    for (group, voters) in voter_groups(raft.members()) {
-        let reached: NodeSet = voters.iter().filter(|other| (state.connected)(node, *other)).collect();
+    let joint = raft.members().is_joint();
+    for VoterGroup { prefix, voters } in voter_groups(raft.members()) {
+        let reached = reachable_from(state, node, voters);
         if reached.len() >= state.config.quorum_size(voters) {
             continue;
         }
-        let joint = raft.members().is_joint();
-        let only = if reached.is_empty() { "" } else { "only " };
+        let of_whom = if joint {
+            format!(" of {prefix}{}, which its joint configuration needs: of these", listed(voters.iter()))
+        } else {
+            ": of the voters".to_string()
+        };
         let claim = claim!(
             "leader-without-majority"(node, reached = Listed(reached), voters = Listed(voters), joint),
             "{node} reaches no majority{}, it exchanges messages with {}{reached}.",
-            match joint {
-                true => format!(" of {group}{}, which its joint configuration needs: of these", listed(voters.iter())),
-                false => ": of the voters".to_string(),
-            },
-            only
+            of_whom,
+            if reached.is_empty() { "" } else { "only " }
         );
         out.add(if joint { "Raft §6" } else { "Raft §5.3" }, claim);
-        (out.waiting, out.waiting_for) = (Some(node), out.waiting_for.or(voters.minus(reached)));
+        out.waiting = Some(node);
+        out.waiting_for = out.waiting_for.or(voters.minus(reached));
     }
+}
+
+/// The nodes that are not down.
+fn running<'a>(state: &State<'a>) -> impl DoubleEndedIterator<Item = &'a Raft> + use<'a> {
+    state.nodes.iter().filter_map(Option::as_ref)
+}
+
+/// Those of `nodes` with which `from` can exchange messages. That includes itself, unless it is down or paused.
+fn reachable_from(state: &State<'_>, from: NodeId, nodes: NodeSet) -> NodeSet {
+    nodes.iter().filter(|other| (state.connected)(from, *other)).collect()
 }
 
 /// The running nodes that believe that they lead.
 fn leaders<'a>(state: &State<'a>) -> impl Iterator<Item = (&'a Raft, &'a Leader)> + use<'a> {
-    state.nodes.iter().filter_map(Option::as_ref).filter_map(|node| match &node.role {
+    running(state).filter_map(|node| match &node.role {
         Role::Leader(leader) => Some((node, &**leader)),
         _ => None,
     })
@@ -86,10 +99,18 @@ fn relevant_leader<'a>(state: &State<'a>, asked: Option<NodeId>) -> Option<(&'a 
     leaders(state).max_by_key(|(node, _)| (Some(node.id) == asked, node.term))
 }
 
-/// The sets of voters that each need a majority, with the words before their names. In a joint configuration there are
-/// two.
-fn voter_groups(members: &Members) -> impl Iterator<Item = (&'static str, NodeSet)> + use<> {
-    let new = if members.is_joint() { "the new members " } else { "" };
-    let old = members.is_joint().then_some(("the old members ", members.outgoing));
-    old.into_iter().chain([(new, members.voters)])
+/// A set of voters that needs a majority of its own.
+#[derive(Clone, Copy)]
+struct VoterGroup {
+    /// The words before the names of the voters, with a trailing space. Empty if there is only one group.
+    prefix: &'static str,
+    voters: NodeSet,
+}
+
+/// The old and the new voters of a joint configuration, in that order, or else the one group of all voters.
+fn voter_groups(members: &Members) -> impl Iterator<Item = VoterGroup> + use<> {
+    let is_joint = members.is_joint();
+    let old = VoterGroup { prefix: "the old members ", voters: members.outgoing };
+    let new = VoterGroup { prefix: if is_joint { "the new members " } else { "" }, voters: members.voters };
+    is_joint.then_some(old).into_iter().chain([new])
 }

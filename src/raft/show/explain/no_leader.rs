@@ -3,132 +3,172 @@
 
 use std::cmp::Reverse;
 
-use super::members::{add_disagreement, add_joint, add_non_voters, all_nodes, eligible, is_agreed, log_end};
-use super::{State, voter_groups};
+use super::members::{add_disagreement, add_joint, add_non_voters, all_nodes, eligible, is_agreed, log_end, newest};
+use super::{State, VoterGroup, reachable_from, running, voter_groups};
 use crate::protocol::{Claims, Listed, claim, listed};
-use crate::quorum::VoteResult;
 use crate::raft::state::{Candidate, Role};
 use crate::raft::{Config, Members, Raft};
-use crate::types::NodeSet;
+use crate::types::{LogIndex, NodeSet};
 
 const ELECTION: &str = "Raft §5.2";
 
-/// All reasons why no node leads now.
+/// Adds all reasons why no node leads now.
 pub(super) fn explain(state: &State<'_>, out: &mut Claims) {
-    let running = || state.nodes.iter().filter_map(Option::as_ref);
-    out.electable = running().filter(|node| node.may_campaign()).map(|node| node.id).collect();
+    out.electable = contenders(state).map(|node| node.id).collect();
+
+    // Nodes can disagree about the members. The explanation goes by those of the node that is closest to being elected.
     let all = all_nodes(state);
-    let newest = all.iter().map(|node| &**node).max_by_key(|node| log_end(node));
-    let best = eligible(&all).max_by_key(|node| prospects(state, node));
-    let members = best.or(newest).map(|node| *node.members()).unwrap_or_default();
-    if let Some(node) = best.or(newest).filter(|_| is_agreed(&all, &members)) {
+    let favorite = eligible(&all).max_by_key(|node| prospects(state, node));
+    let reference = favorite.or(newest(&all));
+    let members = reference.map(|node| *node.members()).unwrap_or_default();
+    if let Some(node) = reference
+        && is_agreed(&all, &members)
+    {
         add_joint(state, node, out);
     }
-    let can_win = can_win(state, &members, out);
+
+    let can_any_win = contenders(state).any(|node| can_win(state, node));
+    if !can_any_win {
+        add_why_none_can_win(state, &members, out);
+    }
     if !out.electable.is_empty() {
         add_non_voters(&all, out);
-        describe_candidates(state, can_win, out);
-    } else if running().next().is_some() {
+        describe_candidates(state, can_any_win, out);
+    } else if running(state).next().is_some() {
         out.add("Raft §6", claim!("no-voter-runs"(), "No running node is a voter, so none asks for votes."));
     }
-    best.iter().for_each(|node| add_disagreement(&all, node, out));
+    if let Some(favorite) = favorite {
+        add_disagreement(&all, favorite, out);
+    }
 }
 
-/// Orders nodes by how little they lack to be elected. The answer counts the members of the best one.
+/// The running nodes that start elections, whether or not they are candidates right now.
+fn contenders<'a>(state: &State<'a>) -> impl DoubleEndedIterator<Item = &'a Raft> + use<'a> {
+    running(state).filter(|node| node.may_campaign())
+}
+
+/// A sort key that is higher the less has to be repaired for a node to be elected.
 fn prospects(state: &State<'_>, node: &Raft) -> impl Ord + use<> {
-    let is_majority = |votes: NodeSet| node.members().vote_result(votes, NodeSet::EMPTY) == VoteResult::Won;
-    let up: NodeSet = state.nodes.iter().flatten().map(|other| other.id).collect();
-    let reached: NodeSet = up.iter().filter(|other| (state.connected)(node.id, *other)).collect();
-    (is_majority(reached), is_majority(up), up.contains(node.id), Reverse(log_end(node)), Reverse(node.id))
+    let up: NodeSet = running(state).map(|other| other.id).collect();
+    let reaches_majority = node.members().is_majority(reachable_from(state, node.id, up));
+    let is_majority_up = node.members().is_majority(up);
+    let is_up = up.contains(node.id);
+    // The oldest log breaks a tie, and then the lowest ID.
+    (reaches_majority, is_majority_up, is_up, Reverse(log_end(node)), Reverse(node.id))
 }
 
-/// Whether a running node wins an election if it tries often enough. If not, adds why: nodes that are down, cut links,
-/// or logs that are behind.
-fn can_win(state: &State<'_>, members: &Members, out: &mut Claims) -> bool {
-    let running = || state.nodes.iter().filter_map(Option::as_ref);
-    let wins = |node: &Raft, votes: NodeSet| {
-        state.config.vote_result(node.members(), (votes, NodeSet::EMPTY), NodeSet::EMPTY) == VoteResult::Won
-    };
-    let reachable = |node: &Raft| -> NodeSet {
-        node.members().electorate().iter().filter(|other| (state.connected)(node.id, *other)).collect()
-    };
-    // The nodes that refuse their vote because they have newer entries (§5.4.1).
-    let refusing = |node: &Raft| -> NodeSet {
-        let refuses = |other: &&Raft| !other.log.allows_vote_for(node.log.last_term(), node.log.last_index());
-        running().filter(refuses).map(|other| other.id).collect::<NodeSet>().and(reachable(node))
-    };
-    let candidates = || running().filter(|node| node.may_campaign());
-    if candidates().any(|node| wins(node, reachable(node).minus(refusing(node)))) {
-        return true;
+/// The voters of `node` with which it can exchange messages.
+fn reachable_voters(state: &State<'_>, node: &Raft) -> NodeSet {
+    reachable_from(state, node.id, node.members().electorate())
+}
+
+/// The reachable voters that refuse `node` their vote, because their logs are more up to date (§5.4.1).
+fn refusing_voters(state: &State<'_>, node: &Raft) -> NodeSet {
+    let refuses = |voter: &&Raft| !voter.log.allows_vote_for(node.log.last_term(), node.log.last_index());
+    let with_newer_log: NodeSet = running(state).filter(refuses).map(|voter| voter.id).collect();
+    with_newer_log.and(reachable_voters(state, node))
+}
+
+/// Whether `node` wins an election if it tries often enough, and nothing else changes.
+fn can_win(state: &State<'_>, node: &Raft) -> bool {
+    let votes = reachable_voters(state, node).minus(refusing_voters(state, node));
+    state.config.is_majority(node.members(), votes)
+}
+
+/// Adds the most basic obstacle to an election: voters that are down, or else cut links, or else logs that are behind.
+/// Call it only if no node [`can_win`].
+fn add_why_none_can_win(state: &State<'_>, members: &Members, out: &mut Claims) {
+    let missing_voters = add_voters_down(state, members, out);
+    if !missing_voters.is_empty() {
+        out.waiting_for = missing_voters;
+        return;
     }
-    let up: NodeSet = running().map(|node| node.id).collect();
-    for (group, voters) in voter_groups(members) {
-        let running = Listed(voters.and(up));
+
+    let reaches_majority = |node: &&Raft| state.config.is_majority(node.members(), reachable_voters(state, node));
+    let well_connected: Vec<&Raft> = contenders(state).filter(reaches_majority).collect();
+    if well_connected.is_empty() {
+        add_no_majority_reachable(state, out);
+    }
+    // A node that reaches a majority and still cannot win must be failing on its log.
+    for node in well_connected {
+        add_log_too_old(state, node, out);
+    }
+}
+
+/// Adds a claim for each group of voters of which no majority is running. Returns the voters in these that are down.
+fn add_voters_down(state: &State<'_>, members: &Members, out: &mut Claims) -> NodeSet {
+    let up: NodeSet = running(state).map(|node| node.id).collect();
+    let mut missing = NodeSet::EMPTY;
+    for VoterGroup { prefix, voters } in voter_groups(members) {
+        let voters_up = voters.and(up);
         let needed = state.config.quorum_size(voters);
-        if running.0.len() < needed {
-            let claim = claim!(
-                "voters-down"(needed, voters = Listed(voters), running),
-                "A leader needs the votes of a majority, {needed} of {}{voters}, but {}{running} {} running.",
-                group,
-                if running.0.is_empty() { "" } else { "only " },
-                if running.0.len() > 1 { "are" } else { "is" }
-            );
-            out.add(ELECTION, claim);
-            out.waiting_for = out.waiting_for.or(voters.minus(up));
+        if voters_up.len() >= needed {
+            continue;
         }
-    }
-    if !out.waiting_for.is_empty() {
-        return false;
-    }
-    let mut with_majority = candidates().filter(|node| wins(node, reachable(node))).peekable();
-    if with_majority.peek().is_none()
-        && let Some(best) = candidates().rev().max_by_key(|node| reachable(node).len())
-    {
         let claim = claim!(
-            "no-majority-reachable"(
-                node = best.id,
-                reached = Listed(reachable(best)),
-                voters = Listed(best.members().electorate())
-            ),
-            "A leader needs the votes of a majority, but cut links, crashes or pauses keep every node from reaching one. \
-             {node} comes closest: of {voters}, it reaches {reached}."
+            "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up)),
+            "A leader needs the votes of a majority, {needed} of {}{voters}, but {}{running} {} running.",
+            prefix,
+            if voters_up.is_empty() { "" } else { "only " },
+            if voters_up.len() > 1 { "are" } else { "is" }
         );
         out.add(ELECTION, claim);
+        missing = missing.or(voters.minus(up));
     }
-    for raft in with_majority {
-        let reached = Listed(reachable(raft));
-        let newer = Listed(refusing(raft));
-        let last = raft.log.last_index();
-        let term = raft.log.last_term();
-        let claim = claim!(
-            "log-too-old"(node = raft.id, reached, last, term, newer),
-            "{node} reaches a majority ({reached}), but {}, and {newer} {}.",
-            if last.0 == 0 {
-                "its log is empty".to_string()
-            } else {
-                format!("its log ends with entry {last} of term {term}")
-            },
-            newer.verb(
-                "has a more up-to-date log and refuses its vote",
-                "have more up-to-date logs and refuse their votes"
-            )
-        );
-        out.add("Raft §5.4.1", claim);
-    }
-    false
+    missing
 }
 
-/// Adds how many votes each candidate has. If no node can win (`!can_win`), only for the closest one.
-fn describe_candidates(state: &State<'_>, can_win: bool, out: &mut Claims) {
-    let candidates = || {
-        state.nodes.iter().filter_map(Option::as_ref).filter_map(|node| match &node.role {
-            Role::Candidate(candidate) => Some((node, candidate)),
-            _ => None,
-        })
+/// Says that no node reaches a majority, and which one reaches the most voters.
+fn add_no_majority_reachable(state: &State<'_>, out: &mut Claims) {
+    // `max_by_key` returns the last of equal elements, so reversing prefers the lowest ID.
+    let Some(closest) = contenders(state).rev().max_by_key(|node| reachable_voters(state, node).len()) else { return };
+    let claim = claim!(
+        "no-majority-reachable"(
+            node = closest.id,
+            reached = Listed(reachable_voters(state, closest)),
+            voters = Listed(closest.members().electorate())
+        ),
+        "A leader needs the votes of a majority, but cut links, crashes or pauses keep every node from reaching one. \
+         {node} comes closest: of {voters}, it reaches {reached}."
+    );
+    out.add(ELECTION, claim);
+}
+
+/// Says that a node reaches a majority, and which voters refuse it because of its log.
+fn add_log_too_old(state: &State<'_>, raft: &Raft, out: &mut Claims) {
+    let reached = Listed(reachable_voters(state, raft));
+    let newer = Listed(refusing_voters(state, raft));
+    let last = raft.log.last_index();
+    let term = raft.log.last_term();
+    let own_log = if last == LogIndex::ZERO {
+        "its log is empty".to_string()
+    } else {
+        format!("its log ends with entry {last} of term {term}")
     };
+    let claim = claim!(
+        "log-too-old"(node = raft.id, reached, last, term, newer),
+        "{node} reaches a majority ({reached}), but {}, and {newer} {}.",
+        own_log,
+        newer
+            .verb("has a more up-to-date log and refuses its vote", "have more up-to-date logs and refuse their votes")
+    );
+    out.add("Raft §5.4.1", claim);
+}
+
+/// The running nodes that are asking for votes or pre-votes right now.
+fn candidates<'a>(state: &State<'a>) -> impl Iterator<Item = (&'a Raft, &'a Candidate)> + use<'a> {
+    running(state).filter_map(|node| match &node.role {
+        Role::Candidate(candidate) => Some((node, candidate)),
+        _ => None,
+    })
+}
+
+/// Adds how the current elections stand. Unless some node can win, the tallies matter little, so only the candidate
+/// that is closest to winning gets one.
+fn describe_candidates(state: &State<'_>, can_any_win: bool, out: &mut Claims) {
     // The closest one to winning has the most votes in the latest term.
-    let Some((closest, votes)) = candidates().max_by_key(|(node, candidate)| (node.term, candidate.granted.len()))
-    else {
+    let closest = candidates(state).max_by_key(|(node, answers)| (node.term, answers.granted.len()));
+    let Some((closest, answers)) = closest else {
         let claim = claim!(
             "no-candidate"(),
             "No node is asking for votes now. A voter waits for a leader until its election timer runs out."
@@ -136,39 +176,63 @@ fn describe_candidates(state: &State<'_>, can_win: bool, out: &mut Claims) {
         return out.add(ELECTION, claim);
     };
     out.waiting = Some(closest.id);
-    out.waiting_for = closest.members().electorate().minus(votes.granted).minus(votes.refused).without(closest.id);
-    for (node, candidate) in candidates().filter(|(node, _)| can_win || node.id == closest.id) {
-        add_tally(state.config, node, candidate, out);
+    out.waiting_for = silent_voters(closest, answers);
+
+    for (node, answers) in candidates(state) {
+        if can_any_win || node.id == closest.id {
+            add_tally(state.config, node, answers, out);
+        }
     }
     add_unheard_votes(state, closest, out);
-    let rivals = || candidates().filter(|(node, candidate)| node.term == closest.term && !candidate.pre);
-    let nodes = Listed(rivals().map(|(node, _)| node.id).collect());
+    if can_any_win {
+        add_split_vote(state, closest, out);
+    }
+}
+
+/// The other voters that have not answered a candidate.
+fn silent_voters(raft: &Raft, answers: &Candidate) -> NodeSet {
+    raft.members().electorate().minus(answers.granted).minus(answers.refused).without(raft.id)
+}
+
+/// Says if several candidates compete for the votes of the term that `closest` is in.
+fn add_split_vote(state: &State<'_>, closest: &Raft, out: &mut Claims) {
+    let term = closest.term;
+    let mut rivals = NodeSet::EMPTY;
+    let mut has_any_answer = false;
+    for (node, answers) in candidates(state) {
+        // A pre-vote takes no vote away from another candidate.
+        if node.term == term && !answers.pre {
+            rivals.insert(node.id);
+            let other_answers = answers.granted.or(answers.refused).without(node.id);
+            has_any_answer |= !other_answers.is_empty();
+        }
+    }
     // Candidates that hear nothing do not take votes from each other.
-    let is_split = rivals().any(|(node, votes)| !votes.granted.or(votes.refused).without(node.id).is_empty());
-    if can_win && nodes.0.len() > 1 && is_split {
+    if rivals.len() > 1 && has_any_answer {
         let claim = claim!(
-            "rival-candidates"(nodes, term = closest.term),
+            "rival-candidates"(nodes = Listed(rivals), term),
             "{nodes} compete for the votes of term {term}, and a node votes only once in a term."
         );
         out.add(ELECTION, claim);
     }
 }
 
-/// Names the nodes whose last vote went to a candidate that they have no connection with.
+/// Names the voters in `out.waiting_for` that voted for a candidate with which they cannot exchange messages. If only
+/// their answers are lost, they keep voting for it and never campaign themselves.
 fn add_unheard_votes(state: &State<'_>, candidate: &Raft, out: &mut Claims) {
     let node = candidate.id;
     let is_unheard = |voter: &&Raft| {
-        voter.vote == Some(node)
-            && voter.leader().is_none()
-            && out.waiting_for.contains(voter.id)
-            && !(state.connected)(node, voter.id)
+        let waits_for_candidate = voter.vote == Some(node) && voter.leader().is_none();
+        waits_for_candidate && out.waiting_for.contains(voter.id) && !(state.connected)(node, voter.id)
     };
-    let voters = || state.nodes.iter().flatten().filter(is_unheard);
-    // While the latest request is on its way, the votes are those of the term before.
-    let Some(term) = voters().map(|voter| voter.term).max().filter(|term| term.next() >= candidate.term) else {
+    let unheard: Vec<&Raft> = running(state).filter(is_unheard).collect();
+    let Some(term) = unheard.iter().map(|voter| voter.term).max() else { return };
+    // While the latest request is on its way, the votes are those of the term before. Older ones explain nothing.
+    let is_recent = term.next() >= candidate.term;
+    if !is_recent {
         return;
-    };
-    let nodes = Listed(voters().filter(|voter| voter.term == term).map(|voter| voter.id).collect());
+    }
+    let nodes = Listed(unheard.iter().filter(|voter| voter.term == term).map(|voter| voter.id).collect());
     let claim = claim!(
         "votes-unheard"(node, nodes, term),
         "{nodes} {} voted for {node} in term {term}, and each vote restarts the election timer of the voter.",
@@ -178,38 +242,45 @@ fn add_unheard_votes(state: &State<'_>, candidate: &Raft, out: &mut Claims) {
 }
 
 /// Adds how many votes a candidate has, and which nodes have answered.
-fn add_tally(config: &Config, raft: &Raft, candidate: &Candidate, out: &mut Claims) {
-    let members = raft.members();
-    let voters = raft.members().electorate();
-    let Candidate { pre, granted, refused, .. } = *candidate;
-    let granted = Listed(granted.and(voters));
-    let refused = Listed(refused.and(voters));
-    let silent = Listed(voters.minus(granted.0).minus(refused.0).without(raft.id));
-    let count = |(group, voters): (&str, NodeSet)| {
-        let from = if group.is_empty() { String::new() } else { format!(" from {}", group.trim_end()) };
-        format!("{} of the {} votes that it needs{from}", granted.0.and(voters).len(), config.quorum_size(voters))
+fn add_tally(config: &Config, raft: &Raft, answers: &Candidate, out: &mut Claims) {
+    let pre = answers.pre;
+    let electorate = raft.members().electorate();
+    let granted = answers.granted.and(electorate);
+    let refused = answers.refused.and(electorate);
+    let silent = silent_voters(raft, answers);
+
+    // For example: "2 of the 3 votes that it needs: n1 and n2 voted for it; n3 refused. It has no answer from n4"
+    let count_in_group = |VoterGroup { prefix, voters }| {
+        let from = if prefix.is_empty() { String::new() } else { format!(" from {}", prefix.trim_end()) };
+        format!("{} of the {} votes that it needs{from}", granted.and(voters).len(), config.quorum_size(voters))
     };
-    let mut text = listed(voter_groups(members).map(count));
-    let answers = [(granted, if pre { "would vote for it" } else { "voted for it" }), (refused, "refused")];
-    for (index, (nodes, answer)) in answers.into_iter().filter(|(nodes, _)| !nodes.0.is_empty()).enumerate() {
-        text += &format!("{} {} {answer}", if index == 0 { ":" } else { ";" }, listed(nodes.0.iter()));
+    let mut tally = listed(voter_groups(raft.members()).map(count_in_group));
+    if !granted.is_empty() {
+        tally += &format!(": {} {}", listed(granted.iter()), if pre { "would vote for it" } else { "voted for it" });
     }
-    if !silent.0.is_empty() {
-        text += &format!(". It has no answer from {}", listed(silent.0.iter()));
+    if !refused.is_empty() {
+        let separator = if granted.is_empty() { ":" } else { ";" };
+        tally += &format!("{separator} {} refused", listed(refused.iter()));
     }
+    if !silent.is_empty() {
+        tally += &format!(". It has no answer from {}", listed(silent.iter()));
+    }
+
+    // A pre-vote is about the next term.
+    let term = if pre { raft.term.next() } else { raft.term };
     let claim = claim!(
         "campaigning"(
             node = raft.id,
-            term = if pre { raft.term.next() } else { raft.term },
+            term,
             pre,
-            granted,
-            refused,
-            silent
+            granted = Listed(granted),
+            refused = Listed(refused),
+            silent = Listed(silent)
         ),
         "{node} is asking {} term {term}{}. It has {}.",
         if pre { "whether it would win" } else { "for votes in" },
         if pre { " (pre-vote)" } else { "" },
-        text
+        tally
     );
     out.add(if pre { "dissertation §9.6" } else { ELECTION }, claim);
 }

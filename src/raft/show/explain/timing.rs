@@ -1,62 +1,130 @@
 //! Compares round trips and disk writes with the timeouts (paper, §5.6).
 
-use super::State;
+use std::cmp::Reverse;
+
+use super::{State, running};
 use crate::protocol::{Claims, Delays, claim};
 use crate::raft::Raft;
 use crate::types::{NodeId, Span, Spread};
 
 const TIMING: &str = "Raft §5.6";
 
+/// How long each step of getting one vote takes, in the order of the steps.
+struct VoteTiming {
+    candidate: NodeId,
+    voter: NodeId,
+    /// The candidate writes its term before it asks.
+    candidate_write: Spread,
+    request: Spread,
+    /// The voter writes its vote before it answers.
+    voter_write: Spread,
+    reply: Spread,
+}
+
+impl VoteTiming {
+    fn new(candidate: NodeId, voter: NodeId, delays: Delays<'_>) -> Self {
+        let (request, candidate_write) = delays(candidate, voter);
+        let (reply, voter_write) = delays(voter, candidate);
+        VoteTiming { candidate, voter, candidate_write, request, voter_write, reply }
+    }
+
+    fn round_trip(&self) -> Spread {
+        sum(self.request, self.reply)
+    }
+
+    /// The time from the start of the election until the vote arrives.
+    fn total(&self) -> Spread {
+        sum(self.round_trip(), sum(self.candidate_write, self.voter_write))
+    }
+}
+
 fn sum(a: Spread, b: Spread) -> Spread {
     Spread { min: Span(a.min.0 + b.min.0), max: Span(a.max.0 + b.max.0) }
 }
 
-/// The time from the start of an election until a vote arrives. The candidate writes its term before it asks, and the
-/// voter writes its vote before it answers.
-fn time_of_vote(node: NodeId, voter: NodeId, delays: Delays<'_>) -> Spread {
-    let (there, own_write) = delays(node, voter);
-    let (back, voter_write) = delays(voter, node);
-    sum(sum(own_write, there), sum(voter_write, back))
-}
+/// Adds how long an election takes, and each timeout that does not suit that. Adds nothing if all do. The election is
+/// that of the node `asked`, or else of the node that can win fastest.
+pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeId>, out: &mut Claims) {
+    let is_considered = |raft: &&Raft| raft.may_campaign() && asked.is_none_or(|id| id == raft.id);
+    let deciding_votes = running(state).filter(is_considered).filter_map(|raft| deciding_vote(state, raft, delays));
+    let Some(vote) = deciding_votes.min_by_key(|vote| vote.total().min) else { return };
 
-/// The voter that completes a majority for this node if all are as fast as they can be. None if the node needs no other
-/// one, or reaches no majority.
-fn last_voter(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<NodeId> {
-    let node = raft.id;
-    let speed = |voter: NodeId| match voter {
-        _ if voter == node => u64::MAX,
-        _ if (state.connected)(node, voter) => u64::MAX - 1 - time_of_vote(node, voter, delays).min.0,
-        _ => 0,
-    };
-    let reached = raft.members().reached_by_majority(speed);
-    raft.members().electorate().without(node).iter().find(|voter| reached > 0 && speed(*voter) == reached)
-}
-
-/// Adds how long an election takes, and each timeout that does not suit it. Adds nothing if all do.
-pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>, out: &mut Claims) {
-    let config = state.config;
-    let timeout = config.election;
-    let heartbeat = config.heartbeat;
-    let candidates = state
-        .nodes
-        .iter()
-        .filter_map(Option::as_ref)
-        .filter(|raft| raft.may_campaign() && of.is_none_or(|id| id == raft.id));
-    let elections = candidates.filter_map(|raft| Some((raft.id, last_voter(state, raft, delays)?)));
-    let fastest = elections.min_by_key(|(node, voter)| time_of_vote(*node, *voter, delays).min);
-    let Some((node, voter)) = fastest else { return };
-    let (there, own_write) = delays(node, voter);
-    let (back, voter_write) = delays(voter, node);
-    let total = time_of_vote(node, voter, delays);
-    let round_trip = sum(there, back);
-    let is_slow = total.max >= timeout.min;
-    let is_rare = heartbeat.0 + there.max.0 - there.min.0 >= timeout.min.0;
-    let is_narrow = timeout.max.0 - timeout.min.0 < own_write.min.0 + there.min.0;
-    if !(is_slow || is_rare || is_narrow) {
+    let timeout = state.config.election;
+    let heartbeat = state.config.heartbeat;
+    let total = vote.total();
+    let election_may_time_out = total.max >= timeout.min;
+    // The gap is longest if a fast heartbeat is followed by a slow one.
+    let longest_heartbeat_gap = heartbeat.0 + vote.request.max.0 - vote.request.min.0;
+    let heartbeat_may_be_late = longest_heartbeat_gap >= timeout.min.0;
+    // Random timeouts prevent split votes only if one node's request can arrive before the next node times out (§5.2).
+    let fastest_request = vote.candidate_write.min.0 + vote.request.min.0;
+    let timeouts_are_too_similar = timeout.max.0 - timeout.min.0 < fastest_request;
+    if !election_may_time_out && !heartbeat_may_be_late && !timeouts_are_too_similar {
         return;
     }
-    let which = if of.is_some() { "" } else { "the fastest node, " };
-    let claim = if own_write.max == Span::ZERO && voter_write.max == Span::ZERO {
+
+    add_duration(&vote, asked, out);
+    // Growing timeouts may still become long enough.
+    let election_always_times_out = total.min > timeout.max && !state.config.growing_timeouts;
+    if election_always_times_out {
+        let claim = claim!(
+            "timeout-too-short"(total, timeout),
+            "That is longer than the election timeout ({timeout}), so a candidate starts its next election before the \
+             votes for the last one arrive."
+        );
+        out.add(TIMING, claim);
+    } else if election_may_time_out {
+        let claim = claim!(
+            "timeout-tight"(total, timeout),
+            "That is not safely below the election timeout ({timeout}), which Raft needs to keep a steady leader."
+        );
+        out.add(TIMING, claim);
+    }
+    if heartbeat_may_be_late {
+        let claim = claim!(
+            "heartbeat-too-rare"(heartbeat, timeout),
+            "A leader sends a heartbeat only every {heartbeat}, which is too seldom for an election timeout of {timeout}."
+        );
+        out.add(TIMING, claim);
+    }
+    // Timeouts that are too short have been named already, and are the larger problem.
+    if timeouts_are_too_similar && !election_may_time_out {
+        let claim = claim!(
+            "timeouts-too-similar"(timeout),
+            "The election timeouts ({timeout}) differ by less than a request for a vote takes."
+        );
+        out.add("Raft §5.2", claim);
+    }
+}
+
+/// The vote that completes a majority for this node if all votes arrive as early as they can. `None` if the node needs
+/// no other vote, or reaches no majority.
+fn deciding_vote(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<VoteTiming> {
+    let candidate = raft.id;
+    // `reached_by_majority` looks for a high value, so this ranks earlier votes higher, and a missing one lowest.
+    let earliness = |voter: NodeId| {
+        if voter == candidate {
+            Some(Reverse(Span::ZERO))
+        } else if (state.connected)(candidate, voter) {
+            Some(Reverse(VoteTiming::new(candidate, voter, delays).total().min))
+        } else {
+            None
+        }
+    };
+    let deciding = raft.members().reached_by_majority(earliness)?;
+    let other_voters = raft.members().electorate().without(candidate);
+    let voter = other_voters.iter().find(|voter| earliness(*voter) == Some(deciding))?;
+    Some(VoteTiming::new(candidate, voter, delays))
+}
+
+/// Says how long an election takes that `vote` decides, and what the time is spent on.
+fn add_duration(vote: &VoteTiming, asked: Option<NodeId>, out: &mut Claims) {
+    let VoteTiming { candidate: node, voter, candidate_write: own_write, voter_write, .. } = *vote;
+    let total = vote.total();
+    let round_trip = vote.round_trip();
+    let which = if asked.is_some() { "" } else { "the fastest node, " };
+    let are_writes_instant = own_write.max == Span::ZERO && voter_write.max == Span::ZERO;
+    let claim = if are_writes_instant {
         claim!(
             "election-duration"(node, voter, total, round_trip, own_write, voter_write),
             "An election takes {total} for {}{node}: that is its round trip to {voter}.",
@@ -71,32 +139,4 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
         )
     };
     out.add(TIMING, claim);
-    if total.min > timeout.max && !config.growing_timeouts {
-        let claim = claim!(
-            "timeout-too-short"(total, timeout),
-            "That is longer than the election timeout ({timeout}), so a candidate starts its next election before the \
-             votes for the last one arrive."
-        );
-        out.add(TIMING, claim);
-    } else if is_slow {
-        let claim = claim!(
-            "timeout-tight"(total, timeout),
-            "That is not safely below the election timeout ({timeout}), which Raft needs to keep a steady leader."
-        );
-        out.add(TIMING, claim);
-    }
-    if is_rare {
-        let claim = claim!(
-            "heartbeat-too-rare"(heartbeat, timeout),
-            "A leader sends a heartbeat only every {heartbeat}, which is too seldom for an election timeout of {timeout}."
-        );
-        out.add(TIMING, claim);
-    }
-    if is_narrow && !is_slow {
-        let claim = claim!(
-            "timeouts-too-similar"(timeout),
-            "The election timeouts ({timeout}) differ by less than a request for a vote takes."
-        );
-        out.add("Raft §5.2", claim);
-    }
 }

@@ -1,7 +1,7 @@
 //! Details for an invariant that does not hold: where two logs differ first, and which entry each node has there. This
 //! runs only after a check has failed, so it need not be fast.
 
-use super::has_prefix;
+use super::{UNKNOWN_DIGEST, has_prefix};
 use crate::protocol::{Contradiction, NodeChange};
 use crate::raft::{Log, Raft};
 use crate::types::{LogIndex, NodeId};
@@ -23,28 +23,39 @@ fn log_of<'a>(change: &NodeChange<'a, Raft>, id: NodeId) -> &'a Log {
 /// Finds the first entry in which the log of `id` differs from an earlier log, and adds what each node has there.
 ///
 /// The earlier log is given by its digests up to `last`. Only the digest at `last` has to be known, the others may be
-/// 0.
+/// [`UNKNOWN_DIGEST`].
 pub(super) fn add_first_difference(
     found: Box<Contradiction>,
     change: &NodeChange<'_, Raft>,
     id: NodeId,
     last: LogIndex,
-    digest: &dyn Fn(LogIndex) -> u64,
+    earlier_digest: &dyn Fn(LogIndex) -> u64,
 ) -> Box<Contradiction> {
-    let own = log_of(change, id);
-    let others = || (1u8..).take(change.nodes.len()).map(NodeId).filter(|other| *other != id);
-    let first = |differs: &dyn Fn(&LogIndex) -> bool| (1..=last.0).map(LogIndex).find(differs).unwrap_or(last);
-    let mut at = first(&|index| !has_prefix(own, *index, digest(*index)));
-    let holder = others().map(|other| log_of(change, other)).find(|log| log.digest_at(at) == Some(digest(at)));
-    let Some(holder) = holder else {
-        let found = found.has(id, at.0, format_args!("{}", entry_text(own, at)));
+    let own_log = log_of(change, id);
+    let first_difference_from = |digest_at: &dyn Fn(LogIndex) -> u64| {
+        let mut indexes = (1..=last.0).map(LogIndex);
+        indexes.find(|index| !has_prefix(own_log, *index, digest_at(*index))).unwrap_or(last)
+    };
+    let other_nodes = || (1u8..).take(change.nodes.len()).map(NodeId).filter(|other| *other != id);
+
+    let at = first_difference_from(earlier_digest);
+    let mut other_logs = other_nodes().map(|other| log_of(change, other));
+    let Some(earlier_log) = other_logs.find(|log| log.digest_at(at) == Some(earlier_digest(at))) else {
+        // No node has the earlier entry any longer, so it cannot be shown.
+        let found = found.has(id, at.0, format_args!("{}", entry_text(own_log, at)));
         return found.was(at.0, format_args!("a different entry, earlier"));
     };
-    // Another node still has the earlier log. It has all digests, so the logs may differ even before `at`.
-    at = first(&|index| holder.digest_at(*index).is_some_and(|digest| !has_prefix(own, *index, digest)));
-    let found = found.has(id, at.0, format_args!("{}", entry_text(own, at)));
-    let same = others().filter(|other| log_of(change, *other).digest_at(at) == holder.digest_at(at));
-    same.fold(found, |found, other| found.has(other, at.0, format_args!("{}", entry_text(log_of(change, other), at))))
+
+    // Another node still has the earlier log. It has all digests, so the logs may turn out to differ even before `at`.
+    let at = first_difference_from(&|index| earlier_log.digest_at(index).unwrap_or(UNKNOWN_DIGEST));
+    let mut found = found.has(id, at.0, format_args!("{}", entry_text(own_log, at)));
+    for other in other_nodes() {
+        let log = log_of(change, other);
+        if log.digest_at(at) == earlier_log.digest_at(at) {
+            found = found.has(other, at.0, format_args!("{}", entry_text(log, at)));
+        }
+    }
+    found
 }
 
 #[cfg(test)]

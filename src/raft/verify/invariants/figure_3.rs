@@ -2,10 +2,10 @@
 
 use super::evidence::add_first_difference;
 use super::parts::{APPLIED, COMMIT, LEADERSHIP, LOG, NEW_ENTRIES};
-use super::{InvariantState, has_prefix, new_entries};
+use super::{InvariantState, LogEnd, NO_SLOT, UNKNOWN_DIGEST, has_prefix, new_entries};
 use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
 use crate::raft::Raft;
-use crate::types::{LogIndex, PersistentVec};
+use crate::types::LogIndex;
 
 /// Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety.
 pub(super) const FIGURE_3: [Invariant<Raft>; 5] = [
@@ -46,54 +46,69 @@ pub(super) const FIGURE_3: [Invariant<Raft>; 5] = [
     },
 ];
 
+/// No other node has ever led the term that this node leads.
 fn election_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
-    match past.leader_of.get(&node.term) {
-        Some(other) if *other != node.id => {
-            let id = node.id;
-            let term = node.term;
-            let found = Contradiction::new(format_args!("{other} and {id} both lead term {term}"));
-            Err(found.has(id, 0, format_args!("leads term {term}")).has(*other, 0, format_args!("leads term {term}")))
-        }
-        _ => Ok(()),
+    let id = node.id;
+    let term = node.term;
+    if let Some(&other) = past.leader_of.get(&term)
+        && other != id
+    {
+        return Err(Contradiction::new(format_args!("{other} and {id} both lead term {term}"))
+            .has(id, NO_SLOT, format_args!("leads term {term}"))
+            .has(other, NO_SLOT, format_args!("leads term {term}")));
     }
+    Ok(())
 }
 
+/// A node that led this term before the step still has the whole log that it had then.
 fn leader_append_only(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
-    let seen = past.last_seen(node);
-    let (last, digest) = seen.log_end;
-    match seen.led {
-        Some((term, _)) if term == node.term && !past.knows_log(node) && !has_prefix(&node.log, last, digest) => {
-            let id = node.id;
-            let found = Contradiction::new(format_args!(
-                "{id} leads term {term}, but has changed or deleted some of its first {last} entries"
-            ));
-            Err(add_first_difference(found, change, id, last, &|index| if index == last { digest } else { 0 }))
-        }
-        _ => Ok(()),
+    let before = past.last_seen(node);
+    let was_leader_of_term = before.leadership.is_some_and(|leadership| leadership.term == node.term);
+    if !was_leader_of_term || past.knows_log(node) {
+        return Ok(());
     }
+    // The digest of the previous last entry covers all entries before it.
+    let LogEnd { index: last, digest } = before.log_end;
+    if has_prefix(&node.log, last, digest) {
+        return Ok(());
+    }
+    let found = Contradiction::new(format_args!(
+        "{} leads term {}, but has changed or deleted some of its first {last} entries",
+        node.id, node.term
+    ));
+    let earlier_digest = |index| if index == last { digest } else { UNKNOWN_DIGEST };
+    Err(add_first_difference(found, change, node.id, last, &earlier_digest))
 }
 
+/// No log ever had an entry with the same index and term as one of this node's, but with another digest. The digest
+/// covers the entry and all before it.
 fn log_matching(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| !past.knows_log(node)) else { return Ok(()) };
-    // Shortcut: if the last entry that can be compared is known, everything before it is known too.
-    let top = LogIndex(node.log.last_index().0.min(past.prefixes.len() as u64));
-    if node.log.term_at(top).and_then(|term| past.prefix(top, term)) == node.log.digest_at(top) {
+    // A shortcut for entries beyond the end of all earlier logs, which have nothing to conflict with: if the last entry
+    // that can be compared is known, everything before it is known too.
+    let last_comparable = node.log.last_index().min(LogIndex(past.prefixes.len() as u64));
+    let known_digest = node.log.term_at(last_comparable).and_then(|term| past.prefix(last_comparable, term));
+    if known_digest == node.log.digest_at(last_comparable) {
         return Ok(());
     }
     for (index, term, _) in new_entries(past, node) {
-        if let Some(known) = past.prefix(index, term) {
+        // The entry is new, so a digest that is known for its index and term must be a different one.
+        if let Some(other_digest) = past.prefix(index, term) {
             let id = node.id;
             let found = Contradiction::new(format_args!(
                 "{id} and another node both have entry {index} of term {term}, but different entries before it"
             ));
-            return Err(add_first_difference(found, change, id, index, &|at| if at == index { known } else { 0 }));
+            let earlier_digest = |at| if at == index { other_digest } else { UNKNOWN_DIGEST };
+            return Err(add_first_difference(found, change, id, index, &earlier_digest));
         }
     }
     Ok(())
 }
 
+/// A leader has every entry that was committed in an earlier term. The election and the commit can happen in either
+/// order, so this checks the changed leader in both roles.
 fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
     let id = node.id;
@@ -111,29 +126,31 @@ fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
         return Ok(());
     }
     let Some(digest) = node.log.digest_at(index) else { return Ok(()) };
-    for later in change.nodes.iter().filter_map(Option::as_ref).filter(|other| other.is_leader() && other.term > term) {
+    let later_leaders = change.nodes.iter().flatten().filter(|other| other.is_leader() && other.term > term);
+    for later in later_leaders {
         if !has_prefix(&later.log, index, digest) {
             let found = Contradiction::new(format_args!(
                 "{id} commits entry {index} in term {term}, but {}, the leader of term {}, does not have it",
                 later.id, later.term
             ));
-            let digest = |at| node.log.digest_at(at).unwrap_or(0);
+            let digest = |at| node.log.digest_at(at).unwrap_or(UNKNOWN_DIGEST);
             return Err(add_first_difference(found, change, later.id, index, &digest));
         }
     }
     Ok(())
 }
 
+/// What this node has applied or committed agrees with what any node has applied or committed before.
 fn state_machine_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state() else { return Ok(()) };
-    let comparable = |own: LogIndex, known: &PersistentVec<u64>| LogIndex(own.0.min(known.len() as u64));
-    let applied = comparable(node.applied, &past.applied);
+    // It is enough to compare the last entry that both sides have, because its digest covers all earlier ones.
+    let applied = node.applied.min(LogIndex(past.applied.len() as u64));
     if !has_prefix(&node.log, applied, past.applied_digest(applied)) {
         let found = format_args!("{} and another node have applied different entries up to {applied}", node.id);
         let digest = |index| past.applied_digest(index);
         return Err(add_first_difference(Contradiction::new(found), change, node.id, applied, &digest));
     }
-    let committed = comparable(node.commit, &past.committed);
+    let committed = node.commit.min(past.last_committed());
     // If all committed entries are applied, they were just compared.
     if committed != applied && !has_prefix(&node.log, committed, past.committed_digest(committed)) {
         let found = format_args!("{} and another node have committed different entries up to {committed}", node.id);

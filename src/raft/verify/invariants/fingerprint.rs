@@ -10,22 +10,12 @@ use crate::types::{LogIndex, Renaming};
 impl InvariantState {
     /// Hashes everything that contains no node IDs.
     pub(in crate::raft) fn fold(&self, hasher: &mut StableHasher) {
-        let InvariantState {
-            leader_of: _,
-            prefixes,
-            other_prefixes,
-            committed,
-            committed_by_term,
-            applied,
-            requests,
-            executed,
-            ..
-        } = self;
-        let first = (1..).map(LogIndex).zip(prefixes.iter()).map(|(index, (term, digest))| (index, *term, *digest));
-        let others = other_prefixes.iter().map(|((index, term), digest)| (*index, *term, *digest));
+        let indexes = (1..).map(LogIndex);
+        let first = indexes.zip(self.prefixes.iter()).map(|(index, (term, digest))| (index, *term, *digest));
+        let others = self.other_prefixes.iter().map(|((index, term), digest)| (*index, *term, *digest));
         // It does not matter which entry was the first at its index, so the sum ignores the order.
         hasher.fold(first.chain(others).map(|entry| StableHasher::of(&entry)).fold(0, u64::wrapping_add));
-        (committed, committed_by_term, applied, requests, executed).hash(hasher);
+        (&self.committed, &self.committed_by_term, &self.applied, &self.requests, &self.executed).hash(hasher);
     }
 
     /// Hashes the leader of each term.

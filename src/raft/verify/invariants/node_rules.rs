@@ -2,11 +2,11 @@
 
 use super::evidence::entry_text;
 use super::parts::{APPLIED, COMMIT, LEADERSHIP, LOG, NEW_ENTRIES, NOTED, PROGRESS, SENT, SNAPSHOT, TERM_OR_VOTE};
-use super::{InvariantState, has_prefix, new_entries};
+use super::{InvariantState, LogEnd, NO_SLOT, SentRequest, UNKNOWN_DIGEST, has_prefix, new_entries};
 use crate::kv::Read;
 use crate::protocol::view::DescribeMessage;
 use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
-use crate::quorum::VoteResult;
+use crate::raft::membership::MembersSince;
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::Role;
 use crate::raft::{AppendResult, Disk, Members, Message, Note, Raft, RequestVote};
@@ -78,32 +78,38 @@ pub(super) const NODE_RULES: [Invariant<Raft>; 9] = [
     },
 ];
 
+/// The vote on a node's disk does not move from one candidate to another within a term.
 fn vote_once(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
-    let disk = change.context.disk(change.node);
-    match (past.nodes[change.node.index()].disk_vote, disk.vote) {
-        ((term, Some(before)), Some(now)) if term == disk.term && before != now => {
-            let id = change.node;
-            let found = Contradiction::new(format_args!(
-                "{id} votes for {now} in term {term}, but has already voted for {before}"
-            ));
-            let found = found.has(id, 0, format_args!("votes for {now} in term {term}"));
-            let found = found.has(before, 0, format_args!("has {id}'s vote in term {term}"));
-            Err(found.has(now, 0, format_args!("has {id}'s vote in term {term}")))
-        }
-        _ => Ok(()),
+    let id = change.node;
+    let disk = change.context.disk(id);
+    let seen = &past.nodes[id.index()];
+    let (Some(before), Some(now)) = (seen.disk_vote, disk.vote) else { return Ok(()) };
+    let term = disk.term;
+    if term != seen.disk_term || before == now {
+        return Ok(());
     }
+    Err(Contradiction::new(format_args!("{id} votes for {now} in term {term}, but has already voted for {before}"))
+        .has(id, NO_SLOT, format_args!("votes for {now} in term {term}"))
+        .has(before, NO_SLOT, format_args!("has {id}'s vote in term {term}"))
+        .has(now, NO_SLOT, format_args!("has {id}'s vote in term {term}")))
 }
 
+/// The term on disk never falls, the term in memory is at least that and at least the term of any entry, and terms
+/// never fall along the log.
 fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     // While a node is down, only an operator can change its disk. That is no mistake of the node.
     let Some(node) = change.state() else { return Ok(()) };
-    let before = past.nodes[change.node.index()].disk_vote.0;
+    let before = past.nodes[change.node.index()].disk_term;
     let disk = change.context.disk(change.node);
     if disk.term < before {
         let id = change.node;
         let term = disk.term;
         let found = Contradiction::new(format_args!("the term on {id}'s disk falls from {before} to {term}"));
-        return Err(found.has(id, 0, format_args!("term {term}")).has(id, 0, format_args!("term {before}, before")));
+        return Err(found.has(id, NO_SLOT, format_args!("term {term}")).has(
+            id,
+            NO_SLOT,
+            format_args!("term {before}, before"),
+        ));
     }
     if node.term < disk.term || node.log.last_term() > node.term {
         let id = node.id;
@@ -114,10 +120,11 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
             "{id} is in term {term}, but its disk is in term {} and its last entry is of term {last}",
             disk.term
         ));
-        let found = found.has(id, 0, format_args!("in term {term}, on disk {}", disk.term));
+        let found = found.has(id, NO_SLOT, format_args!("in term {term}, on disk {}", disk.term));
         return Err(found.has(id, index.0, format_args!("{}", entry_text(&node.log, index))));
     }
-    if change.parts & NEW_ENTRIES == 0 || past.knows_log(node) {
+    let has_new_entries = change.parts & NEW_ENTRIES != 0 && !past.knows_log(node);
+    if !has_new_entries {
         return Ok(());
     }
     // Older entries were checked when they were new.
@@ -135,6 +142,8 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
     Ok(())
 }
 
+/// `commitIndex` and `lastApplied` never fall, entries are applied one by one, and
+/// `compacted <= snapshot <= applied <= committed <= last`.
 fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state() else { return Ok(()) };
     let before = past.last_seen(node);
@@ -145,23 +154,27 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
         let found = Contradiction::new(format_args!(
             "{id} has commitIndex {commit} and lastApplied {applied}: less than before"
         ));
-        let found = found.has(id, 0, format_args!("commit {commit}, applied {applied}"));
-        return Err(found.has(id, 0, format_args!("commit {}, applied {}, before", before.commit, before.applied)));
+        let found = found.has(id, NO_SLOT, format_args!("commit {commit}, applied {applied}"));
+        return Err(found.has(
+            id,
+            NO_SLOT,
+            format_args!("commit {}, applied {}, before", before.commit, before.applied),
+        ));
     }
     if node.applied != before.applied {
         applied_in_order(past, change, node)?;
     }
     let base = node.log.base().index;
-    let end = node.snapshot_index();
+    let snapshot = node.snapshot_index();
     let applied = node.applied;
     let commit = node.commit;
     let last = node.log.last_index();
-    if base <= end && end <= applied && applied <= commit && commit <= last {
+    if base <= snapshot && snapshot <= applied && applied <= commit && commit <= last {
         return Ok(());
     }
     let found = Contradiction::new(format_args!(
-        "{}'s indexes are out of order: compacted {base}, snapshot {end}, applied {applied}, commitIndex {commit}, \
-         last {last}",
+        "{}'s indexes are out of order: compacted {base}, snapshot {snapshot}, applied {applied}, \
+         commitIndex {commit}, last {last}",
         node.id
     ));
     let found = found.has(node.id, applied.0, format_args!("applied"));
@@ -174,8 +187,10 @@ fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: 
     let mut last = past.last_seen(node).applied;
     let mut found = Ok(());
     let mut expect_next = |index: LogIndex, found: &mut CheckResult| {
-        let after_snapshot = index <= node.snapshot_index().next() && index > last.next();
-        if index != last.next() && !after_snapshot && found.is_ok() {
+        let is_next = index == last.next();
+        let skips_only_snapshot = index > last.next() && index <= node.snapshot_index().next();
+        // Only the first violation is reported.
+        if !is_next && !skips_only_snapshot && found.is_ok() {
             let id = node.id;
             let why = Contradiction::new(format_args!("{id} applies entry {index} after entry {last}"));
             let why = why.has(id, index.0, format_args!("applied: {}", entry_text(&node.log, index)));
@@ -187,11 +202,12 @@ fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: 
         Note::Applied { index, .. } | Note::MembersCommitted { index, .. } => expect_next(*index, &mut found),
         _ => {}
     });
-    // Finds out whether the node has left out the last entries.
+    // If the node has skipped its last entries, no note shows it. Pretending that it applies one more reveals the gap.
     expect_next(node.applied.next(), &mut found);
     found
 }
 
+/// If a leader's `commitIndex` has risen, it now points to an entry of the leader's term.
 fn own_term_commit(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
     if node.commit <= past.last_seen(node).commit {
@@ -205,7 +221,7 @@ fn own_term_commit(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
             let found =
                 Contradiction::new(format_args!("{id} leads term {leads}, but commits entry {index} of term {term}"));
             let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
-            Err(found.has(id, 0, format_args!("leads term {leads}")))
+            Err(found.has(id, NO_SLOT, format_args!("leads term {leads}")))
         }
         _ => Ok(()),
     }
@@ -216,52 +232,48 @@ fn has_on_disk(disk: &Disk, index: LogIndex, digest: u64) -> bool {
     disk.log.last_index() >= index && has_prefix(&disk.log, index, digest)
 }
 
+/// When a leader is the first node to commit an entry, a majority really has it on disk.
 fn committed_on_quorum(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
     let index = node.commit;
-    if index <= past.last_committed() || index <= past.last_seen(node).commit {
+    let is_newly_committed = index > past.last_committed() && index > past.last_seen(node).commit;
+    if !is_newly_committed {
         return Ok(());
     }
     let Some(digest) = node.log.digest_at(index) else { return Ok(()) };
-    let has_entry =
-        |id: &NodeId| id.index() < change.nodes.len() && has_on_disk(change.context.disk(*id), index, digest);
-    let is_majority = |members: &Members| {
-        let holders = members.electorate().iter().filter(has_entry).collect();
-        members.vote_result(holders, NodeSet::EMPTY) == VoteResult::Won
+    // A member may have been added without ever being started. It has no disk.
+    let exists = |id: NodeId| id.index() < change.nodes.len();
+    let holders_among = |members: &Members| -> NodeSet {
+        let has_entry = |id: &NodeId| exists(*id) && has_on_disk(change.context.disk(*id), index, digest);
+        members.electorate().iter().filter(has_entry).collect()
     };
+    let is_majority = |members: &Members| members.is_majority(holders_among(members));
     // The step that commits a membership change can also begin the next one. So a majority of the members at the
     // committed entry is enough, too.
     let members = node.members();
-    if is_majority(&node.membership.at(index).1) || is_majority(members) {
+    if is_majority(&node.membership.at(index).members) || is_majority(members) {
         return Ok(());
     }
-    let holders: NodeSet = members.electorate().iter().filter(has_entry).collect();
+
+    let holders = holders_among(members);
     let found = Contradiction::new(format_args!(
         "{} commits entry {index} without a majority of `{members}` (on disk at: {holders})",
         node.id
     ));
-    let found = found.has(node.id, index.0, format_args!("commits {}", entry_text(&node.log, index)));
-    let missing = members.electorate().iter().filter(|id| id.index() < change.nodes.len() && !has_entry(id));
-    Err(missing.fold(found, |found, id| {
-        found.has(id, index.0, format_args!("on disk: {}", entry_text(&change.context.disk(id).log, index)))
-    }))
+    let mut found = found.has(node.id, index.0, format_args!("commits {}", entry_text(&node.log, index)));
+    for id in members.electorate().minus(holders).iter().filter(|id| exists(*id)) {
+        found = found.has(id, index.0, format_args!("on disk: {}", entry_text(&change.context.disk(id).log, index)));
+    }
+    Err(found)
 }
 
+/// Each message that has left the node in this step promises only what is on the node's disk.
 fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let me = change.node;
     let disk = change.context.disk(change.node);
     let mut found = Ok(());
     change.context.sent(me, &mut |to, message| {
-        let is_durable = match message {
-            Message::RequestVote(RequestVote { pre: false, term, .. }) => has_vote_on_disk(disk, *term, me),
-            Message::RequestVoteReply { granted: true, pre: false, term } => has_vote_on_disk(disk, *term, to),
-            Message::AppendEntriesReply { term, result: AppendResult::Matched(index), .. } => {
-                disk.term >= *term && (disk.term > *term || disk.log.last_index() >= *index)
-            }
-            Message::AppendEntries(append) => disk.term >= append.term,
-            _ => true,
-        };
-        if !is_durable {
+        if !is_backed_by_disk(disk, me, to, message) {
             // Not every message has a label.
             let told = format!("{} {}", message.kind(), message.view().label);
             let told = told.trim_end();
@@ -270,61 +282,82 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> Che
             let term = disk.term;
             let last = disk.log.last_index();
             let vote = disk.vote.map_or("no vote".to_string(), |id| format!("voted for {id}"));
-            let why = why.has(me, 0, format_args!("on disk: term {term}, {vote}, last entry {last}"));
-            found = Err(why.has(to, 0, format_args!("is sent {told}")));
+            let why = why.has(me, NO_SLOT, format_args!("on disk: term {term}, {vote}, last entry {last}"));
+            found = Err(why.has(to, NO_SLOT, format_args!("is sent {told}")));
         }
     });
     found
 }
 
-/// Whether a disk has a vote for `candidate` in this term. In a later term the vote no longer matters.
-fn has_vote_on_disk(disk: &Disk, term: Term, candidate: NodeId) -> bool {
-    disk.term > term || disk.term == term && disk.vote == Some(candidate)
+/// Whether the disk of the sender `from` has everything that a message to `to` promises.
+fn is_backed_by_disk(disk: &Disk, from: NodeId, to: NodeId, message: &Message) -> bool {
+    // Once the disk is in a later term, it no longer shows the promise: the vote is cleared, and a later leader may
+    // have replaced the entries.
+    let holds_in = |term: Term, is_on_disk: bool| disk.term > term || (disk.term == term && is_on_disk);
+    match message {
+        Message::RequestVote(RequestVote { pre: false, term, .. }) => holds_in(*term, disk.vote == Some(from)),
+        Message::RequestVoteReply { granted: true, pre: false, term } => holds_in(*term, disk.vote == Some(to)),
+        Message::AppendEntriesReply { term, result: AppendResult::Matched(index), .. } => {
+            holds_in(*term, disk.log.last_index() >= *index)
+        }
+        // A leader may send entries before they are on its own disk (dissertation, §10.2.1), but not before its term
+        // is.
+        Message::AppendEntries(append) => disk.term >= append.term,
+        _ => true,
+    }
 }
 
+/// Each `matchIndex` of a leader is true: the follower has the leader's entries up to there on disk.
 fn progress(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state() else { return Ok(()) };
     let Role::Leader(leader) = &node.role else { return Ok(()) };
-    // A match index that was correct stays correct, as long as the follower's disk and the leader's log keep their
-    // entries.
-    let (end, digest) = past.last_seen(node).log_end;
-    let was_checked = past.checked_progress.leader == Some((node.id, node.term))
-        && (change.parts & LOG == 0 || has_prefix(&node.log, end, digest));
+    // This runs after every step of a leader, so it skips what has been checked. A match index that was correct stays
+    // correct, as long as the follower's disk and the leader's log keep their entries.
+    let checked = &past.checked_progress;
+    let is_same_leader = checked.leader == Some((node.id, node.term));
+    let LogEnd { index: old_last, digest } = past.last_seen(node).log_end;
+    let has_kept_log = change.parts & LOG == 0 || has_prefix(&node.log, old_last, digest);
     let last = node.log.last_index();
-    let checked = &past.checked_progress.matched;
-    for (index, peer) in leader.progress.iter().enumerate() {
-        let is_possible = peer.matched < peer.next && peer.matched <= last;
-        if !(is_possible && was_checked && checked.get(index) == Some(&peer.matched)) {
-            progress_of(change, node, index, peer)?;
+    for (position, peer) in leader.progress.iter().enumerate() {
+        let was_checked = is_same_leader && has_kept_log && checked.matched.get(position) == Some(&peer.matched);
+        // `nextIndex` changes on its own, so the order of the indexes is always checked.
+        let is_in_order = peer.matched < peer.next && peer.matched <= last;
+        if !was_checked || !is_in_order {
+            progress_of(change, node, position, peer)?;
         }
     }
     Ok(())
 }
 
-/// Compares what a leader knows about one node with the disk of this node. `index` is the position of the node.
-fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, index: usize, peer: &Progress) -> CheckResult {
-    if index >= change.nodes.len() {
+/// Compares what the leader `node` knows about the node at `position` in its `progress` with the disk of that node.
+fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, position: usize, peer: &Progress) -> CheckResult {
+    // A member may have been added without ever being started. It has no disk.
+    if position >= change.nodes.len() {
         return Ok(());
     }
-    let id = NodeId(u8::try_from(index + 1).unwrap_or(u8::MAX));
+    let id = NodeId(u8::try_from(position + 1).unwrap_or(u8::MAX));
     let me = node.id;
     let matched = peer.matched;
     let next = peer.next;
     let last = node.log.last_index();
-    if matched >= next && !matches!(peer.state, ProgressState::Snapshot { .. }) || matched > last {
+    // `nextIndex` is not used while a snapshot is being sent.
+    let is_next_valid = next > matched || matches!(peer.state, ProgressState::Snapshot { .. });
+    if !is_next_valid || matched > last {
         let found = Contradiction::new(format_args!(
             "{me} has an impossible matchIndex {matched} for {id}: nextIndex is {next}, and the last entry is {last}"
         ));
         let found = found.has(me, last.0, format_args!("last entry"));
-        return Err(found.has(id, 0, format_args!("matchIndex {matched}, nextIndex {next} at {me}")));
+        return Err(found.has(id, NO_SLOT, format_args!("matchIndex {matched}, nextIndex {next} at {me}")));
     }
     // A leader may have outdated progress of nodes that are no longer members.
     if id == me || !node.members().all().contains(id) {
         return Ok(());
     }
     let disk = change.context.disk(id);
-    let digest = node.log.digest_at(matched).unwrap_or(0);
-    if disk.term <= node.term && !has_on_disk(disk, matched, digest) {
+    let digest = node.log.digest_at(matched).unwrap_or(UNKNOWN_DIGEST);
+    // A leader of a later term may rightly have replaced the entries.
+    let is_in_later_term = disk.term > node.term;
+    if !is_in_later_term && !has_on_disk(disk, matched, digest) {
         let found = Contradiction::new(format_args!(
             "{me} believes that {id} has its entries up to {matched}, but {id} does not have them on disk"
         ));
@@ -334,47 +367,59 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, index: usize, peer: &
     Ok(())
 }
 
+/// A node uses the members that its log defines, and a leader has at most one uncommitted membership change.
 fn one_change(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state() else { return Ok(()) };
-    let (at, members) = node.membership.last();
+    let id = node.id;
+    let MembersSince { index: defined_at, members } = *node.membership.last();
     // Members that come from a snapshot have no entry in the log.
-    let entry = node.log.get(*at).filter(|_| *at > node.snapshot_index());
-    if entry.is_some_and(|entry| entry.members() != Some(members)) {
+    if defined_at > node.snapshot_index()
+        && let Some(entry) = node.log.get(defined_at)
+        && entry.members() != Some(&members)
+    {
         let found = Contradiction::new(format_args!(
-            "{} uses the members `{members}` of entry {at}, but this entry has other members",
-            node.id
+            "{id} uses the members `{members}` of entry {defined_at}, but this entry has other members"
         ));
-        let found = found.has(node.id, 0, format_args!("uses {members}"));
-        return Err(found.has(node.id, at.0, format_args!("{}", entry_text(&node.log, *at))));
+        let found = found.has(id, NO_SLOT, format_args!("uses {members}"));
+        return Err(found.has(id, defined_at.0, format_args!("{}", entry_text(&node.log, defined_at))));
     }
+
+    // A new leader may not know yet how much is committed, so this goes by what any node has known.
     let committed = past.last_committed().max(node.commit);
-    let uncommitted = node.membership.count_after(committed);
+    let uncommitted_changes = node.membership.count_after(committed);
+    if !node.is_leader() || uncommitted_changes <= 1 {
+        return Ok(());
+    }
     // Two uncommitted changes are fine if the second one cancels the first: then the members are as before. A node that
     // was just added does not know the members before.
-    let before = node.membership.at(committed).1;
-    let is_canceled = uncommitted == 2 && (before == *members || before == Members::default());
-    if node.is_leader() && uncommitted > 1 && !is_canceled {
-        let found = Contradiction::new(format_args!(
-            "{} is leader with more than one membership change after the last committed entry {committed}",
-            node.id
-        ));
-        let entries = (committed.0 + 1..=at.0).map(LogIndex);
-        let changes = entries.filter(|index| node.log.get(*index).is_some_and(|entry| entry.members().is_some()));
-        return Err(changes.fold(found, |found, index| {
-            found.has(node.id, index.0, format_args!("{}", entry_text(&node.log, index)))
-        }));
+    let before = node.membership.at(committed).members;
+    let may_be_as_before = before == members || before == Members::default();
+    if uncommitted_changes == 2 && may_be_as_before {
+        return Ok(());
     }
-    Ok(())
+
+    let mut found = Contradiction::new(format_args!(
+        "{id} is leader with more than one membership change after the last committed entry {committed}"
+    ));
+    for index in (committed.0 + 1..=defined_at.0).map(LogIndex) {
+        if node.log.get(index).is_some_and(|entry| entry.members().is_some()) {
+            found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
+        }
+    }
+    Err(found)
 }
 
+/// Each read that the node has answered in this step reflects all entries that were committed when the client sent it.
 fn fresh_reads(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let mut found = Ok(());
     change.context.notes(change.node, &mut |note| {
         let Note::ReadAnswered { request, how, index, .. } = note else { return };
         let Some((client, seq)) = request.origin else { return };
         // Only the latest request of each client is known. A read through the log is an entry like all others.
-        let (latest, committed) = past.requests[client.index()];
-        if latest != seq || *how == Read::Log || index.0 >= committed {
+        let SentRequest { seq: latest_seq, committed } = past.requests[client.index()];
+        let can_check = seq == latest_seq && *how != Read::Log;
+        let is_fresh = index.0 >= committed;
+        if !can_check || is_fresh {
             return;
         }
         let me = change.node;

@@ -1,8 +1,8 @@
 //! What clients rely on: the cluster applies each request once, even if it is in the log several times (dissertation
 //! §6.3).
 
-use super::InvariantState;
 use super::parts::APPLIED;
+use super::{ExecutedRequest, InvariantState};
 use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
 use crate::raft::bugs::RaftBug;
 use crate::raft::{Applied, Content, Note, Raft};
@@ -18,7 +18,7 @@ pub(super) const EXACTLY_ONCE: Invariant<Raft> = Invariant {
 };
 
 /// Calls `each` for every request that the node has executed in this step: entry, client, and number of the request.
-fn executed(change: &NodeChange<'_, Raft>, each: &mut dyn FnMut(LogIndex, ClientId, u64)) {
+fn for_each_executed(change: &NodeChange<'_, Raft>, each: &mut dyn FnMut(LogIndex, ClientId, u64)) {
     change.context.notes(change.node, &mut |note| {
         let Note::Applied { index, request, applied: Applied::Executed(_) } = note else { return };
         let Some((client, seq)) = request.origin else { return };
@@ -42,24 +42,25 @@ fn has_session(change: &NodeChange<'_, Raft>, node: &Raft, index: LogIndex) -> b
 /// higher request number.
 fn check(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| past.last_seen(node).applied != node.applied) else { return Ok(()) };
+    // A copy, because one step can execute several requests of the same client.
     let mut latest = past.executed;
     let mut found = Ok(());
-    executed(change, &mut |index, client, seq| {
-        let (last, before) = latest[client.index()];
+    for_each_executed(change, &mut |index, client, seq| {
+        let ExecutedRequest { index: last_index, seq: last_seq } = latest[client.index()];
         // Usually another node has executed this entry before.
-        if index <= last || !has_session(change, node, index) {
+        if index <= last_index || !has_session(change, node, index) {
             return;
         }
-        if seq <= before && found.is_ok() {
+        if seq <= last_seq && found.is_ok() {
             let id = node.id;
             let why = Contradiction::new(format_args!(
-                "{id} applies request {seq} of {client} at entry {index}, but request {before} was applied at entry \
-                 {last}"
+                "{id} applies request {seq} of {client} at entry {index}, but request {last_seq} was applied at entry \
+                 {last_index}"
             ));
             let why = why.has(id, index.0, format_args!("request {seq} of {client}"));
-            found = Err(why.has(id, last.0, format_args!("request {before} of {client}")));
+            found = Err(why.has(id, last_index.0, format_args!("request {last_seq} of {client}")));
         }
-        latest[client.index()] = latest[client.index()].max((index, seq));
+        latest[client.index()] = ExecutedRequest { index, seq };
     });
     found
 }
@@ -69,13 +70,13 @@ pub(super) fn remember(past: &mut InvariantState, change: &NodeChange<'_, Raft>,
     if past.last_seen(node).applied == node.applied {
         return;
     }
-    executed(change, &mut |index, client, seq| {
+    for_each_executed(change, &mut |index, client, seq| {
         let last = &mut past.executed[client.index()];
-        if index < last.0 {
+        if index < last.index {
             return;
         }
         if has_session(change, node, index) {
-            *last = (*last).max((index, seq));
+            *last = (*last).max(ExecutedRequest { index, seq });
         } else {
             past.has_request_without_session = true;
         }

@@ -17,7 +17,8 @@ pub(super) struct TermHistory {
 impl TermHistory {
     /// Remembers that the entries of a term follow this one, unless the beginning of the term is known.
     pub(super) fn remember_start(&mut self, term: Term, predecessor: (LogIndex, Term)) {
-        if predecessor.1 < term {
+        let (_, predecessor_term) = predecessor;
+        if predecessor_term < term {
             self.predecessors.add(term, predecessor);
         }
     }
@@ -25,8 +26,11 @@ impl TermHistory {
     /// Remembers the term of the next committed entry, which is in a snapshot that ends in the term `last`.
     pub(super) fn remember_compacted(&mut self, index: LogIndex, last: Term) {
         let mut term = last;
-        while let Some((_, earlier)) = self.predecessors.get(&term).filter(|(before, _)| *before >= index) {
-            term = *earlier;
+        // Go back one term at a time, as long as the term begins after `index`.
+        while let Some((last_before_term, earlier_term)) = self.predecessors.get(&term)
+            && index <= *last_before_term
+        {
+            term = *earlier_term;
         }
         if self.compacted.last().is_none_or(|(_, known)| *known != term) {
             self.compacted.push((index, term));

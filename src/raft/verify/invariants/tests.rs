@@ -382,7 +382,8 @@ fn a_message_that_does_not_match_the_disk_breaks_durable_before_send() {
     ] {
         let nodes = [node(1, 3, &[2], 0, false)];
         let found = violations_in(&nodes, |context| {
-            (context.disks[0].term, context.disks[0].vote) = (Term(term), vote.map(NodeId));
+            context.disks[0].term = Term(term);
+            context.disks[0].vote = vote.map(NodeId);
             context.sent = vec![(NodeId(2), message.clone())];
         });
         assert_eq!(found, expected, "{message:?} with term {term} and vote {vote:?} on disk");
