@@ -151,8 +151,8 @@ mod typescript_tests {
 
     const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/rules/records.js");
     const HEADER: &str = "\
-// The name of each rule and the names of its values, by the number of the rule. Those without values are not in Figure 2.
-// Do not edit them: this file is made from `Rule` in src/raft/fired.rs by
+// The name of each rule and the names of its values, by the number of the rule. Those without values are not in
+// Figure 2. Do not edit them: this file is made from `Rule` in src/raft/fired.rs by
 // ACCEPT_TYPES=1 cargo test --lib typescript
 
 // prettier-ignore
