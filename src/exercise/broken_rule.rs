@@ -35,20 +35,33 @@ fn first_difference(one: &[ExerciseEvent], other: &[ExerciseEvent]) -> Option<us
     one.iter().zip(other).position(|(one, other)| one != other).map(|place| place + 1)
 }
 
-/// An event that can happen to n1 after these terms. Messages can be late. `what` is 0 for a restart, up to 3 for a
-/// vote, and else entries.
-fn draw_event(draw: &mut Draw, past: &Past, what: u64) -> Option<ExerciseEvent> {
+#[derive(Clone, Copy)]
+enum EventKind {
+    Restart,
+    VoteRequest,
+    Append,
+}
+
+/// A kind appears here as often as its share of the random events.
+const EVENT_KINDS: [EventKind; 6] = {
+    use EventKind::{Append, Restart, VoteRequest};
+    [Restart, VoteRequest, VoteRequest, VoteRequest, Append, Append]
+};
+
+/// An event that can happen to n1 after these terms. Messages can be late. Returns `None` if the drawn leader is n1
+/// itself or has no entries to send.
+fn draw_event(draw: &mut Draw, past: &Past, kind: EventKind) -> Option<ExerciseEvent> {
     let other = draw.place(past.logs.len() - 1) + 1;
     let from = u8::try_from(other + 1).ok()?;
     let next_term = past.leaders.len() as u64 + 1;
-    match what {
-        0 => Some(ExerciseEvent::Restart),
-        1..=3 => {
+    match kind {
+        EventKind::Restart => Some(ExerciseEvent::Restart),
+        EventKind::VoteRequest => {
             let log = &past.logs[other];
             let last = (log.len() as u64, log.last().copied().unwrap_or(0));
             Some(ExerciseEvent::VoteRequest { from, term: next_term, last, granted: false })
         }
-        _ => {
+        EventKind::Append => {
             let place = draw.place(past.leaders.len());
             let (leader, log) = &past.leaders[place];
             if *leader == 0 || log.is_empty() {
@@ -65,18 +78,19 @@ fn draw_event(draw: &mut Draw, past: &Past, what: u64) -> Option<ExerciseEvent> 
 }
 
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let mistakes = [3, 6, 9][usize::from(level) - 1];
-    let mistakes = &MISTAKES[..mistakes];
+    // Each level adds three mistakes.
+    let mistakes = &MISTAKES[..3 * usize::from(level)];
     let past = draw_past(draw, 5, u64::from(level) + 1, 2);
     let node = ExerciseNode { term: Some(past.leaders.len() as u64), ..ExerciseNode::new("n1", &past.logs[0]) };
     let (bug, _) = draw.pick_once(mistakes);
     let mut events: Vec<ExerciseEvent> = Vec::new();
     for _ in 0..draw.between(1, 3) {
-        let what = draw.between(0, 5);
-        events.extend(draw_event(draw, &past, what));
+        let kind = draw.pick(&EVENT_KINDS);
+        events.extend(draw_event(draw, &past, kind));
     }
     // The last event shows the mistake.
-    events.push(draw_event(draw, &past, if VOTING_MISTAKES.contains(&bug) { 1 } else { 4 })?);
+    let last_kind = if VOTING_MISTAKES.contains(&bug) { EventKind::VoteRequest } else { EventKind::Append };
+    events.push(draw_event(draw, &past, last_kind)?);
     // A restart matters only after a vote.
     let votes_first =
         matches!(events.first(), Some(ExerciseEvent::VoteRequest { .. })) || !events.contains(&ExerciseEvent::Restart);
@@ -88,7 +102,9 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let shown = replay(&node, past.logs.len(), &events, bug);
     // Without the mistake, only the last event is different. So each event is needed.
     let correct = replay(&node, past.logs.len(), &events, "");
-    first_difference(&shown, &correct).filter(|place| *place == events.len())?;
+    if first_difference(&shown, &correct) != Some(events.len()) {
+        return None;
+    }
     let choice = |(bug, sentence): &(&str, &str)| {
         let replayed = replay(&node, past.logs.len(), &events, bug);
         let difference = first_difference(&shown, &replayed);

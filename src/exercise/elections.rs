@@ -47,7 +47,8 @@ pub fn who_can_win(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
         Choice { id: name.clone(), is_right, reason }
     };
     let choices = all_voters(&nodes).into_iter().map(choice).collect();
-    let text = match &*names(&nodes, &(0..nodes.len()).filter(|place| nodes[*place].is_down).collect::<Vec<_>>()) {
+    let down: Vec<String> = nodes.iter().filter(|node| node.is_down).map(|node| node.name.clone()).collect();
+    let text = match down.as_slice() {
         [] => "No node leads. Which nodes can win the next election?".to_string(),
         [one] => format!("{one} is down. Which nodes can win the next election?"),
         down => format!("{} are down. Which nodes can win the next election?", listed(down)),
@@ -60,7 +61,11 @@ pub(super) fn cluster(logs: &[Vec<u64>]) -> Vec<ExerciseNode> {
 }
 
 pub(super) fn draw_who_can_win(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (count, terms, down) = [(3, 2, 0), (5, 3, 1), (7, 5, 2)][usize::from(level) - 1];
+    let (count, terms, down) = match level {
+        1 => (3, 2, 0),
+        2 => (5, 3, 1),
+        _ => (7, 5, 2),
+    };
     let mut nodes = cluster(&draw_past(draw, count, terms, 2).logs);
     for _ in 0..down {
         let place = draw.place(count);
@@ -115,7 +120,8 @@ pub(super) fn can_be_committed(logs: &[Vec<u64>], log: &[u64], index: usize) -> 
 }
 
 pub(super) fn draw_safe_to_apply(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (count, terms) = [(3, 2), (5, 3), (5, 4)][usize::from(level) - 1];
+    let count = if level == 1 { 3 } else { 5 };
+    let terms = u64::from(level) + 1;
     let logs = draw_past(draw, count, terms, 2).logs;
     let log = &logs[0];
     if !(2..=5).contains(&log.len()) {

@@ -51,11 +51,22 @@ fn draw_log(draw: &mut Draw, length: u64, highest_step: u64) -> Vec<u64> {
     (0..length).map(&mut next).collect()
 }
 
+/// How many logs a question of this level offers, and how many entries they have at most.
+fn count_and_length(level: u8) -> (usize, u64) {
+    match level {
+        1 => (3, 4),
+        2 => (4, 5),
+        _ => (4, 7),
+    }
+}
+
 pub(super) fn draw_legal_log(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (count, length, highest_step) = [(3, 4, 1), (4, 5, 2), (4, 7, 2)][usize::from(level) - 1];
+    let (count, length) = count_and_length(level);
+    let highest_step = if level == 1 { 1 } else { 2 };
     let mut logs: Vec<Vec<u64>> = Vec::new();
     for _ in 0..count {
         let mut log = draw_log(draw, length, highest_step);
+        // Most logs get a flaw at an inner entry: a term that is too high, a gap, or a next term that is too low.
         let place = draw.place(log.len() - 2) + 1;
         match draw.between(0, 3) {
             // The wrong term is often one that was already in the log.
@@ -77,7 +88,7 @@ pub fn coexist(log: &[u64], others: &[Vec<u64>]) -> ExerciseQuestion {
     let choice = |(other, name): (&Vec<u64>, &str)| {
         let conflict = conflict(log, other);
         let id = name.to_string();
-        Choice { id, is_right: conflict.is_none(), reason: conflict.unwrap_or_else(|| harmony(log, other)) }
+        Choice { id, is_right: conflict.is_none(), reason: conflict.unwrap_or_else(|| why_compatible(log, other)) }
     };
     let choices = others.iter().zip(NAMES).map(choice).collect();
     let text = "n1 has the first log. Which of the others can another node have at the same time?";
@@ -113,7 +124,7 @@ fn conflict(one: &[u64], other: &[u64]) -> Option<String> {
 }
 
 /// Why two logs can exist together.
-fn harmony(one: &[u64], other: &[u64]) -> String {
+fn why_compatible(one: &[u64], other: &[u64]) -> String {
     match common(one, other) {
         start if start == one.len() || start == other.len() => "One log is the beginning of the other.".to_string(),
         0 => "They have no term in common, and leaders of different terms can put different entries at one index."
@@ -123,7 +134,7 @@ fn harmony(one: &[u64], other: &[u64]) -> String {
 }
 
 pub(super) fn draw_coexist(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (count, length) = [(3, 4), (4, 5), (4, 7)][usize::from(level) - 1];
+    let (count, length) = count_and_length(level);
     let log = draw_log(draw, length, 2);
     let mut others: Vec<Vec<u64>> = Vec::new();
     for _ in 0..count {

@@ -11,6 +11,7 @@ use crate::types::{NodeId, NodeSet};
 const CHOICES: usize = 5;
 const LEADER: NodeId = NodeId(1);
 
+/// A configuration with these voters, and neither learners nor outgoing voters.
 fn only(voters: NodeSet) -> InitialMembers {
     InitialMembers { voters, ..InitialMembers::default() }
 }
@@ -21,8 +22,8 @@ fn elects(members: InitialMembers, group: NodeSet) -> bool {
     candidate.is_some_and(|candidate| RaftNode::with_members(candidate, members, members).campaign(group))
 }
 
-/// What a group has of these voters. `which`: their name.
-fn count(group: NodeSet, voters: NodeSet, which: &str) -> String {
+/// A sentence about how many of these voters a group has. `which` is what it calls them.
+fn tally_text(group: NodeSet, voters: NodeSet, which: &str) -> String {
     let has = group.and(voters).len();
     let all = voters.len();
     format!("The group has {has} of the {all} {which}, and a majority is {}.", majority(all))
@@ -58,7 +59,7 @@ fn draw_learners(draw: &mut Draw) -> Option<AnyQuestion> {
     ask(text, &mut || {
         let group = draw.subset(all, needed, needed + 1);
         let learners = if group.minus(voters).is_empty() { "" } else { " Learners do not count." };
-        (group, elects(members, group), count(group, voters, "voters") + learners)
+        (group, elects(members, group), tally_text(group, voters, "voters") + learners)
     })
 }
 
@@ -122,12 +123,12 @@ fn draw_joint(draw: &mut Draw) -> Option<AnyQuestion> {
             committed = leader.hear_match(follower.0, 2);
         }
         let rest = if is_joint {
-            count(group, old, "old voters") + " It needs both majorities."
+            tally_text(group, old, "old voters") + " It needs both majorities."
         } else {
             "A configuration applies as soon as it is in the log, so only new voters count, and n1 is not one of them."
                 .to_string()
         };
-        (group, committed >= 2, format!("{} {rest}", count(group, new, "new voters")))
+        (group, committed >= 2, format!("{} {rest}", tally_text(group, new, "new voters")))
     })
 }
 

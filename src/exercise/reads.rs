@@ -29,6 +29,7 @@ impl Case<'_> {
         let older = log.iter().filter(|term| **term < TERM).count();
         let mut leader = RaftNode::with_commit(LEADER.0, SERVERS, TERM - 1, &log[..older], commit.min(older));
         leader.lead((log.len() - older) as u64);
+        // With these two, a majority has the log up to `commit`.
         for follower in [2, 3] {
             leader.hear_match(follower, commit as u64);
         }
@@ -93,7 +94,9 @@ fn draw_answers(draw: &mut Draw) -> Option<AnyQuestion> {
         choices.push(Choice { id: format!("{event}"), is_right, reason });
     }
     // It is never enough to count the first answers.
-    earliest.filter(|event| *event > 4)?;
+    if earliest? <= 4 {
+        return None;
+    }
     let text = "n1 leads 5 servers and serves reads with ReadIndex. It has committed an entry of its own term, and applied all \
                 committed entries. After which event may it answer the read at the earliest?";
     Some(AnyQuestion { events, ..AnyQuestion::new(text.to_string(), AnswerForm::Number, choices) })
@@ -103,28 +106,30 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     if level == 1 {
         return draw_answers(draw);
     }
-    let first = draw.place(2) + 1;
+    // The log has entries of term 1 and of term 2, which make up the `older` ones, and then two of the leader's term.
+    let of_term_1 = draw.place(2) + 1;
     let older = draw.place(2) + 3;
-    let log: Vec<u64> = (0..older + 2).map(|place| 1 + u64::from(place >= first) + u64::from(place >= older)).collect();
+    let log = [vec![1; of_term_1], vec![2; older - of_term_1], vec![TERM; 2]].concat();
     let followers = NodeSet::first(SERVERS).without(LEADER);
     let mut choices: Vec<Choice> = Vec::new();
     for _ in 0..4 {
         // Never the last older entry: the rule would forbid that read although nothing can be missing.
         let commit = draw.pick(&[older - 1, older + 1, older + 2]);
-        let (id, case);
-        if level == 2 {
+        let (case, id) = if level == 2 {
             let late = draw.subset(followers, 1, 2);
             let early = draw.subset(followers.minus(late), 1, 2);
-            case = Case { log: &log, commit, answers: [early, late], applied: None };
-            id =
+            let case = Case { log: &log, commit, answers: [early, late], applied: None };
+            let id =
                 format!("commitIndex {commit}; round 1 answered by {}; round 2 by {}", names_of(early), names_of(late));
+            (case, id)
         } else {
             // The follower always answers, so that it does not matter whether its request counts as a confirmation.
             let late = draw.subset(followers.without(READER), 0, 2).with(READER);
             let applied = commit - draw.pick(&[0, 0, 1]);
-            case = Case { log: &log, commit, answers: [NodeSet::EMPTY, late], applied: Some(applied) };
-            id = format!("commitIndex {commit}; round 2 answered by {}; lastApplied {applied}", names_of(late));
-        }
+            let case = Case { log: &log, commit, answers: [NodeSet::EMPTY, late], applied: Some(applied) };
+            let id = format!("commitIndex {commit}; round 2 answered by {}; lastApplied {applied}", names_of(late));
+            (case, id)
+        };
         if choices.iter().any(|choice| choice.id == id) {
             return None;
         }

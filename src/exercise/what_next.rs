@@ -21,7 +21,8 @@ struct Situation {
 }
 
 impl Situation {
-    /// What n1 has afterwards if it makes a typical mistake, and why that is wrong.
+    /// What n1 has afterwards if it makes a typical mistake, and why that is wrong. An empty reason means that the
+    /// reason for the right answer explains it.
     fn mistakes(&self) -> Vec<(Vec<u64>, String)> {
         let log = &self.log;
         let after = self.after;
@@ -126,6 +127,9 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     // At the second level, the follower refuses because of a conflict, not because of a missing entry.
     let is_short = situation.log.len() < after;
     let (question, reaction) = situation.question(draw);
-    let is_wanted = reaction == wanted && (reaction != Reaction::Refused || is_short == (level == 1));
-    (is_wanted && question.choices.len() > 2).then_some(question)
+    let has_wrong_cause = reaction == Reaction::Refused && is_short != (level == 1);
+    if reaction != wanted || has_wrong_cause || question.choices.len() <= 2 {
+        return None;
+    }
+    Some(question)
 }

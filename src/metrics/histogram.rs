@@ -50,7 +50,8 @@ fn bucket(Span(micros): Span) -> u8 {
         return u8::try_from(micros).unwrap_or(0);
     }
     let doublings = 63 - micros.leading_zeros();
-    let quarter = micros >> (doublings - 2) & 3;
+    // The two bits after the highest one say in which quarter of its doubling the duration lies.
+    let quarter = (micros >> (doublings - 2)) & 0b11;
     u8::try_from(u64::from(doublings - 1) * 4 + quarter).expect("64 doublings with 4 buckets each are at most 256")
 }
 
@@ -92,11 +93,14 @@ impl Histogram {
     pub fn quantile(&self, percent: u64) -> Option<Span> {
         let rank = (self.count.saturating_mul(percent)).div_ceil(100).max(1);
         let mut seen = 0;
-        let found = self.buckets.iter().find(|(_, count)| {
-            seen += **count;
-            seen >= rank
-        });
-        found.map(|(bucket, _)| bounds(*bucket).1.min(self.longest))
+        for (bucket, count) in self.buckets.iter() {
+            seen += count;
+            if seen >= rank {
+                let (_, end) = bounds(*bucket);
+                return Some(end.min(self.longest));
+            }
+        }
+        None
     }
 
     /// The histogram in a form to display.

@@ -37,7 +37,8 @@ impl Eventual {
 
     /// Keeps this write if it is the last one of its key. Returns whether anything has changed.
     fn merge(&mut self, key: &Text, write: &Write) -> bool {
-        let is_last = self.writes.get(key).is_none_or(|known| known.0 < write.0);
+        let (timestamp, _) = write;
+        let is_last = self.writes.get(key).is_none_or(|(known, _)| known < timestamp);
         if is_last {
             self.writes.insert(key.clone(), write.clone());
         }
@@ -84,8 +85,11 @@ impl Node for Eventual {
     }
 
     fn deliver(&mut self, _: NodeId, writes: Writes, context: &mut Context<Self>) {
-        let changes = writes.iter().filter(|(key, write)| self.merge(key, write)).count();
-        if changes > 0 {
+        let mut has_changed = false;
+        for (key, write) in writes.iter() {
+            has_changed |= self.merge(key, write);
+        }
+        if has_changed {
             context.save(self.writes.clone());
         }
     }

@@ -3,6 +3,9 @@
 //! [`Bounds`] counts terms and log entries from the start of a run. [`ExploreConfig`] counts them from the moment at
 //! which the exploration starts: a user who is in term 7 asks for "2 more terms", not for "up to term 9".
 
+use std::ops::RangeInclusive;
+use std::str::FromStr;
+
 use serde::Serialize;
 
 use crate::drive::explore::{Bounds, Search};
@@ -170,34 +173,36 @@ impl ExploreConfig {
         let value = value.trim();
         let invalid = |expected: &str| Refused(format!("`{name} = {value}` is invalid: expected {expected}"));
         if let Some(index) = LIMITS.iter().position(|(limit, _)| *limit == name) {
-            let number = value.parse().ok().filter(|number| *number <= MAX_LIMIT);
-            self.limits[index] = number.ok_or_else(|| invalid(&format!("a whole number from 0 to {MAX_LIMIT}")))?;
+            let expected = format!("a whole number from 0 to {MAX_LIMIT}");
+            self.limits[index] = parse_within(value, 0..=MAX_LIMIT).ok_or(invalid(&expected))?;
             return Ok(());
         }
         match name {
             "in_order" => self.in_order = value.parse().map_err(|_| invalid("true or false"))?,
             "late" => self.late = value.parse().map_err(|_| invalid("true or false"))?,
             "may" => {
-                let steps = value.split(';').map(|step| step.trim().to_string());
-                self.extra_steps = steps.filter(|step| !step.is_empty()).collect();
+                // The steps stay texts, because only the cluster in `bounds` can parse them.
+                let steps = value.split(';').map(str::trim).filter(|step| !step.is_empty());
+                self.extra_steps = steps.map(str::to_string).collect();
             }
             "invariant" if value.is_empty() => self.invariant = None,
             "invariant" => self.invariant = Some(value.to_string()),
             "depth" if value.is_empty() => self.depth = u16::MAX,
             "depth" => {
-                let number = value.parse().ok().filter(|number| *number > 0);
-                self.depth = number.ok_or_else(|| invalid("a whole number from 1 to 65535, or nothing"))?;
+                let expected = "a whole number from 1 to 65535, or nothing";
+                self.depth = parse_within(value, 1..=u16::MAX).ok_or(invalid(expected))?;
             }
             "states" => {
-                let number = value.parse().ok().filter(|number| *number > 0);
-                self.states = number.ok_or_else(|| invalid("a whole number from 1 to 4294967295"))?;
+                let expected = "a whole number from 1 to 4294967295";
+                self.states = parse_within(value, 1..=u32::MAX).ok_or(invalid(expected))?;
             }
             "search" => {
                 let known = SEARCHES.iter().find(|search| **search == value);
-                self.search = known.ok_or_else(|| invalid(&SEARCHES.join(", ")))?;
+                self.search = known.ok_or(invalid(&SEARCHES.join(", ")))?;
             }
             "seed" => {
-                self.seed = value.parse().map_err(|_| invalid("a whole number from 0 to 18446744073709551615"))?;
+                let expected = "a whole number from 0 to 18446744073709551615";
+                self.seed = parse_within(value, 0..=u64::MAX).ok_or(invalid(expected))?;
             }
             _ => {
                 let names = LIMITS.map(|(name, _)| name).join(", ");
@@ -245,6 +250,11 @@ impl ExploreConfig {
             ..Bounds::default()
         })
     }
+}
+
+/// The number in a text, if it is within the range.
+fn parse_within<T: FromStr + PartialOrd>(text: &str, range: RangeInclusive<T>) -> Option<T> {
+    text.parse().ok().filter(|number| range.contains(number))
 }
 
 #[cfg(test)]

@@ -153,7 +153,7 @@ impl NodeSet {
     /// This set with `id` added.
     #[must_use]
     pub fn with(self, id: NodeId) -> Self {
-        NodeSet(self.0 | 1 << id.0)
+        NodeSet(self.0 | (1 << id.0))
     }
 
     /// This set without `id`.
@@ -171,7 +171,7 @@ impl NodeSet {
 
     /// Whether `id` is in the set.
     pub fn contains(self, id: NodeId) -> bool {
-        self.0 & 1 << id.0 != 0
+        self.0 & (1 << id.0) != 0
     }
 
     /// The nodes that are in both sets.

@@ -136,9 +136,11 @@ impl LecturePart {
         // To print an old saved run, its format must be known, and only playing it tells that. A text that stays as it
         // is leaves this to the moment at which it opens.
         let is_edited = self.has_own_scenes() || self.has_own_texts();
-        let (mut scenario, suspects) = match is_edited {
-            true => Scenario::parse_with_warnings(text)?,
-            false => Scenario::read_candidates(text).map(|(mut all, suspects)| (all.remove(0), suspects))?,
+        let (mut scenario, suspects) = if is_edited {
+            Scenario::parse_with_warnings(text)?
+        } else {
+            let (mut candidates, suspects) = Scenario::read_candidates(text)?;
+            (candidates.remove(0), suspects)
         };
         for ScenarioError { line, why, .. } in suspects {
             warnings.push(format!("Line {line} of the text of {place}: {why}."));
