@@ -177,6 +177,7 @@ impl Raft {
             // Another candidate may win. If none does, the election timer starts the next election.
             VoteResult::Lost => {
                 fired!(out, ElectionLost);
+                // After a pre-vote, this is the term of the voter that refused last.
                 out.note(Note::ElectionLost { term: expected_term, pre: vote.pre });
                 self.become_follower(config, self.term, None, out);
             }

@@ -63,7 +63,7 @@
 //!
 //! | file | content | source |
 //! | --- | --- | --- |
-//! | `state` | the state of a node, its roles and timers | Figure 2 |
+//! | `state`, `timer` | the state of a node, its roles and timers | Figure 2 |
 //! | `election`, `votes` | the two sides of an election: candidate and voter; pre-vote | §5.2, §5.4.1; dissertation, §4.2.3, §9.6 |
 //! | `heartbeat` | heartbeats, and how a leader notices that it has lost its majority | §5.2; dissertation, §6.2 |
 //! | `requests`, `reads` | requests of clients; reads without log entries, leases | §8; dissertation, §6.4 |
@@ -112,6 +112,7 @@ mod show;
 mod snapshot;
 mod state;
 mod state_machine;
+mod timer;
 mod transfer;
 mod validate;
 mod verify;
@@ -129,8 +130,9 @@ pub use membership::Members;
 pub use message::{AppendEntries, AppendResult, InstallSnapshot, Message, RequestVote};
 pub use note::Note;
 pub use snapshot::Snapshot;
-pub use state::{Raft, Timer};
+pub use state::Raft;
 pub use state_machine::StateMachine;
+pub use timer::Timer;
 #[doc(hidden)]
 pub use {
     disk::{Receipt, TornWrite},

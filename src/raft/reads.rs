@@ -24,7 +24,8 @@ use crate::protocol::Answer;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::heartbeat::RoundFor;
-use crate::raft::state::{FollowerRead, LEASE_TIMERS, Leader, LeaderRead, Lease, Reader, Role};
+use crate::raft::state::{FollowerRead, Leader, LeaderRead, Lease, Reader, Role};
+use crate::raft::timer::LEASE_TIMERS;
 use crate::raft::{Config, Message, NO_WAIT, Note, Out, Raft};
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Spread};
 

@@ -1,15 +1,15 @@
-//! The state of a node (paper, Figure 2), its roles and timers, and the steps that all rules share.
+//! The state of a node (paper, Figure 2), its roles, and the steps that all rules share.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::{After, TimerName};
+use crate::protocol::After;
 use crate::raft::bugs::{AcksByClient, RaftBug};
 use crate::raft::fired::fired;
 use crate::raft::membership::MembershipLog;
 use crate::raft::progress::Progress;
-use crate::raft::{Base, Config, Disk, Log, Members, Message, Note, Out, Snapshot, StateMachine, Write};
+use crate::raft::{Base, Config, Disk, Log, Members, Message, Note, Out, Snapshot, StateMachine, Timer, Write};
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, SortedMap, Span, Spread, Term};
 
 /// One node of a Raft cluster.
@@ -234,64 +234,6 @@ pub(super) struct IncomingSnapshot {
     pub total: u64,
     pub data: Vec<u8>,
 }
-
-/// The timers of a node.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Timer {
-    /// Start an election (§5.2).
-    Election,
-    /// Send heartbeats (§5.2).
-    Heartbeat,
-    /// Ask the nodes that have not answered for their votes again (§5.1: servers retry RPCs).
-    Retry,
-    /// No leader was heard for the minimum election timeout: stop withholding votes (dissertation, §4.2.3).
-    Quiet,
-    /// Check whether this leader still hears from a majority (dissertation, §6.2).
-    Quorum,
-    /// Abort a leadership transfer that takes too long (dissertation, §3.10).
-    Transfer,
-    /// The first lease ends (dissertation, §6.4.1).
-    LeaseA,
-    /// The second lease ends.
-    LeaseB,
-}
-
-impl TimerName for Timer {
-    const ALL: &'static [Self] = &[
-        Timer::Election,
-        Timer::Heartbeat,
-        Timer::Retry,
-        Timer::Quiet,
-        Timer::Quorum,
-        Timer::Transfer,
-        Timer::LeaseA,
-        Timer::LeaseB,
-    ];
-
-    fn name(self) -> &'static str {
-        match self {
-            Timer::Election => "election",
-            Timer::Heartbeat => "heartbeat",
-            Timer::Retry => "retry",
-            Timer::Quiet => "quiet",
-            Timer::Quorum => "quorum",
-            Timer::Transfer => "transfer",
-            Timer::LeaseA => "lease",
-            Timer::LeaseB => "lease-2",
-        }
-    }
-
-    fn index(self) -> usize {
-        self as usize
-    }
-
-    fn is_deadline(self) -> bool {
-        matches!(self, Timer::LeaseA | Timer::LeaseB)
-    }
-}
-
-/// The timer that ends each of [`Leader::leases`].
-pub(super) const LEASE_TIMERS: [Timer; 2] = [Timer::LeaseA, Timer::LeaseB];
 
 /// With `growing_timeouts`, how many failed elections in a row widen the range of election timeouts.
 const MAX_TIMEOUT_WIDENINGS: u8 = 7;

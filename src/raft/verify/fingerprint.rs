@@ -10,8 +10,8 @@ use std::hash::{Hash, Hasher};
 use crate::kv::Read;
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::raft::bugs::RaftBug;
-use crate::raft::state::{Role, Timer};
-use crate::raft::{Config, Disk, InvariantState, Members, Message, Raft};
+use crate::raft::state::Role;
+use crate::raft::{Config, Disk, InvariantState, Members, Message, Raft, Timer};
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, NodeId, NodeSet, Renaming};
 

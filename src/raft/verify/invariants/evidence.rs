@@ -60,7 +60,7 @@ pub(super) fn add_first_difference(
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{TestContext, node};
+    use super::super::tests::{TestContext, follower, leader};
     use super::super::{ALL, InvariantState};
     use crate::protocol::{Claim, NodeChange};
     use crate::raft::Raft;
@@ -90,43 +90,43 @@ mod tests {
 
     #[test]
     fn two_leaders_of_one_term_are_both_named() {
-        let one = [node(1, 2, &[], 0, true), node(2, 2, &[], 0, false)];
-        let other = [None, node(2, 2, &[], 0, true)];
+        let one = [leader(1, 2, &[], 0), follower(2, 2, &[], 0)];
+        let other = [None, leader(2, 2, &[], 0)];
         let claims = claims("election-safety", &[(1, &one), (2, &other)]);
         assert_eq!(claims, expected(&[("n2", 0, "leads term 2"), ("n1", 0, "leads term 2")]));
     }
 
     #[test]
     fn the_first_entry_in_which_logs_differ_is_named() {
-        let first = [node(1, 4, &[1, 1, 4], 0, false), node(2, 4, &[], 0, false), node(3, 4, &[1, 1], 0, false)];
-        let second = [first[0].clone(), node(2, 4, &[1, 2, 4], 0, false), first[2].clone()];
+        let first = [follower(1, 4, &[1, 1, 4], 0), follower(2, 4, &[], 0), follower(3, 4, &[1, 1], 0)];
+        let second = [first[0].clone(), follower(2, 4, &[1, 2, 4], 0), first[2].clone()];
         let all_have_it = [("n2", 2, "noop, term 2"), ("n1", 2, "noop, term 1"), ("n3", 2, "noop, term 1")];
         assert_eq!(claims("log-matching", &[(1, &first), (2, &second)]), expected(&all_have_it));
         // The log of n3, which is down, is read from its disk. No node has the earlier entry any more.
-        let shorter = [node(1, 4, &[1], 0, false), second[1].clone(), None];
+        let shorter = [follower(1, 4, &[1], 0), second[1].clone(), None];
         let only_seen_earlier = [("n2", 3, "noop, term 4"), ("-", 3, "a different entry, earlier")];
         assert_eq!(claims("log-matching", &[(1, &first), (1, &shorter), (2, &shorter)]), expected(&only_seen_earlier));
     }
 
     #[test]
     fn a_leader_without_a_committed_entry_has_nothing_there() {
-        let committed = [node(1, 2, &[1, 2], 2, true), node(2, 2, &[1], 0, false)];
-        let elected = [node(1, 2, &[1, 2], 2, true), node(2, 3, &[1], 0, true)];
+        let committed = [leader(1, 2, &[1, 2], 2), follower(2, 2, &[1], 0)];
+        let elected = [leader(1, 2, &[1, 2], 2), leader(2, 3, &[1], 0)];
         let claims = claims("leader-completeness", &[(1, &committed), (2, &elected)]);
         assert_eq!(claims, expected(&[("n2", 2, "nothing"), ("n1", 2, "noop, term 2")]));
     }
 
     #[test]
     fn nodes_that_have_applied_different_entries_are_both_named() {
-        let first = [node(1, 3, &[1, 2, 3], 3, false), node(2, 3, &[1, 3, 3], 0, false)];
-        let second = [first[0].clone(), node(2, 3, &[1, 3, 3], 3, false)];
+        let first = [follower(1, 3, &[1, 2, 3], 3), follower(2, 3, &[1, 3, 3], 0)];
+        let second = [first[0].clone(), follower(2, 3, &[1, 3, 3], 3)];
         let claims = claims("state-machine-safety", &[(1, &first), (2, &second)]);
         assert_eq!(claims, expected(&[("n2", 2, "noop, term 3"), ("n1", 2, "noop, term 2")]));
     }
 
     #[test]
     fn a_node_without_a_committed_entry_on_disk_is_named() {
-        let nodes = [node(1, 2, &[2], 1, true), node(2, 2, &[], 0, false)];
+        let nodes = [leader(1, 2, &[2], 1), follower(2, 2, &[], 0)];
         let claims = claims("committed-on-quorum", &[(1, &nodes)]);
         assert_eq!(claims, expected(&[("n1", 1, "commits noop, term 2"), ("n2", 1, "on disk: nothing")]));
     }

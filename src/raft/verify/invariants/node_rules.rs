@@ -94,49 +94,50 @@ fn vote_once(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResul
         .has(now, NO_SLOT, format_args!("has {id}'s vote in term {term}")))
 }
 
-/// The term on disk never falls, the term in memory is at least that and at least the term of any entry, and terms
-/// never fall along the log.
+/// Terms only rise: on disk over time, from the disk to memory, and along the log up to the node's own term.
 fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     // While a node is down, only an operator can change its disk. That is no mistake of the node.
     let Some(node) = change.state() else { return Ok(()) };
-    let before = past.nodes[change.node.index()].disk_term;
-    let disk = change.context.disk(change.node);
-    if disk.term < before {
-        let id = change.node;
-        let term = disk.term;
-        let found = Contradiction::new(format_args!("the term on {id}'s disk falls from {before} to {term}"));
-        return Err(found.has(id, NO_SLOT, format_args!("term {term}")).has(
-            id,
-            NO_SLOT,
-            format_args!("term {before}, before"),
-        ));
+    let id = node.id;
+    let disk_term = change.context.disk(change.node).term;
+    let old_disk_term = past.nodes[change.node.index()].disk_term;
+    if disk_term < old_disk_term {
+        let found =
+            Contradiction::new(format_args!("the term on {id}'s disk falls from {old_disk_term} to {disk_term}"));
+        let found = found.has(id, NO_SLOT, format_args!("term {disk_term}"));
+        return Err(found.has(id, NO_SLOT, format_args!("term {old_disk_term}, before")));
     }
-    if node.term < disk.term || node.log.last_term() > node.term {
-        let id = node.id;
-        let term = node.term;
-        let last = node.log.last_term();
-        let index = node.log.last_index();
+
+    // A node enters a term in memory before it writes that term or stores an entry of it.
+    let term = node.term;
+    let last_term = node.log.last_term();
+    if disk_term > term || last_term > term {
+        let last = node.log.last_index();
         let found = Contradiction::new(format_args!(
-            "{id} is in term {term}, but its disk is in term {} and its last entry is of term {last}",
-            disk.term
+            "{id} is in term {term}, but its disk is in term {disk_term} and its last entry is of term {last_term}"
         ));
-        let found = found.has(id, NO_SLOT, format_args!("in term {term}, on disk {}", disk.term));
-        return Err(found.has(id, index.0, format_args!("{}", entry_text(&node.log, index))));
+        let found = found.has(id, NO_SLOT, format_args!("in term {term}, on disk {disk_term}"));
+        return Err(found.has(id, last.0, format_args!("{}", entry_text(&node.log, last))));
     }
-    let has_new_entries = change.parts & NEW_ENTRIES != 0 && !past.knows_log(node);
-    if !has_new_entries {
-        return Ok(());
-    }
+
     // Older entries were checked when they were new.
+    let has_new_entries = change.parts & NEW_ENTRIES != 0 && !past.knows_log(node);
+    if has_new_entries { new_entries_in_term_order(past, node) } else { Ok(()) }
+}
+
+/// No entry that is new in this node's log has a lower term than the entry before it.
+fn new_entries_in_term_order(past: &InvariantState, node: &Raft) -> CheckResult {
+    let id = node.id;
     for (index, term, _) in new_entries(past, node) {
-        let before = LogIndex(index.0.saturating_sub(1));
-        if let Some(earlier) = node.log.term_at(before).filter(|earlier| *earlier > term) {
-            let id = node.id;
+        let previous = LogIndex(index.0.saturating_sub(1));
+        if let Some(previous_term) = node.log.term_at(previous)
+            && previous_term > term
+        {
             let found = Contradiction::new(format_args!(
-                "{id}'s entry {index} is of term {term}, but the entry before it is of term {earlier}"
+                "{id}'s entry {index} is of term {term}, but the entry before it is of term {previous_term}"
             ));
             let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
-            return Err(found.has(id, before.0, format_args!("{}", entry_text(&node.log, before))));
+            return Err(found.has(id, previous.0, format_args!("{}", entry_text(&node.log, previous))));
         }
     }
     Ok(())
@@ -146,39 +147,34 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
 /// `compacted <= snapshot <= applied <= committed <= last`.
 fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state() else { return Ok(()) };
+    let Raft { id, commit, applied, .. } = *node;
+    // A crash resets what was last seen, so a restart may lower both indexes.
     let before = past.last_seen(node);
-    if node.commit < before.commit || node.applied < before.applied {
-        let id = node.id;
-        let commit = node.commit;
-        let applied = node.applied;
+    if commit < before.commit || applied < before.applied {
         let found = Contradiction::new(format_args!(
             "{id} has commitIndex {commit} and lastApplied {applied}: less than before"
-        ));
-        let found = found.has(id, NO_SLOT, format_args!("commit {commit}, applied {applied}"));
-        return Err(found.has(
-            id,
-            NO_SLOT,
-            format_args!("commit {}, applied {}, before", before.commit, before.applied),
-        ));
+        ))
+        .has(id, NO_SLOT, format_args!("commit {commit}, applied {applied}"))
+        .has(id, NO_SLOT, format_args!("commit {}, applied {}, before", before.commit, before.applied));
+        return Err(found);
     }
-    if node.applied != before.applied {
+    if applied != before.applied {
         applied_in_order(past, change, node)?;
     }
-    let base = node.log.base().index;
+
+    let compacted = node.log.base().index;
     let snapshot = node.snapshot_index();
-    let applied = node.applied;
-    let commit = node.commit;
     let last = node.log.last_index();
-    if base <= snapshot && snapshot <= applied && applied <= commit && commit <= last {
+    if compacted <= snapshot && snapshot <= applied && applied <= commit && commit <= last {
         return Ok(());
     }
-    let found = Contradiction::new(format_args!(
-        "{}'s indexes are out of order: compacted {base}, snapshot {snapshot}, applied {applied}, \
-         commitIndex {commit}, last {last}",
-        node.id
-    ));
-    let found = found.has(node.id, applied.0, format_args!("applied"));
-    Err(found.has(node.id, commit.0, format_args!("commitIndex")).has(node.id, last.0, format_args!("last")))
+    Err(Contradiction::new(format_args!(
+        "{id}'s indexes are out of order: compacted {compacted}, snapshot {snapshot}, applied {applied}, \
+         commitIndex {commit}, last {last}"
+    ))
+    .has(id, applied.0, format_args!("applied"))
+    .has(id, commit.0, format_args!("commitIndex"))
+    .has(id, last.0, format_args!("last")))
 }
 
 /// Whether the node has applied one entry after another in this step, starting after the last one. A snapshot may have
@@ -186,7 +182,7 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
 fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: &Raft) -> CheckResult {
     let mut last = past.last_seen(node).applied;
     let mut found = Ok(());
-    let mut expect_next = |index: LogIndex, found: &mut CheckResult| {
+    let mut expect_next = |index: LogIndex| {
         let is_next = index == last.next();
         let skips_only_snapshot = index > last.next() && index <= node.snapshot_index().next();
         // Only the first violation is reported.
@@ -194,16 +190,18 @@ fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: 
             let id = node.id;
             let why = Contradiction::new(format_args!("{id} applies entry {index} after entry {last}"));
             let why = why.has(id, index.0, format_args!("applied: {}", entry_text(&node.log, index)));
-            *found = Err(why.has(id, last.0, format_args!("applied before: {}", entry_text(&node.log, last))));
+            found = Err(why.has(id, last.0, format_args!("applied before: {}", entry_text(&node.log, last))));
         }
         last = index;
     };
-    change.context.notes(node.id, &mut |note| match note {
-        Note::Applied { index, .. } | Note::MembersCommitted { index, .. } => expect_next(*index, &mut found),
-        _ => {}
+    // A node reports one of these two notes for each entry that it applies.
+    change.context.notes(node.id, &mut |note| {
+        if let Note::Applied { index, .. } | Note::MembersCommitted { index, .. } = note {
+            expect_next(*index);
+        }
     });
     // If the node has skipped its last entries, no note shows it. Pretending that it applies one more reveals the gap.
-    expect_next(node.applied.next(), &mut found);
+    expect_next(node.applied.next());
     found
 }
 

@@ -85,7 +85,7 @@ pub(super) fn remember(past: &mut InvariantState, change: &NodeChange<'_, Raft>,
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{TestContext, node};
+    use super::super::tests::{TestContext, follower};
     use super::*;
     use crate::kv::{Command, Request};
     use crate::types::NodeId;
@@ -97,7 +97,7 @@ mod tests {
         let mut last = true;
         // The applied index must grow with each step, otherwise the check has nothing to do.
         for (applied, step) in (1..).zip(steps) {
-            let nodes = [node(1, 1, &[1, 1, 1, 1], applied, false)];
+            let nodes = [follower(1, 1, &[1, 1, 1, 1], applied)];
             let mut context = TestContext::of(&nodes);
             context.notes = step.iter().map(|(index, seq)| executes(*index, *seq)).collect();
             let change = NodeChange::new(NodeId(1), &nodes, &context);

@@ -11,16 +11,19 @@ use crate::raft::{
 };
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Term};
 
-/// A node in `term` whose log has entries of these terms, of which `commit` are committed.
-pub(super) fn node(id: u8, term: u64, log: &[u64], commit: u64, leads: bool) -> Option<Raft> {
+/// A follower in `term` whose log has entries of these terms, of which `commit` are committed and applied.
+pub(super) fn follower(id: u8, term: u64, log: &[u64], commit: u64) -> Option<Raft> {
     let disk = Disk { term: Term(term), log: Log::of(log), ..Disk::default() };
     let mut node = Raft::start(NodeId(id), &Config::new(2), &disk, &mut Effects::default());
     node.commit = LogIndex(commit);
     node.applied = LogIndex(commit);
-    if leads {
-        node.role = Role::Leader(Box::default());
-    }
     Some(node)
+}
+
+/// Like [`follower`], but the node leads `term`.
+pub(super) fn leader(id: u8, term: u64, log: &[u64], commit: u64) -> Option<Raft> {
+    let node = follower(id, term, log, commit)?;
+    Some(Raft { role: Role::Leader(Box::default()), ..node })
 }
 
 /// What a step has produced in addition to the states of the nodes.
@@ -129,36 +132,36 @@ fn violations_in(nodes: &[Option<Raft>], edit: impl FnOnce(&mut TestContext)) ->
 
 #[test]
 fn two_leaders_of_one_term_break_election_safety() {
-    let one = [node(1, 2, &[], 0, true), node(2, 2, &[], 0, false)];
-    let both = [node(1, 2, &[], 0, true), node(2, 2, &[], 0, true)];
+    let one = [leader(1, 2, &[], 0), follower(2, 2, &[], 0)];
+    let both = [leader(1, 2, &[], 0), leader(2, 2, &[], 0)];
     assert_eq!(figure_3_violations(&[(1, &one), (2, &both)]), ["election-safety"]);
-    let later = [node(1, 2, &[], 0, true), node(2, 3, &[], 0, true)];
+    let later = [leader(1, 2, &[], 0), leader(2, 3, &[], 0)];
     assert_eq!(figure_3_violations(&[(1, &one), (2, &later)]), NONE, "leaders of different terms may coexist");
 }
 
 #[test]
 fn a_second_leader_is_found_after_the_first_has_crashed() {
-    let one = [node(1, 2, &[], 0, true), node(2, 2, &[], 0, false)];
-    let gone = [None, node(2, 2, &[], 0, false)];
-    let other = [None, node(2, 2, &[], 0, true)];
+    let one = [leader(1, 2, &[], 0), follower(2, 2, &[], 0)];
+    let gone = [None, follower(2, 2, &[], 0)];
+    let other = [None, leader(2, 2, &[], 0)];
     assert_eq!(figure_3_violations(&[(1, &one), (1, &gone), (2, &other)]), ["election-safety"]);
 }
 
 #[test]
 fn a_second_leader_is_found_even_if_a_later_term_has_begun() {
-    let second = [node(1, 2, &[], 0, true), node(2, 2, &[], 0, false), node(3, 2, &[], 0, false)];
-    let third = [node(1, 3, &[], 0, false), node(2, 3, &[], 0, true), node(3, 2, &[], 0, false)];
-    let late = [node(1, 3, &[], 0, false), node(2, 3, &[], 0, true), node(3, 2, &[], 0, true)];
+    let second = [leader(1, 2, &[], 0), follower(2, 2, &[], 0), follower(3, 2, &[], 0)];
+    let third = [follower(1, 3, &[], 0), leader(2, 3, &[], 0), follower(3, 2, &[], 0)];
+    let late = [follower(1, 3, &[], 0), leader(2, 3, &[], 0), leader(3, 2, &[], 0)];
     assert_eq!(figure_3_violations(&[(1, &second), (2, &third), (3, &late)]), ["election-safety"]);
 }
 
 #[test]
 fn a_leader_that_deletes_an_entry_breaks_leader_append_only() {
-    let before = [node(1, 2, &[1, 2], 0, true)];
-    assert_eq!(figure_3_violations(&[(1, &before), (1, &[node(1, 2, &[1], 0, true)])]), ["leader-append-only"]);
-    assert_eq!(figure_3_violations(&[(1, &before), (1, &[node(1, 2, &[1, 2, 2], 0, true)])]), NONE);
+    let before = [leader(1, 2, &[1, 2], 0)];
+    assert_eq!(figure_3_violations(&[(1, &before), (1, &[leader(1, 2, &[1], 0)])]), ["leader-append-only"]);
+    assert_eq!(figure_3_violations(&[(1, &before), (1, &[leader(1, 2, &[1, 2, 2], 0)])]), NONE);
     assert_eq!(
-        figure_3_violations(&[(1, &before), (1, &[node(1, 3, &[1], 0, false)])]),
+        figure_3_violations(&[(1, &before), (1, &[follower(1, 3, &[1], 0)])]),
         NONE,
         "a follower may delete entries"
     );
@@ -166,39 +169,39 @@ fn a_leader_that_deletes_an_entry_breaks_leader_append_only() {
 
 #[test]
 fn equal_entries_after_different_ones_break_log_matching() {
-    let first = [node(1, 3, &[1, 3], 0, false), node(2, 3, &[], 0, false)];
-    let second = [node(1, 3, &[1, 3], 0, false), node(2, 3, &[2, 3], 0, false)];
+    let first = [follower(1, 3, &[1, 3], 0), follower(2, 3, &[], 0)];
+    let second = [follower(1, 3, &[1, 3], 0), follower(2, 3, &[2, 3], 0)];
     assert_eq!(figure_3_violations(&[(1, &first), (2, &second)]), ["log-matching"]);
-    let same = [node(1, 3, &[1, 3], 0, false), node(2, 3, &[1, 3], 0, false)];
+    let same = [follower(1, 3, &[1, 3], 0), follower(2, 3, &[1, 3], 0)];
     assert_eq!(figure_3_violations(&[(1, &first), (2, &same)]), NONE);
 }
 
 #[test]
 fn a_leader_without_a_committed_entry_breaks_leader_completeness() {
-    let committed = [node(1, 2, &[1, 2], 2, true), node(2, 2, &[1], 0, false)];
-    let elected = [None, node(2, 3, &[1], 0, true)];
+    let committed = [leader(1, 2, &[1, 2], 2), follower(2, 2, &[1], 0)];
+    let elected = [None, leader(2, 3, &[1], 0)];
     assert_eq!(
-        figure_3_violations(&[(1, &committed), (1, &[None, node(2, 2, &[1], 0, false)]), (2, &elected)]),
+        figure_3_violations(&[(1, &committed), (1, &[None, follower(2, 2, &[1], 0)]), (2, &elected)]),
         ["leader-completeness"]
     );
     // A leader of an earlier term need not have entries that were committed later.
-    let stale = [node(1, 2, &[1, 2], 2, true), node(2, 1, &[1], 0, true)];
+    let stale = [leader(1, 2, &[1, 2], 2), leader(2, 1, &[1], 0)];
     assert_eq!(figure_3_violations(&[(1, &committed), (2, &stale)]), NONE);
 }
 
 #[test]
 fn committing_an_entry_that_a_later_leader_lacks_breaks_leader_completeness() {
-    let before = [node(1, 2, &[1, 2], 0, true), node(2, 3, &[1], 0, true)];
-    let after = [node(1, 2, &[1, 2], 2, true), node(2, 3, &[1], 0, true)];
+    let before = [leader(1, 2, &[1, 2], 0), leader(2, 3, &[1], 0)];
+    let after = [leader(1, 2, &[1, 2], 2), leader(2, 3, &[1], 0)];
     assert_eq!(figure_3_violations(&[(1, &before), (2, &before), (1, &after)]), ["leader-completeness"]);
-    let same_term = [before[0].clone(), node(2, 2, &[1], 0, true)];
+    let same_term = [before[0].clone(), leader(2, 2, &[1], 0)];
     let after = [after[0].clone(), same_term[1].clone()];
     assert_eq!(
         figure_3_violations(&[(1, &same_term), (1, &after)]),
         NONE,
         "two leaders in one term break another invariant"
     );
-    let follows = [node(1, 2, &[1, 2], 2, false), before[1].clone()];
+    let follows = [follower(1, 2, &[1, 2], 2), before[1].clone()];
     assert_eq!(
         figure_3_violations(&[(1, &before), (2, &before), (1, &follows)]),
         NONE,
@@ -208,18 +211,18 @@ fn committing_an_entry_that_a_later_leader_lacks_breaks_leader_completeness() {
 
 #[test]
 fn applying_different_entries_breaks_state_machine_safety() {
-    let first = [node(1, 2, &[1, 2], 2, false), node(2, 3, &[1, 3], 0, false)];
-    let second = [node(1, 2, &[1, 2], 2, false), node(2, 3, &[1, 3], 2, false)];
+    let first = [follower(1, 2, &[1, 2], 2), follower(2, 3, &[1, 3], 0)];
+    let second = [follower(1, 2, &[1, 2], 2), follower(2, 3, &[1, 3], 2)];
     assert_eq!(figure_3_violations(&[(1, &first), (2, &second)]), ["state-machine-safety"]);
-    let ahead = [node(1, 2, &[1, 2], 2, false), node(2, 3, &[1, 3, 3], 3, false)];
+    let ahead = [follower(1, 2, &[1, 2], 2), follower(2, 3, &[1, 3, 3], 3)];
     assert_eq!(figure_3_violations(&[(1, &first), (2, &ahead)]), ["state-machine-safety"], "n2 has applied more");
-    let behind = [node(1, 2, &[1, 2], 2, false), node(2, 3, &[3], 1, false)];
+    let behind = [follower(1, 2, &[1, 2], 2), follower(2, 3, &[3], 1)];
     assert_eq!(figure_3_violations(&[(1, &first), (2, &behind)]), ["state-machine-safety"], "n2 has applied less");
 }
 
 #[test]
 fn a_second_vote_is_found_even_after_a_crash() {
-    let nodes = [node(1, 3, &[], 0, false)];
+    let nodes = [follower(1, 3, &[], 0)];
     let voted = |candidate: u8| {
         let mut context = TestContext::of(&nodes);
         context.disks[0].vote = Some(NodeId(candidate));
@@ -231,32 +234,32 @@ fn a_second_vote_is_found_even_after_a_crash() {
 
 #[test]
 fn a_lower_term_is_found_even_after_a_crash() {
-    let three = [node(1, 3, &[], 0, false)];
-    let two = [node(1, 2, &[], 0, false)];
+    let three = [follower(1, 3, &[], 0)];
+    let two = [follower(1, 2, &[], 0)];
     let states: [(&[Option<Raft>], &TestContext); 3] =
         [(&three, &TestContext::of(&three)), (&[None], &TestContext::of(&three)), (&two, &TestContext::of(&two))];
     assert_eq!(violations(&states), ["term-monotone"]);
     assert_eq!(
-        violations_in(&[node(1, 2, &[1, 3], 0, false)], |_| ()),
+        violations_in(&[follower(1, 2, &[1, 3], 0)], |_| ()),
         ["term-monotone"],
         "an entry has a higher term than the node"
     );
     assert_eq!(
-        violations_in(&[node(1, 3, &[1, 3, 2], 0, false)], |_| ()),
+        violations_in(&[follower(1, 3, &[1, 3, 2], 0)], |_| ()),
         ["term-monotone"],
         "the terms in the log decrease"
     );
-    assert_eq!(violations_in(&[node(1, 3, &[1, 1, 2, 3], 0, false)], |_| ()), NONE);
+    assert_eq!(violations_in(&[follower(1, 3, &[1, 1, 2, 3], 0)], |_| ()), NONE);
     for (term, expected) in [(1, &[][..]), (2, &[]), (3, &["term-monotone"])] {
-        let found = violations_in(&[node(1, 2, &[1], 0, false)], |context| context.disks[0].term = Term(term));
+        let found = violations_in(&[follower(1, 2, &[1], 0)], |context| context.disks[0].term = Term(term));
         assert_eq!(found, expected, "term 2 in memory, {term} on disk");
     }
 }
 
 #[test]
 fn the_commit_index_never_decreases_while_a_node_runs() {
-    let two = [node(1, 2, &[2, 2], 2, false)];
-    let one = [node(1, 2, &[2, 2], 1, false)];
+    let two = [follower(1, 2, &[2, 2], 2)];
+    let one = [follower(1, 2, &[2, 2], 1)];
     let down: [Option<Raft>; 1] = [None];
     let context = TestContext::of(&two);
     assert_eq!(violations(&[(&two, &context), (&one, &context)]), ["order"]);
@@ -264,15 +267,15 @@ fn the_commit_index_never_decreases_while_a_node_runs() {
     let mut applied_less = two.clone();
     applied_less[0].as_mut().expect("the node runs").applied = LogIndex(1);
     assert_eq!(violations(&[(&two, &context), (&applied_less, &context)]), ["order"], "applied entries stay applied");
-    let mut ahead = node(1, 2, &[2, 2], 1, false);
+    let mut ahead = follower(1, 2, &[2, 2], 1);
     ahead.as_mut().expect("the node runs").applied = LogIndex(2);
     assert_eq!(violations_in(&[ahead], |_| ()), ["order"], "entry 2 is applied before it is committed");
 }
 
 #[test]
 fn every_entry_is_applied_once_and_in_order() {
-    let start = [node(1, 2, &[1, 2, 2], 1, false)];
-    let end = [node(1, 2, &[1, 2, 2], 3, false)];
+    let start = [follower(1, 2, &[1, 2, 2], 1)];
+    let end = [follower(1, 2, &[1, 2, 2], 3)];
     let found = |applied: &[u64]| {
         let notes = applied.iter().map(|index| applies(LogIndex(*index))).collect();
         let context = TestContext { notes, has_all_notes: true, ..TestContext::of(&end) };
@@ -288,8 +291,8 @@ fn every_entry_is_applied_once_and_in_order() {
 
 #[test]
 fn committing_different_entries_breaks_state_machine_safety_before_they_are_applied() {
-    let first = [node(1, 2, &[1, 2], 2, false), node(2, 3, &[1, 3], 0, false)];
-    let mut second = [first[0].clone(), node(2, 3, &[1, 3], 2, false)];
+    let first = [follower(1, 2, &[1, 2], 2), follower(2, 3, &[1, 3], 0)];
+    let mut second = [first[0].clone(), follower(2, 3, &[1, 3], 2)];
     second[1].as_mut().expect("the node runs").applied = LogIndex::ZERO;
     assert_eq!(figure_3_violations(&[(1, &first), (2, &second)]), ["state-machine-safety"]);
 }
@@ -298,8 +301,8 @@ fn committing_different_entries_breaks_state_machine_safety_before_they_are_appl
 fn a_leader_must_have_entries_that_are_found_to_be_committed_earlier() {
     // First n1 knows in term 4 that entry 1 is committed. Then n2 knows it in term 2, so the leader of term 3 must have
     // it.
-    let late = [node(1, 4, &[2], 1, false), node(2, 2, &[2], 0, false), node(3, 3, &[], 0, true)];
-    let early = [late[0].clone(), node(2, 2, &[2], 1, false), late[2].clone()];
+    let late = [follower(1, 4, &[2], 1), follower(2, 2, &[2], 0), leader(3, 3, &[], 0)];
+    let early = [late[0].clone(), follower(2, 2, &[2], 1), late[2].clone()];
     assert_eq!(figure_3_violations(&[(1, &late), (3, &late)]), NONE, "known to be committed in term 4 only");
     assert_eq!(figure_3_violations(&[(1, &late), (3, &late), (2, &early), (3, &early)]), ["leader-completeness"]);
 }
@@ -321,9 +324,9 @@ fn a_commit_counts_for_all_terms_after_the_earliest_one_that_knows_it() {
 
 #[test]
 fn committing_an_entry_of_an_earlier_term_breaks_own_term_commit() {
-    let before = [node(1, 3, &[2, 3], 0, true), node(2, 3, &[2, 3], 0, false)];
-    let old = [node(1, 3, &[2, 3], 1, true), before[1].clone()];
-    let own = [node(1, 3, &[2, 3], 2, true), before[1].clone()];
+    let before = [leader(1, 3, &[2, 3], 0), follower(2, 3, &[2, 3], 0)];
+    let old = [leader(1, 3, &[2, 3], 1), before[1].clone()];
+    let own = [leader(1, 3, &[2, 3], 2), before[1].clone()];
     let context = TestContext::of(&before);
     assert_eq!(violations(&[(&before, &context), (&old, &context)]), ["own-term-commit"]);
     assert_eq!(violations(&[(&before, &context), (&own, &context)]), NONE);
@@ -331,7 +334,7 @@ fn committing_an_entry_of_an_earlier_term_breaks_own_term_commit() {
 
 #[test]
 fn an_entry_that_is_committed_without_a_majority_breaks_committed_on_quorum() {
-    let nodes = [node(1, 2, &[2], 1, true), node(2, 2, &[2], 0, false)];
+    let nodes = [leader(1, 2, &[2], 1), follower(2, 2, &[2], 0)];
     assert_eq!(violations_in(&nodes, |_| ()), NONE);
     assert_eq!(violations_in(&nodes, |context| context.disks[1].log = Log::default()), ["committed-on-quorum"]);
     assert_eq!(violations_in(&nodes, |context| context.disks[1].log = Log::of(&[1])), ["committed-on-quorum"]);
@@ -380,7 +383,7 @@ fn a_message_that_does_not_match_the_disk_breaks_durable_before_send() {
         (ack(1), 1, None, invalid),
         (ack(2), 3, None, valid),
     ] {
-        let nodes = [node(1, 3, &[2], 0, false)];
+        let nodes = [follower(1, 3, &[2], 0)];
         let found = violations_in(&nodes, |context| {
             context.disks[0].term = Term(term);
             context.disks[0].vote = vote.map(NodeId);
@@ -395,11 +398,11 @@ fn wrong_knowledge_about_a_follower_breaks_progress() {
     let nodes = |matched, next| {
         let state = ProgressState::Replicate(Default::default());
         let peer = Progress { matched: LogIndex(matched), next: LogIndex(next), state, ..Progress::new(LogIndex(1)) };
-        let mut leader = node(1, 2, &[2, 2], 0, true);
+        let mut leader = leader(1, 2, &[2, 2], 0);
         let state = leader.as_mut().expect("the node runs");
         let progress = vec![Progress::new(LogIndex(1)), peer];
         state.role = Role::Leader(Box::new(Leader { progress, ..Leader::default() }));
-        [leader, node(2, 2, &[2], 0, false)]
+        [leader, follower(2, 2, &[2], 0)]
     };
     assert_eq!(violations_in(&nodes(1, 2), |_| ()), NONE);
     assert_eq!(violations_in(&nodes(2, 3), |_| ()), ["progress"], "n2 has only one entry");
@@ -414,7 +417,7 @@ fn wrong_knowledge_about_a_follower_breaks_progress() {
 #[test]
 fn a_second_uncommitted_membership_change_breaks_one_change() {
     let with_changes = |count: u64| {
-        let mut leader = node(1, 2, &[2], 0, true).expect("the node runs");
+        let mut leader = leader(1, 2, &[2], 0).expect("the node runs");
         for at in 2..2 + count {
             let members = Members::first(u8::try_from(at).expect("a few"));
             leader.log.append(Entry { term: Term(2), time: Span::ZERO, content: Content::Members(members) });
@@ -436,7 +439,7 @@ fn a_read_that_misses_a_committed_entry_breaks_fresh_reads() {
         let request = Request::new(ClientId(1), seq, Command::Get { key: "a".into() });
         vec![Note::ReadAnswered { request, how, index: LogIndex(index), outcome: Ok(None) }]
     };
-    let nodes = [node(1, 2, &[2, 2], 2, false)];
+    let nodes = [follower(1, 2, &[2, 2], 2)];
     let start = TestContext::of(&nodes);
     let asked = TestContext { requests: vec![(ClientId(1), 7)], ..TestContext::of(&nodes) };
     // The last two cannot be judged: a read through the log, and a request that is not the client's latest.
