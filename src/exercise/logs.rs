@@ -66,7 +66,7 @@ pub(super) fn draw_legal_log(draw: &mut Draw, level: u8) -> Option<ExerciseQuest
     let mut logs: Vec<Vec<u64>> = Vec::new();
     for _ in 0..count {
         let mut log = draw_log(draw, length, highest_step);
-        // Most logs get a flaw at an inner entry: a term that is too high, a gap, or a next term that is too low.
+        // Some logs get a flaw at an inner entry: a term that is too high, a gap, or a next term that is too low.
         let place = draw.place(log.len() - 2) + 1;
         match draw.between(0, 3) {
             // The wrong term is often one that was already in the log.
