@@ -250,7 +250,8 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
-    /// Postpones the arrival of a message. If the network was going to lose it, it now arrives after all.
+    /// Postpones the arrival of a message. If the network was going to lose it, it now arrives after all, unless its
+    /// link is cut at that time.
     fn delay(&mut self, id: MessageId, span: Span) -> Result<(), Refusal> {
         self.check_not_held(id)?;
         // The messages are sorted by time, so it has to be taken out and inserted again.

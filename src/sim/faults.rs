@@ -18,7 +18,7 @@ pub type PlannedStep = (Time, Step);
 /// Options and values that operators may set, see [`Protocol::FUZZED_OPTIONS`].
 type Options<'a> = &'a [(&'static str, &'static str)];
 
-/// The streams of [`Draws`] that this file uses. Stream 1 is taken by the settings of a swarm.
+/// The streams of [`Draws`] that this file uses. Swarms use 1 and 4, and aimed faults use 3, 5 and higher ones.
 const PLAN_STREAM: u64 = 0;
 const PARTITION_STREAM: u64 = 2;
 

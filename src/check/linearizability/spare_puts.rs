@@ -4,7 +4,7 @@
 use super::key_history::KeyHistory;
 use crate::types::KeyMap;
 
-/// A sorted set of groups, each after a time.
+/// A sorted set of pairs of a time and a group.
 type GroupSet = KeyMap<(), (u64, usize)>;
 
 /// The entry of a group in [`SparePuts::called`]. That set needs no time, but with the same type as the other one it
@@ -18,7 +18,7 @@ pub(super) struct SparePuts<'a> {
     history: &'a KeyHistory,
     /// For each group, how many of its puts are in the order.
     used: Vec<usize>,
-    /// Each group that has a put left, after the call of the next one.
+    /// Each group that has a put left, paired with the time at which the next one was called.
     next_calls: GroupSet,
     now: u64,
     /// The groups whose next put was called by `now`.

@@ -122,8 +122,8 @@ impl Store {
 
     /// A few requests that contradict each other. `refutation` must come from [`Store::judge`] with the same arguments.
     ///
-    /// Conflicts of the special search are preferred because they are never local, which programs that read the
-    /// verdicts on its stores rely on.
+    /// Conflicts of the special search are preferred because they are never local. The result can still be a local one
+    /// of the general search, if the special one finds no minimal conflict.
     pub(crate) fn conflict(
         self,
         history: &[StoreOperation],
