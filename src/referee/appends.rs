@@ -10,8 +10,8 @@ use super::request::Request;
 use super::{Finding, Referee, Rule};
 
 impl Referee {
-    /// Checks the log that a RequestVote describes against both bounds. This is the only message in which a node that
-    /// is not leading reveals where its log ends.
+    /// Checks the log that a RequestVote describes against both bounds. This is the only message from which the
+    /// referee learns where the log of a node that is not leading ends.
     pub(super) fn check_candidate_log(&mut self, id: u64, node: usize, log: Position) {
         self.check_log_is_possible(id, node, log);
         self.check_entries_were_kept(id, node, log);

@@ -152,9 +152,9 @@ impl Referee {
 
     /// Reports a claim that no correct leader could make yet, and counts the checks for the report.
     ///
-    /// This can't accuse a correct node, because `is_justified` comes from an upper bound on what leaders can know. But
-    /// that bound holds only if the referee has seen every acknowledgment, so nothing is checked if it may have missed
-    /// one.
+    /// `is_justified` comes from an upper bound on what leaders can know. That bound holds only if the referee has seen
+    /// every acknowledgment, so nothing is checked if it may have missed one. It also assumes that the program's
+    /// indexes were read correctly, so the finding says whether it depends on that.
     fn check_commit(&mut self, claim: &CommitClaim) {
         // Unknown messages may carry entries or acknowledgments, unless the program's form of both has been recognized.
         let is_replication_recognized =

@@ -124,7 +124,8 @@ pub(super) fn late_vote(network: &mut Network<'_>) -> Result<(), Stop> {
 }
 
 /// A RequestVote arrives when the voter is in a later term in which it has not voted, so only the term can make it
-/// refuse. The voter is the old leader, which has no election timer and so never votes for itself.
+/// refuse. The voter is the old leader, which has no election timer while it leads, and so enters the later term
+/// without having voted for itself.
 pub(super) fn late_request(network: &mut Network<'_>) -> Result<(), Stop> {
     let (old, [candidate, _]) = settle_three(network)?;
     let mut first_election_term = None;

@@ -73,7 +73,8 @@ pub(crate) struct Test {
     #[arg(long)]
     crashes: bool,
     /// The duration of the random faults
-    #[arg(long, value_name = "N", default_value_t = DEFAULT_SECONDS, value_parser = clap::value_parser!(u64).range(..=86_400))]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_SECONDS,
+        value_parser = clap::value_parser!(u64).range(..=86_400))]
     seconds: u64,
     /// Run only this test, after the calm one
     #[arg(long, value_name = "TEST", hide_possible_values = true,
@@ -225,7 +226,7 @@ impl Test {
         Ok(dialect)
     }
 
-    /// The command line for "Run it again". It leaves out the options that only affect the output.
+    /// The command line for "Run it again". It leaves out `--only`, and the options that only affect the output.
     fn command_line(&self) -> CommandLine {
         let mut options = vec!["raft-playground test".to_string()];
         if self.crashes {
