@@ -9,8 +9,8 @@ use super::wire::{RequestMessage, RunSummary};
 use crate::playground::Playground;
 
 impl Room {
-    /// The runs that aren't on screen. Every overview carries this list, so it leaves out clients that have sent no
-    /// request, and runs without any other clients.
+    /// The runs that aren't on screen. Every overview carries this list, so it includes only the clients that have
+    /// sent a request, and only the runs that have such a client.
     pub(super) fn other_runs(&self) -> Vec<RunSummary> {
         let mut parts = self.left_clients.clone();
         // The current part replaces what an earlier visit to it has left. It is off screen only behind the cluster of

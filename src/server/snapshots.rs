@@ -128,7 +128,7 @@ impl Snapshots {
 
 /// How many of the entries that a new snapshot covers should stay in the log, so that followers can do without it.
 fn entries_to_keep(core: &Hosted, snapshot: &Snapshot, running: NodeSet) -> u64 {
-    // A quarter of the newly covered entries stays in any case, for followers that are slightly behind.
+    // A quarter of the newly covered entries stays, up to a limit, for followers that are slightly behind.
     let newly_covered = snapshot.index.0.saturating_sub(snapshot_index(core).0);
     let margin = (newly_covered / 4).min(KEPT_ENTRIES);
 

@@ -51,7 +51,7 @@ async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>,
         }
         Command::Link => at_master(master, role, |master| Ok(link(master).into())).await,
         command => {
-            // Only a presenter may address another room than the one that the connection has joined.
+            // Only a presenter may address a room other than the one that the connection has joined.
             let room = match code {
                 Some(code) if *role == Role::Presenter => master.rooms.find(&code)?,
                 _ => own.ok_or(NEEDS_ROOM)?.clone(),

@@ -36,7 +36,6 @@ pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &R
         }
         connection = loop {
             let wait = waits.next().unwrap_or_default();
-
             if news.send(News::Lost(format!("No master; reconnecting by itself. Reason: {error}"))).is_err() {
                 return;
             }

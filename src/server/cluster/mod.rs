@@ -202,7 +202,8 @@ impl Cluster {
         if let Some(file) = &self.secret.secret_file {
             // Each node reads the file itself, and a user may restart one from another working directory.
             let Some(absolute) = file.canonicalize().ok().filter(|file| file.is_file()) else {
-                let why = "each node must read --secret-file again: expected a file, not a pipe; or set RAFT_PLAYGROUND_SECRET";
+                let why = "each node must read --secret-file again: expected a file, not a pipe; \
+                           or set RAFT_PLAYGROUND_SECRET";
                 return Err(Refused(why.into()));
             };
             arguments.extend(["--secret-file".into(), absolute.into()]);

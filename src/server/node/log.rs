@@ -33,8 +33,8 @@ pub(in crate::server) fn plain(text: impl Display) {
     STDOUT.push(format!("{text}\n"));
 }
 
-/// Prints why the process ends. If it hasn't printed anything yet, it failed to start, so the line has no timestamp and
-/// looks like the error of any other command.
+/// Prints why the process ends. If it has printed nothing on standard output yet, it failed to start, so the line has
+/// no timestamp and looks like the error of any other command.
 pub(super) fn fatal(why: impl Display) {
     let has_printed = STDOUT.thread.is_completed();
     if has_printed { warn(why) } else { STDERR.push(format!("raft-playground: {why}\n")) }

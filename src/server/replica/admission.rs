@@ -5,7 +5,6 @@ use super::Replica;
 use crate::protocol::Input;
 use crate::rng::{Purpose, Rng};
 use crate::server::identity::{ClusterId, Facts};
-
 use crate::server::wire::{Frame, Trailer};
 use crate::types::{MAX_NODES, NodeId};
 

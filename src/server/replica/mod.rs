@@ -43,7 +43,6 @@ use super::{IfExists, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID}
 use crate::kv::{Command, Request};
 use crate::protocol::{Input, Protocol, TimerName};
 use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer};
-
 use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Term, Text};
 
 /// How often a node looks for requests to send again, or to give up. A review visits all that wait, so it cannot follow
