@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { App } from '../app/app.js';
 import { AutosaveStore } from '../app/autosave-store.js';
 import { Autosave } from '../app/autosave.js';
-import { openAsBranch } from '../app/open-scenario.js';
+import { openAsBranch } from '../app/open-as-branch.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
 import { play, wasm } from './packages.js';
