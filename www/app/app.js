@@ -6,7 +6,7 @@
 import { errorMessage } from '../model/format.js';
 import { suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
-import { fromErrorText, isAccepted, messageOf } from './result.js';
+import { DONE, fromErrorText, isAccepted, messageOf } from './result.js';
 import { Session } from './session.js';
 import { NO_BUGS } from './session-queries.js';
 import { whenReady } from './time-slice.js';
@@ -45,6 +45,12 @@ import { whenReady } from './time-slice.js';
  */
 const settingStep = ([name, value]) =>
   name.includes('.') ? `${name.replace('.', ' ')} ${value}` : `set ${name} ${value}`;
+
+/**
+ * @typedef {object} OpenOptions
+ * @property {boolean} [isPaused] a run from a link or a file opens paused
+ * @property {string} [warning] about that file
+ */
 
 let appCount = 0;
 
@@ -372,23 +378,34 @@ export class App {
   }
 
   /**
-   * Opens a scenario, or a lecture.
+   * Like `openWithResult`, for callers that treat a refusal and a cancellation alike.
    *
    * @param {FeedbackPlace} place
    * @param {string} text
-   * @param {{ isPaused?: boolean, warning?: string }} [options] a run from a link or a file opens paused; `warning` is
-   *   about that file
+   * @param {OpenOptions} [options]
    * @returns {Promise<boolean>} whether it is open
    */
-  async open(place, text, { isPaused = false, warning } = {}) {
-    if (this.session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return true;
+  async open(place, text, options) {
+    return isAccepted(await this.openWithResult(place, text, options));
+  }
+
+  /**
+   * Opens a scenario, or a lecture. A refusal is shown at `place`.
+   *
+   * @param {FeedbackPlace} place
+   * @param {string} text
+   * @param {OpenOptions} [options]
+   * @returns {Promise<Result>}
+   */
+  async openWithResult(place, text, { isPaused = false, warning } = {}) {
+    if (this.session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return DONE;
     const hadFailed = this.session.failure !== undefined;
     const result = await Session.withResults(this.session).open(text);
-    if (result.status === 'cancelled') return false;
-    if (result.status === 'refused') return this.finish(place, result);
+    if (result.status === 'refused') this.setFeedback(place, result.message);
+    if (!isAccepted(result)) return result;
     this.#showRun({ hadFailed, isPaused });
     this.setFeedback(this.defaultPlace, [warning, this.session.notice].filter(Boolean).join(' ') || undefined);
-    return true;
+    return result;
   }
 
   /** @param {{ hadFailed: boolean, isPaused?: boolean }} state `hadFailed`: whether a failure had stopped the clock */

@@ -122,8 +122,10 @@ export class Autosave {
     const app = this.#app;
     const { session } = app;
     const shown = branches[current];
-    if (!(await app.open('open', shown.text, { isPaused: true }))) {
-      return refused(`Your last session could not be opened: ${firstLine(app.feedback('open'))}`);
+    const opened = await app.openWithResult('open', shown.text, { isPaused: true });
+    if (opened.status === 'cancelled') return opened;
+    if (opened.status === 'refused') {
+      return refused(`Your last session could not be opened: ${firstLine(opened.message)}`);
     }
     const others = branches.filter((branch) => branch !== shown);
     // With its next update the stage records the scene of the run, which refuses changes meanwhile.

@@ -134,3 +134,17 @@ test('a session that does not open whole is kept, whatever the user does next', 
     assert.deepEqual(autosave.sessions[1].branches, branches);
   }
 });
+
+test('a restore that is cancelled reports no error, and keeps the session', async () => {
+  const storage = await storageWithWork();
+  const { app, session, autosave } = await openTab(storage);
+  // An earlier error must not be taken for the reason.
+  for (const earlierError of [undefined, 'This file is broken.']) {
+    app.setFeedback('open', earlierError);
+    const restoring = autosave.restore(true);
+    session.cancelLoading();
+    assert.equal(await restoring, undefined);
+  }
+  app.apply('caption', 'crash n2');
+  assert.deepEqual(stepsIn(autosave), ['crash n2', 'crash n1']);
+});
