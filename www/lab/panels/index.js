@@ -1,4 +1,5 @@
-// The tabs of the Lab and their sections. To add a section, write its panel and add it to `SECTIONS`.
+// The tabs of the Lab and their sections. To add a section, write its panel, declare its name in app/panels.js, and add
+// it to `SECTIONS`.
 
 import { thingName } from '../../model/labels.js';
 import { readReport } from '../../rules/report.js';
