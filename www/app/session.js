@@ -103,7 +103,7 @@ export class Session extends SessionQueries {
       open: (/** @type {string} */ text) => session.#open(text),
       importBranches: (/** @type {SavedBranch[]} */ runs) => session.#importBranches(runs),
       travel: (/** @type {SeekTarget} */ goal) => session.#travel(goal),
-      seekStep: (/** @type {number} */ steps) => session.#travel('steps', steps),
+      seekStep: (/** @type {number} */ steps, { budget = FIRST_SLICE } = {}) => session.#travel('steps', steps, budget),
       seekTime: (/** @type {number} */ now) => session.#travel('time', toSimulationTime(now)),
     };
   }

@@ -4,12 +4,13 @@
 // up to the scene in which its own guarantee breaks.
 
 import { editScenario } from '../app/edit-scenario.js';
+import { isAccepted } from '../app/result.js';
+import { Session } from '../app/session.js';
 import { fetchShipped } from '../app/shipped-scenarios.js';
 import { displayName } from '../model/selectors.js';
 import { asClause, asSentence, brokenTitle, runTitle } from './words.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
-/** @typedef {import('../app/session.js').Session} Session */
 /** @typedef {import('../story/scenes.js').Verdict} Verdict */
 
 /** @typedef {{ scenario: string, invariant: string, isRecorded?: boolean }} Counterexample */
@@ -100,9 +101,12 @@ function findViolation(session, name) {
  * Plays the script of a counterexample, and goes to the moment at which its guarantee breaks.
  *
  * @param {Session} session
+ * @returns {Promise<import('../app/result.js').Result>}
  */
 export async function seekVerdict(session) {
-  const error = await session.travel('scene');
+  const actions = Session.withResults(session);
+  const played = await actions.travel('scene');
+  if (!isAccepted(played)) return played;
   const step = verdictFinder(session)?.()?.violation?.steps;
-  return error ?? (step === undefined ? undefined : session.seekStep(step));
+  return step === undefined ? played : actions.seekStep(step);
 }

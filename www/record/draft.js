@@ -4,6 +4,8 @@
 // A change makes a new story, which is played again from the first scene that differs. A scene whose step is refused
 // then stays in the story, and the others play without it.
 
+import { isAccepted, messageOf } from '../app/result.js';
+import { Session } from '../app/session.js';
 import { frameOf } from '../stage/frame.js';
 import { recorderTexts } from './texts.js';
 import { describeStep, writeCaption } from './captions.js';
@@ -54,7 +56,7 @@ export class Draft {
   /**
    * Calls that return a promise must not overlap.
    *
-   * @param {import('../app/session.js').Session} session its own
+   * @param {Session} session its own
    * @param {import('./texts.js').Words} words
    * @param {import('../texts/languages.js').Language['translate']} translate
    */
@@ -310,16 +312,17 @@ export class Draft {
    * @param {Played[]} played
    */
   async #reach({ servers, scenes }, played) {
-    const session = this.#session;
     if (this.#reached && this.#reached === played.at(-1)) return;
     this.#reached = undefined;
     const written = played.flatMap(({ refusal, until }, at) =>
       refusal ? [] : { caption: '-', step: scenes[at].step, until },
     );
-    let error = await session.open(writeStory('', servers, written));
+    const actions = Session.withResults(this.#session);
+    let result = await actions.open(writeStory('', servers, written));
     // The lines before the first scene take one travel, too.
-    for (let count = 0; count <= written.length; count += 1) error ??= await session.travel('scene');
-    if (error !== undefined) throw new Error(error);
+    for (let count = 0; count <= written.length && isAccepted(result); count += 1)
+      result = await actions.travel('scene');
+    if (!isAccepted(result)) throw new Error(messageOf(result));
     this.#reached = played.at(-1);
   }
 

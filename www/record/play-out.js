@@ -1,8 +1,7 @@
 // The consequences of an action without a stage, which would play them scene by scene.
 
+import { Session } from '../app/session.js';
 import { wordSaying } from '../story/words.js';
-
-/** @typedef {import('../app/session.js').Session} Session */
 
 /**
  * Plays all consequences of the last action at once.
@@ -14,7 +13,8 @@ export function playOut(session) {
   /** @type {import('../model/types.js').Scene[]} */
   const scenes = session.query((core) => core.cut_consequences()) ?? [];
   const last = scenes.at(-1);
-  if (last) session.travel('steps', last.to, '', Infinity);
+  // Without a limit on its time, the travel has ended when the call returns.
+  if (last) Session.withResults(session).seekStep(last.to, { budget: Infinity });
   const sentences = scenes.map(({ narration }) => wordSaying(narration.saying, session.view).sentence);
   return { isCalm: last?.ending === 'calm', sentences };
 }

@@ -103,7 +103,7 @@ test('a run that the search finds ends at its verdict, although its script goes 
   assert.ok(session.view.steps < session.view.timeline.end_steps);
 
   const inLab = await open(text);
-  assert.equal(await seekVerdict(inLab), undefined);
+  assert.equal((await seekVerdict(inLab)).status, 'done');
   assert.equal(inLab.view.steps, violation.steps);
 });
 

@@ -2,7 +2,6 @@
 
 import { html, nothing, render } from 'lit-html';
 import { openAsBranch } from '../../app/open-as-branch.js';
-import { fromErrorText } from '../../app/result.js';
 import { scenarioOf, seekVerdict } from '../../break/counterexample.js';
 import { listRules, rulesOffIn } from '../../break/rules.js';
 import { METHODS, methodSelect, searchButton, searchOptions } from '../../break/search-form.js';
@@ -98,7 +97,7 @@ export class FindPanel {
     const app = this.#app;
     const text = scenarioOf(app.session.wasm, found, this.#search.subject?.rules ?? []);
     if (!(await app.open('find', text))) return;
-    app.finish('find', fromErrorText(await app.player.travel(seekVerdict)));
+    app.finish('find', await app.player.travel(seekVerdict));
   }
 
   /** @param {Counterexample} found */
