@@ -144,7 +144,7 @@ impl Explainer<'_> {
                 true => "win first, in an election that is already under way".to_string(),
                 false => format!("become the {} instead", self.leader_role()),
             };
-            // The refusals would stem from the rival's election, and say nothing about this node.
+            // The rival is the reason, so any refusals are left out.
             return self.say(claim!("would-be-beaten"(node, rival), "{rival} would {}.", action));
         }
         for refusal in &election.refusals {

@@ -184,7 +184,7 @@ impl Attempt<'_> {
     }
 
     /// Crashes the nodes that are in the way, ends all faults, and delivers or drops the messages in flight. Afterward,
-    /// all nodes run, and no node other than the chosen one leads.
+    /// all nodes run, and every leader other than the chosen node has been restarted.
     fn play_opening(&self, schedule: &mut Schedule) {
         let start = self.search.view;
         for card in start.nodes.iter().filter(|card| card.up) {
