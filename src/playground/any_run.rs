@@ -8,7 +8,7 @@ use crate::check::Gap;
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::ShownKeys;
 use crate::metrics::Metrics;
-use crate::playground::explain::{ExplainSource, Record, Specimen};
+use crate::playground::explain::{ExperimentCluster, ExplainSource, Record};
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState};
 use crate::playground::view::{CheckCard, MessageDetails, OptionCard, ShownMessages, Transition, View};
 use crate::protocol::explore::Explorable;
@@ -56,7 +56,7 @@ pub(super) trait AnyRun: RunState + Any {
     fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused>;
     fn explain_source(&self) -> &dyn ExplainSource;
     /// A copy for experiments.
-    fn specimen(&self) -> Box<dyn Specimen>;
+    fn experiment_cluster(&self) -> Box<dyn ExperimentCluster>;
     /// An empty record that starts here.
     fn start_record(&self) -> Record;
     /// Adds the last step to a record.
@@ -169,8 +169,8 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
         self
     }
 
-    fn specimen(&self) -> Box<dyn Specimen> {
-        self.specimen()
+    fn experiment_cluster(&self) -> Box<dyn ExperimentCluster> {
+        self.experiment_cluster()
     }
 
     fn start_record(&self) -> Record {

@@ -46,10 +46,10 @@ impl Explanations<'_> {
         let Playground { settings, timeline } = self.cluster;
         let after_steps = |steps| {
             let past = timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
-            Some(past.present().specimen())
+            Some(past.present().experiment_cluster())
         };
         let subject = Subject {
-            present: &*timeline.present().specimen(),
+            present: &*timeline.present().experiment_cluster(),
             after_steps: &after_steps,
             script: timeline.script(),
             seed: settings.seed,

@@ -66,7 +66,7 @@ mod waiting;
 pub(crate) use breach::Breach;
 pub use causes::ChainLink;
 pub use claim::{Claim, Experiment};
-pub(crate) use experiments::{ExperimentCluster as Specimen, Subject};
+pub(crate) use experiments::{ExperimentCluster, Subject};
 pub(crate) use question::Asked;
 pub use question::Question;
 #[doc(hidden)]

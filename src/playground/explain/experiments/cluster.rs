@@ -45,7 +45,7 @@ pub(crate) struct Machine {
 }
 
 impl<P: Protocol> ObservedRun<P> {
-    pub(crate) fn specimen(&self) -> Box<dyn ExperimentCluster> {
+    pub(crate) fn experiment_cluster(&self) -> Box<dyn ExperimentCluster> {
         let (mut cluster, checker) = self.fork_cluster();
         cluster.skip_unchecked_events();
         Box::new(CheckedCluster::resume(cluster, checker))
