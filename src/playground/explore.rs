@@ -120,7 +120,8 @@ pub(super) fn explore<P: Explorable>(
     search: Search,
 ) -> Result<Box<dyn AnyExplorer>, Refused> {
     // The checker no longer checks invariants that are violated already, so these could not be found.
-    let is_wanted = |name: &str| bounds.targets(name) || name == NO_PANIC && bounds.invariants.is_empty();
+    let names_no_invariant = bounds.invariants.is_empty();
+    let is_wanted = |name: &str| bounds.targets(name) || (name == NO_PANIC && names_no_invariant);
     if let Some(violation) = run.violations().iter().find(|violation| is_wanted(violation.invariant)) {
         let name = violation.invariant;
         return Err(Refused(format!("{name} is already broken at this moment: explore from an earlier one")));

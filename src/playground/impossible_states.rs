@@ -65,14 +65,15 @@ fn log_matching((a, one): &Node, (b, other): &Node) -> Option<String> {
 
 fn two_leaders((a, one): &Node, (b, other): &Node) -> Option<String> {
     // In a snapshot, nobody knows where a term begins.
-    let starts = |state: &InitialState| {
+    let term_starts = |state: &InitialState| -> Vec<(u64, usize)> {
         let term_at = |index: usize| index.checked_sub(1).map_or(0, |position| state.slots[position].0);
         let indexes = state.snapshot + 1..=state.slots.len();
         indexes.filter(|index| term_at(index - 1) < term_at(*index)).map(|index| (term_at(index), index)).collect()
     };
-    let (first, second): (Vec<_>, Vec<_>) = (starts(one), starts(other));
-    first.into_iter().find_map(|(term, own)| {
-        let index = second[second.binary_search_by_key(&term, |(term, _)| *term).ok()?].1;
+    let other_starts = term_starts(other);
+    term_starts(one).into_iter().find_map(|(term, own)| {
+        let same_term = other_starts.binary_search_by_key(&term, |(term, _)| *term).ok()?;
+        let (_, index) = other_starts[same_term];
         (index != own).then(|| {
             format!(
                 "term {term} begins at entry {own} on {a} and at entry {index} on {b}, so it had two leaders (Election \

@@ -35,7 +35,10 @@ impl Settings {
     /// A name in lower case and with the words of this program: `Given.S1.currentTerm` is `given.n1.term`.
     pub(crate) fn respell_name(typed: &str) -> String {
         let name = respell_names(&typed.trim().to_ascii_lowercase());
-        let Some((table, field)) = name.rsplit_once('.').filter(|_| name.starts_with("given.")) else { return name };
+        if !name.starts_with("given.") {
+            return name;
+        }
+        let Some((table, field)) = name.rsplit_once('.') else { return name };
         let field = match fold_name(field).as_str() {
             "currentterm" => "term",
             "votedfor" => "vote",
@@ -231,9 +234,12 @@ fn missing_percent(name: &str, value: &str) -> Option<SettingsError> {
     let percent = format!("{value}%");
     Settings::default().set_exactly(name, &percent).ok()?;
     let ppm = percent.parse::<Ratio>().ok()?.ppm();
-    let share = format!("{}.{:02}%", ppm / 100, ppm % 100).parse::<Ratio>().ok().filter(|_| ppm > 0);
-    let share = share.map(|share| format!("\"{share}\" or "));
-    let why = format!("`{name} = {value}` has no unit: write {}\"{percent}\"", share.unwrap_or_default());
+    // Read as a fraction of 1, the number means a hundred times as much. That is no choice for 0, or above 100%.
+    let as_fraction = match format!("{}.{:02}%", ppm / 100, ppm % 100).parse::<Ratio>() {
+        Ok(share) if ppm > 0 => format!("\"{share}\" or "),
+        _ => String::new(),
+    };
+    let why = format!("`{name} = {value}` has no unit: write {as_fraction}\"{percent}\"");
     Some(SettingsError::value(name, why))
 }
 

@@ -225,13 +225,20 @@ fn machine_states(cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
     let first_disk = cluster.machine(NodeId(1)).disk;
     let has_equal_disks = machines().all(|(_, machine)| machine.disk == first_disk);
     for (id, machine) in machines() {
-        states.extend((!machine.up).then_some((Step::Crash(id), Step::Restart(id))));
-        states.extend(machine.paused.then_some((Step::Pause(id), Step::Resume(id))));
-        states
-            .extend((!has_equal_disks).then_some((Step::Disk(Some(id), machine.disk), Step::Disk(Some(id), at_once))));
+        if !machine.up {
+            states.push((Step::Crash(id), Step::Restart(id)));
+        }
+        if machine.paused {
+            states.push((Step::Pause(id), Step::Resume(id)));
+        }
+        if !has_equal_disks {
+            states.push((Step::Disk(Some(id), machine.disk), Step::Disk(Some(id), at_once)));
+        }
         states.push((Step::Drift(id, machine.drift), Step::Drift(id, Drift::default())));
     }
-    states.extend(has_equal_disks.then_some((Step::Disk(None, first_disk), Step::Disk(None, at_once))));
+    if has_equal_disks {
+        states.push((Step::Disk(None, first_disk), Step::Disk(None, at_once)));
+    }
     states
 }
 
@@ -239,19 +246,19 @@ fn machine_states(cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
 fn link_states(cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
     let table = cluster.links();
     let normal = rules(LinkRules::default());
-    let rule_states = |links: Links, own: LinkRules| {
-        rules(own)
-            .into_iter()
-            .zip(normal)
-            .map(move |(rule, normal)| (Step::Rule(links, rule), Step::Rule(links, normal)))
-    };
-    let mut states: Vec<(Step, Step)> = rule_states(Links::All, table.ordinary).collect();
+    let ordinary = rules(table.ordinary);
+    let mut states = Vec::new();
+    for (rule, normal) in ordinary.into_iter().zip(normal) {
+        states.push((Step::Rule(Links::All, rule), Step::Rule(Links::All, normal)));
+    }
+
     // `cut all` also cuts links that carry nothing, such as those between clients.
     let is_used = |from: Process, to: Process| from != to && (from.node().is_some() || to.node().is_some());
     for from in table.processes() {
         for to in table.processes().filter(|to| is_used(from, *to)) {
             let link = table.get(from, to);
             let back = table.get(to, from);
+            // Two directions that are alike are listed once, when the lower process is the sender.
             let links = |is_alike: bool| match is_alike {
                 true => (from < to).then_some(Links::Both(from, to)),
                 false => Some(Links::One(from, to)),
@@ -261,9 +268,13 @@ fn link_states(cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
             {
                 states.push((Step::Cut(links), Step::Heal(links)));
             }
-            if let Some((links, own)) = links(back.rules == link.rules).zip(link.rules) {
-                let differs = rules(own).into_iter().zip(rules(table.ordinary)).map(|(own, ordinary)| own != ordinary);
-                states.extend(rule_states(links, own).zip(differs).filter(|(_, differs)| *differs).map(|(it, _)| it));
+            let Some(own) = link.rules else { continue };
+            let Some(links) = links(back.rules == link.rules) else { continue };
+            for (index, rule) in rules(own).into_iter().enumerate() {
+                // A rule that the whole network has is listed already.
+                if rule != ordinary[index] {
+                    states.push((Step::Rule(links, rule), Step::Rule(links, normal[index])));
+                }
             }
         }
     }
