@@ -7,7 +7,7 @@ use crate::protocol::Bugs;
 /// the others accept.
 pub(crate) const ADDED_RULES: &str = "compatibility";
 
-/// A rule with a number from 0 to 7 that is unique in its protocol.
+/// A rule with a number from 0 to 63 that is unique in its protocol.
 ///
 /// Whether it is on is stored in the [`Bugs`] of a configuration. That is the only field with room for private data,
 /// and a new field would break the struct literals of users.
@@ -16,13 +16,21 @@ pub(crate) struct AddedRule(pub(crate) u8);
 
 impl AddedRule {
     pub(crate) const fn is_on(self, bugs: Bugs) -> bool {
-        bugs.rules_off >> self.0 & 1 == 0
+        bugs.rules_off & self.bit() == 0
+    }
+
+    const fn bit(self) -> u64 {
+        1 << self.0
     }
 
     /// Turns the rule on or off, as [`ProtocolOption::set`](super::ProtocolOption::set) does.
     pub(crate) fn set(self, bugs: &mut Bugs, text: &str) -> Result<(), String> {
         let is_on: bool = text.parse().map_err(|_| "true or false".to_string())?;
-        bugs.rules_off = bugs.rules_off & !(1 << self.0) | u8::from(!is_on) << self.0;
+        if is_on {
+            bugs.rules_off &= !self.bit();
+        } else {
+            bugs.rules_off |= self.bit();
+        }
         Ok(())
     }
 }
@@ -44,3 +52,23 @@ macro_rules! added_rule_option {
     };
 }
 pub(crate) use added_rule_option;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rng::StableHasher;
+
+    #[test]
+    fn each_of_64_rules_has_its_own_switch_and_hash() {
+        let mut hashes = std::collections::BTreeSet::from([StableHasher::of(&Bugs::default())]);
+        for number in 0..64 {
+            let mut bugs = Bugs::default();
+            AddedRule(number).set(&mut bugs, "false").unwrap();
+            let off: Vec<u8> = (0..64).filter(|other| !AddedRule(*other).is_on(bugs)).collect();
+            assert_eq!(off, [number]);
+            assert!(hashes.insert(StableHasher::of(&bugs)), "rule {number}");
+            AddedRule(number).set(&mut bugs, "true").unwrap();
+            assert_eq!(bugs, Bugs::default());
+        }
+    }
+}

@@ -111,16 +111,19 @@ pub struct Bugs {
     #[cfg(feature = "bugs")]
     injected: u64,
     /// One bit for each [`AddedRule`](super::AddedRule) that is off.
-    pub(super) rules_off: u8,
+    pub(super) rules_off: u64,
 }
 
 impl Hash for Bugs {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         #[cfg(feature = "bugs")]
         self.injected.hash(hasher);
-        // With all rules on, the model checker has the fingerprints of earlier versions.
-        if self.rules_off != 0 {
-            self.rules_off.hash(hasher);
+        // The model checker keeps the fingerprints of earlier versions, which hashed nothing if all rules were on, and
+        // otherwise a single byte.
+        match u8::try_from(self.rules_off) {
+            Ok(0) => {}
+            Ok(first_eight) => first_eight.hash(hasher),
+            Err(_) => self.rules_off.hash(hasher),
         }
     }
 }
