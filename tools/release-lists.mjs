@@ -2,7 +2,8 @@
 // The tests in tests/native/released/ and tests/crates/released.test.js then fail if one of them disappears.
 //
 //   ./build.sh build && node tools/release-lists.mjs RELEASE     builds the sources in this folder
-//   node tools/release-lists.mjs RELEASE PROGRAM RUSTDOC SITE    takes a program, rustdoc's JSON and a dist/ from elsewhere
+//   node tools/release-lists.mjs RELEASE PROGRAM RUSTDOC SITE
+//       takes a program, rustdoc's JSON and a dist/ from elsewhere
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

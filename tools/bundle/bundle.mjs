@@ -409,6 +409,60 @@ async function withFirstPaint(html, folder) {
 }
 
 /**
+ * The entry point of the web app, and the script that it loads next.
+ *
+ * @param {string} from
+ */
+const firstScripts = (from) => [join(from, 'page/main.js'), join(from, 'page/live-page.js')];
+
+/**
+ * Builds all scripts, style sheets, lessons and manual pages at once.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {{ wasm: string[], options: import('esbuild').BuildOptions, isDevelopment: boolean }} settings
+ * @returns {Promise<import('esbuild').Metafile>} of the web app's scripts
+ */
+async function buildParts(from, to, { wasm, options, isDevelopment }) {
+  const [main, live] = firstScripts(from);
+  const shared = sharedOptions(to, options);
+  const pages = {
+    ...shared,
+    entryPoints: ENTRIES.map((entry) => join(from, entry)),
+    // What the page loads later goes to files of its own.
+    splitting: true,
+  };
+  // Classic scripts cannot import anything.
+  const classic = [
+    'page/first-paint.js',
+    'site/theme.js',
+    'course/experiments/sliders.js',
+    'course/learn.js',
+    'course/results.js',
+  ].map((path) => join(from, path));
+  const buildPage = async () =>
+    build({ ...(isDevelopment ? pages : await withFewChunks(pages, main, live)), metafile: true });
+  // esbuild has its own process, which works while this one makes the lessons and the pictures.
+  const parts = /** @type {const} */ ([
+    buildPage(),
+    bundleElement(from, to, wasm, options),
+    build({ ...shared, entryPoints: classic, ...CLASSIC }),
+    build({ ...shared, entryPoints: ['site/footer.js', 'site/story-search.js'].map((path) => join(from, path)) }),
+    bundlePractice(from, to, options),
+    makeBook(from, to, wasm[wasm.length - 1]),
+    makeManual(join(from, '..'), to),
+    bundleManual(from, join(to, 'docs'), options),
+    bundleRoom(from, join(to, 'room'), options),
+    bundleCluster(from, join(to, 'cluster'), options),
+    bundleTest(from, to, options),
+  ]);
+  // After an error, no part may still write into the folder when it is removed.
+  await Promise.allSettled(parts);
+  const [{ metafile }] = await Promise.all(parts);
+  return metafile;
+}
+
+/**
  * Builds the page from the sources in `from`, and puts it in the place of the folder `to`.
  *
  * @param {string} from
@@ -424,50 +478,15 @@ export async function bundle(from, to, development) {
   await mkdir('target', { recursive: true });
   const fresh = await mkdtemp(join('target', 'dist-'));
   try {
-    const main = join(from, 'page/main.js');
-    const live = join(from, 'page/live-page.js');
     await writeLanguageFiles(from);
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
-    const shared = sharedOptions(fresh, options);
-    const pages = {
-      ...shared,
-      entryPoints: ENTRIES.map((entry) => join(from, entry)),
-      // What the page loads later goes to files of its own.
-      splitting: true,
-    };
-    // Classic scripts cannot import anything.
-    const classic = [
-      'page/first-paint.js',
-      'site/theme.js',
-      'course/experiments/sliders.js',
-      'course/learn.js',
-      'course/results.js',
-    ].map((path) => join(from, path));
-    const buildPage = async () =>
-      build({ ...(development ? pages : await withFewChunks(pages, main, live)), metafile: true });
-    // esbuild has its own process, which works while this one makes the lessons and the pictures.
-    const parts = /** @type {const} */ ([
-      buildPage(),
-      bundleElement(from, fresh, wasm, options),
-      build({ ...shared, entryPoints: classic, ...CLASSIC }),
-      build({ ...shared, entryPoints: ['site/footer.js', 'site/story-search.js'].map((path) => join(from, path)) }),
-      bundlePractice(from, fresh, options),
-      makeBook(from, fresh, wasm[wasm.length - 1]),
-      makeManual(join(from, '..'), fresh),
-      bundleManual(from, join(fresh, 'docs'), options),
-      bundleRoom(from, join(fresh, 'room'), options),
-      bundleCluster(from, join(fresh, 'cluster'), options),
-      bundleTest(from, fresh, options),
-    ]);
-    // After an error, no part may still write into the folder when it is removed.
-    await Promise.allSettled(parts);
-    const [{ metafile }] = await Promise.all(parts);
+    const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment: development !== undefined });
     let page = await withDoor(await readFile(join(from, 'page/index.html'), 'utf8'));
     if (!development) {
       await copyAllProtocols(fresh);
       const recording = await (await import('./first-picture.mjs')).recordDoor(from);
       page = page
-        .replace('<!-- preload -->', () => preloads(metafile, [main, live]))
+        .replace('<!-- preload -->', () => preloads(metafile, firstScripts(from)))
         .replace('<!-- recording -->', () => recording);
     }
     const sources = { from, scenarios: await listScenarios(from), wasm: await loadSimulation(wasm[wasm.length - 1]) };

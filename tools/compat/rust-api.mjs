@@ -123,33 +123,61 @@ class Writer {
    */
   type = (type) => {
     const [kind, it] = variantOf(type);
-    if (kind === 'primitive') return it === 'never' ? '!' : it;
-    if (kind === 'generic') return it === 'Self' ? this.self : it;
-    if (kind === 'resolved_path') return this.path(it);
-    if (kind === 'tuple') return `(${it.map(this.type).join(', ')}${it.length === 1 ? ',' : ''})`;
-    if (kind === 'slice') return `[${this.type(it)}]`;
-    if (kind === 'array' && /^\d+$/.test(it.len)) return `[${this.type(it.type)}; ${it.len}]`;
-    if (kind === 'impl_trait') return `impl ${this.bounds(it)}`;
-    if (kind === 'borrowed_ref') {
-      const target = this.type(it.type);
-      const prefix = `&${it.lifetime ? `${it.lifetime} ` : ''}${it.is_mutable ? 'mut ' : ''}`;
-      return prefix + (/^(dyn|impl) /.test(target) ? `(${target})` : target);
+    switch (kind) {
+      case 'primitive':
+        return it === 'never' ? '!' : it;
+      case 'generic':
+        return it === 'Self' ? this.self : it;
+      case 'resolved_path':
+        return this.path(it);
+      case 'tuple':
+        return it.length === 1 ? `(${this.type(it[0])},)` : `(${it.map(this.type).join(', ')})`;
+      case 'slice':
+        return `[${this.type(it)}]`;
+      case 'array':
+        // Any other length is an expression, which may name a private constant.
+        if (!/^\d+$/.test(it.len)) throw new Unnameable();
+        return `[${this.type(it.type)}; ${it.len}]`;
+      case 'impl_trait':
+        return `impl ${this.bounds(it)}`;
+      case 'borrowed_ref':
+        return this.reference(it);
+      case 'dyn_trait':
+        return this.traitObject(it);
+      case 'function_pointer':
+        return this.functionPointer(it);
+      case 'qualified_path': {
+        const owner = this.type(it.self_type);
+        return it.trait?.path ? `<${owner} as ${this.path(it.trait)}>::${it.name}` : `${owner}::${it.name}`;
+      }
+      default:
+        throw new Unnameable();
     }
-    if (kind === 'dyn_trait') {
-      const traits = it.traits.map((/** @type {Json} */ one) => this.path(one.trait));
-      return `dyn ${[...traits, ...(it.lifetime ? [it.lifetime] : [])].join(' + ')}`;
-    }
-    if (kind === 'function_pointer') {
-      const inputs = it.sig.inputs.map((/** @type {Json} */ [, input]) => this.type(input));
-      const lifetimes = angled(it.generic_params.map((/** @type {Json} */ one) => one.name));
-      return `${lifetimes && `for${lifetimes} `}fn(${inputs.join(', ')})${this.returns(it.sig.output)}`;
-    }
-    if (kind === 'qualified_path') {
-      const owner = this.type(it.self_type);
-      return it.trait?.path ? `<${owner} as ${this.path(it.trait)}>::${it.name}` : `${owner}::${it.name}`;
-    }
-    throw new Unnameable();
   };
+
+  /** @param {Json} reference */
+  reference({ lifetime, is_mutable: isMutable, type }) {
+    const target = this.type(type);
+    const prefix = `&${lifetime ? `${lifetime} ` : ''}${isMutable ? 'mut ' : ''}`;
+    // `&dyn A + B` is ambiguous.
+    const needsParentheses = /^(dyn|impl) /.test(target);
+    return prefix + (needsParentheses ? `(${target})` : target);
+  }
+
+  /** @param {Json} object */
+  traitObject({ traits, lifetime }) {
+    const bounds = traits.map((/** @type {Json} */ { trait }) => this.path(trait));
+    if (lifetime) bounds.push(lifetime);
+    return `dyn ${bounds.join(' + ')}`;
+  }
+
+  /** @param {Json} pointer */
+  functionPointer({ sig, generic_params: parameters }) {
+    const inputs = sig.inputs.map((/** @type {Json} */ [, input]) => this.type(input));
+    const lifetimes = angled(parameters.map((/** @type {Json} */ { name }) => name));
+    const binder = lifetimes ? `for${lifetimes} ` : '';
+    return `${binder}fn(${inputs.join(', ')})${this.returns(sig.output)}`;
+  }
 
   /**
    * The type of a value, as far as a `let` can name it.
@@ -252,60 +280,101 @@ function pattern(path, { shape, fields, isComplete }) {
  * @returns {Generator<string[]>}
  */
 function* typeLines(item, path, outside) {
-  const { index } = outside.doc;
   const [kind, it] = variantOf(item.inner);
   const self = path + angled(parameterNames(it.generics));
   const writer = outside.within(self);
   const head = writer.head([it.generics], [`it: &${self}`]);
-  if (kind === 'struct') {
-    const form = fieldsOf(item, index);
-    for (const { name, type } of form.fields) {
-      yield [`${path}.${name}`, `${head} { let _: &${writer.value(type)} = &it.${name}; }`];
-    }
-    if (form.isComplete) yield [`${path} {..}`, `${head} { let ${pattern(path, form)} = it; }`];
-  } else {
-    /** @type {Json[]} */
-    const variants = it.variants.map((/** @type {number} */ id) => index[id]);
-    for (const variant of variants) {
-      const name = `${path}::${variant.name}`;
-      const form = fieldsOf(variant, index);
-      const prefix = form.shape === 'tuple' ? '_' : '';
-      const types = form.fields.map((field) => `let _: &${writer.value(field.type)} = ${prefix}${field.name}; `);
-      yield [name, `${head} { use ${name} as V; if let ${pattern('V', form)} = it { ${types.join('')}} }`];
-    }
-    const arms = variants.map(({ name }) => `E::${name} { .. } => {} `).join('');
-    if (isExhaustive(item)) yield [`${path} {..}`, `${head} { use ${path} as E; match *it { ${arms}} }`];
+  yield* kind === 'struct' ? fieldLines(item, path, head, writer) : variantLines(item, path, head, writer);
+
+  /** @type {Json[]} */
+  const impls = it.impls.map((/** @type {number} */ id) => writer.doc.index[id].inner.impl);
+  for (const impl of impls) {
+    if (!impl.trait) yield* memberLines(impl, path, writer);
   }
-  const traits = [];
-  for (const { inner } of it.impls.map((/** @type {number} */ id) => index[id])) {
-    const {
-      trait,
-      generics,
-      items,
-      for: target,
-      blanket_impl: blanket,
-      is_synthetic: isAuto,
-      is_negative: not,
-    } = inner.impl;
-    if (!trait) {
-      const owner = attempt(() => writer.type(target), '');
-      for (const member of owner ? items.map((/** @type {number} */ id) => index[id]) : []) {
-        const name = `${path}::${member.name}${member.inner.function ? '()' : ''}`;
-        yield [name, outside.within(owner).use(member, `<${owner}>::${member.name}`, [generics])];
-      }
-    } else if (
-      self === path &&
-      !blanket &&
-      !not &&
-      generics.params.length === 0 &&
-      target.resolved_path?.id === item.id
-    ) {
-      if (!isAuto || ['Send', 'Sync'].includes(trait.path)) traits.push(attempt(() => writer.path(trait), ''));
-    }
+  // Which traits a generic type has depends on its parameters.
+  const isGeneric = self !== path;
+  const traits = isGeneric ? [] : promisedTraits(item, impls, writer);
+  if (traits.length > 0) yield [`${path}: traits`, `() where ${path}: ${traits.join(' + ')} {}`];
+}
+
+/**
+ * Reads each field of a struct, and destructures it if it is exhaustive.
+ *
+ * @param {Json} item
+ * @param {string} path
+ * @param {string} head of a function whose parameter `it` has this type
+ * @param {Writer} writer
+ * @returns {Generator<string[]>}
+ */
+function* fieldLines(item, path, head, writer) {
+  const form = fieldsOf(item, writer.doc.index);
+  for (const { name, type } of form.fields) {
+    yield [`${path}.${name}`, `${head} { let _: &${writer.value(type)} = &it.${name}; }`];
+  }
+  if (form.isComplete) yield [`${path} {..}`, `${head} { let ${pattern(path, form)} = it; }`];
+}
+
+/**
+ * Matches each variant of an enum, and all of them without a wildcard if it is exhaustive.
+ *
+ * @param {Json} item
+ * @param {string} path
+ * @param {string} head of a function whose parameter `it` has this type
+ * @param {Writer} writer
+ * @returns {Generator<string[]>}
+ */
+function* variantLines(item, path, head, writer) {
+  const { index } = writer.doc;
+  /** @type {Json[]} */
+  const variants = item.inner.enum.variants.map((/** @type {number} */ id) => index[id]);
+  for (const variant of variants) {
+    const name = `${path}::${variant.name}`;
+    const form = fieldsOf(variant, index);
+    // `pattern` binds the fields of a tuple as `_0`, `_1` and so on.
+    const prefix = form.shape === 'tuple' ? '_' : '';
+    const types = form.fields.map((field) => `let _: &${writer.value(field.type)} = ${prefix}${field.name}; `);
+    yield [name, `${head} { use ${name} as V; if let ${pattern('V', form)} = it { ${types.join('')}} }`];
+  }
+  const arms = variants.map(({ name }) => `E::${name} { .. } => {} `).join('');
+  if (isExhaustive(item)) yield [`${path} {..}`, `${head} { use ${path} as E; match *it { ${arms}} }`];
+}
+
+/**
+ * Uses each method and constant of an inherent `impl`.
+ *
+ * @param {Json} impl
+ * @param {string} path of its type
+ * @param {Writer} writer
+ * @returns {Generator<string[]>}
+ */
+function* memberLines(impl, path, writer) {
+  const owner = attempt(() => writer.type(impl.for), '');
+  if (!owner) return;
+  for (const id of impl.items) {
+    const member = writer.doc.index[id];
+    const name = `${path}::${member.name}${member.inner.function ? '()' : ''}`;
+    yield [name, writer.within(owner).use(member, `<${owner}>::${member.name}`, [impl.generics])];
+  }
+}
+
+/**
+ * The traits of a type that a later release must keep, sorted.
+ *
+ * @param {Json} item
+ * @param {Json[]} impls all that mention the type
+ * @param {Writer} writer
+ */
+function promisedTraits(item, impls, writer) {
+  const names = [];
+  for (const impl of impls) {
+    if (!impl.trait || impl.blanket_impl || impl.is_negative) continue;
+    const isForThisType = impl.for.resolved_path?.id === item.id && impl.generics.params.length === 0;
+    // Of the auto traits, which rustdoc calls synthetic, only these two count.
+    const counts = !impl.is_synthetic || ['Send', 'Sync'].includes(impl.trait.path);
+    if (isForThisType && counts) names.push(attempt(() => writer.path(impl.trait), ''));
   }
   // Only the compiler may name the two traits that `derive` adds, and a reference in a bound would need a lifetime.
-  const named = traits.filter((name) => name && !/StructuralPartialEq|TrivialClone|&/.test(name));
-  if (named.length > 0) yield [`${path}: traits`, `() where ${path}: ${named.sort().join(' + ')} {}`];
+  return names.filter((name) => name && !/StructuralPartialEq|TrivialClone|&/.test(name)).sort();
 }
 
 /**
