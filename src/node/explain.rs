@@ -20,28 +20,32 @@ fn held<N: Node>(state: &ClusterState<'_, Member<N>>, client: ClientId, seq: u64
         member.is_leader() && member.waiting.get(&client) == Some(&seq) && member.slot_of((client, seq)).is_none()
     };
     let queued = running().find(|member| member.node.has_queued(client, seq));
-    let Some(member) = queued.or(N::WHY_DROPPED.and_then(|_| running().find(has_dropped))) else {
-        return Claims::default();
+    // Only the protocol can say what has become of a request that is neither queued nor in the log.
+    let (member, why_dropped) = match (queued, N::WHY_DROPPED, running().find(has_dropped)) {
+        (Some(member), _, _) => (member, None),
+        (None, Some(why), Some(member)) => (member, Some(why)),
+        _ => return Claims::default(),
     };
     let node = member.id;
-    let role = N::ROLES[usize::from(!member.is_leader())];
+    let [leader_role, other_role] = N::ROLES;
+    let role = if member.is_leader() { leader_role } else { other_role };
     let last = member.last_slot();
     let is_busy = member.committed() < last;
-    let claim = match N::WHY_DROPPED.filter(|_| queued.is_none()) {
+    let claim = match why_dropped {
         Some(what) => claim!("dropped"(client, seq, node), "The {} {node} received the request and {}.", role, what),
         None if is_busy => {
             claim!("queued"(client, seq, node, last), "The {} {node} has queued the request behind entry {last}.", role)
         }
         None => claim!("queued"(client, seq, node), "The {} {node} has queued the request.", role),
     };
-    let mut claims = Claims::from(match is_busy {
-        true => uncommitted(state, member.committed() + 1, Some(node)),
-        false => {
-            let all = NodeId::all(Member::<N>::node_count(state.config));
-            let waiting_for = all.filter(|other| !(state.connected)(node, *other)).collect();
-            Explanation { waiting: Some(node), waiting_for, ..Explanation::default() }
-        }
-    });
+    let obstacle = if is_busy {
+        uncommitted(state, member.committed() + 1, Some(node))
+    } else {
+        let all = NodeId::all(Member::<N>::node_count(state.config));
+        let waiting_for = all.filter(|other| !(state.connected)(node, *other)).collect();
+        Explanation { waiting: Some(node), waiting_for, ..Explanation::default() }
+    };
+    let mut claims = Claims::from(obstacle);
     claims.list.insert(0, ("", claim));
     claims
 }

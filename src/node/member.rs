@@ -257,8 +257,9 @@ impl<N: Node> Protocol for Member<N> {
     }
 
     fn tolerated_failures(nodes: u8) -> u8 {
-        let (all, ids) = (usize::from(nodes), || NodeId::all(nodes));
-        let needed = (1..=nodes).find(|reached| ids().all(|id| N::can_serve(id, usize::from(*reached), all)));
+        let can_all_serve =
+            |reached: &u8| NodeId::all(nodes).all(|id| N::can_serve(id, (*reached).into(), nodes.into()));
+        let needed = (1..=nodes).find(can_all_serve);
         nodes - needed.unwrap_or(nodes)
     }
 

@@ -15,14 +15,21 @@ export type {
 } from '../../src/wasm/wasm.js';
 export type { Operation, Settings };
 
-/** What `apply` and `submit` throw. `kind`, such as `not-leader`, and the names in `values` stay the same in later versions. */
+/**
+ * What `apply` and `submit` throw. `kind`, such as `not-leader`, and the names in `values` stay the same in later
+ * versions.
+ */
 export interface Refusal extends Error, Pick<LoggedEvent, 'kind' | 'values'> {}
 
-/** A simulated cluster in virtual time. A call that is refused throws an `Error` with one sentence, and changes nothing. */
+/**
+ * A simulated cluster in virtual time. A call that is refused throws an `Error` with one sentence, and changes nothing.
+ */
 export interface Cluster {
   /** Goes to the next event and lets it happen. Returns false if there is none. */
   step(): boolean;
-  /** Lets so many microseconds pass, at most an hour. Returns the number of events. It stops when a guarantee breaks. */
+  /**
+   * Lets so many microseconds pass, at most an hour. Returns the number of events. It stops when a guarantee breaks.
+   */
   tick(micros: number): number;
   /** A client, such as `c1`, sends a request. Only `put` has a value. By default the client chooses the node. */
   submit(client: string, operation: Operation, key: string, value?: string, to?: string): void;
@@ -36,5 +43,7 @@ export interface Cluster {
   free(): void;
 }
 
-/** Starts a cluster at time 0; by default Raft with five nodes, three clients and seed 1. The first call loads the wasm. */
+/**
+ * Starts a cluster at time 0; by default Raft with five nodes, three clients and seed 1. The first call loads the wasm.
+ */
 export function createCluster(settings?: Settings): Promise<Cluster>;

@@ -8,8 +8,6 @@ import { paintGround } from './paint-ground.js';
 import { paintClientLane, paintNodeLane } from './paint-lanes.js';
 import { paintStep } from './paint-steps.js';
 
-export { formatTime } from './describe.js';
-
 /** From back to front. */
 export const LAYERS = ['lanes', 'arrows', 'notes', 'cover', 'heads', 'ground', 'playhead'];
 

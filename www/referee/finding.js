@@ -2,7 +2,7 @@
 // texts.
 
 import { html, nothing } from 'lit-html';
-import { formatTime } from '../diagram/picture.js';
+import { formatTime } from '../diagram/describe.js';
 import { plainText } from '../texts/languages.js';
 
 /** @typedef {import('../model/types.js').TestMessage} TestMessage */

@@ -44,7 +44,7 @@ export const progress = (time, start, duration) => (start === -Infinity ? 1 : ea
 export const between = (a, b, share) => ({ x: mix(a.x, b.x, share), y: mix(a.y, b.y, share) });
 
 /**
- * Cuts a curve in two: the part behind a message, and the part ahead (de Casteljau's algorithm).
+ * Cuts a curve in two: the part behind a message, and the part ahead, by De Casteljau's algorithm.
  *
  * @param {Curve} curve
  * @param {number} share

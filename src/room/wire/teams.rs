@@ -119,7 +119,7 @@ pub(crate) struct Card {
     pub match_index: BTreeMap<String, u64>,
 }
 
-/// A RequestVote, an AppendEntries or its acknowledgement. What the message does not have is 0. The master stores this.
+/// A RequestVote, an AppendEntries or its reply. A field that the message lacks is 0. The master stores this.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
