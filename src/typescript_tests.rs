@@ -11,10 +11,10 @@ use crate::exercise::{AnyKind, Exercise};
 use crate::metrics::Metrics;
 use crate::playground::explain::{Answer, Candidacy, Explained};
 use crate::playground::timeline::{BranchCard, EventLine, LoggedEvent, Strip};
-use crate::playground::view::{CheckCard, Difference, MessageDetails, OptionCard, View};
+use crate::playground::view::{CheckCard, Difference, MessageDetails, NodeDetails, OptionCard, View};
 use crate::playground::{LinearizabilityReport, ProtocolCard};
 use crate::protocol::Bug;
-use crate::protocol::view::Vocabulary;
+use crate::protocol::view::{LabelContent, Vocabulary};
 use crate::referee::show::{TestOutline, TestScene};
 use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
 use crate::search::{ExploreOptions, ExploreStatus, FuzzerStatus};
@@ -27,6 +27,7 @@ type Results = (
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
     (Explained, ExplainedQuestion, Outline, PreparedLecture, crate::story::Scene, TestOutline, TestScene),
+    (NodeDetails, LabelContent<'static>),
 );
 
 const HEADER: &str = "\
@@ -36,7 +37,7 @@ const HEADER: &str = "\
 // `None` is `undefined`. Times are in virtual microseconds.
 ";
 
-/// What `Playground.view` adds to the Rust type, which is public and cannot get fields.
+/// What JavaScript gets in addition to the fields of the Rust types, which are public and cannot get more.
 const ADDED: &str = "\
 /** A slot that repeats the request of the slot `first`. With a session, the store skips it. */
 export interface RetriedSlot {
@@ -44,6 +45,30 @@ export interface RetriedSlot {
   epoch: number;
   first: number;
   is_skipped: boolean;
+}
+
+export interface NodeCard extends Partial<NodeDetails> {}
+
+export interface Slot {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+}
+
+export interface MessageCard {
+  /** What `label` stands for, for the page. */
+  content?: LabelContent;
+}
+
+export interface RunningRequest {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+}
+
+export interface AnsweredRequest {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+  /** What `answer` stands for, for the page. */
+  outcome?: LabelContent;
 }
 
 export interface View {

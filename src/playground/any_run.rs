@@ -31,6 +31,8 @@ pub(super) trait AnyRun: RunState + Any {
     /// The names of the protocol's timers.
     fn timers(&self) -> Vec<&'static str>;
     fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View;
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn node_details(&self, view: &View) -> Vec<super::view::NodeDetails>;
     fn message(&self, id: MessageId) -> Result<MessageDetails, String>;
     fn transition(&self) -> Transition;
     fn rules(&self) -> &[u64];
@@ -76,6 +78,11 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View {
         View::with_keys(self, from_slot, messages, keys)
+    }
+
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn node_details(&self, view: &View) -> Vec<super::view::NodeDetails> {
+        super::view::node_details(self.cluster(), view)
     }
 
     fn message(&self, id: MessageId) -> Result<MessageDetails, String> {

@@ -252,6 +252,12 @@ impl Playground {
         self.present().view(None, ShownMessages::InFlight, keys)
     }
 
+    /// Adds the details to a view of the present moment.
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    pub(crate) fn with_details(&self, view: View) -> view::DetailedView {
+        view::DetailedView { details: self.present().node_details(&view), view }
+    }
+
     /// The events with a number above `since`; only the latest ones are kept.
     pub fn events(&self, since: u64) -> Vec<EventLine> {
         self.logged_events(since).into_iter().map(|event| event.line).collect()

@@ -77,7 +77,9 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 use crate::kv::ShownKeys;
-use crate::protocol::view::{DescribeMessage, DescribeNote, NodeView, Retry, Vocabulary, Window};
+use crate::protocol::view::{
+    DescribeMessage, DescribeNote, NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window,
+};
 use crate::rng::Ratio;
 use crate::types::{ClientId, NodeId, NodeSet};
 
@@ -106,6 +108,14 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// guarantee `no-panic`. Then every tool reports it with its schedule. Otherwise a panic ends the simulation, which
     /// is faster in the page.
     const CATCH_PANICS: bool = true;
+
+    /// Whether nodes become leader in elections, with votes. Otherwise explanations use more general words.
+    #[doc(hidden)]
+    const ELECTS_BY_VOTES: bool = false;
+
+    /// Whether each slot is decided separately, as in Multi-Paxos, rather than a whole prefix of the log.
+    #[doc(hidden)]
+    const DECIDES_SLOTS_SEPARATELY: bool = false;
 
     // The cluster.
 
@@ -206,6 +216,19 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     fn observe_keys(&self, config: &Self::Config, window: Window, keys: ShownKeys<'_>) -> NodeView {
         let _ = keys;
         self.observe(config, window)
+    }
+
+    /// What a decision of a node needs, given the groups of voters that it shows in [`NodeView::quorums`].
+    #[doc(hidden)]
+    fn required_quorums(config: &Self::Config, groups: &[NodeSet]) -> Vec<Quorum> {
+        let _ = config;
+        groups.iter().copied().map(Quorum::majority_of).collect()
+    }
+
+    /// The snapshot of which this node has received only a part.
+    #[doc(hidden)]
+    fn snapshot_progress(&self) -> Option<SnapshotProgress> {
+        None
     }
 
     /// The highest slot that any node has known to be committed so far in this run. Nodes forget this in a crash, the

@@ -145,6 +145,11 @@ impl Sentence {
         (self.append(name_of, &mut values, &mut text), values, text)
     }
 
+    /// Only the clause for `{why}`. Empty if there is none.
+    pub(crate) fn write_reason(&self, name_of: NodeName<'_>) -> String {
+        self.reason.as_ref().map_or_else(String::new, |reason| reason.write(name_of).2)
+    }
+
     fn append(&self, name_of: NodeName<'_>, values: &mut Values, text: &mut String) -> &'static str {
         let (names, mut rest) = split(self.declaration, b':');
         let (kind, mut names) = split(names, b' ');

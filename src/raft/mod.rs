@@ -153,7 +153,7 @@ use show::{explain, options, vocabulary};
 use verify::invariants;
 
 use crate::kv::{Read, ShownKeys};
-use crate::protocol::view::{NodeView, Retry, Vocabulary, Window};
+use crate::protocol::view::{NodeView, Retry, SnapshotProgress, Vocabulary, Window};
 use crate::protocol::{
     self, AdminCommand, After, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant,
     NodeChange, Protocol, ProtocolOption, StepContext, Topic,
@@ -177,6 +177,7 @@ impl Protocol for Raft {
 
     const VOCABULARY: Vocabulary = vocabulary::VOCABULARY;
     const CATCH_PANICS: bool = false;
+    const ELECTS_BY_VOTES: bool = true;
     const FUZZED_OPTIONS: &'static [(&'static str, &'static str)] = options::FUZZED_OPTIONS;
     const RECOVERY_OPTIONS: &'static [(&'static str, &'static str)] = options::RECOVERY_OPTIONS;
     const SWARM_VARIANTS: &'static [&'static [(&'static str, &'static str)]] = options::SWARM_VARIANTS;
@@ -277,6 +278,10 @@ impl Protocol for Raft {
             Message::ReadIndex { request, .. } | Message::ReadIndexReply { request, .. } => *request == origin,
             _ => false,
         }
+    }
+
+    fn snapshot_progress(&self) -> Option<SnapshotProgress> {
+        self.incoming_snapshot_view()
     }
 
     fn observe(&self, config: &Config, window: Window) -> NodeView {

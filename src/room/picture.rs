@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
-use crate::playground::view::{ClientCard, LinkCard, MessageCard, NodeCard, View};
+use crate::playground::view::{ClientCard, DetailedView, LinkCard, MessageCard, NodeCard, NodeDetails, View};
 use crate::protocol::view::{Slot, Weight};
 use crate::sim::Refused;
 use crate::story::{self, MAX_SHOWN_STEPS};
@@ -20,8 +20,6 @@ use crate::story::{self, MAX_SHOWN_STEPS};
 const MAX_MESSAGES: usize = 200;
 /// Larger stores are left out. The stage draws a store only in place of a log.
 const MAX_KEYS: usize = 24;
-/// The facts that `www/stage/frame.js` reads.
-const FACTS: [&str; 3] = ["members", "quorum", "snapshot on its way"];
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
@@ -75,7 +73,10 @@ impl Picture {
         let mut shown = Vec::new();
         loop {
             let view = cluster.view_with_keys(if has_stores { ShownKeys::All } else { ShownKeys::None });
-            shown.extend((!matches!(topic, Topic::Scene(_))).then(|| story::glance(&cluster)));
+            // A whole scene has its narration already.
+            if !matches!(topic, Topic::Scene(_)) {
+                shown.push(story::story_view(&cluster));
+            }
             tables.add(view, &cluster, has_stores);
             if cluster.steps() >= to || !follow(&mut cluster, run)? {
                 break;
@@ -92,7 +93,7 @@ impl Picture {
 
 impl Topic {
     /// `shown` has a view before the steps of the picture and one after each, and the cluster is at the last.
-    fn narrate(self, cluster: &Playground, shown: &[View]) -> Option<Value> {
+    fn narrate(self, cluster: &Playground, shown: &[DetailedView]) -> Option<Value> {
         let events = match self {
             Topic::Scene(narration) => return narration,
             Topic::EventsAfter(number) => cluster.logged_events(number),
@@ -119,23 +120,34 @@ struct Tables {
     slots: Vec<Slot>,
     logs: Vec<Vec<usize>>,
     /// Each with the place of its log.
-    nodes: Vec<(NodeCard, usize)>,
+    nodes: Vec<(ShownNode, usize)>,
     messages: Vec<MessageCard>,
     clients: Vec<ClientCard>,
     links: Vec<Vec<LinkCard>>,
     views: Vec<Value>,
 }
 
+/// A node as the page gets it from wasm, too.
+#[derive(PartialEq, Serialize)]
+struct ShownNode {
+    #[serde(flatten)]
+    card: NodeCard,
+    #[serde(flatten)]
+    details: NodeDetails,
+}
+
 impl Tables {
-    fn add(&mut self, mut view: View, cluster: &Playground, has_stores: bool) {
+    fn add(&mut self, view: View, cluster: &Playground, has_stores: bool) {
+        let DetailedView { mut view, details } = cluster.with_details(view);
         let mut nodes = Vec::new();
-        for mut card in view.nodes {
+        for (mut card, details) in view.nodes.into_iter().zip(details) {
             let log = place_all(&mut self.slots, std::mem::take(&mut card.node.slots));
-            card.node.facts.retain(|fact| FACTS.contains(&fact.name));
+            // The stage shows no facts.
+            card.node.facts.clear();
             if !has_stores {
                 card.node.store = None;
             }
-            nodes.push(place(&mut self.nodes, (card, place(&mut self.logs, log))));
+            nodes.push(place(&mut self.nodes, (ShownNode { card, details }, place(&mut self.logs, log))));
         }
         // Those that wait for a paused node come first.
         view.messages.drain(..view.messages.len().saturating_sub(MAX_MESSAGES));

@@ -12,7 +12,9 @@ use super::machine::{ID_KEY, Machine};
 use super::wire::Frame;
 use crate::kv::{Command, Request};
 use crate::protocol::Protocol;
-use crate::protocol::view::{DescribeMessage, MessageView, NodeView, Slot, Window};
+use crate::protocol::view::{
+    DescribeMessage, LabelContent, MessageView, NodeView, Slot, SnapshotProgress, Window, entries_label,
+};
 use crate::raft::{AppendEntries, Entry, Hosted, Message};
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, NodeId, Term, Text};
@@ -34,7 +36,20 @@ struct Step {
     received: Option<String>,
     sent: Vec<Sent>,
     /// None if it is as in the step before.
-    node: Option<NodeView>,
+    node: Option<WatchedNode>,
+}
+
+#[derive(Clone, PartialEq, Serialize)]
+struct WatchedNode {
+    #[serde(flatten)]
+    view: NodeView,
+    incoming_snapshot: Option<SnapshotProgress>,
+}
+
+impl WatchedNode {
+    fn of(core: &Hosted) -> WatchedNode {
+        WatchedNode { view: node_view(core), incoming_snapshot: core.node.snapshot_progress() }
+    }
 }
 
 #[derive(Serialize)]
@@ -43,6 +58,8 @@ struct Sent {
     to: NodeId,
     #[serde(flatten)]
     view: MessageView,
+    /// The [`LabelContent`] of the label.
+    content: Value,
 }
 
 pub(super) struct Watch {
@@ -60,7 +77,7 @@ pub(super) struct Watch {
     period_start: Instant,
     steps_in_period: u32,
     /// The node as of the last recorded step.
-    last_view: Option<NodeView>,
+    last_view: Option<WatchedNode>,
 }
 
 /// Shortens a key or a value to one word of at most [`SHOWN`] characters and an ellipsis, because the stage splits the
@@ -114,7 +131,7 @@ fn message_view(message: &Message) -> MessageView {
             let entries = append.entries.iter().take(1).map(short_entry).collect();
             let view = Message::AppendEntries(AppendEntries { entries, ..append.clone() }).view();
             if append.entries.len() > 1 {
-                MessageView { label: format!("{} entries", append.entries.len()), ..view }
+                MessageView { label: entries_label(append.entries.len()), ..view }
             } else {
                 view
             }
@@ -177,10 +194,12 @@ impl Watch {
         let mut sent = Vec::new();
         for (to, frame) in frames.iter().take(BURST as usize) {
             if let Frame::Raft(message) = frame {
-                sent.push(Sent { id: Watch::message_id(self.id, *to, message), to: *to, view: message_view(message) });
+                let view = message_view(message);
+                let content = json!(LabelContent::read(&view.label));
+                sent.push(Sent { id: Watch::message_id(self.id, *to, message), to: *to, view, content });
             }
         }
-        let view = node_view(core);
+        let view = WatchedNode::of(core);
         let mut changed_view = None;
         if self.last_view.as_ref() != Some(&view) {
             self.last_view = Some(view.clone());
@@ -199,7 +218,7 @@ impl Watch {
 
     /// Whether the node knows no leader, or its term or leader has changed since the last recorded step.
     fn is_election(&self, core: &Hosted) -> bool {
-        let Some(last) = &self.last_view else { return true };
+        let Some(WatchedNode { view: last, .. }) = &self.last_view else { return true };
         let last_term = Term(last.epoch.as_ref().map_or(0, |epoch| epoch.number));
         core.leader().is_none() || core.term() != last_term || core.leader() != last.leader
     }
@@ -208,14 +227,14 @@ impl Watch {
     /// store is included only while it is small.
     pub(super) fn report(&mut self, core: &Hosted, machine: &Machine, after: u64, now: Instant) -> Value {
         self.asked = now;
-        let mut node = node_view(core);
+        let mut node = WatchedNode::of(core);
         let keys = machine.keys();
         if keys <= SHOWN.into() {
             let pairs = machine.pairs().filter(|(key, _)| ***key != *ID_KEY);
             let mut pairs: Vec<_> =
                 pairs.map(|(key, value)| (word(key).to_string(), word(value).to_string())).collect();
             pairs.sort();
-            node.store = Some(pairs);
+            node.view.store = Some(pairs);
         }
         let time = self.next_time();
         let steps: Vec<_> = self.steps.iter().filter(|step| step.time > after).collect();

@@ -6,11 +6,11 @@
 
 use super::highlights::{Highlight, Rank, entry_of};
 use super::saying::Saying;
-use super::situation::{epoch_of, lacking_quorum, node_of, nodes_where, sides};
+use super::situation::{epoch_of, lacking_majority, node_of, nodes_where, sides};
 use crate::kv::{Command, KvError};
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
-use crate::playground::view::View;
+use crate::playground::view::{DetailedView, View};
 use crate::protocol::Value;
 use crate::protocol::view::SlotKind;
 use crate::sim::{LastAnswer, Step};
@@ -20,7 +20,7 @@ use crate::types::{NodeId, NodeSet, Process};
 #[derive(Clone, Copy)]
 pub(super) struct Bounds<'a> {
     pub(super) before: &'a View,
-    pub(super) after: &'a View,
+    pub(super) after: &'a DetailedView,
     pub(super) cluster: &'a Playground,
 }
 
@@ -129,7 +129,8 @@ impl Highlight {
     fn loss(&self, saying: Saying) -> Saying {
         let shared = |end| {
             let own = self.event.values.get(end);
-            own.filter(|_| self.alike().all(|event| event.values.get(end) == own)).cloned()
+            let is_shared = self.alike().all(|event| event.values.get(end) == own);
+            if is_shared { own.cloned() } else { None }
         };
         let saying = saying.into_kind("lost").with("count", &(self.alike().count() as u64));
         saying.with_optional("from", shared("from")).with_optional("to", shared("to"))
@@ -155,7 +156,7 @@ impl Highlight {
         });
         let is_joint = self.quorums().len() > 1;
         let has_counted_majority = is_joint || 2 * event.number("votes") > event.number("of");
-        if has_counted_majority && lacking_quorum(self.quorums(), voters).is_none() {
+        if has_counted_majority && lacking_majority(self.quorums(), voters).is_none() {
             saying.into_kind("won").with("isJoint", &is_joint).with("isAlone", &self.is_alone())
         } else {
             saying
@@ -169,7 +170,7 @@ impl Highlight {
         saying
             .into_kind("uncommitted")
             .with_nodes("holders", holders)
-            .with_optional("lacking", lacking_quorum(quorums, holders).map(Value::Nodes))
+            .with_optional("lacking", lacking_majority(quorums, holders).map(Value::Nodes))
             .with("isJoint", &(quorums.len() > 1))
     }
 
@@ -192,7 +193,7 @@ impl Highlight {
             .with("content", &content)
             .with("isRefused", &is_refused)
             .with("isAlone", &self.is_alone())
-            .with_optional("lacking", lacking_quorum(self.quorums(), holders(&self.view, event)).map(Value::Nodes))
+            .with_optional("lacking", lacking_majority(self.quorums(), holders(&self.view, event)).map(Value::Nodes))
     }
 
     /// An answer ends its scene, so it is still the last one that its client has got.
@@ -220,7 +221,7 @@ impl Highlight {
                 // A joint change ends because both majorities have stored it, or because an operator says so.
                 let both = [&node.quorums, quorums_of(before, self.event.node())].concat();
                 let is_agreed = |event: &LoggedEvent| {
-                    event.flag("joint") && lacking_quorum(&both, holders(&self.view, event)).is_none()
+                    event.flag("joint") && lacking_majority(&both, holders(&self.view, event)).is_none()
                 };
                 saying
                     .into_kind("new-members")

@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
-use super::situation::{node_of, reached_by, reaches_majority};
+use super::situation::node_of;
 use crate::playground::timeline::LoggedEvent;
-use crate::playground::view::View;
+use crate::playground::view::{DetailedView, View};
 use crate::protocol::view::{Landmark, RoleMark, Slot, SlotKind, Weight};
 use crate::types::NodeId;
 
@@ -112,12 +112,17 @@ pub(super) struct Highlight {
     topic: Option<String>,
     /// All events among which it was chosen, and the cluster just after them.
     pub(super) events: Vec<LoggedEvent>,
-    pub(super) view: View,
+    pub(super) view: DetailedView,
 }
 
 impl Highlight {
     /// The event that matters most; of equals, the last.
-    pub(super) fn find(events: Vec<LoggedEvent>, view: View, memory: &Memory, telling: Telling) -> Option<Highlight> {
+    pub(super) fn find(
+        events: Vec<LoggedEvent>,
+        view: DetailedView,
+        memory: &Memory,
+        telling: Telling,
+    ) -> Option<Highlight> {
         let judge = Judge { view: &view, memory, telling };
         let (event, (rank, topic)) =
             events.iter().map(|event| (event, judge.rank(event))).max_by_key(|(_, (rank, _))| *rank)?;
@@ -136,7 +141,7 @@ type Ranked = (Rank, Option<String>);
 /// All that the rank of an event depends on.
 struct Judge<'a> {
     /// The cluster after the event.
-    view: &'a View,
+    view: &'a DetailedView,
     memory: &'a Memory,
     telling: Telling,
 }
@@ -235,7 +240,7 @@ impl Judge<'_> {
     /// win would try for ever, so their side of the network is told once.
     fn campaign(&self, event: &LoggedEvent, of_subject: String) -> Ranked {
         let topic = match event.node() {
-            Some(id) if !reaches_majority(self.view, id) => format!("try {}", reached_by(self.view, id)),
+            Some(id) if !self.view.reaches_quorum(id) => format!("try {}", self.view.reached_by(id)),
             _ => {
                 // A pre-vote changes nothing, so it is no news who else asks for one.
                 let first = if event.kind == "pre-vote-started" { event.kind.to_string() } else { of_subject };

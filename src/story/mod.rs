@@ -69,9 +69,7 @@ pub(crate) mod script_scenes;
 
 pub(crate) use highlights::Memory;
 pub(crate) use scenes::*;
-pub(crate) use situation::glance;
-#[cfg(target_arch = "wasm32")]
-pub(crate) use situation::overtaken_leaders;
+pub(crate) use situation::story_view;
 
 #[cfg(test)]
 mod tests;

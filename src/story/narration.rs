@@ -9,7 +9,7 @@ use super::describe::{Bounds, silent_steps};
 use super::highlights::{Highlight, Rank};
 use super::saying::Saying;
 use super::situation::situation;
-use crate::playground::view::View;
+use crate::playground::view::DetailedView;
 
 /// What a scene without a sentence of a script says, and when.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -33,7 +33,7 @@ impl Narration {
     }
 
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
-    pub(super) fn new(highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[View]) -> Narration {
+    pub(super) fn new(highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Narration {
         let states: Vec<Saying> = shown.iter().map(situation).collect();
         let position = match highlight {
             Some(told) => shown.iter().position(|view| view.event_count >= told.event.line.number),

@@ -5,7 +5,7 @@
 
 use serde::Serialize;
 
-use crate::scenario::{GoalLine, Line, Scenario, ScriptAction, Wait};
+use crate::scenario::{Condition, GoalLine, Line, Scenario, ScriptAction, Wait};
 use crate::sim::{Links, Step};
 use crate::story::script_scenes::{ScriptScene, script_scenes};
 use crate::types::{NodeSet, Process, Time};
@@ -48,6 +48,8 @@ struct ScriptLine {
     sentence: Option<String>,
     /// What follows the text of a question: `now electable ?`.
     condition: Option<String>,
+    /// The invariant that it expects to be violated.
+    expected_violation: Option<String>,
     /// The parts of its step.
     step: Option<StepParts>,
 }
@@ -143,6 +145,10 @@ impl ScriptLine {
             action: action.map(ToString::to_string).unwrap_or_default(),
             sentence: sentence.cloned(),
             condition: if let Some(ScriptAction::Ask(ask)) = action { Some(ask.condition_text()) } else { None },
+            expected_violation: match action {
+                Some(ScriptAction::Expect(Condition::Violation(invariant))) => invariant.clone(),
+                _ => None,
+            },
             step: action.and_then(|action| StepParts::of(action, timers)),
         }
     }

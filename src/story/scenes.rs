@@ -5,11 +5,11 @@ use serde::Serialize;
 use super::describe::Bounds;
 use super::highlights::{Highlight, Memory, Rank, Telling};
 use super::narration::Narration;
-use super::situation::{are_nodes_at_rest, glance, has_hopeful_candidate, is_stuck, waiting_client};
+use super::situation::{are_nodes_at_rest, has_hopeful_candidate, is_stuck, story_view, waiting_client};
 use super::task;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
-use crate::playground::view::View;
+use crate::playground::view::DetailedView;
 use crate::scenario::Run;
 use crate::sim::Refused;
 use crate::types::Span;
@@ -99,13 +99,13 @@ pub(crate) enum AtGoal {
 
 /// A run just before somebody acts.
 pub(crate) struct BeforeAction {
-    view: View,
+    view: DetailedView,
     has_open_task: bool,
 }
 
 impl BeforeAction {
     pub(crate) fn of(run: &Run) -> BeforeAction {
-        BeforeAction { view: glance(run.cluster()), has_open_task: task::is_open(run) }
+        BeforeAction { view: story_view(run.cluster()), has_open_task: task::is_open(run) }
     }
 
     /// The number of the last event before the action.
@@ -118,7 +118,7 @@ impl BeforeAction {
 /// The steps that somebody has just taken, as one scene whatever their events are.
 pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEvent>) -> Scene {
     let cluster = run.cluster();
-    let after = glance(run.cluster());
+    let after = story_view(run.cluster());
     let mut memory = Memory::new(&after);
     let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full);
     highlight.iter().for_each(|highlight| memory.remember(highlight));
@@ -145,8 +145,9 @@ pub(crate) fn cut_past(cluster: &mut Playground, end: u64, memory: Memory) -> Re
     while to < last {
         cluster.seek(to + 1)?;
         let events = draft.new_events(cluster);
-        if best.as_ref().is_some_and(|best| is_major(best) && events.iter().any(|it| it.line.at != best.event.line.at))
-        {
+        // Once a scene has its highlight, only the same instant can add to it.
+        let is_over = |best: &Highlight| is_major(best) && events.iter().any(|it| it.line.at != best.event.line.at);
+        if best.as_ref().is_some_and(is_over) {
             break;
         }
         if let Some(found) = draft.find_news(cluster, events, Telling::Brief) {
@@ -254,7 +255,7 @@ pub(crate) fn cut_future(run: &mut Run, memory: Memory, extent: Extent, at_goal:
 pub(crate) fn cut_consequences(run: &mut Run) -> Result<Vec<Scene>, Refused> {
     let mut scenes: Vec<Scene> = Vec::new();
     while scenes.last().is_none_or(|last| last.ending.is_none()) {
-        let memory = scenes.last().map_or_else(|| Memory::new(&glance(run.cluster())), |last| last.memory.clone());
+        let memory = scenes.last().map_or_else(|| Memory::new(&story_view(run.cluster())), |last| last.memory.clone());
         scenes.push(cut_future(run, memory, Extent::News, AtGoal::GoOn)?);
     }
     Ok(scenes)
@@ -288,28 +289,46 @@ fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) ->
             break;
         }
         let is_late = cluster.moment().at.since(start) >= Span::secs(MAX_QUIET_SECONDS) || steps >= MAX_STEPS;
+        // Nobody is at rest while messages are in flight, so most steps need no view.
         if !is_late && !is_silent {
             continue;
         }
-        let view = glance(cluster);
-        let has_waiting_client = waiting_client(&view).is_some();
-        let expects_news = if is_stuck(&view) {
-            // A task can ask for a client that waits in vain.
-            has_waiting_client && watches_goal
-        } else if has_waiting_client || has_hopeful_candidate(&view) {
-            if is_late {
-                // Participants wait for the writes of a batch, so these get further scenes.
-                return (None, (extent != Extent::Batch).then_some(Ending::Slow));
-            }
-            true
-        } else {
-            view.traffic
-        };
-        if is_late || (!expects_news && are_nodes_at_rest(&view, last_arrival)) {
-            break;
+        let view = story_view(cluster);
+        match outlook(&view, watches_goal) {
+            // Participants wait for the writes of a batch, so these get further scenes.
+            Outlook::Progress if is_late && extent == Extent::Batch => return (None, None),
+            Outlook::Progress if is_late => return (None, Some(Ending::Slow)),
+            _ if is_late => break,
+            Outlook::Nothing if are_nodes_at_rest(&view, last_arrival) => break,
+            _ => {}
         }
     }
-    (None, Some(if is_stuck(&glance(run.cluster())) { Ending::Stuck } else { Ending::Calm }))
+    let ending = if is_stuck(&story_view(run.cluster())) { Ending::Stuck } else { Ending::Calm };
+    (None, Some(ending))
+}
+
+/// What a cluster in which nothing has mattered so far may still bring.
+enum Outlook {
+    /// A request or an election that can succeed.
+    Progress,
+    /// Something worth waiting for, but the cluster is not slow if it fails to come.
+    PossibleNews,
+    Nothing,
+}
+
+fn outlook(view: &DetailedView, watches_goal: bool) -> Outlook {
+    let has_waiting_client = waiting_client(view).is_some();
+    if is_stuck(view) {
+        // A task can ask for a client that waits in vain.
+        return if has_waiting_client && watches_goal { Outlook::PossibleNews } else { Outlook::Nothing };
+    }
+    if has_waiting_client || has_hopeful_candidate(view) {
+        Outlook::Progress
+    } else if view.traffic {
+        Outlook::PossibleNews
+    } else {
+        Outlook::Nothing
+    }
 }
 
 impl Extent {
@@ -324,7 +343,7 @@ impl Extent {
 
 /// A scene whose end is not known yet.
 struct Draft {
-    before: View,
+    before: DetailedView,
     memory: Memory,
     /// The number of the last event that it has seen.
     event_count: u64,
@@ -334,7 +353,7 @@ struct Draft {
 
 impl Draft {
     fn new(cluster: &Playground, memory: Memory) -> Draft {
-        let before = glance(cluster);
+        let before = story_view(cluster);
         Draft { event_count: before.event_count, before, memory, first_news: None }
     }
 
@@ -364,7 +383,7 @@ impl Draft {
             return None;
         }
         self.first_news.get_or_insert(cluster.steps());
-        Highlight::find(events, glance(cluster), &self.memory, telling)
+        Highlight::find(events, story_view(cluster), &self.memory, telling)
     }
 
     /// Ends the scene, and leaves the cluster, after `to` steps. The cue depends on all steps that the scene shows, so
@@ -376,7 +395,7 @@ impl Draft {
         if first < to {
             for step in first..=to {
                 cluster.seek(step)?;
-                shown.push(glance(cluster));
+                shown.push(story_view(cluster));
             }
         }
         let after = shown.last().unwrap_or(&self.before);
@@ -390,7 +409,7 @@ impl Draft {
 /// `shown` has a view before these steps and one after each, and the cluster is at the last. Without events, it tells
 /// how things stand.
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
-pub(crate) fn narrate(cluster: &Playground, shown: &[View], events: Vec<LoggedEvent>) -> Option<Narration> {
+pub(crate) fn narrate(cluster: &Playground, shown: &[DetailedView], events: Vec<LoggedEvent>) -> Option<Narration> {
     let before = shown.first()?;
     let after = shown.last()?;
     let highlight = Highlight::find(events, after.clone(), &Memory::new(before), Telling::Full);

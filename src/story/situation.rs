@@ -6,20 +6,20 @@ use std::cmp::Reverse;
 use super::saying::Saying;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
-use crate::playground::view::{NodeCard, View};
+use crate::playground::view::{DetailedView, NodeCard, View};
 use crate::protocol::Value;
-use crate::protocol::view::{NodeView, RoleMark};
+use crate::protocol::view::{NodeView, Quorum, RoleMark};
 use crate::quorum::majority;
 use crate::types::{ClientId, NodeId, NodeSet, Process, Time};
 
-/// Multi-Paxos reports no quorums in its views. It needs a majority of the nodes that have this role.
-const VOTING_ROLE: &str = "acceptor";
-
 /// A view with all that a story asks about. It has no messages, of which thousands can wait for a paused node, and it
 /// has the stores only if there is no log to compare instead.
-pub(crate) fn glance(cluster: &Playground) -> View {
-    let view = cluster.brief_view(None, ShownKeys::None);
-    if view.last_slot > 0 { view } else { cluster.view_without_messages(None) }
+pub(crate) fn story_view(cluster: &Playground) -> DetailedView {
+    let mut view = cluster.brief_view(None, ShownKeys::None);
+    if view.last_slot == 0 {
+        view = cluster.view_without_messages(None);
+    }
+    cluster.with_details(view)
 }
 
 pub(super) fn node_of(view: &View, id: NodeId) -> Option<&NodeView> {
@@ -34,24 +34,11 @@ pub(super) fn nodes_where(view: &View, test: impl Fn(&NodeCard) -> bool) -> Node
     view.nodes.iter().filter(|card| test(card)).map(|card| card.id).collect()
 }
 
-fn running(view: &View) -> impl Iterator<Item = &NodeCard> {
-    view.nodes.iter().filter(|card| card.up && !card.paused)
-}
-
-fn is_cut(view: &View, from: NodeId, to: NodeId) -> bool {
-    view.links.iter().any(|link| link.cut && (link.from, link.to) == (from.into(), to.into()))
-}
-
-/// The running nodes with which a node can exchange messages, and the node itself if it runs.
-pub(super) fn reached_by(view: &View, id: NodeId) -> NodeSet {
-    running(view).map(|card| card.id).filter(|other| !is_cut(view, id, *other) && !is_cut(view, *other, id)).collect()
-}
-
 /// The groups of nodes between which no message gets through, not even in one direction or by way of other nodes.
 pub(super) fn sides(view: &View) -> Vec<NodeSet> {
     let mut sides: Vec<NodeSet> = Vec::new();
     for id in view.nodes.iter().map(|card| card.id) {
-        let touches = |side: &NodeSet| side.iter().any(|other| !is_cut(view, id, other) || !is_cut(view, other, id));
+        let touches = |side: &NodeSet| side.iter().any(|other| !view.is_cut(id, other) || !view.is_cut(other, id));
         let joined = sides.iter().copied().filter(touches).fold(NodeSet::EMPTY.with(id), NodeSet::or);
         sides.retain(|side| !touches(side));
         sides.push(joined);
@@ -59,38 +46,18 @@ pub(super) fn sides(view: &View) -> Vec<NodeSet> {
     sides
 }
 
-/// The first of these quorums in which the supporters are no majority.
-pub(super) fn lacking_quorum(quorums: &[NodeSet], supporters: NodeSet) -> Option<NodeSet> {
-    quorums.iter().copied().find(|voters| voters.and(supporters).len() < majority(voters.len()))
-}
-
-fn voters_by_role(view: &View) -> Option<NodeSet> {
-    Some(nodes_where(view, |card| card.node.role == VOTING_ROLE)).filter(|voters| !voters.is_empty())
-}
-
-/// True for a node whose protocol counts no majorities.
-pub(super) fn reaches_majority(view: &View, id: NodeId) -> bool {
-    let reached = reached_by(view, id);
-    match voters_by_role(view) {
-        Some(voters) => lacking_quorum(&[voters], reached).is_none(),
-        None => node_of(view, id).is_none_or(|node| lacking_quorum(&node.quorums, reached).is_none()),
-    }
-}
-
-/// The leaders that have lost their majority while others have gone on to a later epoch. They only believe that they
-/// lead.
-pub(crate) fn overtaken_leaders(view: &View) -> NodeSet {
-    let latest = view.nodes.iter().filter_map(|card| epoch_of(&card.node)).max();
-    let is_behind = |card: &NodeCard| epoch_of(&card.node).is_some_and(|own| Some(own) < latest);
-    nodes_where(view, |card| card.is_leader() && is_behind(card) && !reaches_majority(view, card.id))
+/// The first of these groups in which the supporters are no majority. An injected bug that lowers the quorum does not
+/// change this: it decides whether a sentence may say "majority".
+pub(super) fn lacking_majority(groups: &[NodeSet], supporters: NodeSet) -> Option<NodeSet> {
+    groups.iter().copied().find(|voters| !Quorum::majority_of(*voters).is_met_by(supporters))
 }
 
 /// Whether the cluster can decide nothing until somebody repairs it.
-pub(super) fn is_stuck(view: &View) -> bool {
+pub(super) fn is_stuck(view: &DetailedView) -> bool {
     // A node that has just started knows no members, and so would seem to need nobody.
     let knows_members = |card: &NodeCard| !card.node.quorums.is_empty();
     let has_members = view.nodes.iter().any(knows_members);
-    !running(view).any(|card| (knows_members(card) || !has_members) && reaches_majority(view, card.id))
+    !view.running().any(|card| (knows_members(card) || !has_members) && view.reaches_quorum(card.id))
 }
 
 /// The first client that waits for an answer.
@@ -99,28 +66,28 @@ pub(super) fn waiting_client(view: &View) -> Option<ClientId> {
 }
 
 /// Whether a node tries to lead, and could succeed.
-pub(super) fn has_hopeful_candidate(view: &View) -> bool {
-    running(view).any(|card| card.node.mark == RoleMark::Seeking && reaches_majority(view, card.id))
+pub(super) fn has_hopeful_candidate(view: &DetailedView) -> bool {
+    view.running().any(|card| card.node.mark == RoleMark::Seeking && view.reaches_quorum(card.id))
 }
 
 /// Whether the nodes have only routine left: each timer has started again since then, all writes are on disk, and no
 /// leader has entries for a node that it reaches.
 pub(super) fn are_nodes_at_rest(view: &View, since: Time) -> bool {
-    running(view).all(|card| {
+    view.running().all(|card| {
         let mut behind = card.node.peers.iter().filter(|peer| card.is_leader() && peer.matched < card.node.last_slot);
         card.unflushed == 0
             && card.timers.iter().all(|timer| timer.started > since)
-            && !behind.any(|peer| reached_by(view, card.id).contains(peer.node))
+            && !behind.any(|peer| view.reached_by(card.id).contains(peer.node))
     })
 }
 
 /// How things stand. Of all that is true, it says what stands most in the way of a client.
-pub(super) fn situation(view: &View) -> Saying {
+pub(super) fn situation(view: &DetailedView) -> Saying {
     let client = waiting_client(view);
     let waiting = client.map(|id| Value::Process(Process::Client(id)));
-    let leader = running(view).filter(|card| card.is_leader()).min_by_key(|card| Reverse(epoch_of(&card.node)));
+    let leader = view.running().filter(|card| card.is_leader()).min_by_key(|card| Reverse(epoch_of(&card.node)));
     match (client, leader) {
-        _ if running(view).next().is_none() => Saying::new("none-runs").with_optional("client", waiting),
+        _ if view.running().next().is_none() => Saying::new("none-runs").with_optional("client", waiting),
         _ if is_stuck(view) => no_majority(view).with_optional("client", waiting).with("hasLeader", &leader.is_some()),
         (Some(client), _) => Saying::new("client-waits").about(client),
         (None, Some(leader)) => leadership(view, leader).about(leader.id),
@@ -128,12 +95,15 @@ pub(super) fn situation(view: &View) -> Saying {
     }
 }
 
-fn no_majority(view: &View) -> Saying {
+fn no_majority(view: &DetailedView) -> Saying {
     let all = nodes_where(view, |_| true);
-    let count = running(view).count() as u64;
+    let count = view.running().count() as u64;
     let needs_plain_majority =
-        running(view).all(|card| matches!(card.node.quorums[..], [voters] if voters.len() == all.len()));
-    let cause = if voters_by_role(view).is_some() {
+        view.running().all(|card| matches!(card.node.quorums[..], [voters] if voters.len() == all.len()));
+    // As in Multi-Paxos, where only acceptors vote: a node has a quorum, although it keeps no list of members.
+    let mut nodes = view.nodes.iter().zip(&view.details);
+    let votes_by_role = nodes.any(|(card, details)| card.node.quorums.is_empty() && !details.quorums.is_empty());
+    let cause = if votes_by_role {
         "role"
     } else if needs_plain_majority && count < majority(all.len()).into() {
         "count"
@@ -145,26 +115,26 @@ fn no_majority(view: &View) -> Saying {
 
 /// A protocol with neither logs nor quorums never has a leader, so what matters there is whether the stores agree.
 fn without_leader(view: &View) -> Saying {
-    if view.last_slot > 0 || running(view).any(|card| !card.node.quorums.is_empty()) {
+    if view.last_slot > 0 || view.running().any(|card| !card.node.quorums.is_empty()) {
         return Saying::new("nobody-leads");
     }
-    let are_equal = are_all_equal(running(view).map(|card| &card.node.store));
+    let are_equal = are_all_equal(view.running().map(|card| &card.node.store));
     Saying::new(if are_equal { "stores-equal" } else { "stores-differ" })
 }
 
 /// How the leader of the highest epoch stands: first against its rivals, then with its followers.
-fn leadership(view: &View, leader: &NodeCard) -> Saying {
+fn leadership(view: &DetailedView, leader: &NodeCard) -> Saying {
     let other_with =
-        |mark| running(view).find(|card| card.id != leader.id && card.node.mark == mark).map(|card| card.id);
+        |mark| view.running().find(|card| card.id != leader.id && card.node.mark == mark).map(|card| card.id);
     if let Some(old) = other_with(RoleMark::Crown) {
         return Saying::new("two-lead").with("old", &old);
     }
-    if !reaches_majority(view, leader.id) {
-        return Saying::new(if overtaken_leaders(view).contains(leader.id) { "believes" } else { "leads-minority" });
+    if !view.reaches_quorum(leader.id) {
+        return Saying::new(if view.overtaken_leaders().contains(leader.id) { "believes" } else { "leads-minority" });
     }
     match other_with(RoleMark::Seeking) {
         Some(seeker) => {
-            Saying::new("leads-despite").with("seeker", &seeker).with("isInVain", &!reaches_majority(view, seeker))
+            Saying::new("leads-despite").with("seeker", &seeker).with("isInVain", &!view.reaches_quorum(seeker))
         }
         None => following(view, leader),
     }
@@ -173,7 +143,7 @@ fn leadership(view: &View, leader: &NodeCard) -> Saying {
 /// Whom an undisputed leader reaches.
 fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Saying {
     let all = nodes_where(view, |_| true);
-    let reached = reached_by(view, *id);
+    let reached = view.reached_by(*id);
     if let [voters] = leader.quorums[..]
         && !voters.minus(reached).is_empty()
     {

@@ -1,99 +1,15 @@
-//! The exports of the release e15841b that have other names now, and the old names of fields in results.
+//! The exports of the release e15841b that have other names now.
 //!
 //! Nothing in this project may use them. `docs/upgrading.md` lists what could not be kept.
 
-use js_sys::{Array, Reflect};
 use wasm_bindgen::prelude::*;
 
-use super::{JsEntries, JsProtocols, Playground, plain, refuse, scenario, set};
-use crate::playground::ProtocolCard;
+use super::{JsEntries, Playground, refuse, scenario};
 
 #[wasm_bindgen(typescript_custom_section)]
 const OLD_TYPES: &'static str = include_str!("compat.d.ts");
 
 pub use super::{JsOptions as JsChoices, JsSavedBranches as JsSaved, JsScriptPosition as JsPlace};
-
-/// Where a field is in a result today, and its old name. A path goes through all elements of an array.
-type Fields = &'static [(&'static str, &'static str)];
-
-pub(super) const VIEW: Fields = &[
-    ("event_count", "told"),
-    ("timeline", "past"),
-    ("nodes.accepts_clients", "door"),
-    ("nodes.timers.started", "armed"),
-    ("violation.invariant", "property"),
-];
-pub(super) const CHECKS: Fields = &[("invariant", "property"), ("violation.invariant", "property")];
-pub(super) const METRICS: Fields = &[
-    ("interval", "every"),
-    ("leader_periods", "reigns"),
-    ("commit.p99", "most"),
-    ("answer.p99", "most"),
-    ("nodes.commit.p99", "most"),
-    ("nodes.answer.p99", "most"),
-    ("nodes.totals.lead_attempts", "tried"),
-    ("nodes.totals.lead_successes", "won"),
-    ("nodes.totals_over_time", "past"),
-    ("nodes.past.lead_attempts", "tried"),
-    ("nodes.past.lead_successes", "won"),
-];
-pub(super) const STRIP: Fields = &[("epochs", "stretches"), ("key_events", "marks")];
-pub(super) const BRANCHES: Fields = &[("manual_steps", "acts")];
-pub(super) const DIFFERENCE: Fields = &[("differences", "contrasts")];
-pub(super) const OPTIONS: Fields = &[("initial", "began"), ("default", "usual")];
-
-fn get(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or_default()
-}
-
-/// Sets the field `old` next to each field at `path`: to the same value, or to its old word if `words` has one.
-fn copy(value: &JsValue, path: &str, old: &str, words: Fields) {
-    if let Some(array) = value.dyn_ref::<Array>() {
-        array.iter().for_each(|element| copy(&element, path, old, words));
-    } else if value.is_object() {
-        match path.split_once('.') {
-            Some((name, rest)) => copy(&get(value, name), rest, old, words),
-            None => {
-                let field = get(value, path);
-                let word = words.iter().find(|(today, _)| field == *today);
-                set(value, old, &word.map_or(field, |(_, word)| (*word).into()));
-            }
-        }
-    }
-}
-
-/// A function that adds these old fields to a result.
-pub(super) fn with<T: AsRef<JsValue>>(fields: Fields) -> impl Fn(T) -> T {
-    move |result| {
-        add(result.as_ref(), fields);
-        result
-    }
-}
-
-fn add(result: &JsValue, fields: Fields) {
-    for (path, old) in fields {
-        copy(result, path, old, &[]);
-    }
-}
-
-/// The cards with their old fields.
-pub(super) fn protocol_cards(cards: &[ProtocolCard]) -> Result<JsProtocols, JsError> {
-    let result: Array = plain(cards)?;
-    for (card, object) in cards.iter().zip(result.iter()) {
-        set(&object, "here", &JsValue::TRUE);
-        // A second copy, because `names` has other words in it.
-        set(&object, "orders", &plain(card.words.admin_commands)?);
-    }
-    copy(&result, "orders.names", "names", &[("none", "nobody"), ("non_voter", "other")]);
-    let fields = &[
-        ("orders.leader_only", "led"),
-        ("lead_attempts", "bids"),
-        ("can_add_nodes", "grows"),
-        ("membership_labels", "standings"),
-    ];
-    add(&result, fields);
-    Ok(result.unchecked_into())
-}
 
 impl Playground {
     /// Seeks without a pause.
@@ -158,10 +74,6 @@ impl Playground {
     }
 }
 
-pub(super) const ANSWER: Fields = &[("chain.event_numbers", "told")];
-pub(super) const EXPLORE_OPTIONS: Fields =
-    &[("limits.max", "most"), ("invariants", "properties"), ("suggested_bounds", "suited"), ("suited.bounds", "reach")];
-
 #[cfg(feature = "all-protocols")]
 pub use workers::*;
 
@@ -170,27 +82,18 @@ pub use workers::*;
 mod workers {
     use wasm_bindgen::prelude::*;
 
-    use super::{Fields, add, copy};
+    use crate::wasm::old_fields::{add, copy};
     use crate::wasm::{Explorer, Fuzzer, JsEntries, JsSettings, check_linearizability, explore_options};
     pub use crate::wasm::{
         JsExploreConfig as JsReach, JsExploreOptions as JsExplorable, JsExploreStatus as JsOutlook,
         JsFuzzerStatus as JsStanding,
     };
 
-    pub(in crate::wasm) const FUZZER_STATUS: Fields = &[("found.invariant", "property")];
-    pub(in crate::wasm) const EXPLORE_STATUS: Fields =
-        &[("max_states", "most"), ("renamings", "namings"), ("found.invariant", "property")];
-
     #[wasm_bindgen]
     extern "C" {
         /// The result of `judge`.
         #[wasm_bindgen(typescript_type = "Judgement")]
         pub type JsJudgement;
-    }
-
-    /// Today's name of a setting of an exploration.
-    pub(in crate::wasm) fn explore_setting(name: &str) -> &str {
-        if name == "property" { "invariant" } else { name }
     }
 
     /// @deprecated Use `explore_options`.

@@ -15,6 +15,7 @@ mod files;
 #[cfg(feature = "histories")]
 mod history;
 mod limits;
+mod old_fields;
 mod outline;
 mod questions;
 mod scenes;
@@ -49,6 +50,7 @@ use wasm_bindgen::prelude::*;
 use crate::playground::past_steps::StepReader;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::LoggedEvent;
+use crate::playground::view::NodeDetails;
 use crate::playground::{self, Submission};
 use crate::protocol::{Refusal, Value, Values};
 use crate::scenario::{Entry, EntryError, ErrorLocation, ReplayCheck, Run, Scenario, SeekTarget};
@@ -121,6 +123,15 @@ fn refuse(why: impl std::fmt::Display) -> JsError {
 /// Sets a property of an object that Rust has made, which cannot fail.
 fn set(object: &JsValue, name: &str, value: &JsValue) {
     let _ = js_sys::Reflect::set(object, &name.into(), value);
+}
+
+/// Copies the fields of each node's details into its card.
+fn add_node_details(view: &JsValue, details: &[NodeDetails]) -> Result<(), JsError> {
+    let cards = js_sys::Reflect::get(view, &"nodes".into()).unwrap_or_default();
+    for (card, details) in cards.unchecked_into::<js_sys::Array>().iter().zip(details) {
+        js_sys::Object::assign(card.unchecked_ref(), &plain::<js_sys::Object>(details)?);
+    }
+    Ok(())
 }
 
 /// An `Error` with `kind` and `values`.
@@ -242,7 +253,7 @@ fn located_error(entries: &[Entry], why: EntryError) -> JsValue {
 /// None: the result has only plain data, which always converts to JavaScript.
 #[wasm_bindgen]
 pub fn protocols() -> Result<JsProtocols, JsError> {
-    compat::protocol_cards(&playground::protocols())
+    old_fields::protocol_cards(&playground::protocols())
 }
 
 /// A cluster in virtual time, with its past.
@@ -398,13 +409,14 @@ impl Playground {
         let from_slot = from_slot.map(micros).transpose()?.map(|span| span.0);
         let mut view = self.run.cluster().view(from_slot);
         limits::limit_messages(&mut view.messages);
-        let overtaken = crate::story::overtaken_leaders(&view);
-        let view: JsView = plain(&view)?;
-        set(&view, "overtaken", &plain(&overtaken)?);
+        let detailed = self.run.cluster().with_details(view);
+        let view: JsView = plain(&detailed.view)?;
+        add_node_details(&view, &detailed.details)?;
+        set(&view, "overtaken", &plain(&detailed.overtaken_leaders())?);
         set(&view, "rules", &plain(self.run.cluster().rules())?);
         set(&view, "refused", &plain(self.run.cluster().refused_slots())?);
         set(&view, "retries", &plain(&self.run.cluster().retries())?);
-        Ok(compat::with(compat::VIEW)(view))
+        Ok(old_fields::with(old_fields::VIEW)(view))
     }
 
     /// The options that can change while the cluster runs, with their current values. The step `set NAME VALUE` changes
@@ -414,7 +426,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn options(&self) -> Result<JsOptions, JsError> {
-        plain(&self.run.cluster().options()).map(compat::with(compat::OPTIONS))
+        plain(&self.run.cluster().options()).map(old_fields::with(old_fields::OPTIONS))
     }
 
     /// The metrics of all nodes up to the current moment.
@@ -423,7 +435,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn metrics(&self) -> Result<JsMetrics, JsError> {
-        plain(&self.run.cluster().metrics()).map(compat::with(compat::METRICS))
+        plain(&self.run.cluster().metrics()).map(old_fields::with(old_fields::METRICS))
     }
 
     /// The guarantees that are checked after every event, and whether they hold.
@@ -432,7 +444,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn checks(&self) -> Result<JsChecks, JsError> {
-        plain(&self.run.cluster().checks()).map(compat::with(compat::CHECKS))
+        plain(&self.run.cluster().checks()).map(old_fields::with(old_fields::CHECKS))
     }
 
     /// What these checks have left out.

@@ -28,7 +28,7 @@ extern "C" {
 impl Playground {
     /// The memory of the scene before, or else a fresh one. serde would need more code for this.
     fn memory(&self, memory: Option<JsMemory>) -> Result<Memory, JsError> {
-        let Some(memory) = memory else { return Ok(Memory::new(&story::glance(self.run.cluster()))) };
+        let Some(memory) = memory else { return Ok(Memory::new(&story::story_view(self.run.cluster()))) };
         let told = memory.told().iter().map(|topic| text(&topic)).collect();
         Ok(Memory { told, committed: micros(memory.committed())?.0, consequences: memory.consequences() })
     }

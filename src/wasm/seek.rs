@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::limits::{MAX_SPAN, check_run};
-use super::{JsView, Playground, compat, micros, plain, plain_events, refuse, set, text};
+use super::{JsView, Playground, micros, old_fields, plain, plain_events, refuse, set, text};
 use crate::scenario::{Run, SeekTarget};
 use crate::sim::Refused;
 use crate::types::Time;
@@ -161,7 +161,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn strip(&self, places: u32) -> Result<JsStrip, JsError> {
-        plain(&self.run.cluster().strip(places)).map(compat::with(compat::STRIP))
+        plain(&self.run.cluster().strip(places)).map(old_fields::with(old_fields::STRIP))
     }
 
     /// For the space-time diagram of the page; not a stable interface. The view after `from` steps of the current
@@ -198,7 +198,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn branches(&self) -> Result<JsBranches, JsError> {
-        plain(&self.run.cluster().branches()).map(compat::with(compat::BRANCHES))
+        plain(&self.run.cluster().branches()).map(old_fields::with(old_fields::BRANCHES))
     }
 
     /// Switches to another branch, at the same time or, if it is shorter, at its end.
@@ -234,6 +234,6 @@ impl Playground {
     ///
     /// If one of the branches does not exist.
     pub fn compare(&self, left: u32, right: u32) -> Result<JsDifference, JsError> {
-        plain(&self.run.cluster().compare(left, right).map_err(refuse)?).map(compat::with(compat::DIFFERENCE))
+        plain(&self.run.cluster().compare(left, right).map_err(refuse)?).map(old_fields::with(old_fields::DIFFERENCE))
     }
 }

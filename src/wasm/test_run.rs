@@ -2,7 +2,9 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{JsView, compat, plain, refuse, set};
+use super::{JsView, add_node_details, old_fields, plain, refuse, set};
+use crate::playground::view::{NodeCard, NodeDetails};
+use crate::protocol::view::Quorum;
 use crate::referee::{Record, show};
 
 #[wasm_bindgen]
@@ -15,16 +17,23 @@ extern "C" {
     pub type JsTestScene;
 }
 
-/// Adds the fields that a `View` has only in JavaScript. Messages tell nothing about them, so their lists are empty.
-fn with_whole_views(scene: JsTestScene) -> Result<JsTestScene, JsError> {
-    let views = js_sys::Reflect::get(&scene, &"views".into()).map_err(|_| refuse("The scene has no views."))?;
-    for view in js_sys::Array::from(&views) {
+/// Converts a scene, and adds the fields that a `View` has only in JavaScript.
+fn plain_scene(scene: &show::TestScene) -> Result<JsTestScene, JsError> {
+    let converted: JsTestScene = plain(scene)?;
+    let views = js_sys::Reflect::get(&converted, &"views".into()).map_err(|_| refuse("The scene has no views."))?;
+    for (view, object) in scene.views.iter().zip(js_sys::Array::from(&views)) {
+        let details = |card: &NodeCard| {
+            let quorums = card.node.quorums.iter().copied().map(Quorum::majority_of).collect();
+            NodeDetails::new(view, card.id, quorums)
+        };
+        add_node_details(&object, &view.nodes.iter().map(details).collect::<Vec<_>>())?;
+        // Messages tell nothing about these, so their lists are empty.
         for name in ["overtaken", "rules", "refused", "retries"] {
-            set(&view, name, &js_sys::Array::new());
+            set(&object, name, &js_sys::Array::new());
         }
-        compat::with(compat::VIEW)(view.unchecked_into::<JsView>());
+        old_fields::with(old_fields::VIEW)(object.unchecked_into::<JsView>());
     }
-    Ok(scene)
+    Ok(converted)
 }
 
 /// A saved run of `raft-playground test`, for the page; not a stable interface.
@@ -60,12 +69,12 @@ impl TestRun {
     ///
     /// If there is no such scene.
     pub fn scene(&self, finding: Option<usize>, index: usize) -> Result<JsTestScene, JsError> {
-        with_whole_views(plain(&self.0.scene(finding, index).ok_or_else(|| refuse("This run has no such scene."))?)?)
+        plain_scene(&self.0.scene(finding, index).ok_or_else(|| refuse("This run has no such scene."))?)
     }
 
     /// One step as a scene.
     pub fn moment(&self, step: usize) -> Result<JsTestScene, JsError> {
-        with_whole_views(plain(&self.0.moment(step))?)
+        plain_scene(&self.0.moment(step))
     }
 
     /// As `Playground.read_steps`.

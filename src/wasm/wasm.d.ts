@@ -586,6 +586,19 @@ export interface KeyReport {
 /** The type of an option's value. */
 export type Kind = 'switch' | 'number' | 'span' | 'spread' | 'share' | { 'word': Array<string> } | 'text';
 
+/** The meaning of a slot's text, a message's label or a client's answer. */
+export type LabelContent =
+  | { type: 'put'; key: string; value: string }
+  | { type: 'get'; key: string }
+  | { type: 'delete'; key: string }
+  | { type: 'noop' }
+  | { type: 'members'; old_voters: NodeSet; voters: NodeSet; learners: NodeSet }
+  | { type: 'entries'; count: number }
+  | { type: 'snapshot'; index: number }
+  | { type: 'value'; value: string }
+  | { type: 'key_exists'; key: string }
+  | { type: 'key_not_found'; key: string };
+
 /** What an event marks on the timeline. */
 export type Landmark = 'leader' | 'commit' | 'crash' | 'network' | 'violation';
 
@@ -899,6 +912,18 @@ export interface NodeCard {
   node: NodeView;
 }
 
+/** What JavaScript gets about a node in addition to its `NodeCard`, which is public and cannot get fields. */
+export interface NodeDetails {
+  /** A decision needs each of these. During a joint change there are two, the new voters first. */
+  quorums: Array<Quorum>;
+  /** Whether it can exchange messages with enough running voters of each quorum. True if it has no quorums. */
+  reaches_quorum: boolean;
+  /** Whether members can change. If so, a node that is neither a voter nor a learner is outside the cluster. */
+  lists_members: boolean;
+  /** The snapshot of which it has received only a part. */
+  incoming_snapshot?: SnapshotProgress;
+}
+
 /** A value of a node that differs between two branches. */
 export interface NodeDifference {
   /** The node. */
@@ -1123,6 +1148,14 @@ export interface ProtocolCard {
   membership_labels: Array<string>;
 }
 
+/** A group of voters, and how many of them must agree. */
+export interface Quorum {
+  /** The nodes whose answers count. */
+  voters: NodeSet;
+  /** A majority, unless an injected bug lowers it. */
+  needed: number;
+}
+
 /** One reason, in one or more sentences. */
 export interface Reason {
   /** The sentences. */
@@ -1216,6 +1249,8 @@ export interface ScriptLine {
   sentence?: string;
   /** What follows the text of a question: `now electable ?`. */
   condition?: string;
+  /** The invariant that it expects to be violated. */
+  expected_violation?: string;
   /** The parts of its step. */
   step?: StepParts;
 }
@@ -1270,6 +1305,16 @@ export interface Slot {
 
 /** The kind of content in a slot. */
 export type SlotKind = 'command' | 'members' | 'empty';
+
+/** A snapshot that is still arriving. */
+export interface SnapshotProgress {
+  /** The last slot that it contains. */
+  slot: number;
+  /** How many of its bytes have arrived. */
+  received: number;
+  /** Its size in bytes. */
+  total: number;
+}
 
 /** The snapshot that has replaced the first slots of a log. */
 export interface SnapshotView {
@@ -1597,6 +1642,30 @@ export interface RetriedSlot {
   epoch: number;
   first: number;
   is_skipped: boolean;
+}
+
+export interface NodeCard extends Partial<NodeDetails> {}
+
+export interface Slot {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+}
+
+export interface MessageCard {
+  /** What `label` stands for, for the page. */
+  content?: LabelContent;
+}
+
+export interface RunningRequest {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+}
+
+export interface AnsweredRequest {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+  /** What `answer` stands for, for the page. */
+  outcome?: LabelContent;
 }
 
 export interface View {

@@ -2,7 +2,7 @@
 // last report. src/server/watch.rs and src/server/cluster/relay.rs write it. Times are microseconds since 1970, by the
 // clock of the node. Unlike in the views from wasm, an absent value is null.
 
-import type { Message, NodeCard } from '../model/types.js';
+import type { Message, NodeCard, SnapshotProgress } from '../model/types.js';
 
 export type Reports = { nodes: NodeReport[] };
 
@@ -16,12 +16,14 @@ export type NodeReport = { id: string; address: string } & (
   | { state: 'refused'; detail: string }
 );
 
+export type WatchedNode = NodeCard['node'] & { incoming_snapshot?: SnapshotProgress | null };
+
 export type Report = {
   id: string;
   time: number;
   pid: number;
   /** With the last 12 entries, and with the store if it has at most 12 keys. Long keys and values end in `…`. */
-  node: NodeCard['node'];
+  node: WatchedNode;
   keys: number;
   /** What has happened since the last report. A node records only while it is asked at least every 3 s. */
   steps: Step[];
@@ -33,7 +35,7 @@ export type Step = {
   time: number;
   /** The ID of the message that has caused the step: `n1->n2#…`. Equal messages have equal IDs. */
   received: string | null;
-  sent: Pick<Message, 'id' | 'to' | 'kind' | 'shape' | 'reply' | 'sign' | 'epoch' | 'label'>[];
+  sent: Pick<Message, 'id' | 'to' | 'kind' | 'shape' | 'reply' | 'sign' | 'epoch' | 'label' | 'content'>[];
   /** The node after the step, without its store. Null if it is as after the step before. */
-  node: NodeCard['node'] | null;
+  node: WatchedNode | null;
 };

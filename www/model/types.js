@@ -36,6 +36,9 @@
 /** @typedef {import('../../src/wasm/wasm.js').Peer} Peer */
 /** @typedef {import('../../src/wasm/wasm.js').Slot} Slot */
 /** @typedef {import('../../src/wasm/wasm.js').Tally} Tally */
+/** @typedef {import('../../src/wasm/wasm.js').Quorum} Quorum */
+/** @typedef {import('../../src/wasm/wasm.js').LabelContent} LabelContent */
+/** @typedef {import('../../src/wasm/wasm.js').SnapshotProgress} SnapshotProgress */
 /** @typedef {import('../../src/wasm/wasm.js').RoleMark} RoleMark */
 /** @typedef {import('../../src/wasm/wasm.js').Shape} Shape */
 /** @typedef {import('../../src/wasm/wasm.js').LoggedEvent} EventLine */

@@ -79,12 +79,12 @@ impl<'a> Explainer<'a> {
     /// Whether the protocol speaks of elections and votes, as Raft does. [`Vocabulary::has_elections`] is wider: it
     /// holds for any protocol that reports attempts to lead.
     pub(super) fn has_votes(&self) -> bool {
-        self.words.lead_attempts == "elections"
+        self.run.elects_by_votes()
     }
 
     /// Whether the protocol decides each slot separately, as Multi-Paxos does, instead of committing a log prefix.
     pub(super) fn decides_slots_separately(&self) -> bool {
-        self.words.slots == "slots"
+        self.run.decides_slots_separately()
     }
 
     /// What a slot is called in a sentence: `entry`, or `slot` in Multi-Paxos.

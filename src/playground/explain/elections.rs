@@ -173,8 +173,7 @@ impl Explainer<'_> {
                 // A pre-vote asks only what a node would do, so its refusal is conditional in any mood.
                 let is_real_vote = values.get("pre") == Some(&Value::Bool(false));
                 let refuses = if mood == Mood::Indicative && is_real_vote { "refuses" } else { "would refuse" };
-                // The event reads `refuses to vote for n3: REASON`.
-                let (_, reason) = text.text.split_once(": ").unwrap_or_default();
+                let reason = refusal.description.sentence.write_reason(&|id| self.name(id.into()));
                 format!("{refuses} to vote for {node}: {reason}")
             }
             _ => match values.get("ballot").zip(values.get("promised")) {

@@ -17,6 +17,16 @@ pub trait ExplainSource {
     /// The terms of the protocol.
     fn words(&self) -> Vocabulary;
 
+    /// [`Protocol::ELECTS_BY_VOTES`].
+    fn elects_by_votes(&self) -> bool {
+        false
+    }
+
+    /// [`Protocol::DECIDES_SLOTS_SEPARATELY`].
+    fn decides_slots_separately(&self) -> bool {
+        false
+    }
+
     /// The state of the cluster. Shows the part of the logs that starts at `from_slot`, or else their ends.
     fn view(&self, from_slot: Option<u64>) -> View;
 
@@ -170,6 +180,14 @@ impl TriedElection {
 }
 
 impl<P: Protocol> ExplainSource for ObservedRun<P> {
+    fn elects_by_votes(&self) -> bool {
+        P::ELECTS_BY_VOTES
+    }
+
+    fn decides_slots_separately(&self) -> bool {
+        P::DECIDES_SLOTS_SEPARATELY
+    }
+
     fn words(&self) -> Vocabulary {
         P::VOCABULARY
     }

@@ -247,8 +247,11 @@ fn link_cards(links: &LinkTable) -> Vec<LinkCard> {
     let mut cards = Vec::new();
     for from in links.processes() {
         for to in links.processes() {
-            let exists = from != to && !matches!((from, to), (Process::Client(_), Process::Client(_)));
-            let Some(link) = exists.then(|| links.get(from, to)) else { continue };
+            let are_both_clients = matches!((from, to), (Process::Client(_), Process::Client(_)));
+            if from == to || are_both_clients {
+                continue;
+            }
+            let link = links.get(from, to);
             let rules = link.rules.unwrap_or(links.ordinary);
             if link.cut || rules != links.ordinary {
                 cards.push(LinkCard { from, to, cut: link.cut, words: link_properties(&rules) });

@@ -8,6 +8,9 @@
 //! only a window of each log.
 
 mod build;
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+mod details;
+mod serialize;
 mod timeline;
 mod transition;
 
@@ -21,6 +24,8 @@ use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 #[cfg(test)]
 pub(crate) use build::MESSAGE_CARDS;
 pub(crate) use build::{ShownMessages, retries};
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+pub(crate) use details::{DetailedView, NodeDetails, node_details};
 pub use timeline::TimelineStatus;
 
 pub use crate::playground::timeline::EventLine;
@@ -133,7 +138,7 @@ pub struct TimerCard {
 /// A message in flight.
 // Its `MessageView` is not flattened into it: serde passes flattened fields to JavaScript one by one with their names,
 // which is slow for hundreds of messages.
-#[derive(Clone, PartialEq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageCard {
     /// The name in steps: `n1->n3#17`.
@@ -212,7 +217,7 @@ pub struct ClientCard {
 }
 
 /// A request without an answer.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RunningRequest {
     /// Its sequence number among the requests of the client.
@@ -232,7 +237,7 @@ pub struct RunningRequest {
 }
 
 /// A request with its answer.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AnsweredRequest {
     /// Its sequence number among the requests of the client.

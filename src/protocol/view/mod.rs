@@ -7,9 +7,11 @@
 //! Types that derive `Serialize` and `ts_rs::TS` cross to JavaScript. A test writes their declarations to
 //! `src/wasm/wasm.d.ts`.
 
+mod content;
 mod event;
 mod vocabulary;
 
+pub(crate) use content::{LabelContent, entries_label, snapshot_label};
 #[doc(hidden)]
 pub(crate) use event::Description;
 pub use event::{AppliedRequest, LeadAttempt};
@@ -19,7 +21,9 @@ pub use vocabulary::{
 };
 
 use serde::Serialize;
+use serde::ser::{SerializeStruct, Serializer};
 
+use crate::quorum::majority;
 use crate::types::{NodeId, NodeSet, Term};
 
 /// The epoch of a node, a message or a slot: Raft's term, or a ballot. It only grows.
@@ -59,7 +63,7 @@ impl Fact {
 }
 
 /// One slot of a node's log.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Slot {
     /// Its position in the log, from 1.
@@ -75,6 +79,22 @@ pub struct Slot {
     /// Whether this content is what the cluster has committed in this slot, whether or not the node knows it.
     // `Protocol::observe` leaves it false, because only the view knows all nodes.
     pub committed: bool,
+}
+
+/// Adds `content`, for which this public type cannot get a field.
+impl Serialize for Slot {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Slot { index, epoch, kind, text, digest, committed } = self;
+        let mut slot = serializer.serialize_struct("Slot", 7)?;
+        slot.serialize_field("index", index)?;
+        slot.serialize_field("epoch", epoch)?;
+        slot.serialize_field("kind", kind)?;
+        slot.serialize_field("text", text)?;
+        slot.serialize_field("digest", digest)?;
+        slot.serialize_field("committed", committed)?;
+        slot.serialize_field("content", &LabelContent::read(text))?;
+        slot.end()
+    }
 }
 
 /// A slot with a request that an earlier slot of the same log has, too.
@@ -115,6 +135,43 @@ pub struct SnapshotView {
     pub epoch: Epoch,
     /// Its size in bytes.
     pub bytes: u64,
+}
+
+/// A snapshot that is still arriving.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct SnapshotProgress {
+    /// The last slot that it contains.
+    pub slot: u64,
+    /// How many of its bytes have arrived.
+    pub received: u64,
+    /// Its size in bytes.
+    pub total: u64,
+}
+
+/// A group of voters, and how many of them must agree.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Quorum {
+    /// The nodes whose answers count.
+    pub voters: NodeSet,
+    /// A majority, unless an injected bug lowers it.
+    pub needed: u32,
+}
+
+impl Quorum {
+    pub(crate) fn majority_of(voters: NodeSet) -> Quorum {
+        Quorum { voters, needed: majority(voters.len()) }
+    }
+
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    pub(crate) fn is_met_by(self, supporters: NodeSet) -> bool {
+        self.voters.and(supporters).len() >= self.needed
+    }
 }
 
 /// The votes that a candidate is counting.

@@ -55,7 +55,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::kv::{Request, ShownKeys};
-use crate::protocol::view::{NodeView, Vocabulary, Window};
+use crate::protocol::view::{NodeView, Quorum, Vocabulary, Window};
 use crate::protocol::{
     Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
     TimerName, Topic,
@@ -198,6 +198,7 @@ impl Protocol for MultiPaxos {
 
     const VOCABULARY: Vocabulary = view::VOCABULARY;
     const CATCH_PANICS: bool = false;
+    const DECIDES_SLOTS_SEPARATELY: bool = true;
 
     fn node_count(config: &Config) -> u8 {
         config.acceptors + config.leaders + config.replicas
@@ -299,6 +300,11 @@ impl Protocol for MultiPaxos {
 
     fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
         matches!(message, Message::Accept { request, .. } | Message::Commit { request, .. } if request.origin == Some(origin))
+    }
+
+    /// Leaders and replicas have no vote, but depend on the acceptors all the same.
+    fn required_quorums(config: &Config, _: &[NodeSet]) -> Vec<Quorum> {
+        vec![Quorum::majority_of(config.all(Kind::Acceptor).collect())]
     }
 
     fn observe(&self, config: &Config, window: Window) -> NodeView {

@@ -1,6 +1,6 @@
 //! The messages of Raft as users see them: their kind, their size and their fields.
 
-use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign};
+use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign, entries_label, snapshot_label};
 use crate::raft::{AppendEntries, AppendResult, Entry, Message, RequestVote};
 
 // The simulation encodes no messages. It assumes these sizes for their fields, in bytes.
@@ -106,9 +106,9 @@ fn label(message: &Message) -> String {
         Message::AppendEntries(append) => match &*append.entries {
             [] => String::new(),
             [one] => one.text(),
-            many => format!("{} entries", many.len()),
+            many => entries_label(many.len()),
         },
-        Message::InstallSnapshot(part) => format!("up to {}", part.base.index),
+        Message::InstallSnapshot(part) => snapshot_label(part.base.index),
         Message::TimeoutNow { .. } => "take over".to_string(),
         Message::Forward { request, .. } => request.command.to_string(),
         Message::ReadIndex { .. } => "read index?".to_string(),

@@ -2,7 +2,9 @@
 
 use crate::kv::{Command, Read, ShownKeys};
 use crate::protocol::listed;
-use crate::protocol::view::{Fact, NodeView, Peer, Retry, RoleMark, Slot, SlotKind, SnapshotView, Tally, Window};
+use crate::protocol::view::{
+    Fact, NodeView, Peer, Retry, RoleMark, Slot, SlotKind, SnapshotProgress, SnapshotView, Tally, Window,
+};
 use crate::raft::bugs::RaftBug;
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::{Candidate, Leader, Role};
@@ -48,10 +50,20 @@ impl Raft {
         }
     }
 
+    pub(in crate::raft) fn incoming_snapshot_view(&self) -> Option<SnapshotProgress> {
+        let incoming = self.incoming_snapshot.as_ref()?;
+        Some(SnapshotProgress { slot: incoming.index().0, received: incoming.received(), total: incoming.total() })
+    }
+
     /// The entries from `from` on that repeat the request of an earlier one among them.
     pub(in crate::raft) fn retries_from(&self, from: u64) -> Vec<Retry> {
-        // Each request with its first index, and whether one of its entries has left it in the client's session.
-        let mut seen: Vec<((ClientId, u64), u64, bool)> = Vec::new();
+        struct FirstEntry {
+            origin: (ClientId, u64),
+            slot: u64,
+            /// Whether this entry or a retry has left the request in the client's session.
+            is_in_session: bool,
+        }
+        let mut seen: Vec<FirstEntry> = Vec::new();
         let mut retries = Vec::new();
         for slot in from.max(self.log.base().index.0 + 1)..=self.log.last_index().0 {
             let Some(Entry { term, content: Content::Command { request, session }, .. }) = self.log.get(LogIndex(slot))
@@ -60,11 +72,12 @@ impl Raft {
             };
             let Some(origin) = request.origin else { continue };
             let has_session = session.is_some();
-            if let Some((_, first, is_known)) = seen.iter_mut().find(|(other, _, _)| *other == origin) {
-                retries.push(Retry { slot, epoch: term.0, first: *first, is_skipped: has_session && *is_known });
-                *is_known |= has_session;
+            if let Some(first) = seen.iter_mut().find(|first| first.origin == origin) {
+                let is_skipped = has_session && first.is_in_session;
+                retries.push(Retry { slot, epoch: term.0, first: first.slot, is_skipped });
+                first.is_in_session |= has_session;
             } else {
-                seen.push((origin, slot, has_session));
+                seen.push(FirstEntry { origin, slot, is_in_session: has_session });
             }
         }
         retries
@@ -137,17 +150,23 @@ impl Raft {
 
 impl Progress {
     fn view(&self, node: NodeId) -> Peer {
-        let (in_flight, bytes, snapshot) = match &self.state {
-            ProgressState::Probe { waiting } => {
-                (u64::from(waiting.is_some()), waiting.map_or(0, |sent| sent.bytes), None)
-            }
-            ProgressState::Replicate(window) => (window.len() as u64, window.bytes(), None),
-            ProgressState::Snapshot { snapshot, offset, .. } => (1, 0, Some((*offset, snapshot.data.len() as u64))),
+        let idle = Peer {
+            node,
+            next: self.next.0,
+            matched: self.matched.0,
+            state: self.state_name(),
+            in_flight: 0,
+            bytes: 0,
+            snapshot: None,
         };
-        let next = self.next.0;
-        let matched = self.matched.0;
-        let state = self.state_name();
-        Peer { node, next, matched, state, in_flight, bytes, snapshot }
+        match &self.state {
+            ProgressState::Probe { waiting: None } => idle,
+            ProgressState::Probe { waiting: Some(sent) } => Peer { in_flight: 1, bytes: sent.bytes, ..idle },
+            ProgressState::Replicate(window) => Peer { in_flight: window.len() as u64, bytes: window.bytes(), ..idle },
+            ProgressState::Snapshot { snapshot, offset, .. } => {
+                Peer { in_flight: 1, snapshot: Some((*offset, snapshot.data.len() as u64)), ..idle }
+            }
+        }
     }
 }
 
@@ -180,5 +199,25 @@ impl Entry {
         // Includes the client: two clients may send the same command.
         let digest = format!("{:016x}", self.digest());
         Slot { index, epoch: self.term.into(), kind, text, digest, committed: false }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::protocol::view::LabelContent;
+    use crate::raft::Members;
+    use crate::types::{NodeId, NodeSet};
+
+    #[test]
+    fn the_text_of_a_configuration_entry_is_read_back_whole() {
+        let nodes = |numbers: &[u8]| numbers.iter().copied().map(NodeId).collect::<NodeSet>();
+        let voters = nodes(&[1, 2, 4]);
+        for old_voters in [NodeSet::EMPTY, nodes(&[1, 2, 3])] {
+            for learners in [NodeSet::EMPTY, nodes(&[5]), nodes(&[5, 6])] {
+                let members = Members { voters, outgoing: old_voters, learners, ..Members::default() };
+                let text = format!("members {members}");
+                assert_eq!(LabelContent::read(&text), Some(LabelContent::Members { old_voters, voters, learners }));
+            }
+        }
     }
 }

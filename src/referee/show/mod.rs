@@ -27,7 +27,7 @@ use super::{Finding, Happening, Kind, Meaning, Record, Referee, Rule};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, excerpt};
 use inferred::Inferred;
-#[cfg(all(test, feature = "room"))]
+#[cfg(any(all(test, feature = "room"), target_arch = "wasm32"))]
 pub(crate) use scenes::TestScene;
 use words::TestMessage;
 

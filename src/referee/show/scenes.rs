@@ -18,7 +18,7 @@ const MAX_STEPS: usize = 40;
 pub(crate) struct TestScene {
     pub(super) sentence: String,
     /// One before the scene, and one after each step that it shows.
-    pub(super) views: Vec<View>,
+    pub(crate) views: Vec<View>,
     /// Those that leave, arrive or are lost in it.
     pub(super) messages: Vec<TestMessage>,
 }

@@ -219,7 +219,7 @@ fn a_scene_of_nine_writes_stays_small_however_long_the_logs_are() {
         let mut zlib = flate2::write::ZlibEncoder::new(Vec::new(), flate2::Compression::default());
         std::io::Write::write_all(&mut zlib, &room.scene_json()).expect("memory");
         let bytes = zlib.finish().expect("memory").len();
-        assert!(bytes < 8_000, "{bytes} bytes");
+        assert!(bytes < 9_000, "{bytes} bytes");
     }
 }
 

@@ -1,0 +1,94 @@
+//! Which votes each node needs, and whether it can get them. Stories, the stage and the Lab all take that from here, so
+//! that a caption and its picture cannot disagree.
+
+use std::ops::Deref;
+
+use serde::Serialize;
+
+use crate::playground::view::{NodeCard, View};
+use crate::protocol::Protocol;
+use crate::protocol::view::{Quorum, SnapshotProgress};
+use crate::sim::Cluster;
+use crate::types::{NodeId, NodeSet};
+
+/// What JavaScript gets about a node in addition to its [`NodeCard`], which is public and cannot get fields.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct NodeDetails {
+    /// A decision needs each of these. During a joint change there are two, the new voters first.
+    pub(crate) quorums: Vec<Quorum>,
+    /// Whether it can exchange messages with enough running voters of each quorum. True if it has no quorums.
+    pub(crate) reaches_quorum: bool,
+    /// Whether members can change. If so, a node that is neither a voter nor a learner is outside the cluster.
+    pub(crate) lists_members: bool,
+    /// The snapshot of which it has received only a part.
+    pub(crate) incoming_snapshot: Option<SnapshotProgress>,
+}
+
+impl NodeDetails {
+    pub(crate) fn new(view: &View, id: NodeId, quorums: Vec<Quorum>) -> NodeDetails {
+        // A paused node counts itself, since the question is what it will find when it resumes.
+        let supporters = view.reached_by(id).with(id);
+        let reaches_quorum = quorums.iter().all(|quorum| quorum.is_met_by(supporters));
+        NodeDetails { quorums, reaches_quorum, lists_members: false, incoming_snapshot: None }
+    }
+}
+
+/// The details of each node in a view of this cluster.
+pub(crate) fn node_details<P: Protocol>(cluster: &Cluster<P>, view: &View) -> Vec<NodeDetails> {
+    let details = |card: &NodeCard| {
+        let quorums = P::required_quorums(cluster.config_of(card.id), &card.node.quorums);
+        let incoming_snapshot = cluster.states()[card.id.index()].as_ref().and_then(P::snapshot_progress);
+        let lists_members = !P::VOCABULARY.membership_labels.is_empty();
+        NodeDetails { lists_members, incoming_snapshot, ..NodeDetails::new(view, card.id, quorums) }
+    };
+    view.nodes.iter().map(details).collect()
+}
+
+/// A view with the details of its nodes, in the same order.
+#[derive(Clone)]
+pub(crate) struct DetailedView {
+    pub(crate) view: View,
+    pub(crate) details: Vec<NodeDetails>,
+}
+
+impl DetailedView {
+    pub(crate) fn reaches_quorum(&self, id: NodeId) -> bool {
+        self.details.get(id.index()).is_none_or(|details| details.reaches_quorum)
+    }
+
+    /// The leaders that have lost their quorum while others have gone on to a later epoch. They only believe that they
+    /// lead.
+    pub(crate) fn overtaken_leaders(&self) -> NodeSet {
+        let epoch_of = |card: &NodeCard| card.node.epoch.as_ref().map(|epoch| epoch.number);
+        let latest = self.nodes.iter().filter_map(epoch_of).max();
+        let is_behind = |card: &NodeCard| epoch_of(card).is_some_and(|own| Some(own) < latest);
+        let is_overtaken = |card: &&NodeCard| card.is_leader() && is_behind(card) && !self.reaches_quorum(card.id);
+        self.nodes.iter().filter(is_overtaken).map(|card| card.id).collect()
+    }
+}
+
+impl Deref for DetailedView {
+    type Target = View;
+
+    fn deref(&self) -> &View {
+        &self.view
+    }
+}
+
+impl View {
+    /// The nodes that are up and not paused.
+    pub(crate) fn running(&self) -> impl Iterator<Item = &NodeCard> {
+        self.nodes.iter().filter(|card| card.up && !card.paused)
+    }
+
+    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.links.iter().any(|link| link.cut && link.from == from.into() && link.to == to.into())
+    }
+
+    /// The running nodes with which a node can exchange messages, and the node itself if it runs.
+    pub(crate) fn reached_by(&self, id: NodeId) -> NodeSet {
+        let is_connected = |other: &NodeId| !self.is_cut(id, *other) && !self.is_cut(*other, id);
+        self.running().map(|card| card.id).filter(is_connected).collect()
+    }
+}
