@@ -153,7 +153,7 @@ use show::{explain, options, vocabulary};
 use verify::invariants;
 
 use crate::kv::{Read, ShownKeys};
-use crate::protocol::view::{NodeView, Retry, SnapshotProgress, Vocabulary, Window};
+use crate::protocol::view::{NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window};
 use crate::protocol::{
     self, AdminCommand, After, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant,
     NodeChange, Protocol, ProtocolOption, StepContext, Topic,
@@ -278,6 +278,10 @@ impl Protocol for Raft {
             Message::ReadIndex { request, .. } | Message::ReadIndexReply { request, .. } => *request == origin,
             _ => false,
         }
+    }
+
+    fn required_quorums(config: &Config, groups: &[NodeSet]) -> Vec<Quorum> {
+        groups.iter().map(|voters| Quorum { voters: *voters, needed: config.quorum_size(*voters) }).collect()
     }
 
     fn snapshot_progress(&self) -> Option<SnapshotProgress> {

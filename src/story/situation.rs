@@ -146,6 +146,8 @@ fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Sayin
     let reached = view.reached_by(*id);
     if let [voters] = leader.quorums[..]
         && !voters.minus(reached).is_empty()
+        // With a lowered quorum, a leader can go on without a majority.
+        && Quorum::majority_of(voters).is_met_by(reached)
     {
         return Saying::new("leads-enough").with("count", &voters.and(reached).len()).with("of", &voters.len());
     }

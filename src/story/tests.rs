@@ -58,3 +58,16 @@ fn a_task_holds_time_if_its_solution_takes_two_steps_at_the_same_instant() {
     assert!(holds("solution\nwhen leader crash leader\ntimeout n4"));
     assert!(!holds("solution\ntimeout n3\nsettle\ntimeout n4\nwhen leader crash n3"));
 }
+
+#[test]
+fn a_cluster_with_a_lowered_quorum_is_not_said_to_be_stuck() {
+    let script = "timeout n1\nsettle\ncrash n3\ncrash n4";
+    let last_scene =
+        |settings| cut_consequences(&mut played(settings, script)).expect("a replay").pop().expect("a scene");
+
+    let correct = last_scene("num_nodes = 4");
+    assert_eq!((correct.narration.saying.kind, correct.ending), ("no-majority", Some(Ending::Stuck)));
+    // Two of four servers can commit, but the sentence must not call them a majority either.
+    let lowered = last_scene("num_nodes = 4\nbug = 'half_quorum'");
+    assert_eq!((lowered.narration.saying.kind, lowered.ending), ("leads-some", Some(Ending::Calm)));
+}
