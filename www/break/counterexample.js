@@ -1,5 +1,9 @@
 // A run that breaks a guarantee. Its scenario says which one, so that a link or a reload needs nothing else.
 //
+// A script cannot say that its run is a shipped one, or that it stops making progress, and the public `Scenario` can
+// get no field for that. So `RECORDED` and `stuckAt` mark the title and the story. Stored links contain both marks, so
+// they must not be reworded.
+//
 // Other guarantees can break on the way, and the last line of a script can go on after the damage. So the run is told
 // up to the scene in which its own guarantee breaks.
 
@@ -16,7 +20,6 @@ import { asClause, asSentence, brokenTitle, runTitle } from './words.js';
 /** @typedef {{ scenario: string, invariant: string, isRecorded?: boolean }} Counterexample */
 
 const LIVENESS = 'While a majority can communicate, a leader should be elected and answer clients.';
-const EXPECTED = 'expect violation ';
 /** Ends the title of a shipped run, so that nobody takes it for the find of a search. */
 const RECORDED = ' (recorded run)';
 
@@ -52,16 +55,17 @@ export const hasRecordedRun = ({ scenario }) => scenario.title.endsWith(RECORDED
  */
 export function scenarioOf(wasm, { scenario, invariant, isRecorded }, rules) {
   const { title = '', script = '' } = Object.fromEntries(wasm.scenario_entries(scenario));
+  const { lines } = wasm.read_outline(scenario);
   const changes = { title: (runTitle(rules) || brokenTitle(invariant)) + (isRecorded ? RECORDED : '') };
   if (invariant === 'liveness') {
     // The shrinker begins its title with what is wrong.
-    const story = stuckAt(wasm.read_outline(scenario).lines.length) + title.split(': liveness')[0];
+    const story = stuckAt(lines.length) + title.split(': liveness')[0];
     return editScenario(wasm, scenario, { ...changes, story });
   }
   // The shipped runs are meant to fail, so they expect nothing. A run in which the program itself fails has no
   // violation.
-  const isComplete = script.includes(EXPECTED) || invariant === 'assertion';
-  const complete = isComplete ? script : `${script.trimEnd()}\n${EXPECTED}${invariant}\n`;
+  const isComplete = lines.some((line) => line.expected_violation !== undefined) || invariant === 'assertion';
+  const complete = isComplete ? script : `${script.trimEnd()}\nexpect violation ${invariant}\n`;
   return editScenario(wasm, scenario, { ...changes, script: complete });
 }
 
@@ -80,8 +84,8 @@ export function verdictFinder(session) {
     const deadline = lines.slice(0, last + 1).reduce((latest, { at = 0 }) => Math.max(latest, at), 0);
     return () => (session.view.now >= deadline ? verdict : undefined);
   }
-  const { action } = lines[last];
-  return action.startsWith(EXPECTED) ? () => findViolation(session, action.slice(EXPECTED.length)) : undefined;
+  const invariant = lines[last].expected_violation;
+  return invariant === undefined ? undefined : () => findViolation(session, invariant);
 }
 
 /**

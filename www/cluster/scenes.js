@@ -61,13 +61,21 @@ function shownCards(all) {
  */
 function frameAt(all, flights) {
   const cards = shownCards(all);
-  const nodes = cards.map(({ id, state, node = UNKNOWN }) => ({ id, name: id, up: state === 'up', timers: [], node }));
+  const nodes = cards.map(({ id, state, node }) => ({
+    id,
+    name: id,
+    up: state === 'up',
+    timers: [],
+    node: node ?? UNKNOWN,
+    lists_members: true,
+    incoming_snapshot: node?.incoming_snapshot,
+  }));
   const committed = Math.max(0, ...cards.map(({ node }) => node?.committed ?? 0));
   const frame = frameOf(/** @type {any} */ ({ nodes, committed, links: [], clients: [], messages: [] }));
   const newestLeaderTerm = Math.max(...cards.filter(({ node }) => isLeader(node)).map(({ node }) => termOf(node)));
   for (const [at, node] of frame.nodes.entries()) {
     // A node that the page cannot reach may still hear its leader. Only a newer leader proves that a majority is lost.
-    node.isDeposed &&= termOf(cards[at].node) < newestLeaderTerm;
+    node.isDeposed = node.isUp && isLeader(cards[at].node) && termOf(cards[at].node) < newestLeaderTerm;
     node.role = ABSENT[cards[at].state] || node.role;
   }
   return { ...frame, cards, messages: flights.map(({ message }) => message) };

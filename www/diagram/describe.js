@@ -1,7 +1,8 @@
 // The times and the steps of the diagram in words.
 
 import { eventSentence } from '../model/captions.js';
-import { commandText, reword } from '../model/names.js';
+import { commandLabel } from '../model/commands.js';
+import { reword } from '../model/names.js';
 
 /** The weights of events, the most important first. */
 const WEIGHTS = ['key', 'story', 'detail'];
@@ -27,9 +28,9 @@ export function describeStep({ number, at, who, events, arrow }, nameOf, words, 
   /** @type {string[]} */
   const parts = [];
   if (arrow && !arrow.loss) {
-    const { from, to, kind, shape, label } = arrow.message;
+    const { from, to, kind, shape, label, content } = arrow.message;
     // What a client gets is in its own event.
-    const what = shape === 'tag' && label ? `“${commandText(label)}”` : kind;
+    const what = shape === 'tag' && label ? `“${commandLabel(content) ?? label}”` : kind;
     if (!main || !to.startsWith('c')) parts.push(words.receives(nameOf(to), what, nameOf(from)));
   }
   if (main && main.kind !== 'message-received')

@@ -1,8 +1,9 @@
 // The accessible names of nodes, messages, clients and links. They are also the tooltips.
 
+import { commandLabel, contentText } from './commands.js';
 import { formatCount } from './format.js';
 import { jointTallies } from './membership.js';
-import { clientName, commandText, routeLabel } from './names.js';
+import { clientName, routeLabel } from './names.js';
 import { displayName } from './selectors.js';
 
 /** @typedef {import('./types.js').View} View */
@@ -126,7 +127,7 @@ function entryLabel({ id, index }, view, vocabulary) {
   if (!slot) return '';
   const state = slot.committed ? 'committed' : 'not committed';
   const epoch = slot.epoch.text && `${vocabulary?.epoch ?? ''} ${slot.epoch.text}, `;
-  return `${id}: entry ${index}, ${commandText(slot.text)}, ${epoch}${state}`;
+  return `${id}: entry ${index}, ${contentText(slot)}, ${epoch}${state}`;
 }
 
 /**
@@ -206,7 +207,7 @@ function nodeFacts(card, vocabulary) {
  */
 export function messageLabel(message, vocabulary) {
   const parts = [`${message.kind} from ${clientName(message.from)} to ${clientName(message.to)}`];
-  if (message.label) parts.push(commandText(message.label));
+  if (message.label) parts.push(commandLabel(message.content) ?? message.label);
   if (message.sign) parts.push(message.sign === 'plus' ? 'yes' : 'no');
   if (message.epoch) parts.push(`${vocabulary?.epoch ?? ''} ${message.epoch.text}`.trim());
   if (copyNumber(message.id) > 0) parts.push('duplicate');
@@ -232,14 +233,14 @@ export function clientLabel(client) {
   const { running, last } = client;
   const parts = [clientName(client.id)];
   if (running) {
-    parts.push(`${commandText(running.text)}, ${running.to ? `sent to ${running.to}` : 'not sent yet'}`);
+    parts.push(`${contentText(running)}, ${running.to ? `sent to ${running.to}` : 'not sent yet'}`);
     if (running.attempts > 1) parts.push(`attempt ${running.attempts}`);
     if (running.busy) parts.push('rejected because the server is overloaded');
   } else {
     parts.push('no request');
   }
   if (client.queued > 0) parts.push(`${client.queued} more in the queue`);
-  if (last) parts.push(`last answer to ${commandText(last.text)}: ${last.answer}`);
+  if (last) parts.push(`last answer to ${contentText(last)}: ${last.answer}`);
   return parts.join(', ');
 }
 

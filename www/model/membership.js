@@ -6,7 +6,7 @@
 /** @typedef {import('./types.js').NodeCard} NodeCard */
 /** @typedef {import('./types.js').Tally} Tally */
 /** @typedef {Map<string, number>} Memberships for each node FULL_MEMBER, PASSIVE_MEMBER or NON_MEMBER */
-/** @typedef {{ ids: string[], needed: number }} MemberSet some nodes, and how many of them must agree */
+/** @typedef {import('./types.js').Quorum} Quorum */
 
 /** How a node takes part. These are indexes of `Vocabulary.membership_labels`. */
 export const FULL_MEMBER = 0;
@@ -70,10 +70,14 @@ export function changeOneByOneSteps(leader, now, wanted) {
 }
 
 /**
- * @param {string[]} ids
- * @returns {MemberSet}
+ * What a decision of a node needs, the new voters first. Real nodes report only their groups of voters, and have no
+ * injected bugs, so there it is a majority of each.
+ *
+ * @param {NodeCard} card
+ * @returns {Quorum[]}
  */
-const withMajority = (ids) => ({ ids, needed: Math.floor(ids.length / 2) + 1 });
+export const quorumsOf = ({ quorums, node }) =>
+  quorums ?? node.quorums.map((voters) => ({ voters, needed: Math.floor(voters.length / 2) + 1 }));
 
 /**
  * The node whose list of members counts: the leader, else a candidate, else the node that knows most.
@@ -94,13 +98,13 @@ export function findObserver(view) {
  * The two sets of members during a change.
  *
  * @param {View} view
- * @returns {{ observer: NodeCard, before: MemberSet, after: MemberSet } | undefined} undefined if no change is going on
+ * @returns {{ observer: NodeCard, before: Quorum, after: Quorum } | undefined} undefined if no change is going on
  */
 export function jointMembers(view) {
   const observer = findObserver(view);
   if (!observer || observer.node.quorums.length < 2) return undefined;
-  const [after, before] = observer.node.quorums;
-  return { observer, before: withMajority(before), after: withMajority(after) };
+  const [after, before] = quorumsOf(observer);
+  return { observer, before, after };
 }
 
 /**
@@ -149,28 +153,25 @@ export function jointTallies(card) {
   const isLeader = node.mark === 'crown';
   if (node.quorums.length < 2 || (!node.tally && !isLeader)) return [];
   const granted = node.tally?.granted ?? holdersOf(card, nextSlotToCommit(card));
-  const [after, before] = node.quorums;
-  return [before, after].map((ids) => ({
-    voters: ids,
-    granted: ids.filter((id) => granted.includes(id)),
-    refused: ids.filter((id) => node.tally?.refused.includes(id)),
-    needed: withMajority(ids).needed,
+  const [after, before] = quorumsOf(card);
+  return [before, after].map(({ voters, needed }) => ({
+    voters,
+    granted: voters.filter((id) => granted.includes(id)),
+    refused: voters.filter((id) => node.tally?.refused.includes(id)),
+    needed,
   }));
 }
 
 /**
- * A list of members in a few characters: `n1–n3 +n4` for `n1 n2 n3, learner n4`.
+ * A list of nodes in a few characters: `n1–n3 n5` for n1, n2, n3 and n5.
  *
- * @param {string} members
+ * @param {string[]} ids in order
  */
-export function abbreviateMembers(members) {
+export function abbreviateNodes(ids) {
+  if (ids.length === 0) return 'none';
   const number = (/** @type {string | undefined} */ id) => Number(id?.slice(1));
-  const lists = members.split(/, \w+ /).map((list) => {
-    const ids = list.split(' ');
-    const isInsideRange = (/** @type {number} */ at) =>
-      number(ids[at - 1]) + 1 === number(ids[at]) && number(ids[at]) + 1 === number(ids[at + 1]);
-    const shown = ids.map((id, at) => (isInsideRange(at) ? '–' : id));
-    return shown.join(' ').replace(/ –( –)* /g, '–');
-  });
-  return lists.join(' +');
+  const isInsideRange = (/** @type {number} */ at) =>
+    number(ids[at - 1]) + 1 === number(ids[at]) && number(ids[at]) + 1 === number(ids[at + 1]);
+  const shown = ids.map((id, at) => (isInsideRange(at) ? '–' : id));
+  return shown.join(' ').replace(/ –( –)* /g, '–');
 }

@@ -2,6 +2,8 @@
 //
 // The simulation keeps its own words, because programs read them. Keys and values are the user's, and never change.
 
+import { commandText } from './commands.js';
+
 /**
  * `c2` as `client 2`. Other names stay.
  *
@@ -16,14 +18,6 @@ export const clientName = (id) => id.replace(/^c(?=\d+$)/, 'client ');
  */
 export const routeLabel = (id) =>
   id.replace(/^(\w+)->(\w+)#.*/, (_, from, to) => `message from ${clientName(from)} to ${clientName(to)}`);
-
-/**
- * `put x 1` as `x=1`, and `get x` as `x=?`. Other texts stay.
- *
- * @param {string} command
- */
-export const commandText = (command) =>
-  command.replace(/^put (\S+) (.+)$/s, '$1=$2').replace(/^get (\S+)( by \w+)?$/, '$1=?$2');
 
 /**
  * Reads a request as the page writes it. The words of a script also work, for a key with `=` or the value `?`.

@@ -1,5 +1,7 @@
 // Answers about a view that several parts of the page need.
 
+import { keyOf } from './commands.js';
+import { quorumsOf } from './membership.js';
 import { clientName } from './names.js';
 
 /** @typedef {import('./types.js').View} View */
@@ -24,10 +26,12 @@ export function findLeader(view) {
  */
 export function lacksMajority({ nodes }) {
   const running = nodes.filter(({ up }) => up);
-  const isLost = (/** @type {string[]} */ ids) => running.filter(({ id }) => ids.includes(id)).length <= ids.length / 2;
+  if (running.length === 0) return true;
+  const isLost = (/** @type {import('./types.js').Quorum} */ { voters, needed }) =>
+    running.filter(({ id }) => voters.includes(id)).length < needed;
   // A node that has just started knows no members.
-  const members = running.map(({ node }) => node.quorums).filter((quorums) => quorums.length > 0);
-  return running.length === 0 || (members.length > 0 && members.every((quorums) => quorums.some(isLost)));
+  const known = running.map(quorumsOf).filter((quorums) => quorums.length > 0);
+  return known.length > 0 && known.every((quorums) => quorums.some(isLost));
 }
 
 /**
@@ -54,12 +58,18 @@ export const momentText = ({ now, due, steps }) => (due === now ? `${now}us#${st
  */
 export function findLastKey(view) {
   let latest = -1;
-  let text;
+  let key;
   for (const { running, last } of view.clients) {
-    if (running && running.since > latest) [latest, text] = [running.since, running.text];
-    if (last && last.at > latest) [latest, text] = [last.at, last.text];
+    if (running && running.since > latest) {
+      latest = running.since;
+      key = keyOf(running);
+    }
+    if (last && last.at > latest) {
+      latest = last.at;
+      key = keyOf(last);
+    }
   }
-  return text?.split(' ')[1];
+  return key;
 }
 
 /**
@@ -126,7 +136,7 @@ export function suggestWrite({ nodes, clients }, settings = {}) {
     );
     return { key: [...stored][0] ?? 'a', value: String(requests + 1) };
   }
-  const requested = clients.map(({ running }) => running?.text.split(' ')[1]);
+  const requested = clients.map(({ running }) => running && keyOf(running));
   const free = [...'abcdefghijklmnopqrstuvwxyz'].filter((key) => !stored.has(key) && !requested.includes(key));
   // Requests that still wait for their turn have probably taken the first free keys.
   const queued = clients.reduce((sum, client) => sum + (client.queued ?? 0), 0);

@@ -1,8 +1,9 @@
 // The prewritten caption of a recorded scene: the action, and what has come of it. Both are read from the views before
 // and after the scene, so the caption is true of the picture in which the scene ends.
 
+import { contentText } from '../model/commands.js';
 import { findLeader } from '../model/selectors.js';
-import { frameOf, requestText } from '../stage/frame.js';
+import { frameOf } from '../stage/frame.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
@@ -176,7 +177,7 @@ function describeChanges(before, after, { outcomes }) {
   // Of several entries that are committed, the caption names only the last one, and only if it is a write.
   if (after.committed > before.committed) {
     const entry = leader.node.slots.find(({ index }) => index === after.committed);
-    if (entry?.text.startsWith('put ')) changes.push(outcomes.commits(requestText(entry.text)));
+    if (entry?.content?.type === 'put') changes.push(outcomes.commits(contentText(entry)));
   }
   const caughtUp = idsWhere((old, card) => {
     const lackedCommittedEntries = old.node.last_slot < before.committed;

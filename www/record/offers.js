@@ -1,7 +1,7 @@
 // What the recorder offers at the end of a scene: actions as buttons, and questions in words.
 
+import { contentText } from '../model/commands.js';
 import { findLeader } from '../model/selectors.js';
-import { requestText } from '../stage/frame.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('./texts.js').Words} Words */
@@ -86,7 +86,7 @@ export function offerQuestions(view, { questions }) {
   const newest = slots.filter(({ index }) => index === view.last_slot);
   // The condition is about an index, so it fits the words only while no other entry competes for that index.
   const isAlone = newest.length > 0 && newest.every(({ digest }) => digest === newest[0].digest);
-  const entry = isAlone ? requestText(newest[0].text) : '';
+  const entry = isAlone ? contentText(newest[0]) : '';
   const candidates = view.nodes.filter(({ up, node }) => up && node.mark === 'seeking');
   const aboutNow = [
     { text: questions.electable, condition: 'now electable ?' },

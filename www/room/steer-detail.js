@@ -2,8 +2,9 @@
 // step.
 
 import { html, nothing, render } from 'lit-html';
+import { commandText } from '../model/commands.js';
 import { errorMessage, formatCount, formatDuration, formatMoment } from '../model/format.js';
-import { clientName, commandText, reword } from '../model/names.js';
+import { clientName, reword } from '../model/names.js';
 import { openDialog } from '../ui/dialog.js';
 import { isLocal } from '../ui/qr-image.js';
 import { saveFile } from '../ui/save-file.js';

@@ -4,8 +4,9 @@
 
 import { html, nothing } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
+import { commandText } from '../model/commands.js';
 import { formatCount } from '../model/format.js';
-import { clientName, commandText } from '../model/names.js';
+import { clientName } from '../model/names.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./protocol.d.ts').ClientSummary} Client */

@@ -2,8 +2,8 @@
 
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { commandText } from '../model/commands.js';
 import { epochClass } from '../model/epoch-colors.js';
-import { requestText } from '../stage/frame.js';
 import { teamTexts } from './texts/team.js';
 import { CHECKS, ruleTemplate, verdictOf } from './verdict.js';
 
@@ -121,7 +121,7 @@ const disc = (node, term, texts) =>
  */
 const entryTemplate = ({ term, text }, texts) =>
   html`<div class="team-entry ${epochClass({ number: term })}">
-    <b>${text === 'noop' ? 'no-op' : requestText(text)}</b> <span>${texts.term(term)}</span>
+    <b>${text === 'noop' ? 'no-op' : commandText(text)}</b> <span>${texts.term(term)}</span>
   </div>`;
 
 /**

@@ -3,7 +3,8 @@
 // A recording is a list of frames, one for each step of the simulation. It is plain JSON: a live run produces it, and a
 // file can contain it.
 
-import { abbreviateMembers, findObserver, markJoiningNodes } from '../model/membership.js';
+import { findObserver, markJoiningNodes, quorumsOf } from '../model/membership.js';
+import { wordsOf } from './frame-words.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
@@ -103,19 +104,19 @@ const MAX_WAITING = 4;
  * @returns {Frame}
  */
 export function frameOf(view) {
-  const cuts = view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`);
-  const cutSet = new Set(cuts);
+  const waitingClients = view.clients.filter(({ running }) => running).length;
   return {
     step: view.steps,
     time: view.now,
     timers: Object.fromEntries(view.nodes.flatMap(electionTimer)),
     committed: view.committed,
-    nodes: markJoiningNodes(view).map((card) => frameNode(card, view, cutSet)),
+    nodes: markJoiningNodes(view).map((card) => frameNode(card, view)),
     clients: view.clients.map(frameClient),
     messages: view.messages.map(frameMessage),
-    cuts,
+    cuts: view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`),
+    // A field that says nothing is left out, here and below, which keeps recordings small.
     ...(view.rules?.length && { rules: view.rules }),
-    ...(view.clients.filter(({ running }) => running).length > MAX_WAITING && { isCrowded: true }),
+    ...(waitingClients > MAX_WAITING && { isCrowded: true }),
   };
 }
 
@@ -131,22 +132,23 @@ function electionTimer({ id, up, timers, node }) {
 /**
  * @param {NodeCard} card
  * @param {View} view
- * @param {Set<string>} cuts
  * @returns {FrameNode}
  */
-function frameNode(card, view, cuts) {
+function frameNode(card, view) {
   const { id, name, up, paused, node } = card;
   const isLeader = up && node.mark === 'crown';
   const isOutside = !isLeader && !isMember(card, view);
+  // An outsider that has a log was a member once.
+  const wasRemoved = isOutside && node.mark === 'absent' && node.last_slot > 0;
   return {
     id,
     name,
-    role: isOutside && node.mark === 'absent' && node.last_slot > 0 ? 'removed' : node.role,
+    role: wasRemoved ? 'removed' : node.role,
     mark: node.mark,
     epoch: node.epoch,
     isUp: up,
     isPaused: paused,
-    isDeposed: isLeader && !canReachMajority(card, view, cuts),
+    isDeposed: isLeader && isDeposed(card, view),
     isBroken: isOffender(id, view),
     ...(isOutside && { isOutside }),
     counts: up ? countsOf(card) : [],
@@ -158,7 +160,7 @@ function frameNode(card, view, cuts) {
       ...(slot.committed && view.refused?.includes(slot.index) && { isRefused: true }),
       ...retryOf(slot, view),
     })),
-    ...snapshotsOf(node),
+    ...snapshotsOf(card),
     values: (node.store ?? []).map(([key, value]) => `${key}=${value}`).join(' '),
     ...(view.last_slot === 0 && storeAsEntries(node.store ?? [])),
   };
@@ -193,9 +195,9 @@ function retryOf({ index, epoch }, { retries }) {
  * @param {View} view
  */
 function isMember({ id }, view) {
-  const node = findObserver(view)?.node;
-  if (!node?.facts.some(({ name }) => name === 'members')) return true;
-  const members = [...node.quorums.flat(), ...node.learners];
+  const observer = findObserver(view);
+  if (!observer?.lists_members) return true;
+  const members = [...observer.node.quorums.flat(), ...observer.node.learners];
   return members.length === 0 || members.includes(id);
 }
 
@@ -203,45 +205,33 @@ function isMember({ id }, view) {
  * @param {NodeCard['node']['slots'][number]} slot
  * @returns {Entry}
  */
-export const frameEntry = ({ index, epoch, text, kind, digest, committed }) => ({
-  ...{ index, epoch, digest, isCommitted: committed },
-  ...wordsOf(kind === 'empty' ? 'noop' : text),
-});
-
-/**
- * @param {NodeCard['node']} node
- * @returns {Pick<FrameNode, 'snapshot' | 'incoming'>}
- */
-function snapshotsOf({ snapshot, first_slot: first, facts }) {
-  const arriving = facts.find(({ name }) => name === 'snapshot on its way');
-  const [index, received, total] = arriving?.value.match(/\d+/g)?.map(Number) ?? [];
-  const stone = { index: first - 1, text: `1–${snapshot?.slot}`, digest: `snapshot ${snapshot?.slot} ${first}` };
-  return {
-    ...(snapshot && first > 1 && { snapshot: { ...stone, epoch: snapshot.epoch, isCommitted: true } }),
-    ...(total > 0 && { incoming: { index, percent: Math.floor((100 * received) / total) } }),
-  };
+export function frameEntry({ index, epoch, text, content, kind, digest, committed }) {
+  const words = wordsOf(text, kind === 'empty' ? { type: 'noop' } : content);
+  return { index, epoch, digest, isCommitted: committed, ...words };
 }
 
 /**
- * The text of an entry or a message, with shorter wordings if it is long.
- *
- * @param {string} content
- * @returns {{ text: string, labels?: string[] }}
+ * @param {NodeCard} card
+ * @returns {Pick<FrameNode, 'snapshot' | 'incoming'>}
  */
-function wordsOf(content) {
-  const text = content === 'noop' ? 'no-op' : requestText(content);
-  const [, verb, rest] = /^(members|delete|up to) (.*)/.exec(text) ?? [];
-  if (verb === 'delete') return { text, labels: [text, `del ${rest}`, `−${rest}`] };
-  if (verb === 'up to') return { text, labels: [`1–${rest}`] };
-  if (!verb) return { text };
-  const [voters, learners] = rest.split(', ');
-  const [before, after] = voters.split(' -> ').map(abbreviateMembers);
-  if (after) {
-    const numbers = `${before}→${after}`.replaceAll('n', '').replaceAll(' ', ',');
-    return { text, labels: [`${before} → ${after}`, `${before}→${after}`, numbers, 'joint'] };
+function snapshotsOf({ node, incoming_snapshot: incoming }) {
+  const { snapshot, first_slot: first } = node;
+  /** @type {Pick<FrameNode, 'snapshot' | 'incoming'>} */
+  const result = {};
+  // A node can keep entries that its snapshot also covers. Only those that it has dropped are drawn as the snapshot.
+  if (snapshot && first > 1) {
+    result.snapshot = {
+      index: first - 1,
+      text: `1–${snapshot.slot}`,
+      digest: `snapshot ${snapshot.slot} ${first}`,
+      epoch: snapshot.epoch,
+      isCommitted: true,
+    };
   }
-  const labels = learners ? [`${before}, ${learners}`, learners] : [`voters ${before}`, before];
-  return { text, labels: [...labels, 'config', 'cfg'] };
+  if (incoming && incoming.total > 0) {
+    result.incoming = { index: incoming.slot, percent: Math.floor((100 * incoming.received) / incoming.total) };
+  }
+  return result;
 }
 
 /**
@@ -259,47 +249,17 @@ function storeAsEntries(store) {
 }
 
 /**
- * `put x 7` as `x=7`.
- *
- * @param {string} text
- */
-export function requestText(text) {
-  const [verb, key, value] = text.split(' ');
-  if (/^\d+ entries$/.test(text)) return `+${verb}`;
-  if (verb === 'put' && value !== undefined) return `${key}=${value}`;
-  if (verb === 'get' && key) return `${key}=?`;
-  return text;
-}
-
-/**
- * Whether a leader can exchange messages with a majority, and no other leader has a higher epoch.
+ * Whether a leader has lost its quorum, or another leader has a higher epoch.
  *
  * @param {NodeCard} leader
  * @param {View} view
- * @param {Set<string>} cuts
  */
-function canReachMajority(leader, view, cuts) {
+function isDeposed(leader, view) {
   const epoch = leader.node.epoch?.number ?? 0;
-  const isNewer = (/** @type {NodeCard} */ card) =>
-    card.up && card.node.mark === 'crown' && (card.node.epoch?.number ?? 0) > epoch;
-  if (view.nodes.some(isNewer)) return false;
-  const reaches = (/** @type {string} */ id) => {
-    const other = view.nodes.find((card) => card.id === id);
-    const isOpen = !cuts.has(`${leader.id}->${id}`) && !cuts.has(`${id}->${leader.id}`);
-    return id === leader.id || (other !== undefined && other.up && !other.paused && isOpen);
-  };
-  return leader.node.quorums.every((ids) => ids.filter(reaches).length >= quorumOf(leader.node, ids));
-}
-
-/**
- * How many of these voters a node needs: a majority, unless an injected bug lowers it.
- *
- * @param {NodeCard['node']} node
- * @param {string[]} voters
- */
-function quorumOf({ facts, quorums }, voters) {
-  const lowered = facts.find(({ name }) => name === 'quorum')?.value.match(/\d+(?= of)/g);
-  return Number(lowered?.[quorums.indexOf(voters)] ?? Math.floor(voters.length / 2) + 1);
+  const isNewerLeader = (/** @type {NodeCard} */ { up, node }) =>
+    up && node.mark === 'crown' && (node.epoch?.number ?? 0) > epoch;
+  // The page that watches real nodes cannot know who reaches whom, and leaves `reaches_quorum` out.
+  return leader.reaches_quorum === false || view.nodes.some(isNewerLeader);
 }
 
 /**
@@ -309,15 +269,16 @@ function quorumOf({ facts, quorums }, voters) {
  * @param {NodeCard} card
  * @returns {Count[]}
  */
-function countsOf({ id, node }) {
+function countsOf(card) {
+  const { id, node } = card;
   // The view has the new voters first.
-  const groups = [...node.quorums].reverse();
+  const groups = [...quorumsOf(card)].reverse();
   const countGroups = (/** @type {string[]} */ granted, /** @type {string[]} */ refused) =>
-    groups.map((ids) => ({
-      voters: ids,
-      granted: ids.filter((voter) => granted.includes(voter)),
-      refused: ids.filter((voter) => refused.includes(voter)),
-      needed: quorumOf(node, ids),
+    groups.map(({ voters, needed }) => ({
+      voters,
+      granted: voters.filter((voter) => granted.includes(voter)),
+      refused: voters.filter((voter) => refused.includes(voter)),
+      needed,
     }));
   if (node.mark === 'seeking' && node.tally) {
     const { voters, granted, refused, needed } = node.tally;
@@ -339,45 +300,30 @@ function countsOf({ id, node }) {
  */
 function frameClient({ id, running, last, leader }) {
   const to = running?.to ?? leader;
-  const [verb, key] = (running ?? last)?.text.split(' ') ?? [];
-  if (running) return { id, to, request: requestText(running.text), ...(verb === 'get' && { wanted: key }) };
-  if (!last) return { id, to };
-  const request = requestText(last.text);
-  if (last.ok) {
-    return {
-      id,
-      to,
-      request,
-      isOk: true,
-      answer: verb === 'get' ? `${key}=${last.answer.replaceAll('"', '')}` : request,
-    };
+  if (running) {
+    const request = wordsOf(running.text, running.content).text;
+    return { id, to, request, ...(running.content?.type === 'get' && { wanted: running.content.key }) };
   }
-  const failure = failureText(last.answer);
-  return { id, to, request, isOk: false, failure, answer: `${failure === 'not found' ? key : request} ${failure}` };
+  if (!last) return { id, to };
+  const { content, outcome } = last;
+  const request = wordsOf(last.text, content).text;
+  if (last.ok) {
+    const hasReadValue = content?.type === 'get' && outcome?.type === 'value';
+    return { id, to, request, isOk: true, answer: hasReadValue ? `${content.key}=${outcome.value}` : request };
+  }
+  const failure = wordsOf(last.answer, outcome).text;
+  const subject = outcome?.type === 'key_not_found' ? outcome.key : request;
+  return { id, to, request, isOk: false, failure, answer: `${subject} ${failure}` };
 }
-
-/**
- * The errors of the store in few words.
- *
- * @param {string} answer
- */
-const failureText = (answer) =>
-  answer.replace(/^key already exists: .*/, 'refused').replace(/^key not found: .*/, 'not found');
 
 /**
  * @param {Message} message
  * @returns {FrameMessage}
  */
 export function frameMessage(message) {
-  const { id, from, to, label, epoch, lost, held } = message;
-  return {
-    ...{ id, from, to },
-    kind: messageKind(message),
-    ...wordsOf(failureText(label)),
-    epoch,
-    isLost: lost !== undefined,
-    isHeld: held,
-  };
+  const { id, from, to, label, content, epoch, lost, held } = message;
+  const kind = messageKind(message);
+  return { id, from, to, kind, ...wordsOf(label, content), epoch, isLost: lost !== undefined, isHeld: held };
 }
 
 /**

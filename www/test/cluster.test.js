@@ -8,6 +8,7 @@ import { animate } from '../stage/animation.js';
 
 const MARKS = { leader: 'crown', follower: 'plain', candidate: 'seeking', 'pre-candidate': 'seeking' };
 const SHAPES = { ask: 'triangle', yes: 'triangle', ping: 'dot', entry: 'square', pass: 'tag', snapshot: 'block' };
+const PUT = { type: 'put', key: 'x', value: '7' };
 const IDS = ['n1', 'n2', 'n3'];
 
 function view(role, term, last = 1, committed = last, { members = IDS, snapshot } = {}) {
@@ -18,6 +19,7 @@ function view(role, term, last = 1, committed = last, { members = IDS, snapshot 
       epoch,
       kind: 'command',
       text: 'put x 7',
+      content: PUT,
       digest: last > 1 ? `${term}` : '',
       committed: committed === last,
     },
@@ -36,7 +38,8 @@ function watch(skews = {}) {
   const states = {};
   const message = (id) => {
     const [, to, kind] = /->(\w+)#([a-z]+)/.exec(id);
-    return { id, to, shape: SHAPES[kind], reply: kind === 'yes', label: kind === 'pass' ? 'put x 7' : '', epoch: null };
+    const label = kind === 'pass' ? { label: 'put x 7', content: PUT } : { label: '', content: null };
+    return { id, to, shape: SHAPES[kind], reply: kind === 'yes', ...label, epoch: null };
   };
   const poll = (steps = [], { gaps = false } = {}) => {
     const timeOf = (id, millis) => 1e9 + 1000 * (timeline.polls * 150 + millis + (skews[id] ?? 0));

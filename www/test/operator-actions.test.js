@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  abbreviateMembers,
+  abbreviateNodes,
   changeAllStep,
   changeOneByOneSteps,
   jointMembers,
@@ -130,8 +130,8 @@ test('members change all at once, or one by one with the leader last', () => {
 test('during a change two sets of members need a majority each', () => {
   const joint = jointMembers(samples.changing);
   assert.equal(joint?.observer.id, 'n1');
-  assert.deepEqual(joint?.before, { ids: ['n1', 'n2', 'n3'], needed: 2 });
-  assert.deepEqual(joint?.after, { ids: ['n3', 'n4', 'n5'], needed: 2 });
+  assert.deepEqual(joint?.before, { voters: ['n1', 'n2', 'n3'], needed: 2 });
+  assert.deepEqual(joint?.after, { voters: ['n3', 'n4', 'n5'], needed: 2 });
   assert.equal(jointMembers(settled), undefined);
 });
 
@@ -146,13 +146,13 @@ test('a new member that does not know it yet is joining', () => {
 });
 
 test('a list of members is abbreviated', () => {
-  for (const [text, short] of [
-    ['n1 n2 n3', 'n1–n3'],
-    ['n1 n2 n3 n4 n5, learner n6', 'n1–n5 +n6'],
-    ['n1 n2 n4, learners n5 n6 n7', 'n1 n2 n4 +n5–n7'],
-    ['none', 'none'],
+  for (const [ids, short] of [
+    [['n1', 'n2', 'n3'], 'n1–n3'],
+    [['n1', 'n2', 'n3', 'n4', 'n5'], 'n1–n5'],
+    [['n1', 'n2', 'n4', 'n5', 'n6'], 'n1 n2 n4–n6'],
+    [[], 'none'],
   ]) {
-    assert.equal(abbreviateMembers(text), short);
+    assert.equal(abbreviateNodes(ids), short);
   }
 });
 

@@ -196,9 +196,38 @@ export const quiet = view({
     message('n1->c2#2', { kind: 'ClientReply', shape: 'tag', reply: true, sign: 'plus', label: 'OK' }),
   ],
   clients: [
-    client('c1', { running: { seq: 2, text: 'put b val_8', to: 'n1', attempts: 1, since: 95 * MS, retry: 500 * MS } }),
-    client('c2', { last: { seq: 1, text: 'put a val_7', answer: 'OK', ok: true, at: 96 * MS } }),
-    client('c3', { last: { seq: 1, text: 'get q', answer: 'key not found: q', ok: false, at: 40 * MS } }),
+    client('c1', {
+      running: {
+        seq: 2,
+        text: 'put b val_8',
+        content: { type: 'put', key: 'b', value: 'val_8' },
+        to: 'n1',
+        attempts: 1,
+        since: 95 * MS,
+        retry: 500 * MS,
+      },
+    }),
+    client('c2', {
+      last: {
+        seq: 1,
+        text: 'put a val_7',
+        content: { type: 'put', key: 'a', value: 'val_7' },
+        answer: 'OK',
+        ok: true,
+        at: 96 * MS,
+      },
+    }),
+    client('c3', {
+      last: {
+        seq: 1,
+        text: 'get q',
+        content: { type: 'get', key: 'q' },
+        answer: 'key not found: q',
+        outcome: { type: 'key_not_found', key: 'q' },
+        ok: false,
+        at: 40 * MS,
+      },
+    }),
   ],
 });
 

@@ -242,7 +242,15 @@ test('a disk shows the number of writes in progress', () => {
 });
 
 test('a client shows that a busy node has rejected it', () => {
-  const running = { seq: 1, text: 'put a b', attempts: 2, since: 0, retry: 1, busy: true };
+  const running = {
+    seq: 1,
+    text: 'put a b',
+    content: { type: 'put', key: 'a', value: 'b' },
+    attempts: 2,
+    since: 0,
+    retry: 1,
+    busy: true,
+  };
   const scene = sceneOf(view({ nodes: [node('n1')], clients: [client('c1', { running })] }));
   assert.ok(textsOf(find(scene, 'client c1')).includes('server is busy'));
   assert.match(find(scene, 'client c1').label, /overloaded/);

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { animate } from '../stage/animation.js';
 import { groupsAfterDrop } from '../stage/drag.js';
-import { requestText } from '../stage/frame.js';
 import { groundLevel } from '../stage/ground.js';
 import { columnCenters, layoutStage } from '../stage/layout.js';
 import { drawPicture } from '../stage/picture.js';
@@ -87,10 +86,6 @@ test('1 to 9 columns fit side by side, whatever the partition', () => {
       assert.ok(centers.every((x, i) => i === 0 || x - centers[i - 1] >= layout.blockWidth));
     }
   }
-});
-
-test('a request is short', () => {
-  assert.deepEqual(['put x 7', 'get x', 'delete x'].map(requestText), ['x=7', 'x=?', 'delete x']);
 });
 
 test('a node that is dragged away from the others is cut off, and connected again when it is dragged back', () => {

@@ -5,6 +5,7 @@
 // `translated`. English is a part of the product's script, whereas a translation loads only for a reader of that
 // language. Since drawing cannot wait, whoever loads a product later also waits for its words, with `withTexts`.
 
+import { commandText } from '../model/commands.js';
 import { chooseLanguage } from './choose-language.js';
 import { glossary, texts } from './en/stage.js';
 
@@ -33,11 +34,12 @@ export const ENGLISH = { tag: 'en', texts, glossary, translate: (sentence) => se
  *
  * @param {string} text
  */
-export const plainText = (text, [open, close] = '“”') =>
-  text
-    .replace(/`put (\S+) ([^`\s]+)`/g, '$1=$2')
-    .replace(/`get ([^`\s]+)`/g, '$1=?')
-    .replace(/`([^`]*)`/g, `${open}$1${close}`);
+export function plainText(text, [open, close] = '“”') {
+  return text.replace(/`([^`]*)`/g, (_, code) => {
+    const command = commandText(code);
+    return command === code ? `${open}${code}${close}` : command;
+  });
+}
 
 /**
  * The language of the text around an element.

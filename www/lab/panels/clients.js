@@ -1,7 +1,8 @@
 // The clients with their requests, and the form for a new request.
 
 import { html, nothing, render } from 'lit-html';
-import { clientName, commandText, parseRequest } from '../../model/names.js';
+import { commandText, contentText } from '../../model/commands.js';
+import { clientName, parseRequest } from '../../model/names.js';
 import { displayName, findLastKey, suggestWrite } from '../../model/selectors.js';
 import { describeStore } from './store.js';
 
@@ -128,8 +129,8 @@ export class ClientsPanel {
     const state = running ? notes.filter(Boolean).join(', ') : 'nothing';
     return html`<tr>
       <th scope="row">${clientName(id)}</th>
-      <td>${running && commandText(running.text)} <span class="muted">${state}</span></td>
-      <td>${last ? html`${commandText(last.text)} → <b>${last.answer}</b>` : nothing}</td>
+      <td>${running && contentText(running)} <span class="muted">${state}</span></td>
+      <td>${last ? html`${contentText(last)} → <b>${last.answer}</b>` : nothing}</td>
     </tr>`;
   }
 

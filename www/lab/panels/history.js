@@ -5,8 +5,9 @@
 import { html, nothing, render, svg } from 'lit-html';
 import { WorkerJob } from '../../app/job.js';
 import { barClasses, barShapes, chartTemplate } from '../../diagram/request-bars.js';
+import { commandText } from '../../model/commands.js';
 import { formatMoment } from '../../model/format.js';
-import { clientName, commandText, reword } from '../../model/names.js';
+import { clientName, reword } from '../../model/names.js';
 import { PAGE_SIZE, describeVerdict, firstOnPage, layoutRequests, nowPosition } from '../../model/request-chart.js';
 import { withCode } from '../../ui/code.js';
 

@@ -1,10 +1,11 @@
 // The facts that the inspector shows about a server, a message, a link or a client.
 
 import { html, nothing } from 'lit-html';
+import { contentText } from '../../model/commands.js';
 import { epochClass } from '../../model/epoch-colors.js';
 import { formatCount, formatDuration, formatMoment } from '../../model/format.js';
 import { jointTallies, nextSlotToCommit } from '../../model/membership.js';
-import { clientName, commandText, reword } from '../../model/names.js';
+import { clientName, reword } from '../../model/names.js';
 import { displayName, nodeProblem, nodeProblems } from '../../model/selectors.js';
 
 /** @typedef {import('../../app/session.js').Session} Session */
@@ -52,11 +53,11 @@ export function describeClient({ id, running, last, leader, queued, answered }, 
     title: clientName(id),
     state: running ? 'waiting' : 'idle',
     facts: factList([
-      ['request', running && `${commandText(running.text)} (number ${running.seq})`],
+      ['request', running && `${contentText(running)} (number ${running.seq})`],
       ['sent to', running && (running.to ? displayName(view, running.to) : 'not sent yet')],
       ['attempts', running?.attempts],
       ['tries again at', running && formatMoment(running.retry)],
-      ['last answer', last && `${commandText(last.text)} → ${last.answer}`],
+      ['last answer', last && `${contentText(last)} → ${last.answer}`],
       ['believed leader', leader && displayName(view, leader)],
       ['queue', queued],
       ['answered', answered],

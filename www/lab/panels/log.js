@@ -3,9 +3,10 @@
 // The panel shows as many slots as fit, and follows the end until the user scrolls.
 
 import { html, nothing, render } from 'lit-html';
+import { contentText } from '../../model/commands.js';
 import { epochClass } from '../../model/epoch-colors.js';
-import { abbreviateMembers } from '../../model/membership.js';
-import { commandText, reword } from '../../model/names.js';
+import { abbreviateNodes } from '../../model/membership.js';
+import { reword } from '../../model/names.js';
 import {
   contradictionOf,
   findLeader,
@@ -213,10 +214,10 @@ export class LogPanel {
    * @param {boolean} differs
    * @param {string} contradiction
    */
-  #slotTitle(name, node, { index, text, epoch, committed }, differs, contradiction) {
+  #slotTitle(name, node, { index, text, content, epoch, committed }, differs, contradiction) {
     const { vocabulary } = this.#app.session;
     const parts = [
-      `${name}, ${vocabulary.slot} ${index}: ${commandText(text)}`,
+      `${name}, ${vocabulary.slot} ${index}: ${contentText({ text, content })}`,
       `${vocabulary.epoch} ${epoch.text}`,
       committed ? 'committed' : 'not committed',
       committed && index > node.committed && `but ${name} does not know it`,
@@ -348,12 +349,13 @@ function slotClasses(node, { index, committed }) {
  * @param {Slot} slot
  */
 function slotLines(slot) {
-  if (slot.kind !== 'members') return [frameEntry(slot).text];
-  const rest = slot.text.split(' ').slice(1);
-  const [before, after] = rest.join(' ').split(' -> ').map(abbreviateMembers);
-  if (after) return [before, `→ ${after}`];
-  const passive = before.indexOf(' +');
-  if (passive > 0) return [before.slice(0, passive), before.slice(passive + 1)];
-  const ids = before.split(' ');
+  const { content } = slot;
+  if (content?.type !== 'members') return [frameEntry(slot).text];
+  const voters = abbreviateNodes(content.voters);
+  const learners = content.learners.length > 0 ? `+${abbreviateNodes(content.learners)}` : '';
+  const isJoint = content.old_voters.length > 0;
+  if (isJoint) return [abbreviateNodes(content.old_voters), `→ ${voters} ${learners}`.trimEnd()];
+  if (learners) return [voters, learners];
+  const ids = voters.split(' ');
   return [ids.slice(0, 2).join(' '), ids.slice(2).join(' ')];
 }

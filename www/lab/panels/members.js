@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { FULL_MEMBER, changeAllStep, changeOneByOneSteps, membershipsOf } from '../../model/membership.js';
+import { FULL_MEMBER, changeAllStep, changeOneByOneSteps, membershipsOf, quorumsOf } from '../../model/membership.js';
 import { reword } from '../../model/names.js';
 import { startNodeAction } from '../../model/operator-actions.js';
 import { findLeader, nodeProblem } from '../../model/selectors.js';
@@ -170,11 +170,10 @@ export class MembersPanel {
    * @param {NodeCard | undefined} leader
    * @param {NodeCard} observer
    */
-  #changeInProgress(leader, { node }) {
-    const [after, before] = node.quorums;
-    const majority = (/** @type {string[]} */ ids) => `${Math.floor(ids.length / 2) + 1} of ${ids.join(' ')}`;
+  #changeInProgress(leader, observer) {
+    const [after, before] = quorumsOf(observer).map(({ voters, needed }) => `${needed} of ${voters.join(' ')}`);
     const command = this.#app.session.vocabulary.admin_commands.find(({ verb }) => verb === 'leave');
-    return html`<p><b>Change in progress:</b> ${majority(before)} and ${majority(after)} must agree.</p>
+    return html`<p><b>Change in progress:</b> ${before} and ${after} must agree.</p>
       <div class="row">
         <button
           type="button"

@@ -1,7 +1,7 @@
 // Which of the two stores a run has, and the way to the other one.
 
 import { html } from 'lit-html';
-import { commandText } from '../../model/names.js';
+import { commandLabel } from '../../model/commands.js';
 import { overwrites } from '../../model/selectors.js';
 
 /** @typedef {import('../../app/app.js').App} App */
@@ -41,6 +41,6 @@ export function describeRefusal(app) {
   // Only a write of the user needs this: random traffic is refused all the time, and a story explains itself.
   if (view.traffic || scriptPosition.next < scenario.lines.length) return undefined;
   const [newest] = view.clients.flatMap(({ last }) => last ?? []).sort((one, other) => other.at - one.at);
-  if (!newest?.answer.startsWith('key already exists')) return undefined;
-  return html`${commandText(newest.text)} was refused, because this store does not overwrite. ${switchButton(app)}`;
+  if (newest?.outcome?.type !== 'key_exists') return undefined;
+  return html`${commandLabel(newest.content)} was refused, because this store does not overwrite. ${switchButton(app)}`;
 }

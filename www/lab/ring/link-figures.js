@@ -43,7 +43,7 @@ export function memberSetFigures(view, layout) {
   const joint = jointMembers(view);
   if (!joint) return [];
   const outlines = /** @type {const} */ (['before', 'after']).map((when, i) => {
-    const { ids, needed } = joint[when];
+    const { voters: ids, needed } = joint[when];
     // One outline is wider, so that both are visible around the same nodes.
     const padding = round(layout.radius + RIM_WIDTH + (layout.isDense ? 5 : 12) + 9 * i);
     const path = outlinePath(
@@ -61,7 +61,7 @@ export function memberSetFigures(view, layout) {
     };
   });
   const { x, y } = ringCenter(layout.viewport);
-  const counts = [joint.before, joint.after].map(({ ids, needed }) => `${needed} of ${ids.length}`);
+  const counts = [joint.before, joint.after].map(({ voters, needed }) => `${needed} of ${voters.length}`);
   const isNarrow = layout.viewport.name === 'narrow';
   const legend = {
     key: 'member-set-legend',

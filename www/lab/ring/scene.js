@@ -2,11 +2,12 @@
 //
 // A scene changes with the view, the selection or the viewport. Between two events only the poses change.
 
+import { commandLabel, contentText } from '../../model/commands.js';
 import { epochClass } from '../../model/epoch-colors.js';
 import { truncate } from '../../model/format.js';
 import { clientLabel, copyNumber, messageLabel, nodeLabel, thingKey } from '../../model/labels.js';
 import { jointTallies } from '../../model/membership.js';
-import { clientName, commandText, reword } from '../../model/names.js';
+import { clientName, reword } from '../../model/names.js';
 import { cutDirections, findPartitions } from '../../model/partitions.js';
 import { contradictionOf, findLastKey } from '../../model/selectors.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
@@ -381,7 +382,7 @@ function clientFigure(client, layout, selected) {
   const face = {
     name: clientName(client.id),
     target: running?.to ? `→ ${running.to}` : '',
-    request: commandText((running ?? last)?.text ?? ''),
+    request: contentText(running ?? last ?? { text: '' }),
     isWaiting: running !== undefined,
     answer: answerText(client),
   };
@@ -434,7 +435,7 @@ function messageFigure(message, mark, vocabulary, selected) {
     label: messageLabel(message, vocabulary),
     x: 0,
     y: 0,
-    draw: () => drawMessage(mark, `${message.kind} ${commandText(message.label)}`.trim(), isLost),
+    draw: () => drawMessage(mark, `${message.kind} ${commandLabel(message.content) ?? message.label}`.trim(), isLost),
     content: mark.content,
   };
 }
