@@ -11,7 +11,7 @@ import {
   firstDifferentSteps,
 } from './branch-tree.js';
 import { formatMoment } from '../model/format.js';
-import { reword } from '../model/names.js';
+import { rewordValue } from '../model/names.js';
 import { displayName } from '../model/selectors.js';
 import { openDialog } from '../ui/dialog.js';
 
@@ -310,8 +310,8 @@ function differenceTemplate(difference, leftTitle, rightTitle, view) {
                     html`<tr>
                       <th scope="row">${displayName(view, node)}</th>
                       <td>${what}</td>
-                      <td>${reword(left)}</td>
-                      <td>${reword(right)}</td>
+                      <td>${rewordValue(left)}</td>
+                      <td>${rewordValue(right)}</td>
                     </tr>`,
                 )}
               </tbody>

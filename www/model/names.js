@@ -35,13 +35,13 @@ export function parseRequest(text) {
   return right === '?' ? { operation: 'get', key: left } : { operation: 'put', key: left, value: right };
 }
 
-/**
- * A command without backticks stands at the start or after a mark, and so differs from English such as “to get votes”.
- */
-const BARE = String.raw`(^|[:,] |\(|\bc\d+(?:'s)? )`;
+const COMMAND = String.raw`put \S+ \S+|(?:get|delete) \S+`;
 
 /** @param {string} text */
 const keep = (text) => text;
+
+/** @type {(text: string, ...parts: string[]) => string} */
+const withCommand = (_, before, command, after) => before + commandText(command) + after;
 
 /**
  * Parts of a text, and what becomes of each. The first that matches at a place wins, so no later one sees a key or a
@@ -55,10 +55,9 @@ const PARTS = [
   [/PUT "(\S+)" -> REJECTED \(key exists\)/, (_, key) => `a write → key already exists: ${key}`],
   [/GET "(\S+)" -> (NOT FOUND|"\S+")/, (_, key, found) => `${key}=? → ${found.replace(/^NOT FOUND/, 'not found')}`],
   [/DELETE "(\S+)" -> (OK|NOT FOUND)/, (_, key, end) => `delete ${key} → ${end === 'OK' ? end : 'not found'}`],
-  [
-    new RegExp(`${BARE}(put \\S+ \\S+|(?:get|delete) \\S+?(?=[:,.)]*(?: |$)))`),
-    (_, before, command) => before.replace(/c\d+/, clientName) + commandText(command),
-  ],
+  // The only two sentences with a command outside of backticks. Elsewhere, "get a majority" is English.
+  [new RegExp(`(is answered: )(${COMMAND})( →)`), withCommand],
+  [new RegExp(`(applies entry \\d+, )(${COMMAND})(: )`), withCommand],
   // Steps of scripts, values, answers of the store, and the IDs of messages.
   [/`[^`]*`|"[^"]*"|\S+=\S+|key (?:already exists|not found): \S+|\S+->\S+#\S+/, keep],
   [/\b(?:[Cc]lient )?(c\d+)\b/, (_, id) => clientName(id)],
@@ -79,3 +78,16 @@ export const reword = (text, userWords = []) =>
     const found = userWords.includes(part) ? undefined : WHOLE_PARTS.find(([pattern]) => pattern.test(part));
     return found ? part.replace(...found) : part;
   });
+
+/** A command that is a whole item of a list, perhaps with a remark: `put x 1 (term 1), get y`. */
+const LISTED_COMMAND = new RegExp(
+  `(^|[:,] |\\()(${COMMAND.replaceAll('\\S+', '\\S+?')})(?=$|[,)](?: |$)| \\(| of c\\d)`,
+  'g',
+);
+
+/**
+ * The same for a value that is no sentence, such as a field of a message. Its commands have no backticks.
+ *
+ * @param {string} value
+ */
+export const rewordValue = (value) => reword(value.replace(LISTED_COMMAND, '$1`$2`'));

@@ -4,7 +4,7 @@
 import { html, nothing, render } from 'lit-html';
 import { commandText } from '../model/commands.js';
 import { errorMessage, formatCount, formatDuration, formatMoment } from '../model/format.js';
-import { clientName, reword } from '../model/names.js';
+import { clientName, reword, rewordValue } from '../model/names.js';
 import { openDialog } from '../ui/dialog.js';
 import { isLocal } from '../ui/qr-image.js';
 import { saveFile } from '../ui/save-file.js';
@@ -189,7 +189,7 @@ export class Detail {
         'Messages',
         ['sent at', 'link', 'message', 'fate'],
         messages.map(({ at, from, to, text, fate }) =>
-          from ? [formatMoment(at), reword(`${from} → ${to}`), reword(text), fate] : ['', '', text, ''],
+          from ? [formatMoment(at), reword(`${from} → ${to}`), rewordValue(text), fate] : ['', '', text, ''],
         ),
       )}`;
   }

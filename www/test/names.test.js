@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Session } from '../app/session.js';
-import { menuHeading } from '../model/labels.js';
 import { commandText } from '../model/commands.js';
-import { parseRequest, reword } from '../model/names.js';
+import { menuHeading } from '../model/labels.js';
+import { parseRequest, reword, rewordValue } from '../model/names.js';
 import { phrases } from '../texts/de/phrases.js';
 import { translatePhrase } from '../texts/phrases.js';
 import { wasm } from './packages.js';
@@ -20,13 +20,30 @@ test('a sentence gets the names of the page', () => {
     ['applies entry 2: PUT "x" = "1" -> OK', 'applies entry 2: x=1 → OK'],
     ['slot 5: GET "y" -> NOT FOUND', 'slot 5: y=? → not found'],
     ['applies entry 3, get x: "1"', 'applies entry 3, x=?: "1"'],
-    ['put x 1 (term 1), delete y (term 2)', 'x=1 (term 1), delete y (term 2)'],
     ["c1's `get x` found nothing", "client 1's x=? found nothing"],
     ['sends `get x by lease` to n1', 'sends x=? by lease to n1'],
     ['Nodes elect a leader, and no node lies.', 'Servers elect a leader, and no server lies.'],
     ['n1 cannot get a majority', 'n1 cannot get a majority'],
   ]) {
     assert.equal(reword(text), expected);
+  }
+});
+
+test('English that begins like a command stays as it is', () => {
+  for (const text of ['n1 waits: get a majority first', 'n1 must wait, get votes', 'put it first (get help)']) {
+    assert.equal(reword(text), text);
+  }
+  assert.equal(rewordValue('get a majority first'), 'get a majority first');
+});
+
+test('the commands in a value get the names of the page', () => {
+  for (const [value, expected] of [
+    ['get x', 'x=?'],
+    ['put x 7, term 1', 'x=7, term 1'],
+    ['put x 1 (term 1), delete y (term 2)', 'x=1 (term 1), delete y (term 2)'],
+    ['request: put node c2', 'request: node=c2'],
+  ]) {
+    assert.equal(rewordValue(value), expected);
   }
 });
 

@@ -4,7 +4,7 @@
 import { html, nothing, render } from 'lit-html';
 import { capitalize, formatCount, formatMoment, readableName } from '../../model/format.js';
 import { guaranteeRows, guaranteeSummary } from '../model/guarantees.js';
-import { reword } from '../../model/names.js';
+import { reword, rewordValue } from '../../model/names.js';
 import { displayName } from '../../model/selectors.js';
 import { citation } from '../../rules/citation.js';
 import { withCode } from '../../ui/code.js';
@@ -96,7 +96,7 @@ export class GuaranteesPanel {
               html`<tr>
                 <th scope="row">${node ? displayName(view, node) : '–'}</th>
                 <td>${slot ?? '–'}</td>
-                <td>${withCode(reword(value))}</td>
+                <td>${withCode(rewordValue(value))}</td>
               </tr>`,
           )}
         </tbody>

@@ -5,7 +5,7 @@ import { contentText } from '../../model/commands.js';
 import { epochClass } from '../../model/epoch-colors.js';
 import { formatCount, formatDuration, formatMoment } from '../../model/format.js';
 import { jointTallies, nextSlotToCommit } from '../../model/membership.js';
-import { clientName, reword } from '../../model/names.js';
+import { clientName, rewordValue } from '../../model/names.js';
 import { displayName, nodeProblem, nodeProblems } from '../../model/selectors.js';
 
 /** @typedef {import('../../app/session.js').Session} Session */
@@ -37,7 +37,7 @@ const factList = (rows) =>
  * @param {Fact[]} facts
  * @returns {[string, string][]}
  */
-const factRows = (facts) => facts.map(({ name, value }) => [name, reword(value)]);
+const factRows = (facts) => facts.map(({ name, value }) => [name, rewordValue(value)]);
 
 /** @param {import('../../model/types.js').Epoch | undefined} epoch */
 export const epochBadge = (epoch) =>

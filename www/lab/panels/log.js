@@ -6,7 +6,7 @@ import { html, nothing, render } from 'lit-html';
 import { contentText } from '../../model/commands.js';
 import { epochClass } from '../../model/epoch-colors.js';
 import { abbreviateNodes } from '../../model/membership.js';
-import { reword } from '../../model/names.js';
+import { rewordValue } from '../../model/names.js';
 import {
   contradictionOf,
   findLeader,
@@ -181,7 +181,7 @@ export class LogPanel {
     if (!slot) {
       if (index < node.last_slot) classes.push('gap');
       const endsBefore = index === first && first > 1 && node.last_slot < first;
-      const title = contradiction ? `contradiction: ${reword(contradiction)}` : nothing;
+      const title = contradiction ? `contradiction: ${rewordValue(contradiction)}` : nothing;
       return html`<td class=${classes.filter(Boolean).join(' ')} title=${title}>
         ${endsBefore ? this.#logEnd(name, node.last_slot) : nothing}${markers}
       </td>`;
@@ -224,7 +224,7 @@ export class LogPanel {
       index <= node.applied && 'applied',
       isUnflushed(node, index) && 'not on disk yet',
       differs && 'differs from other servers',
-      contradiction && `contradiction: ${reword(contradiction)}`,
+      contradiction && `contradiction: ${rewordValue(contradiction)}`,
     ];
     return parts.filter(Boolean).join(', ');
   }

@@ -7,7 +7,7 @@ import { epochClass } from '../../model/epoch-colors.js';
 import { truncate } from '../../model/format.js';
 import { clientLabel, copyNumber, messageLabel, nodeLabel, thingKey } from '../../model/labels.js';
 import { jointTallies } from '../../model/membership.js';
-import { clientName, reword } from '../../model/names.js';
+import { clientName, rewordValue } from '../../model/names.js';
 import { cutDirections, findPartitions } from '../../model/partitions.js';
 import { contradictionOf, findLastKey } from '../../model/selectors.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
@@ -349,7 +349,7 @@ function nodeFigure(card, { isDeposed }, context) {
     key: thingKey(thing),
     thing,
     classes: classes.filter(Boolean).join(' '),
-    label: `${nodeLabel(card, vocabulary)}${contradiction && `; contradiction: ${reword(contradiction)}`}`,
+    label: `${nodeLabel(card, vocabulary)}${contradiction && `; contradiction: ${rewordValue(contradiction)}`}`,
     x: disc.x,
     y: disc.y,
     draw: () => drawNode(face, disc, layout.isDense),
