@@ -23,7 +23,8 @@ pub fn majority(count: u32) -> u32 {
 /// The highest value that a majority has reached. `reached` has one value for each voter; without voters the result is
 /// zero.
 ///
-/// In Raft this is the highest log entry that a leader may commit, if `reached` are the match indexes of the voters.
+/// In Raft, if `reached` are the match indexes of the voters, this is the highest log entry that a majority has. The
+/// leader may commit it only if the entry is from its current term (§5.4.2).
 pub fn reached_by_majority<T: Ord + Copy + Default>(reached: &[T]) -> T {
     reached_by(reached.len() / 2 + 1, reached)
 }

@@ -36,7 +36,8 @@ pub struct Config {
     pub withhold_votes: bool,
     /// Whether a leader that has not heard from a majority for an election timeout steps down (dissertation, §6.2).
     pub check_quorum: bool,
-    /// Whether the range of election timeouts grows with each failed election.
+    /// Whether the range of election timeouts grows with each election that a node starts, until it leads or hears from
+    /// a leader.
     pub growing_timeouts: bool,
     /// Election priorities; 0 for all other nodes. If two logs are equal, a node refuses candidates of lower priority.
     pub priority: SortedMap<NodeId, u64>,

@@ -82,8 +82,9 @@ impl Raft {
     fn start_election(&mut self, config: &Config, why: CampaignReason, out: Out<'_>) {
         self.term = self.term.next();
         self.vote = Some(self.id);
-        // The node counts its own vote only once this write is on disk, in `handle_flushed`. If it won earlier and then
-        // crashed, it would forget the vote and could help a second node win the same term.
+        // The node counts its own vote only once this write is on disk, in `handle_flushed`. Its requests wait for
+        // the same write, so this matters only for a sole voter, which would otherwise lead a term that a crash can
+        // make it forget.
         self.persist_term_and_vote(config, out);
         let leadership_transfer = matches!(why, CampaignReason::LeadershipTransfer(_));
         self.role = Role::Candidate(Candidate { leadership_transfer, ..Candidate::default() });
@@ -115,7 +116,7 @@ impl Raft {
             pre,
             leadership_transfer,
         };
-        // The request waits until the candidate's term and its own vote are on disk (Figure 2, "Persistent state").
+        // The request waits until the candidate's term and its own vote are on disk (dissertation, §3.8).
         let mut after = After::Everything;
         if config.has_bug(RaftBug::TermAndVoteApart) {
             after = After::Write(self.writes.term_and_vote);
@@ -134,8 +135,9 @@ impl Raft {
         self.request_votes(config, silent_voters, out);
     }
 
-    /// Counts a vote or a refusal, including the candidate's own vote, and ends the election if that decides it (§5.2).
-    /// Ignores duplicates and answers to earlier elections.
+    /// Counts a vote or a refusal, including the candidate's own vote, and ends the election if that decides it.
+    /// Ignores duplicates and answers of an earlier term, except refused pre-votes: those carry the voter's own term,
+    /// so an old one cannot be told from a current one.
     pub(super) fn count_vote(&mut self, config: &Config, vote: Vote, out: Out<'_>) {
         let Role::Candidate(candidate) = &mut self.role else { return };
         // A pre-vote promises nothing, so it must never count as a vote.

@@ -5,7 +5,7 @@
 //! - Adding or removing **one voter** is safe in one step, since any majority of the old voters overlaps with any
 //!   majority of the new ones (dissertation, Figure 4.3).
 //! - Any other change goes through a **joint configuration**. Until it ends, every decision needs a majority of the old
-//!   voters *and* a majority of the new ones (§4.3).
+//!   voters *and* a majority of the new ones (dissertation, §4.3).
 
 use std::fmt;
 

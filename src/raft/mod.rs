@@ -425,8 +425,8 @@ impl Raft {
         }
     }
 
-    /// Handles replies, pre-votes and the messages of the extensions. Drops replies of an earlier term: what they say
-    /// about the sender's log may no longer be true.
+    /// Handles replies, pre-votes and the messages of the extensions. Drops replies of an earlier term, since what
+    /// they say may no longer be true. The exception is a refused pre-vote, see [`Raft::count_vote`].
     fn handle_other_message(&mut self, config: &Config, from: NodeId, message: Message, out: Out<'_>) {
         match message {
             Message::RequestVote(request) => self.handle_pre_vote_request(config, from, &request, out),

@@ -32,7 +32,7 @@ pub enum Note {
     },
     /// So many voters have refused that it cannot win the election.
     ElectionLost {
-        /// The term of the election.
+        /// The term of the election. After a pre-vote, the term of the voter that refused last.
         term: Term,
         /// Whether it was a pre-vote.
         pre: bool,

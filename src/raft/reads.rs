@@ -3,12 +3,12 @@
 //! A leader must not answer from its own state at once: a newer leader may have committed more without its knowledge.
 //! Each kind of [`Read`] has its own way to rule that out:
 //!
-//! - **Index** (§6.4, ReadIndex): the leader notes its commit index and starts a round. Once a majority has answered,
-//!   it was still the leader when the read arrived, so that commit index is recent enough. Reads that arrive during a
-//!   round share the next one.
-//! - **Lease** (§6.4.1): followers withhold their votes for a while after they hear from the leader. So if a majority
-//!   has answered recently, no other node can have been elected, and the leader answers at once. This is safe only as
-//!   long as clocks drift less than the bound.
+//! - **Index** (dissertation, §6.4, ReadIndex): the leader notes its commit index and starts a round. Once a majority
+//!   has answered, it was still the leader when the read arrived, so that commit index is recent enough. Reads that
+//!   arrive during a round share the next one.
+//! - **Lease** (dissertation, §6.4.1): followers withhold their votes for a while after they hear from the leader. So
+//!   if a majority has answered recently, no other node can have been elected, and the leader answers at once. This is
+//!   safe only as long as clocks drift less than the bound.
 //! - **Follower**: the follower asks the leader for the read index, applies its log up to there and answers itself.
 //! - **Local**: any node answers at once. The result may be stale.
 //!

@@ -211,8 +211,8 @@ impl Raft {
             return out.note(Note::InvalidMessage { from, what: "rejects entries that were never sent" });
         }
 
-        // The hint skips all entries of conflicting terms at once (§5.3, last paragraphs). Without it, the leader goes
-        // back one entry per round trip.
+        // With a hint, the leader needs at most one round trip per conflicting term (§5.3, last paragraphs). Without
+        // it, the leader goes back one entry per round trip.
         let may_match = match hint {
             Some((index, term)) if config.hints => self.log.find_conflict_by_term(index, term),
             _ => LogIndex(prev.0.saturating_sub(1)),

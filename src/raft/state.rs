@@ -235,7 +235,7 @@ pub(super) struct IncomingSnapshot {
     pub data: Vec<u8>,
 }
 
-/// With `growing_timeouts`, how many failed elections in a row widen the range of election timeouts.
+/// With `growing_timeouts`, how many times at most the range of election timeouts is widened.
 const MAX_TIMEOUT_WIDENINGS: u8 = 7;
 
 /// The membership changes on a disk: the members at the end of the snapshot, or else the first members, and each change
@@ -320,8 +320,9 @@ impl Raft {
         out.persist(write);
     }
 
-    /// Writes term and vote. Both must be on disk before the node sends anything that depends on them (Figure 2). They
-    /// share one write, because a crash between two would leave the node in the new term without its vote.
+    /// Writes term and vote. Both must be on disk before the node sends anything that depends on them
+    /// (dissertation, §3.8). They share one write, so that no message can leave between the two: after a crash at that
+    /// point, the node would have forgotten a vote that others rely on, and could vote again in the same term.
     pub(super) fn persist_term_and_vote(&mut self, config: &Config, out: Out<'_>) {
         let write = Write::TermAndVote { term: self.term, vote: self.vote };
         if config.has_bug(RaftBug::TermAndVoteApart) && self.vote.is_some() {
@@ -412,8 +413,9 @@ impl Raft {
         }
     }
 
-    /// The range from which the next election timeout is drawn. With `growing_timeouts`, each failed election adds the
-    /// configured width to it once more, which makes another split vote less likely.
+    /// The range from which the next election timeout is drawn. With `growing_timeouts`, each election that this node
+    /// starts (see `election_attempts`) adds the configured width to it once more, which makes a split vote less
+    /// likely.
     pub(super) fn election_timeout(&self, config: &Config) -> Spread {
         let Spread { min, max } = config.election;
         let widenings = if config.growing_timeouts { self.election_attempts.min(MAX_TIMEOUT_WIDENINGS) } else { 0 };

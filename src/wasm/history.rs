@@ -62,7 +62,7 @@ impl JudgedHistory {
         // The menu is empty if there are too many keys.
         let first_key = keys.first().copied().or(self.file.operations.first().map(|request| &*request.key));
         let key = key.as_deref().or(blamed_key).or(first_key).unwrap_or_default();
-        // The check ends at the key that it blames, so the others have no verdict.
+        // A verdict that blames one key says nothing about the others.
         let is_judged = blamed_key.is_none() || blamed_key == Some(key);
         let conflict: &[usize] = match refusal {
             Some(refusal) if blamed_key == Some(key) => &refusal.conflict.requests,

@@ -49,8 +49,9 @@ impl Explorable for Raft {
         }
     }
 
-    /// Hashes all that does not depend on the names of the nodes. `vote`, and the parts of the role that name nodes,
-    /// are left to `fold_names`. `unflushed` is the number of this node's writes that are not on disk yet.
+    /// Hashes all but `vote`, the known leader, a candidate's answers and a leader's `progress`, which `fold_names`
+    /// renames. Other fields that name nodes, such as a leader's `transfer`, `removed` and `rejoined`, are hashed here
+    /// without renaming. `unflushed` is the number of this node's writes that are not on disk yet.
     fn fold_node(&self, unflushed: u64, hasher: &mut StableHasher) {
         (self.term, &self.log, &self.snapshot, &self.membership).hash(hasher);
         (self.flushed, self.commit, self.applied).hash(hasher);
