@@ -39,11 +39,17 @@ impl Raft {
             ));
         }
 
-        // Either of these shows that the latest entry is itself a cancellation.
         let previous = self.membership.previous().copied().unwrap_or_default();
-        let returns_to_old_voters = previous.is_joint() && previous.outgoing == members.voters;
+        let has_old_voters = previous.is_joint() && previous.outgoing == members.voters;
         let follows_uncommitted_change = self.membership.count_after(self.commit) > 1;
-        if returns_to_old_voters || follows_uncommitted_change {
+        // The entry that ends a joint configuration also has the old voters if only learners changed. This case is
+        // like `change-agreed` below, but keeps its kind, since a stored script may expect it (`docs/kinds.md`).
+        let ends_change_of_learners = has_old_voters && *members == previous.after_joint();
+        if ends_change_of_learners && !follows_uncommitted_change {
+            return Err(refusal!("already-cancelling"(), "both sides have agreed to the change already"));
+        }
+        // Otherwise, either of these shows that the latest entry is itself a cancellation.
+        if has_old_voters || follows_uncommitted_change {
             return Err(refusal!("already-cancelling"(), "the change is being cancelled already"));
         }
         // The latest entry only ends a joint configuration that is committed, so it is too late to go back.

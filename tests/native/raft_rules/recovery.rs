@@ -52,6 +52,23 @@ fn a_change_that_is_committed_or_of_an_earlier_leader_cannot_be_cancelled() {
 }
 
 #[test]
+fn leaving_a_joint_change_of_learners_is_not_called_a_cancellation() {
+    let mut node = leader_of_three();
+    node.execute(change_members(&[1, 2, 3], &[4], true));
+    node.acknowledge(&[2], 4);
+    node.execute(AdminCommand::Leave);
+    assert_eq!(node.refusal(CANCEL), "both sides have agreed to the change already");
+
+    // A real cancellation is still called one, even if the joint entry before it commits first.
+    let mut node = leader_of_three();
+    node.execute(change_members(&[1, 2, 3], &[4], true));
+    node.execute(CANCEL);
+    node.acknowledge(&[2], 4);
+    assert_eq!(node.committed(), 4);
+    assert_eq!(node.refusal(CANCEL), "the change is being cancelled already");
+}
+
+#[test]
 fn a_forced_new_cluster_has_one_member_which_sends_no_messages_to_the_others() {
     let mut follower = voter(4, None, "112");
     let effects = follower.execute(FORCE);
