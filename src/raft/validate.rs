@@ -36,16 +36,22 @@ impl Raft {
 }
 
 /// Whether a leader of `leader_term` could have these entries in its log, after one with `prev_index` and `prev_term`.
+///
+/// If not, the node drops the message without a reply, before it can adopt the sender's term or reset its election
+/// timer. Whether the node's own log has the previous entry is a separate question, left to the consistency check.
 fn are_entries_valid(prev_index: LogIndex, prev_term: Term, entries: &[Entry], leader_term: Term) -> bool {
     // Index zero stands for the empty beginning of a log, which has term zero.
     let has_term_before_log = prev_index == LogIndex::ZERO && prev_term != Term::default();
-    if prev_index.0 > LIMIT || has_term_before_log {
+    let index_may_overflow = prev_index.0 > LIMIT;
+    if index_may_overflow || has_term_before_log {
         return false;
     }
     // Terms never decrease along a log. `Log::find_conflict_by_term` relies on that.
     let mut last_term = prev_term;
     for entry in entries {
-        if entry.term < last_term || entry.term.0 == 0 || !is_content_valid(entry) {
+        // Term zero has no leader, so no entry is created in it.
+        let has_valid_term = entry.term >= last_term && entry.term.0 != 0;
+        if !has_valid_term || !has_valid_members_and_times(entry) {
             return false;
         }
         last_term = entry.term;
@@ -53,7 +59,7 @@ fn are_entries_valid(prev_index: LogIndex, prev_term: Term, entries: &[Entry], l
     last_term <= leader_term
 }
 
-fn is_content_valid(entry: &Entry) -> bool {
+fn has_valid_members_and_times(entry: &Entry) -> bool {
     let is_valid = match &entry.content {
         Content::Members(members) => members.is_valid(),
         Content::Command { session, .. } => session.is_none_or(|timeout| timeout.0 <= LIMIT),

@@ -59,6 +59,9 @@ impl CommitBounds {
     }
 
     /// Raises the bounds, because a correct leader may now commit its log up to `entry`.
+    ///
+    /// The bound on the index is for checking `leaderCommit`. An answer to a write names no index, so it is checked by
+    /// time instead: some committable entry must have first appeared in an AppendEntries after the write was sent.
     pub(super) fn allow_commit_of(&mut self, entry: Position, event_index: usize) {
         self.max_commit_index = self.max_commit_index.max(entry.index);
         self.newest_committable_event = self.newest_committable_event.max(self.first_appearance(entry, event_index));

@@ -63,6 +63,9 @@ impl Referee {
 
     /// Credits the leader of `stored.term` with knowing that `follower` has stored that much of its log, as message
     /// `id` may have told it. Then raises the bounds on what is committed as far as that leader could go.
+    ///
+    /// [`Referee::check_commit`] accuses a program that commits beyond these bounds, so they must allow every commit
+    /// that is safe.
     pub(super) fn on_acknowledgment_received(&mut self, id: u64, follower: usize, stored: StoredPrefix) {
         let term = stored.term;
         let Some(won) = self.leader_terms.by_term.get_mut(&term) else { return };
@@ -75,6 +78,7 @@ impl Referee {
         // its term (§5.4.2).
         let own_entry_on_majority = self.last_entry_known_on(self.majority(), term).filter(|entry| entry.term == term);
         let entry_on_all_nodes = self.last_entry_known_on(self.names.len(), term);
+        // Both are in this leader's log, so the greater one is the later entry. `None` is less than any entry.
         if let Some(committable) = own_entry_on_majority.max(entry_on_all_nodes) {
             self.commits.allow_commit_of(committable, self.event_index);
         }

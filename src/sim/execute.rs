@@ -155,7 +155,10 @@ impl<P: Protocol> Cluster<P> {
         let not_running = || refusal!("timer-not-running"(node, timer = name), "{node} has no {timer} timer running");
         let index = P::Timer::find(name).ok_or_else(not_running)?;
         let running = self.hosts[node.index()].timers.disarm(index).ok_or_else(not_running)?;
-        self.emit(SimEvent::TimerFired { node, timer: name, forced: running.due > self.now });
+        let is_early = running.due > self.now;
+        // `handle` reports only how the node reacts. This event is how traces, the diagram and the explanations learn
+        // that a timeout was the cause. The simulation itself does not depend on it.
+        self.emit(SimEvent::TimerFired { node, timer: name, forced: is_early });
         self.handle(node, Input::Timeout(P::Timer::ALL[index]));
         Ok(())
     }

@@ -42,7 +42,7 @@ pub struct Network<M> {
 /// The result of [`Network::send`].
 pub(super) struct SentMessage {
     pub(super) id: MessageId,
-    /// Where the message is stored, for [`Network::flight_in`].
+    /// Where the original is stored. It only spares [`Network::flight_in`] a search.
     pub(super) slot: Slot,
     /// The ID of the copy, if the network has duplicated the message.
     pub(super) copy: Option<MessageId>,
@@ -59,15 +59,18 @@ impl<M: Clone + Eq> Network<M> {
     }
 
     /// Puts a message in flight. Whether and when it arrives is decided now, and separately for its copy if it has one.
+    ///
+    /// The caller has nothing to schedule: `flights` is ordered by time, and [`Network::next`] tells what is due.
     pub(super) fn send(&mut self, rng: Rng, now: Time, from: Process, to: Process, payload: Payload<M>) -> SentMessage {
         let mut link = self.links.open(from, to);
         let (id, copy) = link.next_id(rng);
-        let copied = copy.map(|copy| (copy, payload.clone()));
+        let duplicate = copy.map(|copy_id| (copy_id, payload.clone()));
+        // `rng` has no state. Its draws depend on the message ID, so the copy gets its own delay and risk of loss.
         let Transit { arrives, lost } = link.draw_transit(rng, now, id);
         let slot = self.flights.insert(Flight { id, sent: now, arrives, lost, payload });
-        if let Some((id, payload)) = copied {
-            let Transit { arrives, lost } = link.draw_transit(rng, now, id);
-            self.insert(Flight { id, sent: now, arrives, lost, payload });
+        if let Some((copy_id, payload)) = duplicate {
+            let Transit { arrives, lost } = link.draw_transit(rng, now, copy_id);
+            self.flights.insert(Flight { id: copy_id, sent: now, arrives, lost, payload });
         }
         SentMessage { id, slot, copy }
     }

@@ -16,7 +16,7 @@ import { frameOf } from '../stage/frame.js';
  */
 
 /** A second consequence is told only if the caption stays this short. */
-const SHORT = 64;
+const MAX_LENGTH_WITH_TWO_CHANGES = 64;
 
 /** @param {NodeCard | undefined} card */
 const termOf = (card) => card?.node.epoch?.number ?? 0;
@@ -118,7 +118,7 @@ export function describeStep({ text, verb, arguments: args = [], link, groups },
  * @param {View} after
  * @param {Words} words
  */
-function describeAnswer({ verb, arguments: [id] = [] }, before, after, { outcomes }) {
+function describeClientOutcome({ verb, arguments: [id] = [] }, before, after, { outcomes }) {
   const isClientStep = before.clients.some((each) => each.id === id);
   const client = after.clients.find((each) => each.id === id);
   if (!isClientStep || !client) return undefined;
@@ -190,13 +190,14 @@ function describeChanges(before, after, { outcomes }) {
 /**
  * What to say about a leader if nothing has changed.
  *
- * @param {NodeCard | undefined} leader
+ * @param {NodeCard} leader
  * @param {View} view
  * @param {Words} words
  */
-function describeUnchangedLeader(leader, view, { outcomes }) {
-  const id = leader?.id ?? '';
-  if (leader?.paused || view.overtaken?.includes(id)) return outcomes.believes(id);
+function describeUnchangedLeader({ id, paused }, view, { outcomes }) {
+  // An overtaken leader has lost its majority, and another node is in a later term already.
+  if (paused || view.overtaken?.includes(id)) return outcomes.believes(id);
+  // This one has only lost its majority so far.
   const lacksMajority = frameOf(view).nodes.some((node) => node.id === id && node.isDeposed);
   return lacksMajority ? outcomes.leadsAlone(id) : outcomes.stillLeads(id);
 }
@@ -204,27 +205,33 @@ function describeUnchangedLeader(leader, view, { outcomes }) {
 /**
  * The action of a scene, followed by its most important consequences.
  *
- * @param {{ step: Step, isHeld?: boolean }} scene
- * @param {View} before
- * @param {View} after
+ * @param {{ step: Step, isHeld?: boolean }} scene a held scene ends right after its step, before any time passes
+ * @param {View} before the view before the step
+ * @param {View} after the view in which the scene ends
  * @param {Words} words
  */
 export function writeCaption({ step, isHeld }, before, after, words) {
   const { outcomes } = words;
+  // The first element is the label of the scene's card.
   const [, action] = describeStep(step, before, words);
+  // The cluster has had no time to react, so a consequence such as "no answer" or "no leader" would be premature.
   if (isHeld) return action;
-  const answer = describeAnswer(step, before, after, words);
-  if (answer) return `${action} ${answer}`;
+  const clientOutcome = describeClientOutcome(step, before, after, words);
+  if (clientOutcome) return `${action} ${clientOutcome}`;
 
-  const [first, second] = describeChanges(before, after, words);
-  // Without a change there is a leader, and it has led before.
-  const leader = findLeader(after);
-  // If the node that comes back is also the one that changes, one sentence says both.
+  const [mainChange, secondChange] = describeChanges(before, after, words);
+  // If the consequence is about the node that comes back, one sentence says both.
   const returning = step.verb === 'restart' || step.verb === 'resume' ? step.arguments?.[0] : undefined;
-  if (returning) {
-    if (first === outcomes.catchesUp([returning])) return outcomes.rejoins(action);
-    if (!first && leader && follows(after, returning, leader.id)) return outcomes.follows(action, leader.id);
+  if (!mainChange) {
+    // `describeChanges` always reports a missing leader, so there is one.
+    const leader = /** @type {NodeCard} */ (findLeader(after));
+    if (returning && follows(after, returning, leader.id)) return outcomes.follows(action, leader.id);
+    return `${action} ${describeUnchangedLeader(leader, after, words)}`;
   }
-  const caption = `${action} ${first ?? describeUnchangedLeader(leader, after, words)}`;
-  return second && `${caption} ${second}`.length <= SHORT ? `${caption} ${second}` : caption;
+  if (returning && mainChange === outcomes.catchesUp([returning])) return outcomes.rejoins(action);
+
+  const caption = `${action} ${mainChange}`;
+  if (!secondChange) return caption;
+  const longCaption = `${caption} ${secondChange}`;
+  return longCaption.length <= MAX_LENGTH_WITH_TWO_CHANGES ? longCaption : caption;
 }

@@ -238,14 +238,19 @@ impl TestRun {
         entries.map(slot).collect()
     }
 
-    /// The ID of one copy of a message in a view. `copy` counts from 0, whereas IDs number the original 0 and its
-    /// duplicates from 2.
+    /// The ID of one copy of a message in a view. `copy` is 0 for the original, 1 for the first duplicate, and so on.
+    ///
+    /// The ID is written like the simulator's: `n1->n3#17` for the original, then `n1->n3#17.2`, `n1->n3#17.3`.
     fn message_id(&self, message: &RecordedMessage<'_>, copy: usize) -> MessageId {
+        let is_original = copy == 0;
+        // A suffix counts the original as the first copy. The original itself gets 0, which is written as no suffix.
+        let suffix = if is_original { 0 } else { copy + 1 };
         MessageId {
             from: self.process(message.from),
             to: self.process(message.to),
+            // A step sends at most one message, so its number identifies the message.
             serial: u32::try_from(message.steps.sent).unwrap_or(u32::MAX),
-            copy: if copy == 0 { 0 } else { u8::try_from(copy + 1).unwrap_or(u8::MAX) },
+            copy: u8::try_from(suffix).unwrap_or(u8::MAX),
         }
     }
 

@@ -130,7 +130,9 @@ struct WantSummary {
     /// How many wants, from the first, are a reason to offer any open request. The others come from requests that are
     /// not called yet, and count only for the request that returns first, since it cannot wait for their calls.
     shared: usize,
-    /// The first deadline of an answered want that does more than exclude a state.
+    /// Requests that are called after this time add no wants. It is the first deadline of an answered want, since a
+    /// move can matter to them only by serving that want too. A want that just excludes a state does not count: a move
+    /// can leave it satisfied without serving it.
     horizon: u64,
 }
 
@@ -148,8 +150,10 @@ pub(super) struct Moves {
 impl Moves {
     /// Fills `choices` with the moves from a position. `open` lists its open requests in the order of their returns.
     ///
-    /// The search calls this up to three times per position: first without `unknowns`, and then with each [`Breadth`].
-    /// Returns whether the next of these calls may find more moves.
+    /// The search calls this up to three times per position. The first call has no `unknowns`, and offers only timed
+    /// requests (those with a deadline). Later calls add requests with an unknown outcome: the likely ones, and
+    /// then all. Returns whether the next call may find more moves. The search skips that call otherwise, so a wrong
+    /// `false` can make it reject a linearizable history.
     pub(super) fn find<M: Model + ?Sized>(
         &mut self,
         problem: &mut Problem<'_, M>,
@@ -159,7 +163,10 @@ impl Moves {
     ) -> bool {
         let state = point.state as State;
         let first = problem.timed[open[0] as usize];
+        // It need not be applied if it is optional, or if it could have been overwritten before anything saw it.
         let may_leave_out_first = point.may_leave_out(open[0], &first);
+        // Requests that are not called yet matter if they may need the first request, which can't wait for them, or if
+        // states are computed from earlier ones, as by appends.
         let looks_ahead = may_leave_out_first || problem.computes;
         let WantSummary { mut shared, horizon } = self.list_wants(problem, point, open, looks_ahead);
         self.choices.clear();
@@ -172,7 +179,11 @@ impl Moves {
             // An open request may be what makes one of those requests fit, so their conditions count as well.
             shared = self.wants.len();
         } else {
-            has_more = !problem.classes.is_empty() && (shared > 0 || may_leave_out_first);
+            // The next call can add two kinds of moves. One spends an unknown request to serve a shared want. The other
+            // applies the first request where this call only leaves it out, because an unknown request may need its
+            // state. For example: write 1, a timed-out compare-and-set from 1 to 2, and later a read of 2.
+            let has_unknown_requests = !problem.classes.is_empty();
+            has_more = has_unknown_requests && (shared > 0 || may_leave_out_first);
             if may_leave_out_first {
                 let served = first_served(problem, state, state, &self.wants);
                 let rank = Rank::of_timed(problem, &first, served);
@@ -230,7 +241,8 @@ impl Moves {
         }
     }
 
-    /// Offers the open requests that fit the state and cannot wait, by the rules at the top of this file.
+    /// Offers the open requests that fit the state and cannot wait: those that are urgent, serve a want, or return
+    /// first. It skips a request if an equivalent one is offered already.
     ///
     /// For `shared_wants`, see [`WantSummary::shared`]. `offers_leave_out` says that `choices` already has a move which
     /// gets past the first return without applying its request.
@@ -252,7 +264,8 @@ impl Moves {
             problem.steps += (wants.len() + self.choices.len()) as u64 / ITEMS_PER_STEP;
             let served = first_served(problem, state, next, wants);
 
-            // Even if the first request could be left out, applying it may hide a write of an excluded state.
+            // Applying the first request can beat leaving it out. If it overwrites, the open writes may be left out
+            // afterward, including one that would set a state which a want excludes.
             let may_hide_excluded = || wants.iter().any(|want| matches!(want.condition, Before::IsNot(_)));
             let is_last_chance = || returns_first && (!offers_leave_out || may_hide_excluded());
             let cannot_wait = is_urgent(&request) || served.is_some() || is_last_chance();
