@@ -176,7 +176,7 @@ fn every_module_uses_only_lower_layers_and_few_modules_use_the_protocols() {
 
 #[test]
 fn imports_form_no_circle_and_the_rules_of_raft_stand_alone() {
-    let imports = imports(&layered_sources());
+    let mut imports = imports(&layered_sources());
     assert_none(&circles(&imports));
     let is_rule = |module: &str| !is_in(module, "raft::show") && !is_in(module, "raft::verify");
     // `raft` itself implements `Protocol`, which needs all three parts.
