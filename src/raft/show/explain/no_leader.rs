@@ -122,12 +122,10 @@ fn add_voters_down(state: &State<'_>, members: &Members, out: &mut Claims) -> No
 fn add_no_majority_reachable(state: &State<'_>, out: &mut Claims) {
     // `max_by_key` returns the last of equal elements, so reversing prefers the lowest ID.
     let Some(closest) = contenders(state).rev().max_by_key(|node| reachable_voters(state, node).len()) else { return };
+    let reached = Listed(reachable_voters(state, closest));
+    let voters = Listed(closest.members().electorate());
     let claim = claim!(
-        "no-majority-reachable"(
-            node = closest.id,
-            reached = Listed(reachable_voters(state, closest)),
-            voters = Listed(closest.members().electorate())
-        ),
+        "no-majority-reachable"(node = closest.id, reached, voters),
         "A leader needs the votes of a majority, but cut links, crashes or pauses keep every node from reaching one. \
          {node} comes closest: of {voters}, it reaches {reached}."
     );
