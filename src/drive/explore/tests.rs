@@ -9,6 +9,7 @@ use crate::protocol::{AdminCommand, Protocol};
 use crate::protocols::multi_paxos::{self, MultiPaxos};
 use crate::raft::{self, Raft};
 use crate::rng::StableHasher;
+use crate::sim::schedule::step_until;
 use crate::sim::{Links, Payload, Setup};
 use crate::types::{NodeId, Renaming, Spread, Time};
 
@@ -141,6 +142,19 @@ fn in_multi_paxos_acceptors_and_replicas_are_interchangeable() {
     let bounds = Bounds { epochs: 1, slots: 1, requests: 1, crashes: 1, ..Bounds::default() };
     let [all, symmetric, reduced] = compare_reductions(&cluster, &bounds);
     assert!(all > 3 * symmetric && symmetric == reduced, "{all} {symmetric} {reduced}");
+}
+
+#[test]
+fn nodes_are_not_interchangeable_while_a_leader_hands_over_to_one_of_them() {
+    let renamings = |cluster: &Cluster<Raft>| state::renamings(cluster, &Bounds::default()).len();
+    let mut cluster = raft(3, |_| ());
+    while step_until(&mut cluster, Time(1_000_000)).expect("a scheduled step") {}
+    assert_eq!(renamings(&cluster), 6);
+
+    let (leader, followers): (Vec<_>, Vec<_>) =
+        NodeId::all(3).partition(|id| cluster.states()[id.index()].as_ref().is_some_and(Raft::is_leader));
+    cluster.apply(&Step::AdminCommand(leader[0], AdminCommand::Transfer(followers[0]))).expect("a transfer");
+    assert_eq!(renamings(&cluster), 1);
 }
 
 #[test]

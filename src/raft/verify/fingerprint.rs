@@ -32,7 +32,8 @@ impl Explorable for Raft {
         }
     }
 
-    /// All nodes, if all of them run, the members have never changed, and no node has a priority.
+    /// All nodes, if all of them run, the members have never changed, no node has a priority, and no leader is
+    /// handing over.
     fn interchangeable(config: &Config, nodes: &[Option<Raft>]) -> Vec<NodeSet> {
         let first = Members::first(config.nodes);
         let is_unchanged = |node: &Raft| node.membership.count_after(LogIndex::ZERO) == 0 && *node.members() == first;
@@ -42,7 +43,10 @@ impl Explorable for Raft {
         // These options keep node IDs in waiting requests.
         let has_ids_in_requests =
             config.reads == Read::Follower || config.forwarding || config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller);
-        if all_unchanged && config.priority.is_empty() && !has_ids_in_requests {
+        // A transfer names its target, which `fold_names` does not rename.
+        let hands_over = |node: &Raft| matches!(&node.role, Role::Leader(leader) if leader.transfer.is_some());
+        let has_transfer = nodes.iter().flatten().any(hands_over);
+        if all_unchanged && config.priority.is_empty() && !has_ids_in_requests && !has_transfer {
             vec![NodeSet::first(config.nodes)]
         } else {
             Vec::new()
@@ -51,7 +55,8 @@ impl Explorable for Raft {
 
     /// Hashes all but `vote`, the known leader, a candidate's answers and a leader's `progress`, which `fold_names`
     /// renames. Other fields that name nodes, such as a leader's `transfer`, `removed` and `rejoined`, are hashed here
-    /// without renaming. `unflushed` is the number of this node's writes that are not on disk yet.
+    /// without renaming, so no nodes may be interchangeable while those are in use. `unflushed` is the number of this
+    /// node's writes that are not on disk yet.
     fn fold_node(&self, unflushed: u64, hasher: &mut StableHasher) {
         (self.term, &self.log, &self.snapshot, &self.membership).hash(hasher);
         (self.flushed, self.commit, self.applied).hash(hasher);
