@@ -12,7 +12,7 @@ use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
 /// What has become of a message.
 #[derive(Clone, Copy)]
-pub(crate) enum Fate {
+pub(crate) enum MessageFate {
     InFlight,
     /// It waits for a paused node.
     Held,
@@ -24,7 +24,7 @@ pub(crate) struct TracedMessage {
     pub id: MessageId,
     pub sent: Time,
     pub view: MessageView,
-    pub fate: Fate,
+    pub fate: MessageFate,
 }
 
 pub(crate) struct RequestTrace {
@@ -48,11 +48,11 @@ impl RequestTrace {
         for event in cluster.events() {
             match event {
                 StepEvent::Delivered(flight) => {
-                    let known = self.set_fate(flight.id, Fate::Arrived(cluster.now()));
+                    let known = self.set_fate(flight.id, MessageFate::Arrived(cluster.now()));
                     asker = known.filter(|known| !known.view.reply).map(|known| known.id.from);
                 }
-                StepEvent::Lost(flight, why) => drop(self.set_fate(flight.id, Fate::Lost(*why))),
-                StepEvent::Sim(SimEvent::Held(id)) => drop(self.set_fate(*id, Fate::Held)),
+                StepEvent::Lost(flight, why) => drop(self.set_fate(flight.id, MessageFate::Lost(*why))),
+                StepEvent::Sim(SimEvent::Held(id)) => drop(self.set_fate(*id, MessageFate::Held)),
                 StepEvent::Sim(SimEvent::Crashed(node, _) | SimEvent::Torn(node, _)) => {
                     self.unsent.retain(|(from, ..)| from != node);
                 }
@@ -71,7 +71,7 @@ impl RequestTrace {
                     if self.claim(*id, &flight.payload) {
                         let sent = cluster.now();
                         let view = flight.payload.view();
-                        self.messages.push(TracedMessage { id: *id, sent, view, fate: Fate::InFlight });
+                        self.messages.push(TracedMessage { id: *id, sent, view, fate: MessageFate::InFlight });
                     }
                 }
                 _ => {}
@@ -94,7 +94,7 @@ impl RequestTrace {
         }
     }
 
-    fn set_fate(&mut self, id: MessageId, fate: Fate) -> Option<&TracedMessage> {
+    fn set_fate(&mut self, id: MessageId, fate: MessageFate) -> Option<&TracedMessage> {
         let known = self.messages.iter_mut().rfind(|known| known.id == id)?;
         known.fate = fate;
         Some(known)

@@ -25,7 +25,7 @@ impl Room {
     /// The message `Scene`, packed for `www/room/unpack-scene.js`. Empty without a scene.
     pub(crate) fn scene_json(&self) -> Vec<u8> {
         let Some(picture) = &self.picture else { return Vec::new() };
-        let scene = wire::Scene {
+        let scene = wire::RoomScene {
             id: self.saved.shown.id,
             tables: picture.tables.clone(),
             epoch: self.epoch().unwrap_or("epoch"),

@@ -7,7 +7,7 @@ use super::wire::{ClientSummary, RequestMessage, RequestSummary};
 use crate::check::RequestRow;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
-use crate::playground::request_trace::{Fate, TracedMessage};
+use crate::playground::request_trace::{MessageFate, TracedMessage};
 use crate::sim::{LastAnswer, LossReason};
 use crate::types::{ClientId, Process};
 
@@ -65,7 +65,7 @@ pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<V
     let traced = run.trace_request(origin, row.asked.steps..=end).map_err(|why| why.0)?.messages;
     let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(describe).collect();
     let is_open = row.ended.is_none_or(|ended| ended.steps > end)
-        || traced.iter().any(|message| matches!(message.fate, Fate::InFlight | Fate::Held));
+        || traced.iter().any(|message| matches!(message.fate, MessageFate::InFlight | MessageFate::Held));
     let has_too_many_messages = traced.len() > MAX_MESSAGES;
     let continues_past_end = is_open && end < run.steps();
     if has_too_many_messages || continues_past_end {
@@ -89,18 +89,18 @@ fn describe(TracedMessage { id, sent, view, fate }: &TracedMessage) -> RequestMe
         text.replace_range(end.., "…");
     }
     let has_arrived = match fate {
-        Fate::InFlight | Fate::Held => None,
-        Fate::Arrived(_) => Some(true),
-        Fate::Lost(_) => Some(false),
+        MessageFate::InFlight | MessageFate::Held => None,
+        MessageFate::Arrived(_) => Some(true),
+        MessageFate::Lost(_) => Some(false),
     };
     let fate = match fate {
-        Fate::InFlight => "on its way".to_string(),
-        Fate::Held => format!("waits: {} is paused", id.to),
-        Fate::Arrived(at) => format!("arrived after {}", at.since(*sent)),
-        Fate::Lost(LossReason::Random) => "lost in the network".to_string(),
-        Fate::Lost(LossReason::Cut) => "lost: the link was cut".to_string(),
-        Fate::Lost(LossReason::Down) => format!("lost: {} was down", id.to),
-        Fate::Lost(LossReason::Manual) => "lost: a step dropped it".to_string(),
+        MessageFate::InFlight => "on its way".to_string(),
+        MessageFate::Held => format!("waits: {} is paused", id.to),
+        MessageFate::Arrived(at) => format!("arrived after {}", at.since(*sent)),
+        MessageFate::Lost(LossReason::Random) => "lost in the network".to_string(),
+        MessageFate::Lost(LossReason::Cut) => "lost: the link was cut".to_string(),
+        MessageFate::Lost(LossReason::Down) => format!("lost: {} was down", id.to),
+        MessageFate::Lost(LossReason::Manual) => "lost: a step dropped it".to_string(),
     };
     RequestMessage { at: sent.0, from: id.from.to_string(), to: id.to.to_string(), text, fate, has_arrived }
 }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::decisions::{Decided, first_nodes};
-use super::wire::{self, Card, Outcome, Question, RoundPhase, Team, TeamTally};
+use super::wire::{self, Card, Question, RoundOutcome, RoundPhase, Team, TeamTally};
 use crate::playground::Playground;
 use crate::types::NodeId;
 use rounds::{Planner, Seated};
@@ -58,9 +58,9 @@ struct Decision {
 }
 
 impl Decision {
-    fn outcome(&self) -> Outcome {
+    fn outcome(&self) -> RoundOutcome {
         let yes = self.answers.values().filter(|yes| **yes).count();
-        Outcome { yes, no: self.answers.len() - yes, raft: self.is_yes, rules: self.rules.clone() }
+        RoundOutcome { yes, no: self.answers.len() - yes, raft: self.is_yes, rules: self.rules.clone() }
     }
 }
 

@@ -15,7 +15,7 @@ import { MAX_SCENES, askLine, cleanText, newStory, readStory, writeStory } from 
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('./story-file.js').Story} Story */
-/** @typedef {import('./story-file.js').Scene} Scene */
+/** @typedef {import('./story-file.js').DraftScene} DraftScene */
 /** @typedef {import('./story-file.js').Question} Question */
 
 /**
@@ -181,7 +181,7 @@ export class Draft {
   /**
    * Makes an action the scene after the current one.
    *
-   * @param {Scene} scene
+   * @param {DraftScene} scene
    * @param {boolean} [keepsLater] whether the later scenes play after it, or are removed
    * @returns {Promise<string | undefined>} why that is not possible
    */
@@ -236,7 +236,7 @@ export class Draft {
   }
 
   /**
-   * @param {Partial<Scene>} change of the current scene, which does not change what happens
+   * @param {Partial<DraftScene>} change of the current scene, which does not change what happens
    * @param {string} [field]
    */
   #edit(change, field) {
@@ -291,7 +291,7 @@ export class Draft {
    * @returns {Promise<Played[]>}
    */
   async #play(story) {
-    const differs = (/** @type {Scene} */ { step, isHeld = false }, /** @type {number} */ at) =>
+    const differs = (/** @type {DraftScene} */ { step, isHeld = false }, /** @type {number} */ at) =>
       at >= this.played.length ||
       step !== this.story.scenes[at].step ||
       isHeld !== Boolean(this.story.scenes[at].isHeld);
@@ -327,7 +327,7 @@ export class Draft {
   }
 
   /**
-   * @param {Scene} scene
+   * @param {DraftScene} scene
    * @param {boolean} isFirst
    * @returns {Promise<Played>}
    */
@@ -389,6 +389,6 @@ export class Draft {
 /**
  * @param {string} text
  * @param {Played} played
- * @returns {Scene['caption']}
+ * @returns {DraftScene['caption']}
  */
 const ownCaption = (text, { caption, outcome }) => (text && text !== caption ? { text, replaces: outcome } : undefined);

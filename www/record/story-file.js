@@ -10,7 +10,7 @@ import { tomlText } from '../model/toml.js';
 /**
  * A scene as the user has made it. Everything else follows from playing it.
  *
- * @typedef {object} Scene
+ * @typedef {object} DraftScene
  * @property {string} step such as `crash n1`; empty if only time passes, and in the first scene
  * @property {boolean} [isHeld] whether the scene ends before any time passes
  * @property {{ text: string, replaces: string }} [caption] the user's own, with the English prewritten one of that
@@ -23,7 +23,7 @@ import { tomlText } from '../model/toml.js';
  *   the one that it names
  */
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
-/** @typedef {{ title: string, servers: number, scenes: Scene[] }} Story */
+/** @typedef {{ title: string, servers: number, scenes: DraftScene[] }} Story */
 /**
  * @typedef {{ caption: string, step: string, until?: number, question?: Question }} WrittenScene `until` is in
  *   microseconds

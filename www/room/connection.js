@@ -20,7 +20,8 @@ import { roomTexts } from './texts/room.js';
 import { randomId } from '../ui/random-id.js';
 import { unpackScene } from './unpack-scene.js';
 
-/** @import { Bye, Hello, Notes, Overview, Program, Push, Room, SavedRun, Scene, Tally, You } from './protocol.js' */
+/** @import { Bye, Hello, Notes, Overview, Program, Push, Room } from './protocol.js' */
+/** @import { RoomScene, SavedRun, Tally, You } from './protocol.js' */
 
 const PROTOCOL = 'raft-room-1';
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
@@ -74,7 +75,7 @@ const ticketIn = (text) => /#ticket=([\w-]+)/.exec(text)?.[1];
 
 export class Connection {
   /** @type {Hello | undefined} */ hello;
-  /** The one that `room` names. @type {Scene | undefined} */ scene;
+  /** The one that `room` names. @type {RoomScene | undefined} */ scene;
   /** @type {Program | undefined} */ program;
   /** @type {Room | undefined} */ room;
   /** @type {You | undefined} */ you;
@@ -91,7 +92,7 @@ export class Connection {
   /** @type {string | undefined} */ #key;
   /** @type {string | undefined} */ #ticket;
   /** @type {WebSocket | undefined} */ #socket;
-  /** @type {Scene | undefined} */ #newestScene;
+  /** @type {RoomScene | undefined} */ #newestScene;
   /** Whether the master still sends what has happened before this socket. */
   #isCatchingUp = false;
   #failures = 0;

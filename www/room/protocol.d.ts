@@ -87,7 +87,7 @@ export interface Decision {
   kind: DecisionKind;
   isSkipped: boolean;
   /** Once the round is resolved. */
-  outcome?: Outcome;
+  outcome?: RoundOutcome;
 }
 
 /** Whether to grant a vote, to accept entries, or to commit. The master stores this. */
@@ -159,16 +159,6 @@ export interface Notes {
   votes: Array<Vote>;
 }
 
-/** The votes of a team, beside what Raft does. */
-export interface Outcome {
-  yes: number;
-  no: number;
-  /** Whether Raft says yes. */
-  raft: boolean;
-  /** The report of the rules that the step has fired. */
-  rules: Array<number>;
-}
-
 /** For presenters on the socket without a room. */
 export interface Overview {
   /** Those that were applied. */
@@ -228,7 +218,7 @@ export type Push =
   | { type: 'hello' } & Hello
   | { type: 'program' } & Program
   | { type: 'runs' } & Runs
-  | { type: 'scene' } & Scene
+  | { type: 'scene' } & RoomScene
   | { type: 'room' } & Room
   | { type: 'you' } & You
   | { type: 'tally' } & Tally
@@ -335,6 +325,22 @@ export interface Room {
   admits: boolean;
 }
 
+/** It comes before the `Room` that names it. Members of teams get none. */
+export interface RoomScene {
+  /** Grows with every new picture, also across restarts. */
+  id: number;
+  /** What the protocol calls an epoch. */
+  epoch: string;
+  /** Of the script. */
+  sentence?: string;
+  /** What to say if the script has no sentence. */
+  narration?: Narration;
+  /** Whether to show the end without a motion, as after `back`. */
+  isFinished: boolean;
+  /** Milliseconds until the master plays on by itself. */
+  rest?: number;
+}
+
 /** A room is pending until the presenter does something. The master stores this. */
 export type RoomState = 'pending' | 'running' | 'stopped';
 
@@ -368,6 +374,16 @@ export interface Round {
   decisions: Array<Decision>;
 }
 
+/** The votes of a team, beside what Raft does. */
+export interface RoundOutcome {
+  yes: number;
+  no: number;
+  /** Whether Raft says yes. */
+  raft: boolean;
+  /** The report of the rules that the step has fired. */
+  rules: Array<number>;
+}
+
 /** Whether the teams still decide. */
 export type RoundPhase = 'open' | 'resolved';
 
@@ -391,22 +407,6 @@ export interface SavedRun {
   name: string;
   title: string;
   text: string;
-}
-
-/** It comes before the `Room` that names it. Members of teams get none. */
-export interface Scene {
-  /** Grows with every new picture, also across restarts. */
-  id: number;
-  /** What the protocol calls an epoch. */
-  epoch: string;
-  /** Of the script. */
-  sentence?: string;
-  /** What to say if the script has no sentence. */
-  narration?: Narration;
-  /** Whether to show the end without a motion, as after `back`. */
-  isFinished: boolean;
-  /** Milliseconds until the master plays on by itself. */
-  rest?: number;
 }
 
 /** A scenario or a lecture that comes with the program. */
@@ -497,7 +497,7 @@ export interface You {
 /** `Connection` adds the fields of the `Program`. */
 export interface Room extends Program {}
 
-export interface Scene {
+export interface RoomScene {
   /** From `unpackScene`: one before the scene, and one after each of its steps, without what no page reads. */
   views: Array<View>;
 }

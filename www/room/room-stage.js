@@ -6,7 +6,7 @@ import { fitSentence } from '../story/controls.js';
 import { watchSize } from '../ui/resize.js';
 import { tellScene } from './tell-scene.js';
 
-/** @import { Room, Scene } from './protocol.js' */
+/** @import { Room, RoomScene } from './protocol.js' */
 /** @import { Look } from '../stage/animation.js' */
 
 /** The motion takes at most this share of the time until the next scene, so that its end can be seen. */
@@ -21,7 +21,7 @@ export class RoomStage {
   #end = new AbortController();
   /** Which run of the room the scene belongs to. */
   #run = '';
-  /** @type {Scene | undefined} */
+  /** @type {RoomScene | undefined} */
   #scene;
   /** @type {Look | undefined} */
   #look;
@@ -74,7 +74,7 @@ export class RoomStage {
   /**
    * A new scene takes the place of the one that moves. The same scene goes on, so each render can call this.
    *
-   * @param {Scene | undefined} scene
+   * @param {RoomScene | undefined} scene
    * @param {Room} [room]
    * @param {{ isFinished?: boolean, look?: Look }} [options]
    */
@@ -93,7 +93,7 @@ export class RoomStage {
   }
 
   /**
-   * @param {Scene} scene
+   * @param {RoomScene} scene
    * @param {string} run
    * @param {{ isFinished: boolean, look: Look }} how
    */

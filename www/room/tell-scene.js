@@ -5,7 +5,7 @@ import { wordScene } from '../story/words.js';
 /**
  * The sentence of the script, or else the words for what the master has chosen to say.
  *
- * @param {Pick<import('./protocol.js').Scene, 'sentence' | 'narration' | 'views'>} scene
+ * @param {Pick<import('./protocol.js').RoomScene, 'sentence' | 'narration' | 'views'>} scene
  * @returns {ReturnType<typeof wordScene>}
  */
 export const tellScene = ({ sentence = '', narration, views }) =>

@@ -1,12 +1,12 @@
 // Puts the views of a scene together. src/room/picture.rs sends each node, entry, message and client once, in tables.
 
-/** @typedef {import('./protocol.js').Scene} Scene */
+/** @typedef {import('./protocol.js').RoomScene} RoomScene */
 
 /**
  * Views share the parts that are equal, so nobody may change them.
  *
  * @param {any} message of the master
- * @returns {Scene}
+ * @returns {RoomScene}
  */
 export function unpackScene({ tables, ...scene }) {
   const pick = (/** @type {any[]} */ table, /** @type {number[]} */ places) => places.map((place) => table[place]);

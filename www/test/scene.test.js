@@ -6,7 +6,7 @@ import { findNeighbor } from '../lab/ring/ring.js';
 import { FADE_TIME, buildScene, computePoses } from '../lab/ring/scene.js';
 import { client, message, node, paxosVocabulary, samples, view, vocabulary } from './sample-views.js';
 
-/** @typedef {import('../lab/ring/scene.js').Scene} Scene */
+/** @typedef {import('../lab/ring/scene.js').RingScene} RingScene */
 /** @typedef {import('../lab/ring/scene.js').Figure} Figure */
 
 /**
@@ -22,7 +22,7 @@ const sceneOf = (shown, options) =>
 const keysWithClass = (figures, name) =>
   figures.filter(({ classes }) => classes.split(' ').includes(name)).map(({ key }) => key);
 /**
- * @param {Scene} scene
+ * @param {RingScene} scene
  * @param {string} key
  */
 function find(scene, key) {

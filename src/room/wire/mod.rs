@@ -48,7 +48,7 @@ pub(crate) enum Push {
     Hello(Hello),
     Program(Program),
     Runs(Runs),
-    Scene(Scene),
+    Scene(RoomScene),
     Room(Box<Room>),
     You(Box<You>),
     Tally(Tally),

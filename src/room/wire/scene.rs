@@ -8,7 +8,7 @@ use serde_json::value::RawValue;
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Scene {
+pub(crate) struct RoomScene {
     /// Grows with every new picture, also across restarts.
     pub id: u64,
     /// The views, as `picture.rs` packs them for `www/room/unpack-scene.js`.

@@ -32,7 +32,7 @@ pub(crate) struct Decision {
     pub is_skipped: bool,
     /// Once the round is resolved.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<RoundOutcome>,
 }
 
 /// Whether to grant a vote, to accept entries, or to commit. The master stores this.
@@ -48,7 +48,7 @@ pub(crate) enum DecisionKind {
 /// The votes of a team, beside what Raft does.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct Outcome {
+pub(crate) struct RoundOutcome {
     pub yes: usize,
     pub no: usize,
     /// Whether Raft says yes.

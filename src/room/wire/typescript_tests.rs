@@ -22,7 +22,7 @@ const ADDED: &str = "\
 /** `Connection` adds the fields of the `Program`. */
 export interface Room extends Program {}
 
-export interface Scene {
+export interface RoomScene {
   /** From `unpackScene`: one before the scene, and one after each of its steps, without what no page reads. */
   views: Array<View>;
 }

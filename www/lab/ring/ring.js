@@ -13,7 +13,7 @@ import { buildScene, computePoses } from './scene.js';
 /** @typedef {import('../../model/types.js').Vocabulary} Vocabulary */
 /** @typedef {import('../../model/labels.js').Thing} Thing */
 /** @typedef {import('./scene.js').Figure} Figure */
-/** @typedef {import('./scene.js').Scene} Scene */
+/** @typedef {import('./scene.js').RingScene} RingScene */
 
 /**
  * @typedef {object} RingHandlers
@@ -37,7 +37,7 @@ export class Ring {
   #vocabulary;
   /** @type {Thing | undefined} */
   #selected;
-  /** Undefined if it must be built again. @type {Scene | undefined} */
+  /** Undefined if it must be built again. @type {RingScene | undefined} */
   #scene;
   #viewport = VIEWPORTS.wide;
   #size = { width: 1000, height: 800 };
@@ -300,7 +300,7 @@ function createRenderer(root) {
 /**
  * Messages get no transform here, because they move in every frame.
  *
- * @param {Scene} scene
+ * @param {RingScene} scene
  */
 const marksOf = (scene) =>
   LAYERS.flatMap((layer) =>
@@ -324,7 +324,7 @@ function successorOf(key) {
  * The figure that a key moves to. Left and right stay among figures of one kind. Down goes through nodes, messages by
  * arrival, clients and links; up goes back.
  *
- * @param {Scene} scene
+ * @param {RingScene} scene
  * @param {string} key of the current figure
  * @param {string} pressed as in `KeyboardEvent.key`
  * @returns {Figure | undefined}

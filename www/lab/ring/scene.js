@@ -65,7 +65,7 @@ import { cutFigures, linkFigures, memberSetFigures, partitionFigure } from './li
  */
 
 /**
- * @typedef {object} Scene
+ * @typedef {object} RingScene
  * @property {Viewport} viewport
  * @property {Figure[]} partitions
  * @property {Figure[]} memberSets
@@ -100,7 +100,7 @@ const LANE_OFFSET = 14;
 /**
  * @param {View} view
  * @param {SceneOptions} options
- * @returns {Scene}
+ * @returns {RingScene}
  */
 export function buildScene(view, options) {
   const nodeIds = view.nodes.map(({ id }) => id);
@@ -221,7 +221,7 @@ function labelBox(card, { nodes, isDense }) {
 }
 
 /**
- * @param {Scene} scene
+ * @param {RingScene} scene
  * @param {number} now
  * @param {boolean} reducesMotion whether messages jump between three positions
  * @returns {Poses}
