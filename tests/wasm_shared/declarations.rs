@@ -19,6 +19,8 @@ type Fields = Vec<(String, bool, String)>;
 struct Declarations {
     interfaces: BTreeMap<String, Fields>,
     aliases: BTreeMap<String, String>,
+    /// The variants of `LabelContent`, by the value of their field `type`.
+    variants: BTreeMap<String, Fields>,
     /// The interfaces for which a value was checked.
     checked: BTreeSet<String>,
 }
@@ -26,10 +28,21 @@ struct Declarations {
 impl Declarations {
     fn read() -> Declarations {
         let (mut interfaces, mut aliases) = (BTreeMap::<String, Fields>::new(), BTreeMap::new());
+        let mut variants = BTreeMap::new();
         let mut current: Option<String> = None;
         let files = [include_str!("../../src/wasm/wasm.d.ts"), include_str!("../../src/wasm/compat.d.ts")];
         for line in files.into_iter().flat_map(str::lines).map(str::trim) {
-            if let Some(head) = line.strip_prefix("export interface ") {
+            if let Some((head, parent)) = line.split_once(" extends Partial<") {
+                let inherited = interfaces[parent.trim_end_matches("> {}")].clone();
+                let own = interfaces.get_mut(head.trim_start_matches("export interface ")).expect("a known interface");
+                // No field is made optional, since the simulation always sets them.
+                own.extend(inherited);
+            } else if let Some(variant) = line.strip_prefix("| { ") {
+                let parts =
+                    variant.trim_end_matches([' ', '}', ';']).split("; ").filter_map(|part| part.split_once(": "));
+                let fields: Fields = parts.map(|(name, kind)| (name.to_string(), false, kind.to_string())).collect();
+                variants.insert(fields[0].2.trim_matches('\'').to_string(), fields);
+            } else if let Some(head) = line.strip_prefix("export interface ") {
                 let name = head.trim_end_matches(" {").to_string();
                 interfaces.entry(name.clone()).or_default();
                 current = Some(name);
@@ -47,12 +60,16 @@ impl Declarations {
                 interfaces.get_mut(interface).expect("the current interface").push(field);
             }
         }
-        Declarations { interfaces, aliases, checked: BTreeSet::new() }
+        Declarations { interfaces, aliases, variants, checked: BTreeSet::new() }
     }
 
     /// Compares a value with a type. `place` says where the value was found.
     fn check(&mut self, value: &JsValue, kind: &str, place: &str) {
-        if let Some(fields) = self.interfaces.get(kind).cloned() {
+        let fields = match kind {
+            "LabelContent" => get(value, "type").as_string().and_then(|tag| self.variants.get(&tag)),
+            _ => self.interfaces.get(kind),
+        };
+        if let Some(fields) = fields.cloned() {
             self.checked.insert(kind.to_string());
             let mut expected: Vec<&str> = fields.iter().map(|(name, ..)| name.as_str()).collect();
             // A part of a lecture has only the keys that its file has, and a claim only an experiment that it reports.
@@ -121,7 +138,7 @@ impl Declarations {
 }
 
 /// The protocols, and steps that make every field occur at least once. `VIEW` checks the whole state.
-const SCRIPTS: [(&str, &str); 4] = [
+const SCRIPTS: [(&str, &str); 5] = [
     (
         "raft",
         "timeout n1; VIEW; wait 1000; put c1 a val_1; put c1 b val_2; wait 5; VIEW; wait 500; cut n1->n2; drift n3 +5%; latency n1--n3 \
@@ -133,6 +150,10 @@ const SCRIPTS: [(&str, &str); 4] = [
         "timeout n1; wait 1000; put c1 a val_1; wait 500; tell n1 compact; start n6; tell n1 learn n6; wait 100; VIEW; \
          set chunk 1; wait 20; crash n5; set uncommitted_bytes 1; put c1 b val_2; put c2 c val_3; wait 15; VIEW; \
          tell n1 members n1 n2 n3 learners n4 stay; wait 300; VIEW; tell n1 transfer n2; wait 5",
+    ),
+    (
+        "raft",
+        "timeout n1; wait 1000; put c1 a val_1; wait 500; tell n1 compact; set chunk 1; start n6; tell n1 learn n6; wait 200",
     ),
     (
         "multi_paxos",
@@ -157,8 +178,8 @@ fn everything_that_crosses_to_javascript_is_as_declared() {
     check_exercises(&mut declarations);
     check_stories(&mut declarations);
     check_test_run(&mut declarations);
-    // Only parts of `Explained`, `LoggedEvent`, `ExplainedQuestion` and `ProtocolCard`.
-    let never = ["Answer", "EventLine", "GradedQuestion", "Vocabulary"];
+    // Only parts of `Explained`, `LoggedEvent`, `ExplainedQuestion`, `NodeCard` and `ProtocolCard`.
+    let never = ["Answer", "EventLine", "GradedQuestion", "NodeDetails", "Vocabulary"];
     let unchecked: Vec<&String> =
         declarations.interfaces.keys().filter(|name| !declarations.checked.contains(*name)).collect();
     assert_eq!(unchecked, never, "interfaces that did not occur");
