@@ -3,18 +3,32 @@
 //   node tools/picture.mjs STORY [SCENE] [--still] [--theme=light|dark] > picture.svg
 //
 // Without a scene, the picture shows the whole story. The stories must have been recorded: run ./build.sh build first.
+import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { findScene } from '../www/model/scene-ids.js';
 import { pictureFile } from '../www/stage/picture-file.js';
 import { readPictureStyles, readRecording, sceneNames } from './shared/picture.mjs';
+
+/**
+ * @param {string} message
+ * @returns {never}
+ */
+function fail(message) {
+  console.error(message);
+  process.exit(2);
+}
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { still: { type: 'boolean' }, theme: { type: 'string' } },
 });
 const [story, scene] = positionals;
+if (!story) fail('usage: node tools/picture.mjs STORY [SCENE] [--still] [--theme=light|dark] > picture.svg');
+if (!existsSync(`www/pkg/recordings/${story}.json`)) {
+  fail(`There is no recording of the story ${story}. Name one in www/scenarios/, and run ./build.sh build first.`);
+}
 const options = { css: await readPictureStyles('www'), isAnimated: !values.still, theme: values.theme };
 const recording = await readRecording('www', story);
 const number = scene === undefined ? undefined : findScene(sceneNames(recording), scene);
-if (number === 0) throw new Error(`${story} has no scene ${scene}.`);
+if (number === 0) fail(`${story} has no scene ${scene}.`);
 process.stdout.write(pictureFile(recording, number, options));
