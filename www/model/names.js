@@ -79,11 +79,13 @@ export const reword = (text, userWords = []) =>
     return found ? part.replace(...found) : part;
   });
 
-/** A command that is a whole item of a list, perhaps with a remark: `put x 1 (term 1), get y`. */
-const LISTED_COMMAND = new RegExp(
-  `(^|[:,] |\\()(${COMMAND.replaceAll('\\S+', '\\S+?')})(?=$|[,)](?: |$)| \\(| of c\\d)`,
-  'g',
-);
+const ITEM_START = String.raw`^|[:,] |\(`;
+/** The end of the value or of an item, or the start of a remark such as `(term 1)` or `of c2`. */
+const ITEM_END = String.raw`$|[,)](?: |$)| \(| of c\d`;
+/** Lazy, so that a comma or a parenthesis after the last word is not taken for a part of it. */
+const SHORTEST_COMMAND = String.raw`put \S+? \S+?|(?:get|delete) \S+?`;
+/** A command that is a whole item of a list: `put x 1 (term 1), get y`. */
+const LISTED_COMMAND = new RegExp(`(${ITEM_START})(${SHORTEST_COMMAND})(?=${ITEM_END})`, 'g');
 
 /**
  * The same for a value that is no sentence, such as a field of a message. Its commands have no backticks.
