@@ -17,6 +17,9 @@ pub(super) const TELL_REMOVED: AddedRule = AddedRule(4);
 pub(super) const IGNORE_REMOVED: AddedRule = AddedRule(5);
 pub(super) const IGNORE_OLD_REFUSALS: AddedRule = AddedRule(6);
 pub(super) const IGNORE_OLD_ACKS: AddedRule = AddedRule(7);
+pub(super) const PATIENT_PROBES: AddedRule = AddedRule(8);
+pub(super) const KEEP_NEEDED_ENTRIES: AddedRule = AddedRule(9);
+pub(super) const RETRIES_RENEW: AddedRule = AddedRule(10);
 
 /// The configuration of a cluster. All nodes start with the same one; options can later change on single nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -4,7 +4,7 @@ use crate::playground::settings::Settings;
 use crate::scenario::{Entry, EntryError, ErrorLocation};
 
 /// The format that this version writes, and the newest that it reads.
-pub(super) const FORMAT: u64 = 5;
+pub(super) const FORMAT: u64 = 6;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.
 /// To add one, raise [`FORMAT`].
@@ -18,6 +18,9 @@ const ADDED_RULES: &[(u64, &str, &str)] = &[
     (3, "raft", "ignore_removed"),
     (4, "raft", "ignore_old_refusals"),
     (5, "raft", "ignore_old_acks"),
+    (6, "raft", "patient_probes"),
+    (6, "raft", "keep_needed_entries"),
+    (6, "raft", "retries_renew"),
 ];
 
 /// Reads the value of `format`.
@@ -54,7 +57,7 @@ pub(super) fn possible_formats(entries: &[Entry]) -> Result<Vec<u64>, EntryError
         vec![1, 2]
     } else if has("hash") {
         // A person may also have copied the hash from a run of a later version.
-        vec![2, 1, FORMAT, 4, 3]
+        vec![2, 1, FORMAT, 5, 4, 3]
     } else if is_saved_moment {
         vec![2, 1]
     } else {

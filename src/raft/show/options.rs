@@ -9,8 +9,8 @@ use crate::protocol::view::Kind;
 use crate::protocol::{ProtocolOption, added_rule_option};
 use crate::raft::Config;
 use crate::raft::config::{
-    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_OLD_ACKS, IGNORE_OLD_REFUSALS, IGNORE_REMOVED, PRIORITY_YIELDS,
-    TELL_REMOVED, TIMER_LIMITS,
+    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_OLD_ACKS, IGNORE_OLD_REFUSALS, IGNORE_REMOVED, KEEP_NEEDED_ENTRIES,
+    PATIENT_PROBES, PRIORITY_YIELDS, RETRIES_RENEW, TELL_REMOVED, TIMER_LIMITS,
 };
 use crate::rng::Ratio;
 use crate::types::{NodeId, SortedMap, Span, Spread};
@@ -352,6 +352,27 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "ignore old acknowledgements",
         "A leader that adds a removed node again ignores its earlier answers. Otherwise it may count entries of a wiped disk.",
         "since format 5"
+    ),
+    added_rule_option!(
+        PATIENT_PROBES,
+        "patient_probes",
+        "patient probes",
+        "A leader does not repeat a large probe or snapshot part that may still be on its way. Otherwise copies may fill a slow link.",
+        "since format 6"
+    ),
+    added_rule_option!(
+        KEEP_NEEDED_ENTRIES,
+        "keep_needed_entries",
+        "keep needed entries",
+        "A leader keeps the entries after a snapshot that it is sending. Otherwise the follower may need one snapshot after another.",
+        "since format 6"
+    ),
+    added_rule_option!(
+        RETRIES_RENEW,
+        "retries_renew",
+        "retries renew sessions",
+        "A retry renews the client's session. Otherwise the session may expire while the client waits for its answer.",
+        "since format 6"
     ),
 ];
 
