@@ -413,7 +413,7 @@ impl World {
             let mut bytes = Vec::new();
             packet.push_to(&mut bytes);
             self.hash.fold(StableHasher::of(&(self.now, id, to, &bytes)));
-            if let Some(delay) = self.network.delay(id, to, self.now, &self.dice) {
+            if let Some(delay) = self.network.delay(id, to, bytes.len(), self.now, &self.dice) {
                 self.schedule(to, delay, Event::Frame(identity.clone(), bytes));
             }
         }
