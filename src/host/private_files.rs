@@ -25,7 +25,15 @@ pub(crate) fn create_folder(folder: &Path) -> io::Result<()> {
         // Both can fail for a mounted folder, whose files are private all the same.
         let _ = keep_private(folder, 0o700);
         // The folders above it may be new as well, even if another process has just made them.
-        std::path::absolute(folder)?.ancestors().for_each(|folder| drop(sync_parent(folder)));
+        sync_ancestors(folder)?;
+    }
+    Ok(())
+}
+
+/// Makes the path to `folder` durable. Skips the directories above it that can't be synced, such as unreadable ones.
+pub(crate) fn sync_ancestors(folder: &Path) -> io::Result<()> {
+    for ancestor in std::path::absolute(folder)?.ancestors() {
+        drop(sync_parent(ancestor));
     }
     Ok(())
 }

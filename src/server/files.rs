@@ -5,6 +5,7 @@
 //! matters after a power cut.
 
 use std::io::{self, ErrorKind};
+use std::time::SystemTime;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -15,6 +16,9 @@ use super::record::{self, HEADER_BYTES};
 const FORMAT: u32 = 1;
 /// The remedy for a node that has lost something.
 pub(super) const REPLACE: &str = "remove this node from the cluster, and add it again with --join and an empty folder";
+/// The remedy if a file was changed that the next start writes anew.
+pub(super) const RESTART: &str = "the node can do without that file, so start it again";
+pub(super) const OTHER_CONTENT: &str = "its content is not what the node wrote";
 
 /// The files of one node. Tests put in a folder that loses what was not synced.
 pub(crate) trait Folder: Send + Sync {
@@ -22,8 +26,14 @@ pub(crate) trait Folder: Send + Sync {
     fn path(&self, name: &str) -> String;
     fn names(&self) -> io::Result<Vec<String>>;
     fn read(&self, name: &str) -> io::Result<Vec<u8>>;
-    fn size(&self, name: &str) -> io::Result<u64>;
+    fn stat(&self, name: &str) -> io::Result<Stat>;
+    /// Creates or empties a file whose writes always go to its current end (`O_APPEND`). If somebody truncates it, it
+    /// therefore stays too short. A write at the old offset would leave a hole and restore the expected length.
     fn create(&self, name: &str) -> io::Result<Box<dyn File>>;
+    /// Creates or empties a file for [`File::overwrite`].
+    fn create_overwritable(&self, name: &str) -> io::Result<Box<dyn File>>;
+    /// Syncs a file that another program may have written.
+    fn sync_file(&self, name: &str) -> io::Result<()>;
     fn rename(&self, from: &str, to: &str) -> io::Result<()>;
     fn remove(&self, name: &str) -> io::Result<()>;
     /// Syncs the directory itself, which makes earlier creations, renames and removals durable.
@@ -34,6 +44,50 @@ pub(crate) trait File: io::Write + Send {
     /// Writes over the beginning of the file.
     fn overwrite(&mut self, bytes: &[u8]) -> io::Result<()>;
     fn sync(&mut self) -> io::Result<()>;
+    fn modified(&self) -> io::Result<SystemTime>;
+    /// Gives the file a modification time that a later write won't give it again, and returns that time.
+    fn stamp(&mut self) -> io::Result<SystemTime>;
+}
+
+pub(crate) struct Stat {
+    pub length: u64,
+    pub modified: SystemTime,
+}
+
+/// What a file must contain, as long as no other program changes it.
+#[derive(Clone, Default)]
+pub(super) struct Fingerprint {
+    pub length: u64,
+    checksum: crc32fast::Hasher,
+    /// The modification time at which the file was known to be right, if there is one.
+    modified: Option<SystemTime>,
+}
+
+impl Fingerprint {
+    fn add(&mut self, bytes: &[u8]) {
+        self.length += bytes.len() as u64;
+        self.checksum.update(bytes);
+    }
+
+    /// Fails if the file `name` is missing or has other content. A deleted file stays open and keeps accepting writes,
+    /// which no later start would find, so this looks the file up by its name.
+    ///
+    /// The file is read only if its modification time has changed. That alone is no error, since `touch` does no harm.
+    pub(super) fn check(&mut self, folder: &dyn Folder, name: &str, remedy: &str) -> Result<(), String> {
+        let unreadable = |error| cannot_check(folder, name, &error, remedy);
+        let Stat { length, modified } = folder.stat(name).map_err(unreadable)?;
+        if length != self.length {
+            return Err(changed(folder, name, &format!("it has {length} bytes instead of {}", self.length), remedy));
+        }
+        if self.modified != Some(modified) {
+            let bytes = folder.read(name).map_err(unreadable)?;
+            if crc32fast::hash(&bytes) != self.checksum.clone().finalize() {
+                return Err(changed(folder, name, OTHER_CONTENT, remedy));
+            }
+            self.modified = Some(modified);
+        }
+        Ok(())
+    }
 }
 
 /// The first line of a file.
@@ -44,14 +98,16 @@ fn format_line(name: &str) -> String {
 /// Appends records. It counts the bytes, because the header of a record depends on its position.
 pub(super) struct Writer {
     pub file: Box<dyn File>,
-    pub position: u64,
+    pub written: Fingerprint,
 }
 
 impl Writer {
     /// Creates the file `name`, and writes its format line and its first record. `kind` is the name that the file will
     /// have once it is in use, which is what the format line states.
     pub(super) fn create(folder: &dyn Folder, name: &str, kind: &str, header: &impl Serialize) -> io::Result<Writer> {
-        let mut writer = Writer { file: folder.create(name)?, position: 0 };
+        let file = folder.create(name)?;
+        let written = Fingerprint { modified: Some(file.modified()?), ..Fingerprint::default() };
+        let mut writer = Writer { file, written };
         writer.write(format_line(kind).as_bytes())?;
         writer.push(header)?;
         Ok(writer)
@@ -59,14 +115,18 @@ impl Writer {
 
     /// Appends raw bytes.
     pub(super) fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
-        self.position += bytes.len() as u64;
-        self.file.write_all(bytes)
+        // This write replaces the modification time, which may be the only sign of somebody else's.
+        let was_untouched = self.written.modified == Some(self.file.modified()?);
+        self.written.add(bytes);
+        self.file.write_all(bytes)?;
+        self.written.modified = if was_untouched { Some(self.file.stamp()?) } else { None };
+        Ok(())
     }
 
     /// Appends a value as one record.
     pub(super) fn push(&mut self, value: &impl Serialize) -> io::Result<()> {
         let mut bytes = Vec::with_capacity(1 << 10);
-        record::push(&mut bytes, self.position, value);
+        record::push(&mut bytes, self.written.length, value);
         self.write(&bytes)
     }
 }
@@ -76,6 +136,8 @@ pub(super) struct Reader {
     pub path: String,
     bytes: Vec<u8>,
     pub position: usize,
+    /// The file's modification time before it was read.
+    modified: Option<SystemTime>,
 }
 
 impl Reader {
@@ -83,10 +145,13 @@ impl Reader {
     pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, String> {
         let path = folder.path(name);
         let line = format_line(name);
+        let modified = folder.stat(name).ok().map(|stat| stat.modified);
         match folder.read(name) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(cannot_read(folder, name, &error)),
-            Ok(bytes) if bytes.starts_with(line.as_bytes()) => Ok(Some(Reader { path, bytes, position: line.len() })),
+            Ok(bytes) if bytes.starts_with(line.as_bytes()) => {
+                Ok(Some(Reader { path, bytes, position: line.len(), modified }))
+            }
             Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(lost(&path, "is cut off")),
             Ok(_) => Err(format!(
                 "{path} does not begin with `{}`: it is damaged, of a later release, or not the file of a node",
@@ -122,6 +187,12 @@ impl Reader {
         Ok((value, extension))
     }
 
+    pub(super) fn fingerprint(&self) -> Fingerprint {
+        let mut fingerprint = Fingerprint { modified: self.modified, ..Fingerprint::default() };
+        fingerprint.add(&self.bytes);
+        fingerprint
+    }
+
     pub(super) fn unread_bytes(&self) -> usize {
         self.bytes.len() - self.position
     }
@@ -153,6 +224,19 @@ impl Reader {
 /// The error message for a file whose content is lost, so that the node has to be replaced.
 pub(super) fn lost(path: &str, what: &str) -> String {
     format!("{path} {what}: {REPLACE}")
+}
+
+/// The error message for a file that another program has changed under a running node.
+pub(super) fn changed(folder: &dyn Folder, name: &str, evidence: &str, remedy: &str) -> String {
+    format!("{} was deleted, moved or changed while the node ran ({evidence}): {remedy}", folder.path(name))
+}
+
+/// The error message for a file that a running node can't look at. `remedy` applies if the file is gone.
+pub(super) fn cannot_check(folder: &dyn Folder, name: &str, error: &io::Error, remedy: &str) -> String {
+    match error.kind() {
+        ErrorKind::NotFound => changed(folder, name, "it is not there", remedy),
+        _ => cannot_read(folder, name, error),
+    }
 }
 
 pub(super) fn cannot_read(folder: &dyn Folder, name: &str, error: &io::Error) -> String {

@@ -80,7 +80,7 @@ pub(crate) mod node;
 
 use std::time::Duration;
 
-pub(crate) use files::{File, Folder};
+pub(crate) use files::{File, Folder, Stat};
 pub(crate) use goals::Goal;
 pub(crate) use identity::Identity;
 pub(crate) use replica::{Flushed, Replica, RequestKind};

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
-use super::files::{File, Folder};
+use super::files::{File, Folder, OTHER_CONTENT, RESTART, cannot_check, changed};
 use super::record;
 
 pub(super) const NAME: &str = "synced";
@@ -50,13 +50,15 @@ pub(super) fn read(folder: &dyn Folder) -> Mark {
 /// Keeps the file up to date.
 pub(super) struct Marker {
     file: Box<dyn File>,
+    /// What the file must contain: the last mark, and the rest of an earlier one if that was longer.
+    written: Vec<u8>,
     /// When the first mark was written that is not synced yet.
     unsynced_since: Option<Instant>,
 }
 
 impl Marker {
     pub(super) fn create(folder: &dyn Folder, mark: Mark) -> io::Result<Marker> {
-        let mut marker = Marker { file: folder.create(NAME)?, unsynced_since: None };
+        let mut marker = Marker { file: folder.create_overwritable(NAME)?, written: Vec::new(), unsynced_since: None };
         marker.write(mark)?;
         // Creating the file emptied it, and an empty file would let an old copy of the log pass.
         marker.sync()?;
@@ -67,7 +69,20 @@ impl Marker {
     pub(super) fn write(&mut self, mark: Mark) -> io::Result<()> {
         let mut bytes = Vec::with_capacity(64);
         record::push(&mut bytes, 0, &(FORMAT, mark));
-        self.file.overwrite(&bytes)
+        self.file.overwrite(&bytes)?;
+        bytes.extend(self.written.iter().skip(bytes.len()));
+        self.written = bytes;
+        Ok(())
+    }
+
+    /// Fails if another program has changed the file. A change between this check and the next write can go unnoticed
+    /// but does no harm, because that write replaces the whole mark.
+    pub(super) fn check(&self, folder: &dyn Folder) -> Result<(), String> {
+        let bytes = folder.read(NAME).map_err(|error| cannot_check(folder, NAME, &error, RESTART))?;
+        if bytes != self.written {
+            return Err(changed(folder, NAME, OTHER_CONTENT, RESTART));
+        }
+        Ok(())
     }
 
     /// Call this after writing a mark. It syncs once the oldest unsynced mark is [`LAG`] old.

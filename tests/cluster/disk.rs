@@ -1,6 +1,7 @@
 //! The folder of a real process. src/server/tests/ has crashes at every operation, and damage at every byte.
 
 use std::fs;
+use std::os::unix::fs::FileExt;
 
 use crate::common::{Cluster, Node, PROGRAM, command, temporary_folder, wait_for};
 
@@ -55,7 +56,7 @@ fn a_full_disk_stops_the_node_and_loses_no_acknowledged_write() {
 }
 
 #[test]
-fn every_new_folder_is_synced_into_its_parent() {
+fn every_new_or_copied_folder_is_synced_into_its_parent() {
     if !command("strace").arg("true").output().is_ok_and(|traced| traced.status.success()) {
         return println!("skipped: only strace can see an fsync, and it does not run here");
     }
@@ -64,8 +65,21 @@ fn every_new_folder_is_synced_into_its_parent() {
     let node = Node::start_with(strace, "n1", "a/b/c".as_ref(), ALONE).unwrap();
     let calls = wait_for("the trace", || Some(node.stderr()).filter(|calls| calls.contains("listen(")));
     let (top, (_, calls)) = (folder.path().canonicalize().unwrap(), calls.rsplit_once("mkdir").unwrap());
-    for parent in [top.join("a/b"), top.join("a"), top] {
+    for parent in [top.join("a/b"), top.join("a"), top.clone()] {
         assert!(calls.contains(&format!("<{}>", parent.display())), "{} is not synced", parent.display());
+    }
+
+    let copy = top.join("copy");
+    fs::create_dir(&copy).unwrap();
+    for name in ["has-wal", "snapshot", "wal"] {
+        fs::copy(format!("{}/tests/released/node-1/{name}", env!("CARGO_MANIFEST_DIR")), copy.join(name)).unwrap();
+    }
+    let mut strace = command("strace");
+    strace.args(["-f", "-y", "-e", "trace=fsync", PROGRAM]);
+    let node = Node::start_with(strace, "n1", &copy, ALONE).unwrap();
+    for path in [copy.join("snapshot"), top] {
+        let call = format!("<{}>", path.display());
+        wait_for(&format!("an fsync of {call}"), || node.stderr().contains(&call).then_some(()));
     }
 }
 
@@ -93,6 +107,24 @@ fn a_node_whose_folder_is_deleted_acknowledges_nothing_more_and_stops() {
     assert!(node.client().call("PUT", "/v1/keys/b", Some(r#"{"value":"1"}"#)).ok().is_none_or(|it| it.0 != 200));
     let (status, why) = node.wait_for_end();
     assert!(status == Some(2) && why.contains("wal was deleted, moved or changed while the node ran"), "{why}");
+}
+
+#[test]
+fn a_node_whose_file_is_changed_in_place_acknowledges_nothing_more_and_stops() {
+    let empty: fn(fs::File) = |file| file.set_len(0).unwrap();
+    let overwrite: fn(fs::File) = |file| file.write_all_at(b"other", 0).unwrap();
+    // Overwriting the log can go unnoticed in the instant in which the node writes to it, so a test would be flaky.
+    for (name, change) in [("wal", empty), ("snapshot", empty), ("snapshot", overwrite)] {
+        let folder = temporary_folder();
+        let mut node = Node::start("n1", folder.path(), ALONE).unwrap();
+        node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
+        node.client().expect("POST /v1/snapshot → 200");
+        change(fs::File::options().write(true).open(folder.path().join(name)).unwrap());
+        let answer = node.client().call("PUT", "/v1/keys/b", Some(r#"{"value":"1"}"#));
+        assert!(!matches!(answer, Ok((200, _))), "{name}");
+        let (status, why) = node.wait_for_end();
+        assert!(status == Some(2) && why.contains(&format!("{name} was deleted, moved or changed while")), "{why}");
+    }
 }
 
 #[test]

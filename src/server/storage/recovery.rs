@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{Files, HAS_WAL, SNAPSHOT, WAL};
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Members, Snapshot, Write};
-use crate::server::files::{Reader, lost};
+use crate::server::files::{Fingerprint, Reader, lost};
 use crate::server::identity::{Facts, Identity};
 use crate::server::synced::{self, Mark};
 use crate::types::{LogIndex, MAX_NODES};
@@ -16,6 +16,7 @@ pub(super) struct Recovered {
     pub disk: Disk,
     pub facts: Facts,
     pub generation: u64,
+    pub snapshot_file: Option<Fingerprint>,
     /// Set if the log ended in a torn write, which `disk` leaves out.
     pub warning: Option<String>,
     /// A snapshot that the log says was about to be put in place. A crash may have come before or after its rename.
@@ -100,8 +101,11 @@ fn replay_writes(reader: &mut Reader, recovered: &mut Recovered) -> Result<(), S
 fn restore_snapshot(files: &Files, recovered: &mut Recovered) -> Result<(), String> {
     let log_base = recovered.disk.log().base();
     match read_snapshot(files)? {
-        Some(snapshot) if snapshot.base() == log_base || Some(snapshot.base()) == recovered.announced_snapshot => {
+        Some((snapshot, file))
+            if snapshot.base() == log_base || Some(snapshot.base()) == recovered.announced_snapshot =>
+        {
             recovered.disk.write(&Write::Install { term: None, snapshot: Arc::new(snapshot) });
+            recovered.snapshot_file = Some(file);
             Ok(())
         }
         // A log that was never compacted needs no snapshot.
@@ -111,7 +115,7 @@ fn restore_snapshot(files: &Files, recovered: &mut Recovered) -> Result<(), Stri
 }
 
 /// Returns `None` if there is no snapshot file.
-fn read_snapshot(files: &Files) -> Result<Option<Snapshot>, String> {
+fn read_snapshot(files: &Files) -> Result<Option<(Snapshot, Fingerprint)>, String> {
     let Some(mut reader) = Reader::open(&*files.folder, SNAPSHOT)? else { return Ok(None) };
     let (owner, base, members, length): (Identity, Base, Members, usize) = reader.value()?;
     if owner != files.identity {
@@ -125,5 +129,5 @@ fn read_snapshot(files: &Files) -> Result<Option<Snapshot>, String> {
     if data.len() != length {
         return Err(reader.damage());
     }
-    Ok(Some(Snapshot::new(base, members, data.into())))
+    Ok(Some((Snapshot::new(base, members, data.into()), reader.fingerprint())))
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::{Duration, SystemTime};
 
 use super::Dice;
-use crate::server::{File, Folder, Identity, Storage};
+use crate::server::{File, Folder, Identity, Stat, Storage};
 use crate::types::NodeId;
 
 /// Every fsync that keeps a write: of a file, or of the folder after another operation.
@@ -19,13 +20,32 @@ struct Content {
     synced: usize,
     /// The synced bytes, if they were overwritten since.
     old: Option<Vec<u8>>,
+    /// Counts the writes, which stands in for a clock.
+    writes: u64,
 }
 
 impl Content {
+    fn modified(&self) -> SystemTime {
+        SystemTime::UNIX_EPOCH + Duration::from_secs(self.writes)
+    }
+
+    /// Writes at an offset. If that is beyond the end, the gap becomes a hole of zeros.
+    fn write_at(&mut self, offset: usize, bytes: &[u8]) {
+        let end = offset + bytes.len();
+        self.bytes.resize(end.max(self.bytes.len()), 0);
+        self.bytes[offset..end].copy_from_slice(bytes);
+        self.writes += 1;
+    }
+
+    fn make_durable(&mut self) {
+        self.synced = self.bytes.len();
+        self.old = None;
+    }
+
     /// An unsynced overwrite is lost, torn or kept. Of unsynced appended bytes, none, all or a prefix survive, possibly
     /// with a hole of garbage.
     fn cut_power(&mut self, dice: &Dice) {
-        let Content { bytes, synced, old } = self;
+        let Content { bytes, synced, old, .. } = self;
         if let Some(old) = old.take() {
             let middle = bytes.len() / 2;
             let torn = [&bytes[..middle], old.get(middle..).unwrap_or_default()].concat();
@@ -69,7 +89,9 @@ pub(super) struct State {
     pub is_unlistable: bool,
     /// This kind of fsync does nothing, as if its line was removed.
     ignored: &'static str,
-    /// The files that `size` still finds, as if its callers did not ask.
+    /// Whether writes go to the offset after the previous one, as they do without `O_APPEND`.
+    pub ignores_append: bool,
+    /// The deleted files that `stat` and `read` still find, as if their callers did not ask.
     pub unnoticed: BTreeMap<String, usize>,
     pub syncs: usize,
 }
@@ -90,7 +112,7 @@ impl State {
 
     /// Performs an fsync by calling `make_durable`, unless it fails or is of the ignored kind.
     fn sync(&mut self, kind: String, make_durable: impl FnOnce(&mut State)) -> io::Result<()> {
-        assert!(SYNCS.contains(&&*kind) || kind == "synced", "{kind}");
+        assert!(SYNCS.contains(&&*kind) || ["synced", "snapshot"].contains(&&*kind), "{kind}");
         self.syncs += 1;
         self.operate()?;
         if kind != self.ignored {
@@ -116,6 +138,11 @@ impl State {
 
     fn find(&self, name: &str) -> io::Result<usize> {
         Ok(*self.names.get(name).ok_or(ErrorKind::NotFound)?)
+    }
+
+    fn content(&self, name: &str) -> io::Result<&Content> {
+        let file = self.names.get(name).or(self.unnoticed.get(name)).ok_or(ErrorKind::NotFound)?;
+        Ok(&self.files[*file])
     }
 }
 
@@ -171,6 +198,39 @@ impl Memory {
         memory
     }
 
+    fn open_empty(&self, name: &str, appends: bool) -> io::Result<Box<dyn File>> {
+        let mut state = self.state();
+        state.operate()?;
+        // Creating an existing file truncates it.
+        let file = state.find(name).unwrap_or(state.files.len());
+        state.files.push(Default::default());
+        state.files[file] = Default::default();
+        state.change(file, None, Some(name));
+        Ok(Box::new(OpenFile { memory: self.clone(), index: file, offset: 0, appends }))
+    }
+
+    /// Somebody shortens a file in place, while a node may have it open. Does nothing if it is missing or not longer.
+    ///
+    /// The modification time stays, as it seems to if this happens just before a write of the node. That is the worst
+    /// case, in which only the length can tell.
+    pub(super) fn truncate(&self, name: &str, length: usize) {
+        let mut state = self.state();
+        let Ok(file) = state.find(name) else { return };
+        let file = &mut state.files[file];
+        file.bytes.truncate(length);
+        file.synced = file.synced.min(length);
+        if let Some(old) = &mut file.old {
+            old.truncate(length);
+        }
+    }
+
+    /// Somebody writes into a file in place, while a node may have it open.
+    pub(super) fn write_at(&self, name: &str, offset: usize, bytes: &[u8]) {
+        let mut state = self.state();
+        let file = state.find(name).unwrap();
+        state.files[file].write_at(offset, bytes);
+    }
+
     /// Somebody removes all files while a node has some open. Returns them.
     pub(super) fn delete(&self) -> BTreeMap<String, usize> {
         let mut state = self.state();
@@ -194,25 +254,27 @@ impl Folder for Memory {
     }
 
     fn read(&self, name: &str) -> io::Result<Vec<u8>> {
-        let state = self.state();
-        Ok(state.files[state.find(name)?].bytes.clone())
+        Ok(self.state().content(name)?.bytes.clone())
     }
 
-    fn size(&self, name: &str) -> io::Result<u64> {
+    fn stat(&self, name: &str) -> io::Result<Stat> {
         let state = self.state();
-        let file = state.find(name).or_else(|error| state.unnoticed.get(name).copied().ok_or(error))?;
-        Ok(state.files[file].bytes.len() as u64)
+        let content = state.content(name)?;
+        Ok(Stat { length: content.bytes.len() as u64, modified: content.modified() })
     }
 
     fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
+        self.open_empty(name, true)
+    }
+
+    fn create_overwritable(&self, name: &str) -> io::Result<Box<dyn File>> {
+        self.open_empty(name, false)
+    }
+
+    fn sync_file(&self, name: &str) -> io::Result<()> {
         let mut state = self.state();
-        state.operate()?;
-        // Creating an existing file truncates it.
-        let file = state.find(name).unwrap_or(state.files.len());
-        state.files.push(Default::default());
-        state.files[file] = Default::default();
-        state.change(file, None, Some(name));
-        Ok(Box::new(OpenFile { memory: self.clone(), index: file }))
+        let file = state.find(name)?;
+        state.sync(name.into(), |state| state.files[file].make_durable())
     }
 
     fn rename(&self, from: &str, to: &str) -> io::Result<()> {
@@ -241,6 +303,10 @@ impl Folder for Memory {
 struct OpenFile {
     memory: Memory,
     index: usize,
+    /// Where the previous write ended.
+    offset: usize,
+    /// Whether the file was opened with `O_APPEND`.
+    appends: bool,
 }
 
 impl io::Write for OpenFile {
@@ -249,7 +315,11 @@ impl io::Write for OpenFile {
         let result = state.operate();
         // A failed write leaves half of its bytes behind.
         let written = if result.is_ok() { bytes.len() } else { bytes.len() / 2 };
-        state.files[self.index].bytes.extend(&bytes[..written]);
+        if self.appends && !state.ignores_append {
+            self.offset = state.files[self.index].bytes.len();
+        }
+        state.files[self.index].write_at(self.offset, &bytes[..written]);
+        self.offset += written;
         result.map(|()| written)
     }
 
@@ -260,11 +330,12 @@ impl io::Write for OpenFile {
 
 impl File for OpenFile {
     fn overwrite(&mut self, bytes: &[u8]) -> io::Result<()> {
+        assert!(!self.appends, "with `O_APPEND`, the bytes would go to the end");
         let mut state = self.memory.state();
         state.operate()?;
         let file = &mut state.files[self.index];
         file.old.get_or_insert_with(|| file.bytes.clone());
-        file.bytes.splice(..bytes.len().min(file.bytes.len()), bytes.iter().copied());
+        file.write_at(0, bytes);
         Ok(())
     }
 
@@ -273,10 +344,14 @@ impl File for OpenFile {
         let Some((name, _)) = state.names.iter().find(|(_, file)| **file == self.index) else { return Ok(()) };
         // `wal.raft-partial` is a "new wal", and `snapshot-7.raft-partial` a "new snapshot".
         let kind = name.split_once(['.', '-']).map_or(name.clone(), |(kind, _)| format!("new {kind}"));
-        state.sync(kind, |state| {
-            let file = &mut state.files[self.index];
-            file.synced = file.bytes.len();
-            file.old = None;
-        })
+        state.sync(kind, |state| state.files[self.index].make_durable())
+    }
+
+    fn modified(&self) -> io::Result<SystemTime> {
+        Ok(self.memory.state().files[self.index].modified())
+    }
+
+    fn stamp(&mut self) -> io::Result<SystemTime> {
+        self.modified()
     }
 }

@@ -285,6 +285,92 @@ fn a_storage_stops_when_its_files_are_gone() {
     }
 }
 
+/// Changes a file in place, as another program would.
+type Change = fn(&Memory, &str);
+
+const CHANGES: [Change; 4] = [
+    |memory, name| memory.truncate(name, 0),
+    |memory, name| memory.truncate(name, memory.read(name).unwrap().len() - 1),
+    |memory, name| memory.write_at(name, 0, b"other"),
+    |memory, name| memory.write_at(name, 5, &[0xa5; 1000]),
+];
+
+/// A running storage that has stored the first `count` batches.
+fn running(count: usize) -> (Memory, Storage) {
+    let memory = Memory::new("", usize::MAX);
+    let mut storage = memory.open(NodeId(1), 3).unwrap().0;
+    for batch in &workload()[..count] {
+        store_or_seal(&mut storage, batch).unwrap();
+    }
+    (memory, storage)
+}
+
+#[test]
+fn a_storage_acknowledges_nothing_after_a_file_was_changed_in_place() {
+    let batches = workload();
+    for name in ["wal", "snapshot", "synced"] {
+        for change in CHANGES {
+            // The first snapshot is in place after five batches.
+            for count in 5..batches.len() {
+                for next in [&batches[count][..], &[]] {
+                    let (memory, mut storage) = running(count);
+                    change(&memory, name);
+                    let why = store_or_seal(&mut storage, next).unwrap_err();
+                    assert!(why.starts_with(&format!("data/{name} was deleted, moved or changed")), "{why}");
+                    let can_start = memory.after_kill(None).open(NodeId(1), 3).is_ok();
+                    assert_eq!(can_start, !why.contains("--join"), "{why}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn only_appending_keeps_a_write_from_hiding_a_truncation() {
+    for ignores_append in [false, true] {
+        let (memory, mut storage) = running(2);
+        memory.state().ignores_append = ignores_append;
+        memory.truncate("wal", 0);
+        assert_eq!(store_or_seal(&mut storage, &workload()[2]).is_ok(), ignores_append);
+    }
+}
+
+#[test]
+fn a_new_modification_time_alone_stops_no_storage() {
+    let (memory, mut storage) = running(5);
+    for batch in &workload()[5..] {
+        for name in ["wal", "snapshot", "synced"] {
+            memory.write_at(name, 0, &[]);
+        }
+        store_or_seal(&mut storage, batch).unwrap();
+    }
+}
+
+#[test]
+fn a_partial_snapshot_that_was_changed_does_not_replace_the_one_in_use() {
+    let compact = &workload()[5][..1];
+    let Write::Compact { snapshot, .. } = &compact[0] else { panic!("{compact:?}") };
+    for change in CHANGES {
+        let (memory, mut storage) = running(5);
+        storage.files.prepare_snapshot(snapshot).unwrap();
+        change(&memory, "snapshot-4.raft-partial");
+        let why = store(&mut storage, compact, Instant::now()).unwrap_err();
+        assert!(why.starts_with("data/snapshot-4.raft-partial was") && why.ends_with("start it again"), "{why}");
+        assert_eq!(memory.open(NodeId(1), 3).unwrap().0.disk, folder(5).open(NodeId(1), 3).unwrap().0.disk);
+    }
+}
+
+#[test]
+fn a_copied_folder_survives_a_power_cut_once_a_node_has_started_from_it() {
+    let original = folder(10);
+    let copy = Memory::new("", usize::MAX);
+    for name in original.names().unwrap() {
+        copy.create(&name).unwrap().write_all(&original.read(&name).unwrap()).unwrap();
+    }
+    let storage = copy.open(NodeId(1), 3).unwrap().0;
+    assert!(!power_cut_loses(&copy, &[storage.disk], 20, &Dice(1.into())));
+}
+
 #[test]
 fn a_batch_takes_one_fsync_and_a_snapshot_shrinks_the_log() {
     let memory = Memory::new("", 1000);

@@ -77,7 +77,7 @@ fn has_pending_work(world: &World) -> bool {
 /// Without clients, a member sends nothing but heartbeats or their responses, and writes nothing.
 fn stay_idle(world: &mut World, members: NodeSet) -> Checked {
     let sent_frames = |world: &World, id: NodeId| world.nodes[id.index()].sent_frames;
-    let log_size = |world: &World, id: NodeId| world.nodes[id.index()].folder.size("wal").ok();
+    let log_size = |world: &World, id: NodeId| world.nodes[id.index()].folder.stat("wal").ok().map(|stat| stat.length);
     let before: Vec<_> = members.iter().map(|id| (id, sent_frames(world, id), log_size(world, id))).collect();
     world.run_for(10 * Duration::from_micros(world.settings.config.heartbeat.0))?;
     for (id, frames_before, log_size_before) in before {
