@@ -7,6 +7,10 @@ use crate::protocol::Bugs;
 /// the others accept.
 pub(crate) const ADDED_RULES: &str = "compatibility";
 
+/// The rules that cannot change during a run, because they decide how an entry is applied. Nodes apply the same entry
+/// at different times, so their state machines would diverge.
+pub(crate) const FIXED_RULES: &[&str] = &["retries_renew"];
+
 /// A rule with a number from 0 to 63 that is unique in its protocol.
 ///
 /// Whether it is on is stored in the [`Bugs`] of a configuration. That is the only field with room for private data,

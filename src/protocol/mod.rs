@@ -44,7 +44,7 @@ mod sentence;
 mod sizes;
 pub mod view;
 
-pub(crate) use added_rule::{ADDED_RULES, AddedRule, added_rule_option};
+pub(crate) use added_rule::{ADDED_RULES, AddedRule, FIXED_RULES, added_rule_option};
 pub(crate) use breach::Breach;
 pub use durable::{Durable, InitialDisk, TimerName};
 pub use effects::{After, Answer, Effect, Effects};

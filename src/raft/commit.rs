@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::kv::Request;
 use crate::protocol::Answer;
 use crate::raft::bugs::RaftBug;
+use crate::raft::config::RETRIES_RENEW;
 use crate::raft::fired::fired;
 use crate::raft::state::Role;
 use crate::raft::{Applied, Config, Content, Members, NO_WAIT, Note, Out, Raft};
@@ -73,7 +74,7 @@ impl Raft {
 
         fired!(out, Apply, self.commit, self.applied);
         while self.applied < self.commit {
-            self.apply_next_entry(out);
+            self.apply_next_entry(config, out);
         }
 
         // Each of these may have been waiting for an entry to be committed or applied.
@@ -83,7 +84,7 @@ impl Raft {
     }
 
     /// Increments `lastApplied` and applies that entry to the state machine. It must be committed.
-    fn apply_next_entry(&mut self, out: Out<'_>) {
+    fn apply_next_entry(&mut self, config: &Config, out: Out<'_>) {
         self.applied = self.applied.next();
         let index = self.applied;
         let entry = self.log.get(index).expect("committed entries are in the log");
@@ -97,6 +98,9 @@ impl Raft {
                     Some(timeout) => self.state_machine.apply_once(request, entry.time, *timeout),
                     None => self.state_machine.apply(request),
                 };
+                if matches!(applied, Applied::Duplicate(_)) && config.follows(RETRIES_RENEW) {
+                    self.state_machine.renew_session(request, entry.time);
+                }
                 self.answer_client(request, &applied, out);
                 out.note_with(|| Note::Applied { index, request: request.clone(), applied });
             }

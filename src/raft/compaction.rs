@@ -56,7 +56,8 @@ impl Raft {
         }
     }
 
-    /// Takes a snapshot of all applied entries and removes them from the log, except the last `snapshot_keep`.
+    /// Takes a snapshot of all applied entries and removes them from the log, except the last `snapshot_keep` and those
+    /// that a follower needs after an earlier snapshot (see `catch_up`).
     pub(super) fn compact(&mut self, config: &Config, out: Out<'_>) {
         if self.is_compacted() {
             return;
@@ -66,7 +67,9 @@ impl Raft {
         // Not the current members: a later change may still be deleted from the log, and then these apply again.
         let members = self.membership.at(self.applied).members;
         let snapshot = Arc::new(Snapshot::new(end, members, self.state_machine.encode()));
-        self.compact_to(snapshot, config.snapshot_keep, out);
+        let followers = self.update_catching_up(config, snapshot.index);
+        let needed = self.entries_needed_by(config, followers, &snapshot);
+        self.compact_to(snapshot, config.snapshot_keep.max(needed), out);
     }
 
     /// Removes the entries of a new snapshot from the log, except the last `keep`.

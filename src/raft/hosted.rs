@@ -5,7 +5,7 @@ use std::iter::once;
 use std::sync::Arc;
 
 use crate::protocol::{Effect, Effects, Input, Protocol};
-use crate::raft::progress::{Progress, ProgressState};
+use crate::raft::progress::ProgressState;
 use crate::raft::state::Role;
 use crate::raft::{Base, Config, Disk, Entry, InstallSnapshot, Log, Members, Raft, Snapshot, Write};
 use crate::types::{LogIndex, NodeId, Term};
@@ -64,26 +64,18 @@ impl Hosted {
         if let Role::Leader(leader) = &self.node.role { leader.matched(id) } else { LogIndex::ZERO }
     }
 
-    /// What this node knows of `id`, if it leads and sends its log there.
-    fn progress(&self, id: NodeId) -> Option<&Progress> {
-        let Role::Leader(leader) = &self.node.role else { return None };
-        // `progress` also has outdated elements for former members, and one for the leader itself.
-        let receives_log = self.node.replication_targets().any(|target| target == id);
-        if receives_log { leader.progress.get(id.index()) } else { None }
-    }
-
     /// The snapshot that this leader is sending to a follower.
     pub(crate) fn snapshot_for(&self, id: NodeId) -> Option<&Snapshot> {
-        if let ProgressState::Snapshot { snapshot, .. } = &self.progress(id)?.state { Some(snapshot) } else { None }
+        if let ProgressState::Snapshot { snapshot, .. } = &self.node.progress_of_target(id)?.state {
+            Some(snapshot)
+        } else {
+            None
+        }
     }
 
     /// The entry after which a follower of this leader needs the log, once it has what is being sent to it.
     pub(crate) fn needs_after(&self, id: NodeId) -> Option<LogIndex> {
-        self.progress(id).map(|peer| match &peer.state {
-            ProgressState::Probe { .. } => peer.next.prev(),
-            ProgressState::Replicate(_) => peer.matched,
-            ProgressState::Snapshot { snapshot, .. } => snapshot.index,
-        })
+        self.node.needs_after(id)
     }
 
     pub(crate) fn has_committed_in_term(&self) -> bool {

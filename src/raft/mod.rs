@@ -70,7 +70,7 @@
 //! | `replication`, `progress`, `follower` | the two sides of log replication, and what the leader knows of each follower | §5.3; dissertation, §10.2 |
 //! | `commit`, `state_machine` | commitment; applying each command exactly once | §5.4.2; dissertation, §6.3 |
 //! | `log`, `entry`, `disk` | the log, its entries, and what is on disk | §5.3 |
-//! | `compaction`, `snapshot` | taking, sending and installing snapshots | §7 |
+//! | `compaction`, `snapshot`, `catch_up` | taking, sending and installing snapshots; the entries that a follower needs afterward | §7 |
 //! | `membership`, `reconfigure`, `removal` | the members, how they change, and how a node leaves | §6; dissertation, §4 |
 //! | `admin`, `transfer`, `recovery` | admin commands; leadership transfer; repairs after the loss of a majority | dissertation, §3.10; etcd |
 //! | `message`, `validate` | the messages, and which ones are rejected as invalid | Figures 2 and 13 |
@@ -87,6 +87,7 @@
 mod admin;
 mod breaches;
 mod bugs;
+mod catch_up;
 mod commit;
 mod compaction;
 mod config;
@@ -448,6 +449,7 @@ impl Raft {
                 self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_reject_old_term), out);
                 self.handle_append_result(config, from, result, out);
                 self.detect_loss(config, from, last, round, out);
+                self.track_catch_up(config, from);
             }
             Message::InstallSnapshotReply { term, round, index, received } if term == self.term => {
                 // A node rejects a leader of an earlier term by reporting no bytes.
@@ -457,6 +459,7 @@ impl Raft {
                 }
                 self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_reject_old_term), out);
                 self.handle_snapshot_reply(config, from, index, received, out);
+                self.track_catch_up(config, from);
             }
             Message::TimeoutNow { term } if term == self.term => self.handle_timeout_now(config, from, out),
             Message::Forward { request, .. } => self.handle_request(config, &request, Some(from), out),

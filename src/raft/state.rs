@@ -111,6 +111,8 @@ pub(super) struct Leader {
     pub removed: Vec<RemovedNode>,
     /// The nodes that this leader has added again, each with the first round since then.
     pub rejoined: SortedMap<NodeId, u64>,
+    /// The followers that catch up from a snapshot, each with the `clock` of its last answer.
+    pub catching_up: SortedMap<NodeId, Span>,
     /// Uncommitted entries of the leader's own term, in bytes.
     pub uncommitted_own: u64,
     /// Uncommitted entries of earlier terms, in bytes.
@@ -151,6 +153,7 @@ impl Leader {
             self.progress.resize(id.index() + 1, Progress::new(next));
         }
         self.progress[id.index()] = Progress::new(next);
+        self.catching_up.remove(&id);
     }
 
     /// `matchIndex`: the last entry that is known to be on the node's disk.

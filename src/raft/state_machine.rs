@@ -22,7 +22,7 @@ pub struct Session {
     /// The result of that request; none once the session has expired. `seq` stays, so even then no request is executed
     /// twice.
     pub reply: Option<Outcome>,
-    /// When the request was executed, by the [time of the log](crate::raft::Entry::time).
+    /// When the request was executed or last retried, by the [time of the log](crate::raft::Entry::time).
     pub at: Span,
 }
 
@@ -66,6 +66,16 @@ impl StateMachine {
         let outcome = self.store.execute(request);
         self.sessions.insert(client, Session { seq, reply: Some(outcome.clone()), at: time });
         Applied::Executed(outcome)
+    }
+
+    /// Counts a duplicate as activity of its client, which is evidently still waiting for the result. `time` is the
+    /// time of the duplicate's entry.
+    pub(super) fn renew_session(&mut self, request: &Request, time: Span) {
+        if let Some((client, _)) = request.origin
+            && let Some(session) = self.sessions.get_mut(&client)
+        {
+            session.at = time;
+        }
     }
 
     /// Drops the results of sessions that have been idle for longer than `timeout`. `time` comes from the log and not

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::protocol::{Input, Protocol, Refusal, refusal};
+use crate::protocol::{ADDED_RULES, FIXED_RULES, Input, Protocol, Refusal, refusal};
 use crate::rng::Rng;
 use crate::sim::clients::ClientContext;
 use crate::sim::{Cluster, SimEvent, Step};
@@ -65,6 +65,13 @@ impl<P: Protocol> Cluster<P> {
             let known: Vec<&str> = options.iter().map(|option| option.name).collect();
             return Err(unknown_option(name, &known, P::VOCABULARY.title, only));
         };
+        if option.group == ADDED_RULES && FIXED_RULES.contains(&name) {
+            let why = format!(
+                "`{name}` cannot change while a cluster runs, because all nodes must apply an entry in the same way: \
+                 choose it in the settings, before the run starts"
+            );
+            return Err(invalid_value(option.name, why));
+        }
         let with_new_value = |config: &P::Config| -> Result<Arc<P::Config>, Refusal> {
             let mut config = config.clone();
             option.choose(&mut config, value).map_err(|why| invalid_value(option.name, why))?;

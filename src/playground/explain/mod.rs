@@ -59,6 +59,7 @@ mod question;
 mod record;
 mod requests;
 mod schedule;
+mod snapshots;
 mod source;
 mod summary;
 mod waiting;

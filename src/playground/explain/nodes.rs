@@ -53,6 +53,7 @@ impl Explainer<'_> {
             self.add_stuck_commit(card);
         } else {
             self.add_if_no_member(node);
+            self.add_snapshots(node);
         }
         self.add_cut_links(card);
         self.add_lost_data(node);

@@ -51,6 +51,9 @@ impl<'a> Explainer<'a> {
             ));
             self.add_entry_of(client, seq);
         }
+        if self.record.events[index].has("request-expired") {
+            return self.add_forgotten_outcome(client, seq);
+        }
         let Some(Execution { event: applied_in, node, applied }) = self.execution_behind((client, seq), index) else {
             return;
         };
@@ -76,6 +79,33 @@ impl<'a> Explainer<'a> {
         self.events.extend(self.commit_event(slot));
         if self.assumptions_hold() {
             self.add_earlier_command(applied);
+        }
+    }
+
+    /// Says that a request was carried out before its session expired, and what became of that answer.
+    fn add_forgotten_outcome(&mut self, client: ClientId, seq: u64) {
+        let mut executions = self.record.first_applied.iter();
+        let Some((slot, (index, first))) = executions.find(|(_, (_, it))| it.request.origin == Some((client, seq)))
+        else {
+            return self.add_unrecorded();
+        };
+        let Some(outcome) = first.outcome.as_ref().map(outcome_text) else { return };
+        let claim = claim!(
+            "outcome-forgotten"(client, seq, slot, outcome),
+            "The request had been applied as {} {slot}, with the outcome {outcome}. That outcome was dropped when the \
+             session expired, and the retry was not applied.",
+            self.noun()
+        );
+        self.push(self.write("dissertation §6.3", &claim));
+        self.add_lost_answer(client, *index);
+    }
+
+    /// Says if the answer that a node sent to the client in the event `index` was lost.
+    fn add_lost_answer(&mut self, client: ClientId, index: usize) {
+        self.events.push(index);
+        let answer = self.record.events[index].sent.iter().map(|(id, _)| *id).find(|id| id.to == client.into());
+        if let Some(answer) = answer {
+            self.add_loss(answer);
         }
     }
 
@@ -120,11 +150,7 @@ impl<'a> Explainer<'a> {
             "This very request had already been applied as {} {slot}, with the outcome {outcome}, and so it ran again.",
             self.noun()
         ));
-        self.events.push(*index);
-        let answer = self.record.events[*index].sent.iter().map(|(id, _)| *id).find(|id| id.to == client.into());
-        if let Some(answer) = answer {
-            self.add_loss(answer);
-        }
+        self.add_lost_answer(client, *index);
         self.add_topic(Topic::Repeated);
     }
 

@@ -53,10 +53,10 @@ impl Explorable for Raft {
         }
     }
 
-    /// Hashes all but `vote`, the known leader, a candidate's answers and a leader's `progress`, which `fold_names`
-    /// renames. Other fields that name nodes, such as a leader's `transfer`, `removed` and `rejoined`, are hashed here
-    /// without renaming, so no nodes may be interchangeable while those are in use. `unflushed` is the number of this
-    /// node's writes that are not on disk yet.
+    /// Hashes all but `vote`, the known leader, a candidate's answers and a leader's `progress` and `catching_up`,
+    /// which `fold_names` renames. Other fields that name nodes, such as a leader's `transfer`, `removed` and
+    /// `rejoined`, are hashed here without renaming, so no nodes may be interchangeable while those are in use.
+    /// `unflushed` is the number of this node's writes that are not on disk yet.
     fn fold_node(&self, unflushed: u64, hasher: &mut StableHasher) {
         (self.term, &self.log, &self.snapshot, &self.membership).hash(hasher);
         (self.flushed, self.commit, self.applied).hash(hasher);
@@ -99,6 +99,10 @@ impl Explorable for Raft {
                 let hashes = followers.map(|(id, progress)| StableHasher::of(&(names.of(id), progress)));
                 // A sum does not depend on the order of the followers, which the renaming changes.
                 hasher.fold(hashes.fold(0, u64::wrapping_add));
+                if !leader.catching_up.is_empty() {
+                    let hashes = leader.catching_up.iter().map(|(id, at)| StableHasher::of(&(names.of(*id), at)));
+                    hasher.fold(hashes.fold(0, u64::wrapping_add));
+                }
             }
         }
     }

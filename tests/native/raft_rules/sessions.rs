@@ -68,11 +68,25 @@ fn a_duplicate_after_the_session_has_expired_is_skipped_and_answered_as_expired(
     // The log's clock advances with the leader's heartbeats. Two of them are 100 ms.
     (0..2).for_each(|_| drop(node.fire(Timer::Heartbeat)));
     assert!(succeeds(&node.submit(request(1, "put a 1"))));
-    node.fire(Timer::Heartbeat);
+    (0..3).for_each(|_| drop(node.fire(Timer::Heartbeat)));
     let effects = node.submit(request(1, "put a 1"));
     assert_eq!((answers(&effects), last_applied(&effects)), (vec![(1, Answer::Expired)], Some(Applied::Expired)));
     assert_eq!(node.store(), "a=1", "it is still not executed twice");
     assert!(succeeds(&node.submit(request(2, "delete a"))), "a new command starts a new session");
+}
+
+#[test]
+fn a_retry_renews_the_session_but_a_duplicate_of_an_earlier_command_does_not() {
+    for (seq, expected) in [(2, Applied::Duplicate(Ok(None))), (1, Applied::Expired)] {
+        let mut node = Node::alone(|config| config.session_timeout = Span::millis(120));
+        node.submit(request(1, "put k1 1"));
+        node.submit(request(2, "put k2 1"));
+        for _ in 0..5 {
+            node.fire(Timer::Heartbeat);
+            node.submit(request(seq, &format!("put k{seq} 1")));
+        }
+        assert_eq!(last_applied(&node.submit(request(2, "put k2 1"))), Some(expected), "after duplicates of {seq}");
+    }
 }
 
 #[test]

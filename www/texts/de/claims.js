@@ -124,6 +124,10 @@ export const claims = {
   role: ({ role, epoch }) =>
     ROLES[`${role}`] && /^\d+$/.test(`${epoch}`) ? `{node} ist in Amtszeit {epoch} ${ROLES[`${role}`]}.` : undefined,
   follows: 'Er hält {leader} für den Leader.',
+  'snapshot-in-transit':
+    '{leader} schickt {node} einen Snapshot, denn die Einträge, die als Nächstes an der Reihe wären, stehen nicht mehr in seinem Log. {node} hat {received} von {total} Bytes bestätigt.',
+  'snapshots-only':
+    'Seit {since} hat {node} {count} Snapshots installiert und weder dazwischen noch danach einen Eintrag gespeichert.',
   'no-refusal': '{node} hat nichts abgelehnt.',
   'message-sent': ({ message }) =>
     message
@@ -266,6 +270,8 @@ export const claims = {
     '{node} hat hinter seinem commitIndex Einträge mit {bytes} Bytes und lehnt Anfragen ab, mit denen es mehr als {limit} würden (`uncommitted_bytes`).',
   'applied-twice':
     'Genau diese Anfrage war schon als Eintrag {slot} ausgeführt worden, mit dem Ergebnis {outcome}, und lief nun noch einmal.',
+  'outcome-forgotten':
+    'Die Anfrage war als Eintrag {slot} ausgeführt worden, mit dem Ergebnis {outcome}. Dieses Ergebnis wurde verworfen, als die Sitzung ablief, und die Wiederholung wurde nicht ausgeführt.',
   'outcome-unknown':
     'Das heißt nur, dass der Server nicht mehr wartet, und nicht, dass der Befehl ohne Wirkung bleibt.',
   'read-from-store':

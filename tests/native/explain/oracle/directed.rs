@@ -48,6 +48,11 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ),
     ("num_nodes=3", "timeout n2; at 100ms crash n1; crash n2; crash n3; wipe n1; wipe n2; wipe n3"),
     ("num_nodes=3", "timeout n2; at 100ms tell n1 force-new-cluster"),
+    ("num_nodes=3 session_timeout=100ms", "timeout n2; at 100ms cut n2->c1; put c1 k v to n2; at 300ms heal; at 1s"),
+    (
+        "num_nodes=3 snapshot_every=2 chunk=16 keep_needed_entries=false",
+        "timeout n2; at 100ms crash n1; traffic on; at 1s restart n1; at 3s",
+    ),
     ("num_nodes=3", "set own_term_only false"),
     (
         "num_nodes=3 uncommitted_bytes=1",

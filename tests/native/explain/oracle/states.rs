@@ -113,6 +113,11 @@ impl Judge<'_> {
             "no-leader" | "only-leaders-commit" => self.has_no_leader(),
             "role" => node().up && node().node.role == self.text("role") && epoch_text(node()) == self.text("epoch"),
             "follows" => node().node.leader == Some(self.get("leader")),
+            "snapshot-in-transit" => {
+                let peer = self.card("leader").node.peers.iter().find(|peer| peer.node == node().id)?;
+                peer.snapshot == Some((self.number("received"), self.number("total")))
+                    && peer.next <= self.card("leader").node.snapshot.as_ref()?.slot
+            }
             "not-member" => {
                 self.card("leader").is_leader()
                     && self.card("leader").node.peers.iter().all(|peer| peer.node != node().id)

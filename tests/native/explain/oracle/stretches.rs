@@ -139,6 +139,18 @@ impl Judge<'_> {
                     |first: &Application| ran(again).any(|it| (&it.verb, &it.key) == (&first.verb, &first.key));
                 self.number("slot") < again && ran(self.number("slot")).any(is_repeated)
             }
+            "outcome-forgotten" => {
+                let is_expired = self.events_of("client", &["request-expired"]).next().is_some();
+                let application = self.application(self.number("slot"))?;
+                let outcome = self.text("outcome");
+                is_expired && application.is_ok != outcome.starts_with("key ")
+            }
+            "snapshots-only" => {
+                let latest_first = self.events_of("node", &["snapshot-installed", "entries-stored"]).rev();
+                let installs = latest_first.take_while(|event| event.kind == "snapshot-installed");
+                let in_time = installs.filter(|event| event.line.at >= self.get("since"));
+                in_time.count() as u64 == self.number("count")
+            }
             "read-from-store" => happened(&["read-answered"], &|event| text_of(event, "index") == self.text("slot")),
             "read-by-lease" => happened(&["read-answered"], &|event| text_of(event, "how") == "lease"),
             "answer-broke-guarantee" => self.view.violation.as_ref().is_some_and(|broken| {
