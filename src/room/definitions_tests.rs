@@ -168,8 +168,8 @@ fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
 /// If this fails for a new format of scenarios, accept the new IDs: stored revisions keep theirs, see the next test.
 #[test]
 fn the_id_is_the_sha_256_of_the_canonical_form() {
-    // printf 'format = 5\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
-    assert_eq!(id("script = 'crash n1'"), "e7f248c6f15dfaa311d1939f508e2c1c7817fd04b78347d9f6c9f53977b65464");
+    // printf 'format = 6\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
+    assert_eq!(id("script = 'crash n1'"), "840f1f243adc4396d221879e0630b7233f16c983b848102a600778cc175c3bf2");
     assert_eq!(
         id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
         "34186d3eea4346e835e6c633b62daecb51b736539fc0a74bf31414717dc14159"

@@ -35,9 +35,10 @@ export const MAX_SCENES = 50;
 export const SERVER_COUNTS = [3, 4, 5, 7];
 
 /**
- * Those that the recorder has written, the present one first. Their rules differ only for a node that is added again.
+ * Those that the recorder has written, the present one first. Their rules differ only in what no recorded story has:
+ * a node that is added again, snapshots, large messages and sessions that expire.
  */
-const FORMATS = [5, 4];
+const FORMATS = [6, 5, 4];
 /** Every story begins with a leader. */
 const PRELUDE = ['timeout n1', 'settle'];
 

@@ -89,7 +89,7 @@ fn a_stored_branch_gets_the_rules_of_the_run_that_it_joins() {
         assert_eq!((&hash(&run), run.replay_check()), (expected("branch-shown.toml"), Some(ReplayCheck::Same)));
         let other = read(&folder.join("branch-other.toml")).replace("format = ", "# format = ");
         // Whichever rules the branch seems to have.
-        for format in [1, 2, 3, 4, 5] {
+        for format in [1, 2, 3, 4, 5, 6] {
             let mut branch = start(&scenario(&format!("format = {format}\n{other}")));
             let _ = branch.open();
             run.import_run(branch, "other").expect("a branch of this run");
@@ -171,18 +171,18 @@ fn each_line_of_a_trace_and_of_a_history_has_the_values_of_the_release_and_a_for
 #[test]
 fn a_newer_format_is_refused_before_anything_else() {
     for rest in ["colour = 'red'", "protocol = 'zab'", "nodes = [1, 2]"] {
-        let file = write("stored-newer", &format!("{rest}\nformat = 6\n"));
+        let file = write("stored-newer", &format!("{rest}\nformat = 7\n"));
         for command in ["run", "replay", "shrink"] {
             let output = run(&[command, &file]);
             let why =
-                "this scenario has format 6, and this version reads formats up to 5: open it with a newer version";
+                "this scenario has format 7, and this version reads formats up to 6: open it with a newer version";
             assert!(output.status.code() == Some(2) && stderr(&output).contains(why), "{}", stderr(&output));
         }
     }
     let why = |text: &str| Scenario::parse(text).expect_err("not a format").why;
     assert!(why("format = 99999999999999999999999").contains("newer version"));
     for value in ["0", "-1", "true"] {
-        let expected = format!("`format = {value}` is invalid: expected a whole number from 1 to 5");
+        let expected = format!("`format = {value}` is invalid: expected a whole number from 1 to 6");
         assert_eq!(why(&format!("format = {value}")), expected);
     }
 
