@@ -10,7 +10,7 @@ use crate::protocol::After;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::membership::MembershipLog;
-use crate::raft::progress::ProgressState;
+use crate::raft::progress::{PartRound, ProgressState};
 use crate::raft::state::{IncomingSnapshot, Role};
 use crate::raft::{AppendResult, Config, InstallSnapshot, Message, Note, Out, Raft, Snapshot, StateMachine, Write};
 use crate::types::{LogIndex, NodeId};
@@ -88,7 +88,8 @@ impl Raft {
         let Some(snapshot) = self.snapshot.clone() else { return };
         let Some(peer) = self.progress_mut(to) else { return };
         let index = snapshot.index;
-        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: false };
+        let sent_in = PartRound::default();
+        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: false, sent_in };
         out.note(Note::SnapshotSent { to, index });
         self.send_snapshot_part(config, to, out);
     }
@@ -98,8 +99,11 @@ impl Raft {
         fired!(out, Snapshot);
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(peer) = leader.progress.get_mut(to.index()) else { return };
-        let ProgressState::Snapshot { snapshot, offset, sent_since_heartbeat } = &mut peer.state else { return };
+        let ProgressState::Snapshot { snapshot, offset, sent_since_heartbeat, sent_in } = &mut peer.state else {
+            return;
+        };
         *sent_since_heartbeat = true;
+        *sent_in = PartRound::new(config, snapshot, leader.round);
         let within_data = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(snapshot.data.len());
         let start = within_data(*offset);
         let end = within_data(offset.saturating_add(config.chunk.max(1)));

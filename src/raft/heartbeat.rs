@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::raft::bugs::RaftBug;
-use crate::raft::config::IGNORE_OLD_REFUSALS;
+use crate::raft::config::{IGNORE_OLD_REFUSALS, PATIENT_PROBES};
 use crate::raft::fired::fired;
 use crate::raft::state::Role;
 use crate::raft::{AppendEntries, Config, Message, Note, Out, Raft, Timer};
@@ -14,6 +14,8 @@ use crate::types::{LogIndex, NodeId, NodeSet, Spread, Term};
 
 /// Rounds count from 1, so an answer to this one confirms nothing.
 const NO_ROUND: u64 = 0;
+/// With the rule `patient_probes`, how many unanswered rounds for reads a follower gets between two heartbeats.
+const UNANSWERED_READ_ROUNDS: u64 = 8;
 
 /// The round that an answer to a message of `round` confirms.
 ///
@@ -66,7 +68,7 @@ impl Raft {
         self.record_own_answer(config, out);
     }
 
-    /// Starts a round: sends a message to every node, which confirms with its answer that this node still leads.
+    /// Starts a round: sends a message to each node, which confirms with its answer that this node still leads.
     pub(super) fn start_round(&mut self, config: &Config, purpose: RoundFor, out: Out<'_>) {
         let Some(leader) = self.as_leader() else { return };
         leader.round += 1;
@@ -75,8 +77,19 @@ impl Raft {
         }
         self.request_lease(config, out);
         for peer in self.replication_targets() {
-            self.send_round_message(config, peer, purpose, out);
+            if !self.lags_behind_reads(config, peer) {
+                self.send_round_message(config, peer, purpose, out);
+            }
         }
+    }
+
+    /// Whether a follower should be left out until it answers or the next heartbeat is due. The fastest majority sets
+    /// the pace of rounds for reads, and their messages alone could fill a slower link.
+    fn lags_behind_reads(&self, config: &Config, id: NodeId) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        let Some(peer) = leader.progress.get(id.index()) else { return false };
+        let unanswered = leader.round - peer.round.max(leader.heartbeat_round);
+        config.follows(PATIENT_PROBES) && unanswered > UNANSWERED_READ_ROUNDS
     }
 
     /// The nodes that receive the log: all other members, and removed nodes that may not know yet that they were

@@ -447,7 +447,7 @@ impl Raft {
                     self.report_late_refusal(config, from, round, out);
                 }
                 self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_reject_old_term), out);
-                self.handle_append_result(config, from, result, out);
+                self.handle_append_result(config, from, result, last, out);
                 self.detect_loss(config, from, last, round, out);
                 self.track_catch_up(config, from);
             }

@@ -18,17 +18,29 @@
 //!   parts.
 //!
 //! The leader needs no timer for each message, because the answer to a later heartbeat shows which entries were lost.
+//! It simply repeats small probes and the parts of small snapshots. On a slow link, copies of large ones would queue up
+//! faster than they leave, so the rule `patient_probes` sends those only once, unless an answer shows that they were
+//! lost.
 //!
 //! etcd has the same states in its `tracker` package.
 
 use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use crate::raft::config::PATIENT_PROBES;
 use crate::raft::{Config, Snapshot};
 use crate::types::LogIndex;
 
 /// Without the rule `early_probe`, how many rounds a leader waits for an answer before it sends the entries again.
 const ROUNDS_UNTIL_OVERDUE: u64 = 4;
+/// With the rule `patient_probes`, the most bytes that a leader repeats without knowing that they were lost.
+const REPEATABLE_BYTES: u64 = 4 << 10;
+
+/// Whether so many bytes must not be sent again while they may still be on their way.
+pub(super) fn is_too_large_to_repeat(config: &Config, bytes: u64) -> bool {
+    config.follows(PATIENT_PROBES) && bytes > REPEATABLE_BYTES
+}
 
 /// What a leader knows of one follower.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -63,7 +75,29 @@ pub(super) enum ProgressState {
         offset: u64,
         /// Whether a part was sent since the last heartbeat.
         sent_since_heartbeat: bool,
+        /// The round in which the part at `offset` was sent.
+        sent_in: PartRound,
     },
+}
+
+/// The round in which a part of a snapshot was sent. None if the snapshot is small enough to repeat its parts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct PartRound(pub Option<u64>);
+
+impl PartRound {
+    /// For a part of `snapshot` that is sent in `round`.
+    pub(super) fn new(config: &Config, snapshot: &Snapshot, round: u64) -> PartRound {
+        PartRound(is_too_large_to_repeat(config, snapshot.data.len() as u64).then_some(round))
+    }
+}
+
+/// None adds nothing, because scenarios from before `patient_probes` have stored hashes of their states.
+impl Hash for PartRound {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if let Some(round) = self.0 {
+            round.hash(state);
+        }
+    }
 }
 
 /// An AppendEntries that was sent and not answered yet.
@@ -212,6 +246,11 @@ impl Progress {
         window.sent.iter().any(|sent| sent.round < round && sent.last > follower_last)
     }
 
+    /// Whether the entries in flight are too large to repeat.
+    pub(super) fn has_large_window(&self, config: &Config) -> bool {
+        matches!(&self.state, ProgressState::Replicate(window) if is_too_large_to_repeat(config, window.bytes))
+    }
+
     /// Whether entries are still unacknowledged although the follower has answered `round`, which is much later.
     pub(super) fn has_overdue_entries(&self, round: u64) -> bool {
         let ProgressState::Replicate(window) = &self.state else { return false };
@@ -348,7 +387,8 @@ mod tests {
         let base = Base { index: LogIndex(6), ..Base::default() };
         let snapshot = Arc::new(Snapshot::new(base, Members::first(3), Arc::new([])));
         let mut peer = Progress::new(LogIndex(7));
-        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: true };
+        let sent_in = PartRound::default();
+        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: true, sent_in };
         assert!(peer.acknowledge(LogIndex(4)));
         assert!(!peer.reject(LogIndex(6), LogIndex(2)), "an answer from before the snapshot");
         assert_eq!(peer.state_name(), "snapshot");

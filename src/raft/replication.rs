@@ -11,9 +11,9 @@ use crate::raft::bugs::RaftBug;
 use crate::raft::config::EARLY_PROBE;
 use crate::raft::fired::fired;
 use crate::raft::heartbeat::RoundFor;
-use crate::raft::progress::{InFlight, ProgressState};
+use crate::raft::progress::{InFlight, PartRound, ProgressState, is_too_large_to_repeat};
 use crate::raft::state::Role;
-use crate::raft::{AppendEntries, AppendResult, Config, Content, Entry, Message, Note, Out, Raft, Write};
+use crate::raft::{AppendEntries, AppendResult, Config, Content, Entry, Log, Message, Note, Out, Raft, Write};
 use crate::types::{LogIndex, NodeId, Span, Term};
 
 /// Entries that were just appended to the leader's log.
@@ -37,6 +37,23 @@ impl Batch {
         let is_within_limits = count <= config.batch && self.bytes <= config.batch_bytes;
         count == 1 || is_within_limits
     }
+}
+
+/// Whether an AppendEntries with the entries from `next` on would be too large to repeat.
+fn is_next_batch_large(config: &Config, log: &Log, next: LogIndex) -> bool {
+    // This runs for each write while a follower is down, so it stops as early as it can.
+    let mut bytes = 0;
+    for (position, index) in (0..config.batch.max(1)).zip(next.0..) {
+        let Some(entry) = log.get(LogIndex(index)) else { break };
+        bytes += entry.bytes();
+        if position > 0 && bytes > config.batch_bytes {
+            break;
+        }
+        if is_too_large_to_repeat(config, bytes) {
+            return true;
+        }
+    }
+    false
 }
 
 impl Raft {
@@ -91,13 +108,14 @@ impl Raft {
         }
     }
 
-    /// Sends a follower its message of a new round: whatever it needs next, or else an empty AppendEntries. It always
-    /// gets one, because its answer confirms the round.
+    /// Sends a follower its message of a new round: whatever it needs next, or else an empty AppendEntries. Its
+    /// answer confirms the round.
     pub(super) fn send_round_message(&mut self, config: &Config, to: NodeId, purpose: RoundFor, out: Out<'_>) {
         let last = self.log.last_index();
         let Some(peer) = self.progress_mut(to) else { return };
         match &mut peer.state {
             // The last probe or its answer may have been lost, so send it again, even if it carries no entries.
+            // `send_append` keeps it small.
             ProgressState::Probe { waiting } => {
                 *waiting = None;
                 self.send_append(config, to, None, out);
@@ -112,7 +130,15 @@ impl Raft {
             }
             // Rounds for reads can follow each other quickly, so they say nothing about whether a part is overdue.
             ProgressState::Snapshot { .. } if purpose == RoundFor::Reads => self.send_heartbeat(config, to, out),
-            // A part counts as lost, and is sent again, only if it stays unanswered from one heartbeat to the next.
+            // A part of a large snapshot counts as lost once the follower has answered a message that was sent after it.
+            ProgressState::Snapshot { sent_in: PartRound(Some(round)), .. } => {
+                if peer.round > *round {
+                    self.send_snapshot_part(config, to, out);
+                } else {
+                    self.send_heartbeat(config, to, out);
+                }
+            }
+            // Any other part counts as lost if it stays unanswered from one heartbeat to the next.
             ProgressState::Snapshot { sent_since_heartbeat, .. } => {
                 if *sent_since_heartbeat {
                     *sent_since_heartbeat = false;
@@ -138,6 +164,18 @@ impl Raft {
             return false;
         };
 
+        // A probe is repeated with each round and may be rejected, so large entries wait until the logs are known to
+        // match. Until then, an empty probe asks the same question.
+        if let ProgressState::Probe { waiting } = &mut peer.state
+            && is_next_batch_large(config, &self.log, peer.next)
+        {
+            if waiting.is_none() {
+                *waiting = Some(InFlight { last: prev_index, bytes: 0, round: leader.round });
+                self.send_empty_append(config, to, prev_index, out);
+            }
+            return false;
+        }
+
         let (entries, bytes) = match batch {
             Some(batch) if batch.after == prev_index && batch.fits(config) => (batch.entries.clone(), batch.bytes),
             _ => {
@@ -159,10 +197,22 @@ impl Raft {
         last_sent < last
     }
 
-    /// Handles a follower's answer to an AppendEntries of the current term (Figure 2, Rules for Leaders).
-    pub(super) fn handle_append_result(&mut self, config: &Config, from: NodeId, result: AppendResult, out: Out<'_>) {
+    /// Handles a follower's answer to an AppendEntries of the current term (Figure 2, Rules for Leaders). Its log ends
+    /// with `follower_last`.
+    pub(super) fn handle_append_result(
+        &mut self,
+        config: &Config,
+        from: NodeId,
+        result: AppendResult,
+        follower_last: LogIndex,
+        out: Out<'_>,
+    ) {
+        let has_large_window = self.progress_mut(from).is_some_and(|peer| peer.has_large_window(config));
         match result {
             AppendResult::Matched(index) => self.handle_acknowledgement(config, from, index, out),
+            // The follower rejects every message after a lost one, and each rejection would send the whole window
+            // again. `detect_loss` does that only once, because it can tell old answers by their round.
+            AppendResult::Mismatch { prev, .. } if has_large_window && prev > follower_last => {}
             AppendResult::Mismatch { prev, hint } => self.handle_rejection(config, from, prev, hint, out),
         }
     }

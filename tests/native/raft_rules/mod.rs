@@ -36,6 +36,7 @@ mod append_entries;
 mod commitment;
 mod disk_writes;
 mod replication;
+mod slow_links;
 mod snapshots;
 
 // Clients.
