@@ -22,7 +22,7 @@ impl Settings {
             // be lost without an election.
             election: Spread { min: election, max: Span(election.0 * 3 / 2) },
             heartbeat: Span(election.0 / 6),
-            // One message, which must stay well below the 4 MB of a frame.
+            // One message of the core. It travels in frames of at most `chunk` bytes.
             batch: 4096,
             batch_bytes: 1 << 20,
             // What may be on its way to one follower. It bounds the throughput over a long round trip.
@@ -30,8 +30,9 @@ impl Settings {
             window_bytes: 32 << 20,
             // Bounds the memory of a leader that commits nothing.
             uncommitted_bytes: 512 << 20,
-            // One part of a snapshot. Larger ones would hold up the leader.
-            chunk: 64 << 10,
+            // One frame of entries or of a snapshot. At 1 Mbit/s it takes 131 ms, well within the default election
+            // timeout.
+            chunk: 16 << 10,
             // The server does these itself.
             snapshot_every: 0,
             sessions: false,

@@ -1,12 +1,14 @@
-//! Sends a snapshot to a follower without waiting for an answer to each part.
+//! Turns the core's large messages into frames that suit both distant and slow links.
 //!
-//! The core sends the part that the follower needs next, and only that. Over a link with a long round trip, the leader
-//! would have a new snapshot before the follower had the old one. So the server sends a window of later parts ahead,
-//! and leaves out those that are under way when the core comes to them.
+//! The core sends the part of a snapshot that the follower needs next, and only that. Over a link with a long round
+//! trip, the leader would have a new snapshot before the follower had the old one. So the server sends a window of
+//! later parts ahead, and leaves out those that are under way when the core comes to them.
+//!
+//! Heartbeats wait behind whatever was sent before them. While a megabyte crossed a slow link in one frame, neither
+//! side would hear from the other: the follower would campaign, and a leader that needs it would step down. So entries
+//! travel in small frames too, each of which the follower acknowledges.
 
-use std::time::Instant;
-
-use crate::raft::{Config, InstallSnapshot};
+use crate::raft::{AppendEntries, Config, InstallSnapshot};
 use crate::types::{LogIndex, Term};
 
 /// The progress of sending one snapshot to one follower.
@@ -20,8 +22,6 @@ pub(super) struct Transfer {
     received: u64,
     /// How many bytes were sent.
     sent: u64,
-    /// When `received` last changed, or the part at that offset was sent again.
-    since: Instant,
 }
 
 /// Returns the parts of the snapshot `data` to send in place of `next`, the one part that the core wants to send, and
@@ -31,20 +31,15 @@ pub(super) fn parts(
     next: &InstallSnapshot,
     data: &[u8],
     config: &Config,
-    now: Instant,
 ) -> Vec<InstallSnapshot> {
     // The core always sends the first part that the follower lacks.
     let received = next.offset;
     let ongoing = transfer.filter(|old| old.term == next.term && old.index == next.base.index);
-    let is_window_in_flight =
-        |old: Transfer| old.sent > received + config.chunk && now < old.since + config.election_time();
     // Parts are sent as long as they start within this range.
     let offsets = match ongoing {
         // The follower has made progress, so refill the window.
         Some(old) if received > old.received => old.sent.max(received)..received + config.window_bytes,
-        // The core is repeating a part that is probably still on its way.
-        Some(old) if received == old.received && is_window_in_flight(old) => return Vec::new(),
-        // The transfer is new, a part was lost, or the follower is down. Send a single part, since only a response
+        // The transfer is new, or the core has found that a part was lost. Send a single part, since only a response
         // shows that a whole window would be of use.
         _ => received..received + 1,
     };
@@ -57,6 +52,30 @@ pub(super) fn parts(
         parts.push(InstallSnapshot { offset: sent, part: part.into(), ..*next });
         sent += part.len() as u64;
     }
-    *transfer = Some(Transfer { term: next.term, index: next.base.index, received, sent, since: now });
+    *transfer = Some(Transfer { term: next.term, index: next.base.index, received, sent });
     parts
+}
+
+/// Splits `append` into consecutive messages with at most `max_bytes` of entries each. A larger entry travels alone.
+pub(super) fn split(append: AppendEntries, max_bytes: u64) -> Vec<AppendEntries> {
+    let mut messages = Vec::new();
+    let mut prev_index = append.prev_index;
+    let mut prev_term = append.prev_term;
+    let mut start = 0;
+    let mut bytes = 0;
+    for (position, entry) in append.entries.iter().enumerate() {
+        if position > start && bytes + entry.bytes() > max_bytes {
+            let entries = append.entries[start..position].into();
+            messages.push(AppendEntries { prev_index, prev_term, entries, ..append });
+            prev_index = LogIndex(append.prev_index.0 + position as u64);
+            prev_term = append.entries[position - 1].term;
+            start = position;
+            bytes = 0;
+        }
+        bytes += entry.bytes();
+    }
+    // Most messages stay whole, and then all followers share one copy of the entries.
+    let entries = if start == 0 { append.entries } else { append.entries[start..].into() };
+    messages.push(AppendEntries { prev_index, prev_term, entries, ..append });
+    messages
 }

@@ -64,33 +64,37 @@ impl Replica {
         self.output.batch.writes.push(write);
     }
 
-    /// Queues a message for a peer, and tracks what it tells that peer about the commit index. A single part of a
-    /// snapshot is replaced with a whole window of parts.
+    /// Queues a message for a peer, and tracks what it tells that peer about the commit index. Many entries are split
+    /// into several frames, and a single part of a snapshot is replaced with a whole window of parts.
     fn send(&mut self, to: NodeId, message: Message) {
         let peer = &mut self.peers[to.index()];
-        match &message {
+        let config = &self.core.config;
+        let mut queue = |message| self.frames.push((to, Frame::Raft(message)));
+        match message {
             Message::AppendEntries(append) => {
                 // A follower commits no further than the last entry that the message covers (paper, Figure 2). One that
                 // needs a snapshot can't be told at all, but counts as told so that the leader tries only once.
                 let last = LogIndex(append.prev_index.0 + append.entries.len() as u64);
                 peer.announced_commit = if last == LogIndex::ZERO { append.commit } else { append.commit.min(last) };
-            }
-            // The follower can't answer its reads until it has committed up to this index.
-            Message::ReadIndexReply { index, .. } => peer.awaited_commit = peer.awaited_commit.max(*index),
-            Message::InstallSnapshot(next) => {
-                if let Some(snapshot) = self.core.snapshot_for(to)
-                    && snapshot.base() == next.base
-                {
-                    for part in transfers::parts(&mut peer.transfer, next, &snapshot.data, &self.core.config, self.now)
-                    {
-                        self.frames.push((to, Frame::Raft(Message::InstallSnapshot(Box::new(part)))));
-                    }
-                    return;
+                for piece in transfers::split(append, config.chunk) {
+                    queue(Message::AppendEntries(piece));
                 }
             }
-            _ => {}
+            Message::ReadIndexReply { index, .. } => {
+                // The follower can't answer its reads until it has committed up to this index.
+                peer.awaited_commit = peer.awaited_commit.max(index);
+                queue(message);
+            }
+            Message::InstallSnapshot(next) => match self.core.snapshot_for(to) {
+                Some(snapshot) if snapshot.base() == next.base => {
+                    for part in transfers::parts(&mut peer.transfer, &next, &snapshot.data, config) {
+                        queue(Message::InstallSnapshot(Box::new(part)));
+                    }
+                }
+                _ => queue(Message::InstallSnapshot(next)),
+            },
+            _ => queue(message),
         }
-        self.frames.push((to, Frame::Raft(message)));
     }
 
     /// Applies all newly committed entries to the state machine, and responds to the clients that wrote them.

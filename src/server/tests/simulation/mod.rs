@@ -1,6 +1,7 @@
 //! The code that ships, `Replica` and `Storage`, under deterministic simulation. A seed chooses the sizes, the clients,
 //! the operator's plans and the faults. docs/CONTRIBUTING.md says how to run more seeds.
 
+mod bandwidth;
 mod checker;
 mod clients;
 mod drills;

@@ -13,6 +13,8 @@ type Link = (NodeId, NodeId);
 
 pub(super) struct Network {
     pub latency: Duration,
+    /// What a long link adds to the latency.
+    pub extra_latency: BTreeMap<Link, Duration>,
     /// Of a thousand frames, so many are lost, and so many arrive after later ones.
     pub lost: usize,
     pub held: usize,
@@ -31,6 +33,7 @@ impl Default for Network {
     fn default() -> Network {
         Network {
             latency: MILLISECOND,
+            extra_latency: BTreeMap::new(),
             lost: 0,
             held: 0,
             cuts: BTreeSet::new(),
@@ -70,8 +73,9 @@ impl Network {
         if dice.below(1000) < self.held {
             return Some(transmitted - now + dice.millis(&[20, 200, 1000, 3000]));
         }
+        let latency = dice.about(self.latency) + self.extra_latency.get(&link).copied().unwrap_or_default();
         let arrival = self.busy_until.entry(link).or_default();
-        *arrival = (transmitted + dice.about(self.latency)).max(*arrival);
+        *arrival = (transmitted + latency).max(*arrival);
         Some(*arrival - now)
     }
 
