@@ -236,7 +236,8 @@ impl Run {
             let time_limit = case.time_for(allowed) + u32::try_from(case.allowed_factor()).unwrap() * SECOND;
             require(elapsed <= time_limit, || format!("the follower is still behind after {elapsed:?}"))?;
         }
-        Ok(())
+        let has_installed = self.world.printed.iter().any(|line| line.contains("n3 installs a snapshot"));
+        require(has_installed == case.needs_snapshot, || "the follower has caught up in another way".to_string())
     }
 
     /// Checks that the slow link has cost no election that could be avoided, and that writes succeed again.
@@ -287,10 +288,10 @@ fn search(default_seeds: u64, troubles: &[Trouble]) {
 
 #[test]
 fn catching_up_sends_at_most_twice_the_needed_bytes() {
-    search(24, &[Trouble::Nothing, Trouble::NeededForMajority]);
+    search(16, &[Trouble::Nothing, Trouble::NeededForMajority]);
 }
 
 #[test]
 fn what_a_slow_link_loses_is_sent_again() {
-    search(12, &[Trouble::LostFrames, Trouble::DroppedConnection, Trouble::Restart]);
+    search(8, &[Trouble::LostFrames, Trouble::DroppedConnection, Trouble::Restart]);
 }

@@ -79,6 +79,7 @@ fn run(seed: u64, without: Without) -> Checked<World> {
     network.latency = dice.millis(&[1, 5, 30]);
     network.lost = dice.pick(&[0, 0, 10, 100]);
     network.held = dice.pick(&[0, 10, 100]);
+    network.draw_bandwidth(dice);
     let mut simulate = || {
         while world.now < FAULT_TIME {
             world.step(10 * MILLISECOND)?;

@@ -55,6 +55,15 @@ impl Network {
         self.cuts = links().filter(|(from, to)| side.contains(*from) != side.contains(*to)).collect();
     }
 
+    /// In one run of three, limits the bandwidth of about half the links. The frames of random runs are tiny, so only
+    /// very slow links make them queue.
+    pub(super) fn draw_bandwidth(&mut self, dice: &Dice) {
+        if dice.one_in(3) {
+            let bits_per_second = dice.pick(&[50_000, 200_000, 1_000_000]);
+            self.bandwidth = dice.sample(links(), 2).into_iter().map(|link| (link, bits_per_second)).collect();
+        }
+    }
+
     /// How long a frame of `bytes` takes to arrive. None if it is lost.
     pub(super) fn delay(
         &mut self,
