@@ -36,8 +36,7 @@ impl Identity {
         if to != *node || from.node == *node {
             return Err(format!("that is the address of {node}: check --peers"));
         }
-        let are_both_founders = *founders > 0 && from.founders > 0;
-        if are_both_founders && from.founders != *founders {
+        if self.began_differently(from) {
             let remedy = "a node that is added later needs --join, and another folder if it has begun without";
             return Err(format!(
                 "{node} began in a cluster of {founders}, and {} in one of {}: {remedy}",
@@ -45,6 +44,13 @@ impl Identity {
             ));
         }
         Ok(())
+    }
+
+    /// Whether this node and another one have founded clusters with the same name but different members.
+    pub(crate) fn began_differently(&self, other: &Identity) -> bool {
+        let are_both_founders = self.founders > 0 && other.founders > 0;
+        let is_peer = self.cluster == other.cluster && self.node != other.node;
+        is_peer && are_both_founders && self.founders != other.founders
     }
 }
 

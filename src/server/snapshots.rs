@@ -4,24 +4,30 @@
 //! those that a follower may still need: to send a few entries is far cheaper than to send the whole store.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
 
-use super::Reply;
 use super::machine::Machine;
 use super::storage::Files;
+use super::{Failure, Reply};
 use crate::raft::{Base, Entry, Hosted, Members, Snapshot};
-use crate::types::{LogIndex, NodeSet};
+use crate::types::{LogIndex, NodeId, NodeSet};
 
 /// By default a snapshot is due when the log has this size, or that of the last snapshot if that is more. Then
 /// snapshots cost each write the same, however large the store is (dissertation, §5.1.2).
 const LOG_BYTES: u64 = 4 << 20;
 /// The core copies the entries that it keeps, and the node waits for that.
 const KEPT_ENTRIES: u64 = 20_000;
+/// A snapshot counts as stuck once the disk has taken no part of it for this long. A limit on its total time would rule
+/// out a large snapshot on a slow disk.
+const STUCK_TIME: Duration = Duration::from_secs(10);
 
 pub(crate) struct SnapshotJob {
     base: Base,
     members: Members,
     machine: Machine,
     files: Files,
+    is_encoding: Arc<AtomicBool>,
 }
 
 /// It is on the disk, but not in use yet.
@@ -30,9 +36,11 @@ pub(crate) struct TakenSnapshot(Arc<Snapshot>);
 impl SnapshotJob {
     /// Encodes the state machine and writes it to disk. This is slow, so run it on another thread.
     pub(crate) fn run(self) -> Result<TakenSnapshot, String> {
+        self.is_encoding.store(true, Ordering::Relaxed);
         let snapshot = Snapshot::new(self.base, self.members, self.machine.encode());
         // Release the copy before the slow part. While it exists, the node has to copy each shard that it changes.
         drop(self.machine);
+        self.is_encoding.store(false, Ordering::Relaxed);
         self.files.prepare_snapshot(&snapshot)?;
         Ok(TakenSnapshot(Arc::new(snapshot)))
     }
@@ -45,9 +53,21 @@ pub(super) struct Snapshots {
     /// The size of the entries that were applied since the last snapshot began.
     bytes: u64,
     is_running: bool,
+    /// Set by the job while it needs only the processor, so that this time isn't blamed on the disk.
+    is_encoding: Arc<AtomicBool>,
+    /// Set while a snapshot is being written or waited for.
+    wait: Option<Wait>,
     wanted: Vec<WantedSnapshot>,
     /// The last entry of the snapshot on the disk.
     pub stored: LogIndex,
+}
+
+/// A time in which snapshots have made no progress.
+struct Wait {
+    /// [`Files::snapshot_progress`] when it began.
+    progress: u64,
+    began: Instant,
+    next_warning: Instant,
 }
 
 /// An operator's request for a snapshot.
@@ -64,7 +84,16 @@ fn snapshot_index(core: &Hosted) -> LogIndex {
 
 impl Snapshots {
     pub(super) fn new(core: &Hosted, files: Files, every: Option<u64>) -> Snapshots {
-        Snapshots { files, every, bytes: 0, is_running: false, wanted: Vec::new(), stored: snapshot_index(core) }
+        Snapshots {
+            files,
+            every,
+            bytes: 0,
+            is_running: false,
+            is_encoding: Arc::default(),
+            wait: None,
+            wanted: Vec::new(),
+            stored: snapshot_index(core),
+        }
     }
 
     /// Counts an applied entry toward the next snapshot.
@@ -72,9 +101,35 @@ impl Snapshots {
         self.bytes += applied.bytes();
     }
 
-    /// Asks for a snapshot that includes the entry at `index`. `reply` succeeds once one is on disk.
+    /// Asks for a snapshot that includes the entry at `index`. `reply` succeeds once one is on disk, and fails if
+    /// the snapshot gets stuck.
     pub(super) fn request(&mut self, index: LogIndex, reply: Reply) {
         self.wanted.push(WantedSnapshot { index, reply });
+    }
+
+    /// Looks for a snapshot that is stuck. Fails the requests that wait for it, and returns a warning now and then.
+    pub(super) fn review(&mut self, id: NodeId, now: Instant) -> Option<String> {
+        let is_busy = self.is_running || !self.wanted.is_empty();
+        if !is_busy || self.is_encoding.load(Ordering::Relaxed) {
+            self.wait = None;
+            return None;
+        }
+        let progress = self.files.snapshot_progress();
+        self.wait.take_if(|wait| wait.progress != progress);
+        let wait = self.wait.get_or_insert(Wait { progress, began: now, next_warning: now });
+        let waited = now - wait.began;
+        if waited < STUCK_TIME {
+            return None;
+        }
+        let problem = format!("{id} is taking a snapshot, but has been waiting for its disk for {waited:.1?}");
+        for wanted in self.wanted.drain(..) {
+            drop(wanted.reply.send(Err(Failure::Unfinished(format!("{problem}: check the disk, then ask again")))));
+        }
+        if now < wait.next_warning {
+            return None;
+        }
+        wait.next_warning = now + STUCK_TIME;
+        Some(format!("{problem}: check the disk, because the log cannot shrink meanwhile"))
     }
 
     /// Responds to operators whose snapshot is on disk, and returns a job if it is time for another snapshot. Only one
@@ -105,6 +160,7 @@ impl Snapshots {
             members: core.committed_members(),
             machine: machine.clone(),
             files: self.files.clone(),
+            is_encoding: self.is_encoding.clone(),
         })
     }
 

@@ -13,10 +13,18 @@ use super::machine::Machine;
 use super::metrics::{Histogram, Metrics};
 use super::watch::node_view;
 use crate::raft::{Hosted, Members};
-use crate::types::{NodeId, NodeSet, Term};
+use crate::types::{LogIndex, NodeId, NodeSet, Term};
+
+/// The committed members according to a peer.
+#[derive(Clone, Copy)]
+pub(super) struct MembersReport {
+    pub from: NodeId,
+    pub commit: LogIndex,
+    pub members: NodeSet,
+}
 
 pub(super) struct Status {
-    identity: Identity,
+    pub identity: Identity,
     /// A leader that is no longer heard. The core of a node that does not vote would name it for ever.
     pub silent: Option<NodeId>,
     /// The peers whose last frame was from another cluster.
@@ -28,6 +36,9 @@ pub(super) struct Status {
     /// The leader and the members as of the last call of [`Status::take_notices`].
     reported_leader: Option<(NodeId, Term)>,
     reported_members: Option<Members>,
+    has_reported_removal: bool,
+    /// The report with the highest commit index.
+    latest_report: Option<MembersReport>,
 }
 
 impl Status {
@@ -42,12 +53,33 @@ impl Status {
             leader_changes: 0,
             reported_leader: None,
             reported_members: None,
+            has_reported_removal: false,
+            latest_report: None,
         }
     }
 
     /// The leader that the core knows, unless it has gone silent.
     pub(super) fn leader(&self, core: &Hosted) -> Option<NodeId> {
         core.leader().filter(|leader| self.silent != Some(*leader))
+    }
+
+    pub(super) fn add_report(&mut self, report: MembersReport) {
+        // A node that has joined knows no members until its log names some.
+        if !report.members.is_empty() && self.latest_report.is_none_or(|latest| latest.commit < report.commit) {
+            self.latest_report = Some(report);
+        }
+    }
+
+    /// Says that this node was removed, if a peer that is further ahead reports so and its own log doesn't show it.
+    fn missed_removal(&self, core: &Hosted) -> Option<String> {
+        let id = self.identity.node;
+        let MembersReport { from, commit, members } = self.latest_report?;
+        let is_news = commit > core.commit().max(core.members_index());
+        let seems_member = core.members().all().contains(id);
+        // A leader that sends its log here has added this node again, or is about to tell it of the removal.
+        let is_left_out = !members.contains(id) && self.leader(core).is_none();
+        (is_news && seems_member && is_left_out)
+            .then(|| format!("{id} was removed from the cluster, whose members are {members} according to {from}"))
     }
 
     /// Returns a line for the terminal for each change of leader or committed membership since the last call.
@@ -74,6 +106,12 @@ impl Status {
             notices.push(format!("{id} has committed the members {members}"));
         }
         self.reported_members = Some(members);
+
+        let removal = self.missed_removal(core);
+        let was_reported = std::mem::replace(&mut self.has_reported_removal, removal.is_some());
+        if !was_reported && let Some(removal) = removal {
+            notices.push(format!("{removal}: end it, or add it again with PUT /v1/members/{id} at a member"));
+        }
         notices
     }
 
@@ -85,6 +123,7 @@ impl Status {
             "term": core.term(), "leader": self.leader(core), "voters": members.voters, "learners": members.learners,
             "commit_index": core.commit(), "last_index": view.last_slot,
             "snapshot_index": view.snapshot.map_or(0, |snapshot| snapshot.slot), "keys": machine.keys(),
+            "committed_members": core.committed_members().all(),
         })
     }
 
@@ -148,7 +187,7 @@ impl Status {
         } else if !members.contains(id) {
             Some(format!("{id} is no member of the cluster, whose members are {members}"))
         } else {
-            None
+            self.missed_removal(core)
         }
     }
 }

@@ -49,7 +49,7 @@ fn a_killed_node_starts_again_as_printed_and_data_stays() {
     let start = format!("echo {secret} > secret; cluster --data \"it's here\" --secret-file secret");
     let ask = |process: &mut Process, id: &str, script: &str| {
         let mut client = client(process, &format!("{id} listens"));
-        client.headers = format!("authorization: Bearer {secret}\r\n");
+        client.headers += &format!("authorization: Bearer {secret}\r\n");
         client.expect(script);
         client.address
     };
@@ -132,6 +132,38 @@ fn a_node_whose_folder_is_lost_waits_to_be_added_again() {
         client(&mut cluster, &format!("{id} listens")).expect("GET /v1/keys/x → 200 \"7\"");
         assert!(was_started_to_join(&mut cluster, id));
     }
+}
+
+#[test]
+fn a_node_whose_log_is_missing_leaves_the_others_running() {
+    let folder = temporary_folder();
+    let mut cluster = shell(folder.path(), "cluster --data demo");
+    client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
+    cluster.signal(Signal::Term);
+    cluster.wait_for_end();
+    let wal = |id: &str| folder.path().join("demo").join(id).join("wal");
+    let moved = folder.path().join("moved");
+    std::fs::rename(wal("n1"), &moved).unwrap();
+
+    let mut cluster = shell(folder.path(), "cluster --data demo");
+    let mut member = client(&mut cluster, "n2 listens");
+    assert!(cluster.line_after("Read with:").unwrap().contains(&member.address.to_string()));
+    member.expect("GET /v1/keys/x → 200 \"7\"");
+    cluster.wait_for_warning("wal is missing");
+    cluster.wait_for_warning("so the others run without it. If its files are lost, move demo/n1 away");
+
+    std::fs::rename(moved, wal("n1")).unwrap();
+    let advice = cluster.stderr();
+    let again = advice.lines().find_map(|line| line.split_once("start it with: ")).unwrap().1;
+    let mut node = Process::spawn(command("sh").args(["-c", &format!("exec {again}")]));
+    client(&mut node, "n1 listens").expect("GET /v1/keys/x → 200 \"7\"");
+    node.kill();
+    cluster.signal(Signal::Term);
+    cluster.wait_for_end();
+
+    ["n1", "n2", "n3"].into_iter().for_each(|id| std::fs::remove_file(wal(id)).unwrap());
+    let (status, error) = shell(folder.path(), "cluster --data demo").wait_for_end();
+    assert!(status == Some(2) && error.contains("no node could start"), "{error}");
 }
 
 #[test]

@@ -124,6 +124,12 @@ impl Process {
         self.printed[1].lock().unwrap().split_inclusive('\n').filter(|line| !is_slow(line)).collect()
     }
 
+    /// Waits until standard error contains `text`.
+    #[track_caller]
+    pub(crate) fn wait_for_warning(&self, text: &str) {
+        wait_for(text, || self.stderr().contains(text).then_some(()));
+    }
+
     /// None while it runs, or while a child of it has its output open.
     pub(crate) fn ended(&mut self) -> Option<Ended> {
         let status = self.child.try_wait().unwrap()?;

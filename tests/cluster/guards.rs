@@ -16,7 +16,9 @@ fn a_node_outlives_web_pages_and_malformed_requests() {
         (put("host: localhost\r\norigin: null\r\n"), 403, "does not serve web pages"),
         (put("host: localhost\r\nsec-fetch-site: same-site\r\n"), 403, "does not serve web pages"),
         (put("host: 127.0.0.1.example\r\n"), 403, "only to 127.0.0.1 and localhost"),
-        (put(""), 403, "only to"),
+        (put(""), 400, "0 `Host` headers"),
+        (put("host: localhost\r\nhost: localhost\r\n"), 400, "2 `Host` headers"),
+        ("GET /v1/status HTTP/1.0\r\n\r\n".into(), 403, "only to"),
         (local("PUT /v1/keys/x", "content-length: 99999999999"), 413, "too long"),
         (local("PUT /v1/keys/x", "transfer-encoding: chunked\r\n\r\nzz"), 400, "incomplete"),
         (local("GET /v1/status", &"a: b\r\n".repeat(200)), 431, ""),
@@ -61,7 +63,7 @@ fn clients_need_the_secret_and_peers_the_same_cluster() {
     drop(wrong);
     let (_second, mut client) = (start("n2", SECRET, &both), first.client());
     for header in ["", "authorization: Bearer 0123456789abcde\r\n", "authorization: Basic 0123456789abcdef\r\n"] {
-        client.headers = header.into();
+        client.headers = format!("host: localhost\r\n{header}");
         client.expect("GET /metrics → 401 Bearer\nGET /v1/watch → 401\nGET /v1/peer → 401\nDELETE /v1/keys/x → 401");
     }
     client.headers = format!("host: any.example\r\nauthorization: Bearer {SECRET}\r\n");
@@ -81,6 +83,36 @@ fn a_folder_is_refused_with_options_that_mean_another_cluster() {
         let (status, why) = start(&arguments).unwrap_err();
         assert!(status == Some(2) && why.contains(remedy) && !why.contains("delete"), "{why}");
     }
+}
+
+#[test]
+fn a_node_that_lacks_join_stops_instead_of_founding_a_second_cluster() {
+    let mut cluster = Cluster::start(1, &[]);
+    cluster.client(0).expect(r#"PUT /v1/keys/x?id=x {"value":"1"} → 200"#);
+    let ports = [reserve_port(), reserve_port(), reserve_port()];
+    let [n2, n3, nobody] = ports.each_ref().map(|port| port.address);
+    let n1 = cluster.ports[0].address;
+    let expect_stop = |id: &str, n1| {
+        let data = temporary_folder();
+        let mut node = Node::start(id, data.path(), &[&format!("--peers=n1={n1},n2={n2},n3={n3}")]).unwrap();
+        let (status, why) = node.wait_for_end();
+        let sentence = format!(
+            "{id} would found a new cluster of 3, but n1 already belongs to one that began with 1: to add {id} to that \
+             cluster, start it with --join and an empty folder"
+        );
+        assert!(status == Some(2) && why.contains(&sentence), "{why}");
+    };
+    // n1 doesn't know the new nodes, so only its refusal can tell them.
+    expect_stop("n3", n1);
+    cluster.nodes[0]
+        .wait_for_warning(&format!("n1 refuses n3 at {n3}: n1 began in a cluster of 1, and n3 in one of 3"));
+
+    // This n2 can't reach n1, so only a greeting can tell it.
+    cluster.client(0).expect("POST /v1/snapshot → 200");
+    cluster.nodes[0].arguments = vec![format!("--peers=n1={n1},n2={n2}")];
+    cluster.nodes[0].restart();
+    expect_stop("n2", nobody);
+    cluster.client(0).expect("GET /v1/keys/x → 200");
 }
 
 #[test]

@@ -20,6 +20,29 @@ fn a_node_is_healthy_only_as_a_member_with_a_leader() {
 }
 
 #[test]
+fn a_node_that_was_removed_while_it_was_down_says_so() {
+    let mut cluster = Cluster::start(3, &[]);
+    cluster.client(2).expect("GET /v1/keys/x → 404");
+    cluster.nodes[2].kill();
+    cluster.client(0).expect("DELETE /v1/members/n3 → 200");
+    // A leader tries for a while to tell a removed node. One that starts from a snapshot doesn't know of it.
+    (0..2).for_each(|node| cluster.client(node).expect("GET /v1/keys/x → 404\nPOST /v1/snapshot → 200"));
+    cluster.nodes[..2].iter_mut().for_each(|node| node.kill());
+    cluster.nodes[..2].iter_mut().for_each(Node::restart);
+    cluster.client(0).expect("GET /v1/keys/x → 404");
+    cluster.nodes[2].restart();
+    // If a busy computer causes another election, the new leader tells n3. Either way it learns the members.
+    wait_for_refusal(&cluster.nodes[2], "the cluster, whose members are n1 n2");
+    let advice = "end it, or add it again with PUT /v1/members/n3 at a member";
+    wait_for("a notice", || {
+        let printed = cluster.nodes[2].stdout();
+        (printed.contains(advice) || printed.contains("has committed the members n1 n2")).then_some(())
+    });
+    cluster.client(0).expect("PUT /v1/members/n3 → 200");
+    cluster.client(2).expect("GET /v1/health → 200");
+}
+
+#[test]
 fn a_node_that_waits_to_be_added_says_so() {
     let folder = temporary_folder();
     let node = Node::start("n4", folder.path(), &["--peers", "n4=127.0.0.1:0", "--join"]).unwrap();

@@ -11,6 +11,7 @@ mod health;
 mod http;
 mod log;
 mod members;
+mod namesakes;
 mod peers;
 mod proxy;
 mod released;

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::host::private_files;
+use crate::server::storage::USED_FOLDER_FILES;
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 
@@ -23,7 +24,7 @@ struct Founding {
 }
 
 impl Founding {
-    /// Reads the file in the directory `path`, where `last` is the highest node that has a log. If the file is
+    /// Reads the file in the directory `path`, where `last` is the highest node that has run. If the file is
     /// unusable, assumes that the nodes up to `last` are the cluster, and have all been started.
     fn read_or_infer(path: &Path, last: u8) -> Founding {
         // Earlier releases wrote no such file, and somebody may have put the directory of an added node here.
@@ -43,16 +44,18 @@ pub(super) struct Folders {
     founding: Founding,
 }
 
-fn has_log(path: &Path, id: NodeId) -> bool {
-    path.join(id.to_string()).join("wal").exists()
+/// Whether the node has a log, or a file that shows that it had one. In the latter case the log may only have been
+/// moved, so the node itself gets to say what is wrong.
+fn is_used(path: &Path, id: NodeId) -> bool {
+    USED_FOLDER_FILES.iter().any(|name| path.join(id.to_string()).join(name).exists())
 }
 
 impl Folders {
     /// Opens or creates the directory for a cluster of `nodes`. If it was used before, the number must fit: with more
     /// nodes, the new ones would found a second cluster, and with fewer, a majority may be missing.
     pub(super) fn open(path: &Path, nodes: u8) -> Result<Folders, Refused> {
-        let last_with_log = NodeId::all(MAX_NODES).rfind(|id| has_log(path, *id));
-        let founding = match last_with_log {
+        let last_used = NodeId::all(MAX_NODES).rfind(|id| is_used(path, *id));
+        let founding = match last_used {
             None => Founding { format: FORMAT, nodes, started: 0 },
             Some(NodeId(last)) => {
                 let founding = Founding::read_or_infer(path, last);
@@ -75,9 +78,13 @@ impl Folders {
         self.path.join(id.to_string())
     }
 
-    /// Whether the node once had a log that is now gone.
+    pub(super) fn has_run_before(&self, id: NodeId) -> bool {
+        id.0 <= self.founding.started || is_used(&self.path, id)
+    }
+
+    /// Whether the node once had files that are now all gone.
     pub(super) fn is_lost(&self, id: NodeId) -> bool {
-        id.0 <= self.founding.started && !has_log(&self.path, id)
+        self.has_run_before(id) && !is_used(&self.path, id)
     }
 
     /// Records that a node has a log. Nodes start in order, so the highest number is enough.

@@ -30,7 +30,7 @@ use crate::server::node::{self, Tuning, failed, log, number_in};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 use folders::Folders;
-use processes::Processes;
+use processes::{Processes, Start};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -115,18 +115,37 @@ impl Cluster {
         let shared = self.shared_arguments(addresses)?;
         let mut folders = Folders::open(folder, self.nodes)?;
         // Decide this up front, because starting a lost node gives it a log again.
-        let (lost, members): (Vec<_>, Vec<_>) = NodeId::all(self.nodes).partition(|id| folders.is_lost(*id));
+        let lost: Vec<_> = NodeId::all(self.nodes).filter(|id| folders.is_lost(*id)).collect();
+        let mut running = Vec::new();
+        let mut not_started = Vec::new();
         for id in NodeId::all(self.nodes) {
             let mut arguments = shared.clone();
             // A node that has forgotten its votes must not come back as a member.
             if lost.contains(&id) {
                 arguments.push("--join".into());
             }
-            processes.start(id, &folders.of(id), &arguments)?;
+            let has_run_before = folders.has_run_before(id);
+            match processes.start(id, &folders.of(id), &arguments)? {
+                Start::Listening => running.push(id),
+                // To outlive the loss of a node is what a cluster is for.
+                Start::Failed { restart_command } if has_run_before => not_started.push((id, restart_command)),
+                Start::Failed { .. } => return Err(Refused(format!("{id} could not start: see the message above"))),
+            }
             folders.note_start(id)?;
         }
+        let Some(member) = running.iter().find(|id| !lost.contains(id)).or(running.first()) else {
+            return Err(Refused("no node could start: see the messages above".into()));
+        };
 
-        let member = &addresses[members.first().unwrap_or(&NodeId(1))];
+        for (id, restart_command) in not_started {
+            log::warn(format!(
+                "{id} could not start (see its message above), so the others run without it. If its files are lost, move \
+                 {} away and run this command again, which then says how to add {id} again. If you can repair them, \
+                 start it with: {restart_command}",
+                folders.of(id).display()
+            ));
+        }
+        let member = &addresses[member];
         let curl = if secret.exists() {
             format!("curl -H {}", output::quoted("Authorization: Bearer SECRET"))
         } else {

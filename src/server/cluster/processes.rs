@@ -20,6 +20,14 @@ struct NodeProcess {
     restart_command: String,
 }
 
+pub(super) enum Start {
+    Listening,
+    /// The node has printed why, and has ended.
+    Failed {
+        restart_command: String,
+    },
+}
+
 #[derive(Default)]
 pub(super) struct Processes {
     children: BTreeMap<NodeId, NodeProcess>,
@@ -28,8 +36,8 @@ pub(super) struct Processes {
 }
 
 impl Processes {
-    /// Starts a node with the options `shared`, and blocks until it is listening.
-    pub(super) fn start(&mut self, id: NodeId, folder: &Path, shared: &[OsString]) -> Result<(), Refused> {
+    /// Starts a node with the options `shared`, and blocks until it is listening or has ended.
+    pub(super) fn start(&mut self, id: NodeId, folder: &Path, shared: &[OsString]) -> Result<Start, Refused> {
         let folder = std::path::absolute(folder).map_err(failed)?;
         let own = ["node".into(), "--id".into(), id.to_string().into(), "--data".into(), folder.into_os_string()];
         let program = std::env::current_exe().map_err(failed)?;
@@ -49,18 +57,21 @@ impl Processes {
         let mut child = command.spawn().map_err(failed)?;
         let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines().map_while(Result::ok);
         let words: Vec<_> = [program.into_os_string()].iter().chain(&arguments).map(output::quoted).collect();
-        self.children.insert(id, NodeProcess { child, restart_command: words.join(" ") });
+        let restart_command = words.join(" ");
 
         // A node prints its first line once it is listening. Its errors go straight to the shared standard error.
         let Some(first_line) = lines.next() else {
-            return Err(Refused(format!("{id} could not start: see the message above")));
+            drop(child.kill());
+            drop(child.wait());
+            return Ok(Start::Failed { restart_command });
         };
+        self.children.insert(id, NodeProcess { child, restart_command });
         log::plain(first_line);
         self.printers.spawn_blocking(move || {
             lines.for_each(log::plain);
             id
         });
-        Ok(())
+        Ok(Start::Listening)
     }
 
     /// Whenever a node ends, prints how to start it again. Never returns, even after the last node has ended.

@@ -10,7 +10,6 @@ use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
-use tokio::io::AsyncReadExt;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
@@ -76,7 +75,7 @@ impl Relay {
     async fn report(&self, id: NodeId, address: &str, after: u64) -> Value {
         let (state, detail) = match tokio::time::timeout(ANSWER_TIME, self.ask(id, address, after)).await {
             Ok(Ok(report)) => ("up", report),
-            Ok(Err(Unreachable::Refused(why))) => ("refused", why.into()),
+            Ok(Err(Unreachable::Refused(why) | Unreachable::Rejected { why, .. })) => ("refused", why.into()),
             Ok(Err(Unreachable::Io(error))) if error.kind() == ErrorKind::ConnectionRefused => ("down", Value::Null),
             _ => ("silent", Value::Null),
         };
@@ -87,11 +86,7 @@ impl Relay {
     /// addresses that it knows.
     async fn ask(&self, id: NodeId, address: &str, after: u64) -> Result<Value, Unreachable> {
         let path = format!("/v1/watch?after={after}");
-        // With `connection: close`, the body ends where the stream does.
-        let response = self.secret.request(address, &path, "connection: close\r\n").await?;
-        let mut body = Vec::new();
-        response.take(REPORT_BYTES).read_to_end(&mut body).await?;
-        let report: Value = serde_json::from_slice(&body).map_err(std::io::Error::from)?;
+        let report: Value = self.secret.get_json(address, &path, REPORT_BYTES).await?;
 
         let Ok(reported_addresses) = serde_json::from_value::<Addresses>(report["addresses"].clone()) else {
             return Err(Unreachable::Refused("it is not a node".to_string()));

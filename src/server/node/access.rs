@@ -11,6 +11,8 @@ use axum::http::header::{AUTHORIZATION, ORIGIN};
 use axum::http::uri::Authority;
 use axum::http::{HeaderMap, StatusCode};
 use clap::Args;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::TcpStream;
 
@@ -91,6 +93,11 @@ pub(in crate::server) enum Unreachable {
     Io(std::io::Error),
     /// A sentence for the operator.
     Refused(String),
+    /// The node has answered with an error: its sentence, and the whole response.
+    Rejected {
+        why: String,
+        response: Value,
+    },
 }
 
 impl From<std::io::Error> for Unreachable {
@@ -147,7 +154,7 @@ impl Secret {
 
     /// Sends a GET request to a node. If the node accepts it, returns the connection, positioned after the response
     /// headers. Each line in `headers` must end in CRLF.
-    pub(in crate::server) async fn request(
+    pub(super) async fn request(
         &self,
         address: &str,
         path: &str,
@@ -163,6 +170,20 @@ impl Secret {
         let request = format!("GET {path} HTTP/1.1\r\nhost: {host}\r\n{authorization}{headers}\r\n");
         stream.write_all(request.as_bytes()).await?;
         read_response_head(stream).await
+    }
+
+    /// Asks a node for JSON of at most `max_bytes`.
+    pub(in crate::server) async fn get_json<T: DeserializeOwned>(
+        &self,
+        address: &str,
+        path: &str,
+        max_bytes: u64,
+    ) -> Result<T, Unreachable> {
+        // With `connection: close`, the body ends where the stream does.
+        let response = self.request(address, path, "connection: close\r\n").await?;
+        let mut body = Vec::new();
+        response.take(max_bytes).read_to_end(&mut body).await?;
+        Ok(serde_json::from_slice(&body).map_err(std::io::Error::from)?)
     }
 
     /// Resolves `address` and connects to it, leaving out the IP addresses that [`Secret::allows`] forbids.
@@ -200,6 +221,7 @@ async fn read_response_head(stream: TcpStream) -> Result<BufReader<TcpStream>, U
     // A node's error response is one line of JSON.
     let mut body = Vec::new();
     stream.read_until(b'\n', &mut body).await?;
-    let response = serde_json::from_slice::<serde_json::Value>(&body).unwrap_or_default();
-    Err(Unreachable::Refused(response["error"].as_str().unwrap_or("it is not a node").to_string()))
+    let response = serde_json::from_slice::<Value>(&body).unwrap_or_default();
+    let why = response["error"].as_str().unwrap_or("it is not a node").to_string();
+    Err(Unreachable::Rejected { why, response })
 }

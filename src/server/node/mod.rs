@@ -11,9 +11,9 @@
 //!
 //! | file | content |
 //! | --- | --- |
-//! | `running.rs` | the loop around the replica, and the thread of the log |
-//! | `http.rs` | the routes for clients and operators |
-//! | `peers.rs` | the connections between nodes |
+//! | `running.rs`, `shared.rs` | the loop around the replica, and the thread of the log; the lock on the replica |
+//! | `http/` | the routes for clients and operators |
+//! | `peers/` | the connections between nodes |
 //! | `access.rs` | addresses, the secret, and who is admitted |
 //! | `folder.rs` | the real files behind the storage |
 //! | `log.rs` | what a node prints |
@@ -24,6 +24,7 @@ mod http;
 pub(super) mod log;
 mod peers;
 mod running;
+mod shared;
 
 use std::fmt::Display;
 use std::io::ErrorKind;
@@ -44,8 +45,9 @@ use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};
 use access::{Addresses, NEEDS_SECRET, Secret, SecretArgs};
 use folder::LockedFolder;
-use peers::Peers;
+use peers::{OwnProcess, Peers};
 use running::Node;
+use shared::SharedReplica;
 
 /// The most client connections. Beyond that the oldest is closed, since each costs a file descriptor and a buffer.
 const CONNECTIONS: u64 = 4096;
@@ -281,8 +283,10 @@ impl NodeCommand {
 
         // With port 0 the system chose the port, and peers need to be told the real one.
         let advertised = if own.ends_with(":0") { bound.to_string() } else { own.clone() };
-        let peers = Peers::start(storage.files.identity.clone(), advertised, &self.peers, secret);
-        let node = Arc::new(Node::new(replica, peers));
+        let process = OwnProcess::new(storage.files.identity.clone(), advertised, bound);
+        let replica = Arc::new(SharedReplica::new(replica));
+        let peers = Peers::start(process, &self.peers, secret, replica.clone());
+        let node = Arc::new(Node { replica, peers });
         log::plain(format!("{id} listens at http://{bound}/ as process {}", std::process::id()));
         if !bound.ip().is_loopback() {
             log::notice("Nothing is encrypted: whoever can read the network gets the data and the secret.");

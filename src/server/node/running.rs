@@ -1,38 +1,23 @@
 //! A running node. One thread serves all connections and the replica, one writes the log, and one takes snapshots.
 
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
-use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
-use tokio::sync::{Notify, mpsc};
+use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
 use super::log;
 use super::peers::Peers;
-use crate::server::{Batch, Flushed, QUIET_TIME, Replica, Storage};
+use super::shared::SharedReplica;
+use crate::server::{Batch, Flushed, QUIET_TIME, Storage};
 
 pub(super) struct Node {
-    replica: Mutex<Replica>,
-    has_input: Notify,
+    pub replica: Arc<SharedReplica>,
     pub peers: Arc<Peers>,
 }
 
 impl Node {
-    pub(super) fn new(replica: Replica, peers: Arc<Peers>) -> Node {
-        Node { replica: Mutex::new(replica), has_input: Notify::new(), peers }
-    }
-
-    pub(super) fn replica(&self) -> MutexGuard<'_, Replica> {
-        self.replica.lock().expect("a node does not go on after a panic")
-    }
-
-    /// Gives the replica an input, and wakes the loop in [`Node::run`]. That loop gets its turn only after all
-    /// connections that are ready have had theirs, so inputs that arrive together form one batch.
-    pub(super) fn input(&self, give: impl FnOnce(&mut Replica, Instant)) {
-        give(&mut self.replica(), Instant::now());
-        self.has_input.notify_one();
-    }
-
     /// Drives the replica until the node must stop, and returns the reason.
     pub(super) async fn run(&self, storage: Storage) -> String {
         let (batch_sender, batches) = std::sync::mpsc::channel();
@@ -41,7 +26,7 @@ impl Node {
         let mut snapshot_jobs = JoinSet::new();
         let mut timer = std::pin::pin!(tokio::time::sleep(Duration::ZERO));
         loop {
-            let (output, deadline) = self.replica().advance(Instant::now());
+            let (output, deadline) = self.replica.lock().advance(Instant::now());
             if let Some(why) = output.stop {
                 return why;
             }
@@ -61,14 +46,14 @@ impl Node {
             }
             tokio::select! {
                 biased;
-                Some(flushed) = flushes.recv() => self.replica().flushed(flushed, Instant::now()),
+                Some(flushed) = flushes.recv() => self.replica.lock().flushed(flushed, Instant::now()),
                 Some(finished) = snapshot_jobs.join_next() => match finished {
-                    Ok(Ok(snapshot)) => self.replica().snapshot_taken(snapshot, Instant::now()),
+                    Ok(Ok(snapshot)) => self.replica.lock().snapshot_taken(snapshot, Instant::now()),
                     Ok(Err(why)) => return why,
                     Err(panic) => return panic.to_string(),
                 },
                 why = &mut log_thread => return why.unwrap_or_else(|panic| panic.to_string()),
-                () = self.has_input.notified() => {}
+                () = self.replica.wait_for_input() => {}
                 () = &mut timer => {}
             }
         }

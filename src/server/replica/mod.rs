@@ -11,10 +11,12 @@
 //! | --- | --- |
 //! | `admission.rs` | whose frames it takes |
 //! | `effects.rs` | carries out the core's effects, and applies committed entries |
+//! | `founding.rs` | stops a node that would found a second cluster |
 //! | `reports.rs` | what it tells those who ask |
 
 mod admission;
 mod effects;
+mod founding;
 mod reports;
 
 pub(crate) use reports::RequestKind;
@@ -385,6 +387,7 @@ impl Replica {
         self.next_review = now + REVIEW_TIME;
         self.writes.review(self.applied_term, now);
         self.reads.review(now);
+        self.output.warnings.extend(self.snapshots.review(self.id, now));
         if self.watch.as_ref().is_some_and(|watch| watch.is_abandoned(now)) {
             self.watch = None;
         }

@@ -4,8 +4,10 @@
 use std::time::{Duration, Instant};
 
 use super::Replica;
+use crate::server::identity::ClusterId;
+use crate::server::status::MembersReport;
 use crate::server::watch::Watch;
-use crate::types::{LogIndex, NodeSet};
+use crate::types::{LogIndex, NodeId, NodeSet};
 
 /// Which histogram counts a request.
 #[derive(Clone, Copy)]
@@ -18,6 +20,20 @@ impl Replica {
     /// The founders, unless the members may have changed since.
     pub(crate) fn first_members(&self) -> Option<NodeSet> {
         (self.core.members_index() == LogIndex::ZERO).then(|| self.core.members().all())
+    }
+
+    pub(crate) fn cluster_id(&self) -> Option<ClusterId> {
+        self.facts.cluster_id
+    }
+
+    pub(crate) fn knows_leader(&self) -> bool {
+        self.status.leader(&self.core).is_some()
+    }
+
+    /// Notes that the peer `from` has committed its log up to `commit`, where the members are `members`. This only
+    /// changes what the node says about itself.
+    pub(crate) fn hear_of_members(&mut self, from: NodeId, commit: LogIndex, members: NodeSet) {
+        self.status.add_report(MembersReport { from, commit, members });
     }
 
     pub(crate) fn status(&self) -> serde_json::Value {
@@ -48,7 +64,7 @@ impl Replica {
         if let Some(obstacle) = self.obstacle(now) {
             return Some(obstacle);
         }
-        self.status.leader(&self.core).is_none().then(|| format!("{} knows no leader", self.id))
+        (!self.knows_leader()).then(|| format!("{} knows no leader", self.id))
     }
 
     /// The state of the node and its steps after this time. It records steps only while somebody keeps asking.

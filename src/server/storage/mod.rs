@@ -32,6 +32,8 @@ const WAL: &str = "wal";
 const SNAPSHOT: &str = "snapshot";
 /// An empty file. It tells a folder whose log was deleted from a new one.
 const HAS_WAL: &str = "has-wal";
+/// Any of these files shows that a node has run in a folder.
+pub(super) const USED_FOLDER_FILES: [&str; 4] = [WAL, SNAPSHOT, HAS_WAL, synced::NAME];
 /// Stands in for a file name in errors about the directory itself.
 const DIRECTORY: &str = "";
 /// The suffix of a file that is still being written, and will be renamed when it is complete.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use super::{DIRECTORY, HAS_WAL, PARTIAL, SNAPSHOT, WAL};
@@ -26,11 +27,18 @@ pub(crate) struct Files {
     pub identity: Identity,
     /// The snapshots that are written but not in place yet, by their last entry.
     prepared: Arc<Mutex<BTreeMap<LogIndex, Fingerprint>>>,
+    /// How many fsyncs of snapshots have returned.
+    snapshot_syncs: Arc<AtomicU64>,
 }
 
 impl Files {
     pub(super) fn new(folder: Arc<dyn Folder>, identity: Identity) -> Files {
-        Files { folder, identity, prepared: Arc::default() }
+        Files { folder, identity, prepared: Arc::default(), snapshot_syncs: Arc::default() }
+    }
+
+    /// A number that keeps growing as long as the disk takes a snapshot, however large that is.
+    pub(in crate::server) fn snapshot_progress(&self) -> u64 {
+        self.snapshot_syncs.load(Ordering::Relaxed)
     }
 
     fn prepared(&self) -> MutexGuard<'_, BTreeMap<LogIndex, Fingerprint>> {
@@ -53,6 +61,7 @@ impl Files {
                     writer.write(part)?;
                 }
                 writer.file.sync()?;
+                self.snapshot_syncs.fetch_add(1, Ordering::Relaxed);
             }
             Ok(writer.written)
         };

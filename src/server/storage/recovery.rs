@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use super::{Files, HAS_WAL, SNAPSHOT, WAL};
+use super::{Files, SNAPSHOT, USED_FOLDER_FILES, WAL};
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Members, Snapshot, Write};
 use crate::server::files::{Fingerprint, Reader, lost};
 use crate::server::identity::{Facts, Identity};
-use crate::server::synced::{self, Mark};
+use crate::server::synced::Mark;
 use crate::types::{LogIndex, MAX_NODES};
 
 /// What a directory contains. The default describes a new one.
@@ -27,7 +27,7 @@ pub(super) struct Recovered {
 ///
 /// If there is a log, this also sets `files.identity.founders` to the stored number, which overrides the command line.
 pub(super) fn recover(files: &mut Files, names: &[String], mark: Mark) -> Result<Recovered, String> {
-    let was_used = names.iter().any(|name| [SNAPSHOT, HAS_WAL, synced::NAME].contains(&name.as_str()));
+    let was_used = names.iter().any(|name| USED_FOLDER_FILES.contains(&name.as_str()));
     let mut recovered = match Reader::open(&*files.folder, WAL)? {
         Some(reader) => read_log(reader, &mut files.identity, mark)?,
         // Starting with an empty log would forget votes and entries that other nodes rely on.

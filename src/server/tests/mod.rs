@@ -11,6 +11,8 @@ mod machine;
 #[cfg(test)]
 mod simulation;
 #[cfg(test)]
+mod single;
+#[cfg(test)]
 mod storage;
 
 use std::cell::Cell;

@@ -1,0 +1,145 @@
+//! Two processes with one name, and the cases that only look like that.
+
+use std::fs;
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::path::{Path, PathBuf};
+
+use serde_json::json;
+
+use crate::common::*;
+
+/// A cluster in which every node knows the cluster ID and has stored it.
+fn established(count: usize) -> Cluster {
+    let cluster = Cluster::start(count, &[]);
+    cluster.client(0).expect(r#"PUT /v1/keys/x?id=x {"value":"1"} → 200"#);
+    (0..count).for_each(|node| cluster.client(node).expect("GET /v1/keys/x → 200\nPOST /v1/snapshot → 200"));
+    cluster
+}
+
+/// Copies the folder of a node, which is down meanwhile.
+fn copy_folder(node: &mut Node) -> PathBuf {
+    node.kill();
+    let copy = node.data.with_extension("copy");
+    fs::create_dir(&copy).unwrap();
+    for file in fs::read_dir(&node.data).unwrap().map(Result::unwrap) {
+        fs::copy(file.path(), copy.join(file.file_name())).unwrap();
+    }
+    node.restart();
+    copy
+}
+
+/// Starts n2 with `--join`, so that n1 can know its address only from its greeting.
+fn join(n1: &Node, data: &Path) -> Node {
+    Node::start("n2", data, &["--join", "--peers", &format!("n1={},n2=127.0.0.1:0", n1.address)]).unwrap()
+}
+
+fn wait_for_connection(node: &Node, to: &Node) {
+    let link = json!({ "address": to.address, "connected": true });
+    wait_for("a connection", || (node.status()["peers"][&to.id] == link).then_some(()));
+}
+
+/// Waits until `node` has refused `other` in favor of `real`, and both have said so.
+fn expect_refusal(node: &Node, real: &Node, other: &Node, reason: &str) {
+    let sentence = format!(
+        "two processes run as {}, so {} keeps the one at {}, {reason}, and refuses the one at {}: stop one of them",
+        real.id, node.id, real.address, other.address
+    );
+    other.wait_for_warning(&sentence);
+    node.wait_for_warning(&sentence);
+    // A cluster of two confirms no read unless frames pass in both directions.
+    real.client().expect("GET /v1/keys/x → 200");
+    assert_eq!(node.stderr().matches(&sentence).count(), 1);
+    assert!(!real.stderr().contains("two processes"), "{}", real.stderr());
+}
+
+#[test]
+fn the_process_at_the_address_in_peers_keeps_its_name() {
+    let mut former = established(2);
+    former.nodes.iter_mut().for_each(|node| node.kill());
+    let mut cluster = established(2);
+    let copy = copy_folder(&mut cluster.nodes[0]);
+    let same_peers = cluster.nodes[0].arguments[1].clone();
+    let other_peers = format!("n1=127.0.0.1:0,n2={}", cluster.nodes[1].address);
+    for (data, arguments) in [
+        (&copy, &["--peers", &same_peers, "--listen", "127.0.0.1:0"][..]),
+        (&copy, &["--peers", &other_peers]),
+        (&former.nodes[0].data, &["--peers", &same_peers, "--listen", "127.0.0.1:0"]),
+    ] {
+        wait_for_connection(&cluster.nodes[1], &cluster.nodes[0]);
+        let other = Node::start("n1", data, arguments).unwrap();
+        expect_refusal(&cluster.nodes[1], &cluster.nodes[0], &other, "which its --peers names");
+    }
+
+    // While the real n1 is down, nothing shows that there are two. It gets its name back as soon as it runs.
+    cluster.nodes[0].kill();
+    let other = Node::start("n1", &copy, &["--peers", &same_peers, "--listen", "127.0.0.1:0"]).unwrap();
+    wait_for_connection(&other, &cluster.nodes[1]);
+    cluster.nodes[0].restart();
+    expect_refusal(&cluster.nodes[1], &cluster.nodes[0], &other, "which its --peers names");
+}
+
+#[test]
+fn a_joined_node_can_move_but_a_copy_cannot_take_its_address() {
+    let cluster = established(1);
+    let n1 = &cluster.nodes[0];
+    let mut n2 = join(n1, &cluster.folder.path().join("n2"));
+    wait_for_connection(n1, &n2);
+    n1.client().expect("PUT /v1/members/n2 → 200");
+    // With port 0, each start is a move.
+    let copy = copy_folder(&mut n2);
+    wait_for_connection(n1, &n2);
+    n2.client().expect("GET /v1/keys/x → 200");
+
+    let other = join(n1, &copy);
+    expect_refusal(n1, &n2, &other, "which it knew first");
+    assert_eq!(n1.status()["peers"]["n2"]["address"], json!(n2.address));
+}
+
+/// Greets `node` as `from`, with the fields of release 0.1.3 and those in `more`. Returns the connection and
+/// the status code.
+fn greet(node: &Node, from: &str, mut more: serde_json::Value) -> (TcpStream, String) {
+    more["from"] = json!({ "node": from, "cluster": "default", "founders": 0 });
+    more["to"] = json!(node.id);
+    let head = "GET /v1/peer HTTP/1.1\r\nhost: 127.0.0.1\r\nconnection: upgrade\r\nupgrade: raft-playground/1";
+    let mut stream = TcpStream::connect(node.address).unwrap();
+    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    stream.write_all(format!("{head}\r\nraft-hello: {more}\r\n\r\n").as_bytes()).unwrap();
+    let mut status_line = [0; 12];
+    stream.read_exact(&mut status_line).unwrap();
+    (stream, String::from_utf8_lossy(&status_line[9..]).into())
+}
+
+fn known_peers(node: &Node) -> Vec<String> {
+    node.status()["peers"].as_object().unwrap().keys().cloned().collect()
+}
+
+#[test]
+fn a_namesake_or_a_node_of_another_cluster_teaches_no_address() {
+    let mut cluster = established(2);
+    let ports = [reserve_port(), reserve_port()];
+    let [own, third] = ports.each_ref().map(|port| port.address);
+    let foreign = |id: &str| json!({ "addresses": { id: own, "n9": third }, "cluster_id": "0", "instance": "0" });
+    wait_for_connection(&cluster.nodes[0], &cluster.nodes[1]);
+    let old_release = json!({ "addresses": { "n2": own, "n9": third } });
+    assert_eq!(greet(&cluster.nodes[0], "n2", old_release).1, "409");
+    assert_eq!(greet(&cluster.nodes[0], "n3", foreign("n3")).1, "409");
+    cluster.nodes[0].wait_for_warning(&format!("n1 refuses the n3 at {own}, whose folder has the cluster ID 0, not"));
+    cluster.nodes[1].kill();
+    assert_eq!(greet(&cluster.nodes[0], "n2", foreign("n2")).1, "101");
+    assert_eq!(known_peers(&cluster.nodes[0]), ["n2"]);
+}
+
+#[test]
+fn equal_greetings_of_an_earlier_release_do_not_end_each_others_connections() {
+    let cluster = Cluster::start(1, &[]);
+    let port = reserve_port();
+    let hello = json!({ "addresses": { "n2": port.address } });
+    let [(mut first, _), (_second, status)] = [(); 2].map(|()| greet(&cluster.nodes[0], "n2", hello.clone()));
+    assert_eq!(status, "101");
+    // The rest of the response is text, and a ping is a zero.
+    let mut byte = [1];
+    while byte != [0] {
+        first.read_exact(&mut byte).expect("the first connection stays open");
+    }
+}
