@@ -100,6 +100,15 @@ impl Entry {
         hasher.finish()
     }
 
+    /// The digest of a log that ends with this entry, given the digest of the entries before it. Real nodes store and
+    /// compare these digests, so they must be the same in every release.
+    pub(crate) fn digest_after(&self, previous: u64) -> u64 {
+        let mut hasher = StableHasher::default();
+        hasher.fold(previous);
+        self.fold_into(&mut hasher);
+        hasher.finish()
+    }
+
     /// Adds the whole entry to a hash.
     pub(super) fn fold_into(&self, hasher: &mut StableHasher) {
         hasher.fold(self.term.0);

@@ -88,6 +88,24 @@ impl Hosted {
         self.node.membership.last().index
     }
 
+    /// Whether the log or the snapshot shows any members other than the founders, at present or in the past.
+    pub(crate) fn shows_membership_change(&self) -> bool {
+        let founders = Members::first(self.config.nodes);
+        self.node.membership.since(LogIndex::ZERO).any(|members| *members != founders)
+    }
+
+    /// Appends an entry that repeats the current members. Returns false unless this node leads and could start a
+    /// membership change now.
+    pub(crate) fn repeat_members(&mut self) -> bool {
+        let is_change_pending = self.members_index() > self.commit();
+        let is_ready = self.node.is_leader() && self.has_committed_in_term();
+        if !is_ready || is_change_pending || self.is_transferring() {
+            return false;
+        }
+        self.node.propose_members(&self.config, self.members(), &mut self.out);
+        true
+    }
+
     pub(crate) fn is_transferring(&self) -> bool {
         matches!(&self.node.role, Role::Leader(leader) if leader.transfer.is_some())
     }

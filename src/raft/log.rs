@@ -16,7 +16,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::raft::Entry;
-use crate::rng::StableHasher;
 use crate::types::{LogIndex, PersistentVec, Span, Term};
 
 /// The last entry before the beginning of a log, which is only in a snapshot. All zero if nothing was compacted.
@@ -129,10 +128,7 @@ impl Log {
 
     /// Appends an entry.
     pub fn append(&mut self, entry: Entry) {
-        let mut hasher = StableHasher::default();
-        hasher.fold(self.last_digest());
-        entry.fold_into(&mut hasher);
-        self.digests.push(hasher.finish());
+        self.digests.push(entry.digest_after(self.last_digest()));
         self.entries.push(entry);
     }
 
@@ -230,6 +226,7 @@ impl Log {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::rng::StableHasher;
 
     #[test]
     fn only_equal_prefixes_have_equal_digests() {

@@ -29,6 +29,10 @@ impl Goal {
     /// if it is impossible. Returns `None` while it is still in progress.
     pub(super) fn answer(self, core: &Hosted) -> Option<ClientResult> {
         let members = core.committed_members();
+        if members.all().is_empty() {
+            // A joining node can get here if its leader is of an earlier release. It would take everybody for removed.
+            return Some(Err(Failure::Unavailable));
+        }
         let is_last_voter = |id| members.voters == NodeSet::EMPTY.with(id);
         let refused = |why| Some(Err(Failure::Refused(why)));
         let is_reached = match self {

@@ -8,7 +8,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use super::joining::Floor;
 use super::machine::{ID_KEY, Machine};
@@ -59,6 +59,14 @@ impl Identity {
 pub(crate) struct Facts {
     pub floor: Option<Floor>,
     pub cluster_id: Option<ClusterId>,
+    /// Whether a founder has ever seen other members than the founders. A snapshot hides a change that was undone.
+    #[serde(deserialize_with = "false_if_missing")]
+    pub has_seen_membership_change: bool,
+}
+
+/// Reads a last field that release 0.1.3 doesn't write. That release in turn ignores the end of the record.
+fn false_if_missing<'de, D: Deserializer<'de>>(field: D) -> Result<bool, D::Error> {
+    Ok(bool::deserialize(field).unwrap_or(false))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -33,10 +33,10 @@
 //!
 //! # A name and its disk
 //!
-//! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. Three files guard
+//! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. Four files guard
 //! that assumption, and each explains its rule: `joining.rs` for a name that is used again, `synced.rs` for the end of
-//! a log, and `identity.rs` for the folder of another cluster. What they store and send follows the fields of disk
-//! format 1 and wire format 1, where release 0.1.2 ignores it.
+//! a log, `identity.rs` for the folder of another cluster, and `digests.rs` for an old copy of a folder. What they
+//! store and send follows the fields of disk format 1 and wire format 1, where earlier releases ignore it.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -46,13 +46,14 @@
 //! | `backlog.rs` | writes on their way to the disk, and the messages that wait for them |
 //! | `snapshots.rs`, `transfers.rs` | when to take a snapshot; how to send one quickly |
 //! | `storage/`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
-//! | `identity.rs`, `joining.rs`, `synced.rs` | the three guards |
+//! | `digests.rs`, `identity.rs`, `joining.rs`, `synced.rs` | the four guards |
 //! | `wire.rs` | the frames between nodes |
 //! | `status.rs`, `metrics.rs`, `watch.rs` | what a node tells its operator, Prometheus and the page |
 //! | `node/` | the command `node`: sockets, routes, threads and the real folder |
 //! | `cluster/` | the command `cluster`, which starts several nodes and serves their page |
 
 mod backlog;
+mod digests;
 mod files;
 mod goals;
 mod identity;

@@ -1,5 +1,10 @@
 //! What one node sends to another. A change of a frame needs a new version of the wire format.
+//!
+//! A record holds a frame, then a [`Trailer`] (since release 0.1.3), and then an [`Extension`] (since 0.1.4). Each
+//! release ignores whatever follows the last part that it knows. So new data needs a new part: if an existing part got
+//! another field, the shorter form from an earlier release would fail to decode, and count as missing.
 
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::goals::Goal;
@@ -10,6 +15,8 @@ use crate::types::{LogIndex, Term};
 
 /// The byte before a trailer, which is also its version.
 const TRAILER_TAG: u8 = 0xc1;
+/// The byte before an extension.
+const EXTENSION_TAG: u8 = 0xc2;
 /// The first bytes of a frame that carries part of a snapshot: the variant indexes of `Frame::Raft` and
 /// `Message::InstallSnapshot`. These frames bypass the derived serde code, which produces the same encoding but handles
 /// the data one byte at a time.
@@ -22,20 +29,43 @@ pub(crate) enum Frame {
     Goal(Term, Goal),
     /// From the leader of this term: the receiver has acknowledged this entry, but seems to lack it.
     LogLost(Term, LogIndex),
+    /// From the leader of this term: its log doesn't begin with this prefix of the receiver's. An earlier release would
+    /// close the connection, so this is sent only in response to a packet with an [`Extension`].
+    LogDiffers(Term, Prefix),
 }
 
-/// What the sender of a frame knows. It follows the frame, where earlier releases ignore it.
+/// Identifies the content of a log, from its first entry up to `last`.
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct Prefix {
+    pub last: LogIndex,
+    #[serde(with = "postcard::fixint::le")]
+    pub digest: u64,
+}
+
+/// What the sender of a frame knows.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct Trailer {
     pub cluster_id: Option<ClusterId>,
     pub commit: LogIndex,
 }
 
+/// What the sender's log contains when the frame leaves, which can be later than when the core made it.
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct Extension {
+    pub term: Term,
+    pub committed: Prefix,
+    /// The prefix that the frame vouches for: the one before the entries of an AppendEntries, or the one that a reply
+    /// acknowledges.
+    pub matching: Option<Prefix>,
+}
+
 #[derive(Debug)]
 pub(crate) struct Packet {
     pub frame: Frame,
-    /// None from an earlier release.
+    /// None from release 0.1.2.
     pub trailer: Option<Trailer>,
+    /// None from releases before 0.1.4. It is only sent along with a trailer.
+    pub extension: Option<Extension>,
 }
 
 impl Packet {
@@ -50,20 +80,31 @@ impl Packet {
         }
     }
 
-    /// Appends a record with `frame`, which must encode like `self.frame`, and the trailer.
+    /// Appends a record with `frame`, which must encode like `self.frame`, and the parts after it.
     fn push_as(&self, frame: &impl Serialize, bytes: &mut Vec<u8>) {
-        match self.trailer {
-            Some(trailer) => record::push(bytes, 0, &(frame, TRAILER_TAG, trailer)),
-            None => record::push(bytes, 0, frame),
+        match (self.trailer, self.extension) {
+            (Some(trailer), Some(extension)) => {
+                record::push(bytes, 0, &(frame, TRAILER_TAG, trailer, EXTENSION_TAG, extension));
+            }
+            (Some(trailer), None) => record::push(bytes, 0, &(frame, TRAILER_TAG, trailer)),
+            (None, _) => record::push(bytes, 0, frame),
         }
     }
 
     /// None if the record is damaged, or its frame is unknown.
     pub(crate) fn from_record(bytes: &[u8]) -> Option<Packet> {
-        let (frame, rest) = take_frame(record::content(bytes, 0)?).ok()?;
-        let trailer = rest.strip_prefix(&[TRAILER_TAG]).and_then(|trailer| postcard::from_bytes(trailer).ok());
-        Some(Packet { frame, trailer })
+        let (frame, mut rest) = take_frame(record::content(bytes, 0)?).ok()?;
+        let trailer = take_part(TRAILER_TAG, &mut rest);
+        let extension = take_part(EXTENSION_TAG, &mut rest);
+        Some(Packet { frame, trailer, extension })
     }
+}
+
+/// Removes the part with this tag from the beginning of `rest`, if it is there.
+fn take_part<T: DeserializeOwned>(tag: u8, rest: &mut &[u8]) -> Option<T> {
+    let (part, after_part) = postcard::take_from_bytes(rest.strip_prefix(&[tag])?).ok()?;
+    *rest = after_part;
+    Some(part)
 }
 
 /// The frame at the beginning of `content`, and what follows it.

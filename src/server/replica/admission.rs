@@ -37,6 +37,27 @@ impl Replica {
         }
     }
 
+    /// Whether a joining node may get its floor now.
+    ///
+    /// No entry names the founders, so a joining node normally learns the members from the entry that adds it. If it
+    /// has taken the place of a member that was never removed, there is no such entry. It would count as a voter
+    /// without knowing that, and never campaign, even if only its log could win. So the leader first commits an entry
+    /// that repeats the members, and whoever reaches the floor has that entry, too.
+    pub(super) fn may_send_floor_to(&self, joiner: NodeId) -> bool {
+        let is_member = self.core.members().all().contains(joiner);
+        let has_repeated_members = self.members_repeated_term == self.core.term();
+        let is_committed = self.core.members_index() <= self.core.commit();
+        !is_member || (has_repeated_members && is_committed)
+    }
+
+    /// Appends the entry that [`Replica::may_send_floor_to`] waits for, if this node leads and hasn't done so yet.
+    pub(super) fn repeat_members_once(&mut self) {
+        if self.members_repeated_term < self.core.term() && self.core.repeat_members() {
+            self.members_repeated_term = self.core.term();
+            self.carry_out(None);
+        }
+    }
+
     /// Proposes a random cluster ID, at most once per term. Only a leader calls this.
     pub(super) fn propose_cluster_id(&mut self) {
         if self.id_proposal_term < self.core.term() {
@@ -52,6 +73,14 @@ impl Replica {
             && let Some(cluster_id) = ClusterId::of(&self.machine)
         {
             self.learn(Facts { cluster_id: Some(cluster_id), ..self.facts });
+        }
+    }
+
+    /// Records the first membership change that a founder sees, before a snapshot can hide it.
+    pub(super) fn remember_membership_change(&mut self) {
+        let is_founder = self.core.config.nodes > 0;
+        if is_founder && !self.facts.has_seen_membership_change && self.core.shows_membership_change() {
+            self.learn(Facts { has_seen_membership_change: true, ..self.facts });
         }
     }
 
@@ -90,7 +119,7 @@ impl Replica {
         if let Some(floor_requests) = &self.floor_requests {
             if let Some(floor) = floor_requests.floor_in(message) {
                 self.floor_requests = None;
-                self.learn(Facts { floor: Some(floor), cluster_id });
+                self.learn(Facts { floor: Some(floor), cluster_id, ..self.facts });
             }
             return false;
         }

@@ -10,11 +10,13 @@
 //! | file | content |
 //! | --- | --- |
 //! | `admission.rs` | whose frames it takes |
+//! | `comparison.rs` | what it does about a peer whose log differs from its own |
 //! | `effects.rs` | carries out the core's effects, and applies committed entries |
 //! | `founding.rs` | stops a node that would found a second cluster |
 //! | `reports.rs` | what it tells those who ask |
 
 mod admission;
+mod comparison;
 mod effects;
 mod founding;
 mod reports;
@@ -28,6 +30,7 @@ use std::time::{Duration, Instant};
 use sha2::{Digest, Sha256};
 
 use super::backlog::Backlog;
+use super::digests;
 use super::goals::{GOAL_TIME, Goal};
 use super::identity::Facts;
 use super::joining::FloorRequests;
@@ -41,7 +44,7 @@ use super::transfers::Transfer;
 use super::watch::Watch;
 use super::wire::{Frame, Packet, Trailer};
 use super::writes::Writes;
-use super::{IfExists, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
+use super::{IfExists, JOINING, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
 use crate::kv::{Command, Request};
 use crate::protocol::{Input, Protocol, TimerName};
 use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer};
@@ -81,6 +84,8 @@ struct Peer {
     /// The commit index that the follower was last sent.
     announced_commit: LogIndex,
     transfer: Option<Transfer>,
+    /// The last term in which this node, as the leader, has warned that the peer's log differs.
+    reported_difference_in: Term,
 }
 
 /// A write that a follower has passed on to this node as its leader.
@@ -119,6 +124,8 @@ pub(crate) struct Replica {
     backlog: Backlog,
     /// The last term in which this node has proposed a cluster ID.
     id_proposal_term: Term,
+    /// The last term in which this node has appended an entry that repeats the members.
+    members_repeated_term: Term,
     peers: [Peer; MAX_NODES as usize],
     forwarded: Vec<ForwardedWrite>,
     writes: Writes,
@@ -159,6 +166,7 @@ impl Replica {
             counter: seed,
             backlog: Backlog::default(),
             id_proposal_term: Term::default(),
+            members_repeated_term: Term::default(),
             peers: Default::default(),
             forwarded: Vec::new(),
             writes: Writes::default(),
@@ -218,10 +226,15 @@ impl Replica {
     }
 
     /// Processes a packet from a peer.
-    pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer }: Packet, now: Instant) {
+    pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer, extension }: Packet, now: Instant) {
         self.now = now;
         let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
-        if self.is_stalled() || !self.admit(from, &frame, cluster_id) {
+        if self.output.stop.is_some() || self.is_stalled() || !self.admit(from, &frame, cluster_id) {
+            return;
+        }
+        if let Some(extension) = &extension
+            && !self.compare_logs(from, &frame, extension)
+        {
             return;
         }
         self.peers[from.index()].heard = Some(now);
@@ -244,10 +257,11 @@ impl Replica {
                     self.output.stop = Some(format!("{id} has acknowledged entries that its folder lacks: {remedy}"));
                 }
             }
+            Frame::LogDiffers(term, prefix) => self.stop_if_still_different(from, term, prefix),
         }
     }
 
-    /// Passes a Raft message to the core, except in three cases that the server handles itself.
+    /// Passes a Raft message to the core, except in the cases that the server handles itself.
     fn deliver_message(&mut self, from: NodeId, message: Message) {
         let received = self.watch.is_some().then(|| Watch::message_id(from, self.id, &message));
         match &message {
@@ -257,6 +271,10 @@ impl Replica {
                     self.forwarded.push(ForwardedWrite { from, term: *term, request: request.clone() });
                 }
                 self.carry_out(received);
+            }
+            // The joining node repeats this request until it gets a response.
+            Message::ReadIndex { request: (JOINING, _), .. } if !self.may_send_floor_to(from) => {
+                self.repeat_members_once();
             }
             // The core can't decode snapshot data, so it would install a snapshot that the state machine can't load.
             Message::InstallSnapshot(part) if !self.core.can_take_part(part, Machine::is_readable) => {}
@@ -311,11 +329,20 @@ impl Replica {
         self.output.notices.extend(self.status.take_notices(&self.core));
         self.output.warnings.extend(self.backlog.take_warning(self.id, now));
 
-        let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
-        self.output.packets = self.frames.drain(..).map(|(to, frame)| (to, Packet { frame, trailer })).collect();
+        self.output.packets = self.take_packets();
         let timer_deadlines = Timer::ALL.iter().filter_map(|timer| self.deadline(*timer));
         let next_deadline = timer_deadlines.fold(self.next_review, Instant::min);
         (std::mem::take(&mut self.output), next_deadline)
+    }
+
+    /// Adds the trailer and the extension to each outgoing frame.
+    fn take_packets(&mut self) -> Vec<(NodeId, Packet)> {
+        let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
+        let wrap = |(to, frame)| {
+            let extension = Some(digests::extension_for(&frame, &self.core));
+            (to, Packet { frame, trailer, extension })
+        };
+        self.frames.drain(..).map(wrap).collect()
     }
 
     fn fire_due_timers(&mut self) {

@@ -17,9 +17,9 @@ pub(crate) enum RequestKind {
 }
 
 impl Replica {
-    /// The founders, unless the members may have changed since.
+    /// The founders, unless this node has seen the members change since.
     pub(crate) fn first_members(&self) -> Option<NodeSet> {
-        (self.core.members_index() == LogIndex::ZERO).then(|| self.core.members().all())
+        (!self.facts.has_seen_membership_change).then(|| self.core.members().all())
     }
 
     pub(crate) fn cluster_id(&self) -> Option<ClusterId> {

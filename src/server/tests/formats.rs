@@ -13,7 +13,7 @@ use crate::raft::{
 };
 use crate::server::identity::ClusterId;
 use crate::server::machine::Machine;
-use crate::server::wire::{Frame, Trailer};
+use crate::server::wire::{Extension, Frame, Prefix, Trailer};
 use crate::server::{Goal, Packet};
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Term};
 
@@ -90,7 +90,7 @@ fn wire_format_1_has_these_bytes() {
     let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n";
     let mut text = String::new();
     for frame in frames(Term(7), &Dice(1.into()), &|| counter.replace(counter.get() + 1)) {
-        let mut packet = Packet { frame, trailer: None };
+        let mut packet = Packet { frame, trailer: None, extension: None };
         let mut bytes = Vec::new();
         let mut longer = Vec::new();
         packet.push_to(&mut bytes);
@@ -108,4 +108,22 @@ fn wire_format_1_has_these_bytes() {
     }
     text += &hex(&machine.encode());
     assert!(text == include_str!("wire-1.txt"), "\n{text}");
+}
+
+#[test]
+fn the_extension_follows_an_unchanged_trailer() {
+    let prefix = |last| Prefix { last: LogIndex(last), digest: 0x0908 };
+    let trailer = Trailer { cluster_id: Some(ClusterId(0x0302)), commit: LogIndex(4) };
+    let extension = Extension { term: Term(7), committed: prefix(4), matching: Some(prefix(5)) };
+    let frame = Frame::LogDiffers(Term(7), prefix(6));
+    let packet = Packet { frame, trailer: Some(trailer), extension: Some(extension) };
+    let mut bytes = Vec::new();
+    packet.push_to(&mut bytes);
+
+    let digest = [8, 9, 0, 0, 0, 0, 0, 0];
+    let frame_bytes = [&[3, 7, 6][..], &digest].concat();
+    let trailer_bytes = vec![0xc1, 1, 2, 3, 0, 0, 0, 0, 0, 0, 4];
+    let extension_bytes = [&[0xc2, 7, 4][..], &digest, &[1, 5], &digest].concat();
+    assert_eq!(bytes[12..], [frame_bytes, trailer_bytes, extension_bytes].concat());
+    assert_eq!(format!("{:?}", Packet::from_record(&bytes).unwrap()), format!("{packet:?}"));
 }

@@ -163,7 +163,7 @@ pub(crate) fn seeds(target: &str) -> Vec<Vec<u8>> {
             let all = [1, 2].into_iter().flat_map(|term| frames(Term(term), &dice, &|| dice.pick(&[0, 1, 3, 3, 4])));
             let inputs = all.flat_map(|frame| {
                 let mut bytes = Vec::new();
-                Packet { frame, trailer: None }.push_to(&mut bytes);
+                Packet { frame, trailer: None, extension: None }.push_to(&mut bytes);
                 [[&[0], &bytes[record::HEADER_BYTES..]].concat(), [vec![IS_RAW], bytes].concat()]
             });
             inputs.collect()

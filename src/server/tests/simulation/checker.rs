@@ -8,11 +8,21 @@ use crate::raft::{AppendResult, Config, Disk, Entry, Hosted, Message, Write};
 use crate::server::wire::Frame;
 use crate::types::{LogIndex, NodeId, Term, Text};
 
+/// The term and index of an entry. Their order is Raft's "at least as up-to-date" (paper, §5.4.1).
+type Position = (Term, LogIndex);
+
 #[derive(Default)]
 pub(super) struct Checker {
     leaders: BTreeMap<Term, NodeId>,
     /// The digest of the log up to each committed entry.
     committed: BTreeMap<LogIndex, u64>,
+    last_committed: Position,
+    /// For each node, the last committed entry at the time when it joined.
+    floors: [Position; NODES as usize],
+    /// Lets a test go on after a vote below a floor, to show the harm that it does.
+    pub ignores_floors: bool,
+    /// The best log with which each candidate has asked for votes or pre-votes in a term.
+    candidates: BTreeMap<(NodeId, Term), Position>,
     /// How often a put of each value is in the committed log.
     pub puts: BTreeMap<Text, usize>,
     /// What each node has stored. It has promised that, even if its folder is lost since.
@@ -55,6 +65,12 @@ impl Checker {
         self.unfinished[id.index()].clear();
     }
 
+    /// The node has an empty folder now, and a former member of its name may have helped to commit anything so far.
+    pub(super) fn joined(&mut self, id: NodeId) {
+        self.stored(id, &Disk::default());
+        self.floors[id.index()] = self.last_committed;
+    }
+
     /// A node finds what it has stored, unless it `may_forget`.
     pub(super) fn started(&mut self, id: NodeId, found: &Disk, may_forget: bool) -> Checked {
         let allowed = || self.unfinished[id.index()].iter().chain([&self.disks[id.index()]]);
@@ -72,9 +88,11 @@ impl Checker {
             Frame::Raft(message) => crate::protocol::view::DescribeMessage::kind(message),
             Frame::Goal(..) => "Goal",
             Frame::LogLost(..) => "LogLost",
+            Frame::LogDiffers(..) => return Err(format!("{from} tells {to} that their logs differ")),
         });
-        let disk = &self.disks[from.index()];
         let Frame::Raft(message) = frame else { return Ok(()) };
+        self.check_support(from, to, message)?;
+        let disk = &self.disks[from.index()];
         let Write::TermAndVote { term, vote } = disk.term_and_vote() else { return Ok(()) };
         let is_stored = match message {
             Message::RequestVote(request) if !request.pre => vote == Some(from),
@@ -90,13 +108,37 @@ impl Checker {
         require(is_backed, || format!("{from} sends {message:?}, which its disk does not back"))
     }
 
+    /// A node that has joined supports no candidate that lacks what was committed before, not even with a pre-vote.
+    /// Such a vote does harm only after several membership changes that the candidate has missed, which random runs
+    /// hardly ever reach.
+    fn check_support(&mut self, from: NodeId, to: NodeId, message: &Message) -> Checked {
+        let (candidate, position) = match message {
+            Message::RequestVote(request) => {
+                let position = (request.last_term, request.last_index);
+                let best = self.candidates.entry((from, request.term)).or_default();
+                *best = position.max(*best);
+                (from, position)
+            }
+            Message::RequestVoteReply { granted: true, term, .. } => match self.candidates.get(&(to, *term)) {
+                Some(position) => (to, *position),
+                // The candidate has the folder of another cluster.
+                None => return Ok(()),
+            },
+            _ => return Ok(()),
+        };
+        let floor = self.floors[from.index()];
+        require(position >= floor || self.ignores_floors, || {
+            format!("{from} has joined after the entry {floor:?}, but supports {candidate} with only {position:?}")
+        })
+    }
+
     /// Checks Leader Completeness, Election Safety and State Machine Safety, and that each newly committed entry is on
     /// the disks of a majority.
     pub(super) fn observe(&mut self, id: NodeId, core: &Hosted) -> Checked {
         let term = core.term();
         let commit = core.commit();
         let log = core.log();
-        let last = self.committed.last_key_value().map_or(LogIndex::ZERO, |(index, _)| *index);
+        let (_, last) = self.last_committed;
         if core.leader() == Some(id) && !self.leaders.contains_key(&term) {
             // An election can end after a later one.
             let is_complete = self.leaders.keys().any(|other| *other > term) || self.is_in(log, last);
@@ -115,6 +157,7 @@ impl Checker {
             let entry =
                 log.get(index).ok_or_else(|| format!("{id} has a snapshot of the uncommitted entry {index}"))?;
             self.committed.extend(log.digest_at(index).map(|digest| (index, digest)));
+            self.last_committed = (entry.term, index);
             if let Some(value) = entry.request().and_then(|request| request.command.value()) {
                 *self.puts.entry(value.clone()).or_default() += 1;
             }

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
+use super::Checked;
 use super::checker::require;
 use super::world::World;
-use super::{Checked, NODES};
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
 use crate::kv::{Command, KvError};
 use crate::rng::StableHasher;
@@ -39,6 +39,7 @@ pub(super) struct Request {
 struct Attempt {
     /// Its place in the history.
     request: usize,
+    node: NodeId,
     answer: oneshot::Receiver<ClientResult>,
     /// Whether it differs from the write that the ID was first used with.
     reuses_id: bool,
@@ -75,9 +76,9 @@ impl Clients {
                 Err(TryRecvError::Empty) if !is_due => continue,
                 answer => answer.unwrap_or(Err(Failure::Unknown)),
             };
-            let Attempt { request, reuses_id, .. } = client.attempt.take().unwrap();
+            let attempt = client.attempt.take().unwrap();
             client.due = world.now + world.dice.about(pause.unwrap_or_default());
-            self.end(world, request, answer, reuses_id)?;
+            self.end(world, &attempt, answer)?;
         }
         Ok(())
     }
@@ -89,9 +90,10 @@ impl Clients {
     /// Sends one request while nothing else happens, and waits for its answer.
     pub(super) fn call(&mut self, world: &mut World, node: NodeId, command: Command) -> Checked<ClientResult> {
         let request = self.add(command, true, None);
-        let receiver = self.send(world, node, request, false).answer;
-        let answer = world.wait_for(receiver, 2 * REQUEST_TIME)?;
-        self.end(world, request, answer.clone(), false).map(|()| answer)
+        let mut attempt = self.send(world, node, request, false);
+        let answer = world.wait_for(&mut attempt.answer, 2 * REQUEST_TIME)?;
+        self.end(world, &attempt, answer.clone())?;
+        Ok(answer)
     }
 
     pub(super) fn expect_answer(
@@ -115,7 +117,7 @@ impl Clients {
 
     fn begin(&mut self, world: &mut World, place: usize) {
         let dice = &world.dice;
-        let running: Vec<_> = NodeId::all(NODES).filter(|id| world.replica(*id).is_some()).collect();
+        let running = world.running();
         if running.is_empty() {
             return;
         }
@@ -149,11 +151,16 @@ impl Clients {
             Command::Get { key } => replica.get(key, reply, now),
             command => replica.write(command, IfExists::from_overwrites(overwrites), id.as_deref(), reply, now),
         });
-        Attempt { request, answer, reuses_id }
+        Attempt { request, node, answer, reuses_id }
     }
 
-    fn end(&mut self, world: &mut World, request: usize, answer: ClientResult, reuses_id: bool) -> Checked {
-        let request = &mut self.history[request];
+    fn end(&mut self, world: &mut World, attempt: &Attempt, answer: ClientResult) -> Checked {
+        let request = &mut self.history[attempt.request];
+        let reuses_id = attempt.reuses_id;
+        if let Some(histories) = &world.histories {
+            // A restored folder forgets writes along with their IDs, so a retry may well get another answer.
+            return histories.check_answer(attempt.node, &request.command, &answer);
+        }
         world.reach(format!("answer: {}", kind(&answer)));
         self.clock += 1;
         match (&answer, &request.returned) {

@@ -17,13 +17,13 @@ pub(super) enum Loss {
     OldFile,
     DeletedFolder,
     ForeignFolder,
-    /// No node can tell this from a node that was down.
-    OldCopy,
+    TruncatedFile,
 }
 
-/// Those that a cluster must survive.
-pub(super) const LOSSES: [Loss; 5] =
-    [Loss::DamagedFile, Loss::MissingFiles, Loss::OldFile, Loss::DeletedFolder, Loss::ForeignFolder];
+pub(super) const LOSSES: [Loss; 6] = {
+    use Loss::*;
+    [DamagedFile, MissingFiles, OldFile, DeletedFolder, ForeignFolder, TruncatedFile]
+};
 
 impl Loss {
     /// Afterwards the node `is_lost`, unless it has come to no harm.
@@ -33,7 +33,8 @@ impl Loss {
         let founders = process.storage.files.identity.founders;
         let is_sealed = process.is_sealed;
         let backup = world.node(id).backup.clone();
-        if is_sealed && self != Loss::DeletedFolder {
+        let keeps_running = matches!(self, Loss::DeletedFolder | Loss::TruncatedFile);
+        if is_sealed && !keeps_running {
             world.cut_power(id);
         }
         let folder = &world.nodes[id.index()].folder;
@@ -50,7 +51,12 @@ impl Loss {
                 let name = dice.pick(&["wal", "wal", "snapshot", "synced"]);
                 folder.with(name, backup.read(name).ok().as_deref())
             }
-            Loss::OldCopy => backup,
+            Loss::TruncatedFile => {
+                truncate_file(world, id);
+                world.node(id).is_lost = true;
+                world.reach("TruncatedFile");
+                return Ok(());
+            }
             Loss::DeletedFolder => {
                 let is_unnoticed = world.without == Without::PresenceCheck;
                 let node = world.node(id);
@@ -59,6 +65,7 @@ impl Loss {
                     node.folder.state().unnoticed.extend(names);
                 }
                 node.is_lost = true;
+                node.is_tampered_with = true;
                 world.reach("DeletedFolder");
                 return Ok(());
             }
@@ -73,8 +80,20 @@ impl Loss {
         node.is_foreign = self == Loss::ForeignFolder;
         world.start(id)?;
         let node = world.node(id);
-        node.is_lost = node.process.is_none() || matches!(self, Loss::ForeignFolder | Loss::OldCopy);
+        node.is_lost = node.process.is_none() || self == Loss::ForeignFolder;
         Ok(())
+    }
+}
+
+/// Empties a file of a node that may be running, or cuts off its end.
+pub(super) fn truncate_file(world: &mut World, id: NodeId) {
+    let node = &mut world.nodes[id.index()];
+    let dice = &world.dice;
+    let name = dice.pick(&["wal", "wal", "wal", "snapshot", "synced"]);
+    let length = node.folder.read(name).unwrap_or_default().len();
+    if length > 0 {
+        node.folder.truncate(name, dice.pick(&[0, dice.below(length)]));
+        node.is_tampered_with = true;
     }
 }
 

@@ -6,11 +6,16 @@ mod checker;
 mod clients;
 mod drills;
 mod faults;
+mod histories;
 mod losses;
+mod mistakes;
 mod network;
 mod operator;
 mod recovery;
+mod releases;
+mod stage;
 mod staged;
+mod staged_mistakes;
 mod world;
 
 use std::collections::BTreeSet;
@@ -27,8 +32,11 @@ use crate::types::Span;
 use clients::Clients;
 use drills::DRILLS;
 use faults::{FAULTS, Faults};
+use histories::Histories;
 use losses::LOSSES;
+use mistakes::{CarelessOperator, MISTAKES};
 use operator::Operator;
+use releases::Release;
 use world::{Without, World};
 
 const NODES: u8 = 5;
@@ -64,15 +72,19 @@ fn draw_settings(dice: &Dice, without: Without) -> Settings {
     settings
 }
 
-/// Simulates one seed: [`FAULT_TIME`] of faults, clients and membership changes, and then the cluster's recovery.
-fn run(seed: u64, without: Without) -> Checked<World> {
+/// Who operates the cluster in a run.
+#[derive(Clone, Copy, Debug)]
+enum Operation {
+    /// The operator follows the docs, so all of Raft's guarantees hold, and no node stops unless its disk fails.
+    Careful,
+    Careless,
+}
+
+/// Simulates one seed: [`FAULT_TIME`] of faults, clients and the operator's work, and then the cluster's recovery.
+fn run(seed: u64, operation: Operation, without: Without) -> Checked<World> {
     let dice = Dice(StableHasher::of(&seed).wrapping_shr(1).into());
     let settings = draw_settings(&dice, without);
     let founders = dice.pick(&[1, 2, 3, 3, 3, 3, 5]);
-    let mut faults = Faults::new(&dice);
-    let mut operator = Operator::new(&dice, founders);
-    let mut clients = Clients::default();
-    let pause = dice.millis(&[30, 200, 1000]);
     let mut world = World::new(dice, founders, settings, without);
     let dice = &world.dice;
     let network = &mut world.network;
@@ -80,73 +92,136 @@ fn run(seed: u64, without: Without) -> Checked<World> {
     network.lost = dice.pick(&[0, 0, 10, 100]);
     network.held = dice.pick(&[0, 10, 100]);
     network.draw_bandwidth(dice);
-    let mut simulate = || {
-        while world.now < FAULT_TIME {
-            world.step(10 * MILLISECOND)?;
-            clients.act(&mut world, Some(pause))?;
-            operator.act(&mut world, true)?;
-            faults.act(&mut world, operator.wanted)?;
-        }
-        recovery::check(&mut world, &mut clients, &mut operator)?;
-        clients.judge(&world)
+    let simulate = || match operation {
+        Operation::Careful => run_carefully(&mut world, founders),
+        Operation::Careless => run_carelessly(&mut world, founders),
     };
-    let result = catch_unwind(AssertUnwindSafe(&mut simulate)).unwrap_or(Err("a panic".to_string()));
+    let result = catch_unwind(AssertUnwindSafe(simulate)).unwrap_or(Err("a panic".to_string()));
     if let Err(why) = result {
         let last_output = world.printed[world.printed.len().saturating_sub(30)..].join("\n");
-        return Err(format!("seed {seed}, at {:?}: {why}\n{last_output}", world.now));
+        return Err(format!("{operation:?}, seed {seed}, at {:?}: {why}\n{last_output}", world.now));
     }
     Ok(world)
 }
 
-#[test]
-fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
+fn run_carefully(world: &mut World, founders: u8) -> Checked {
+    let mut faults = Faults::new(&world.dice);
+    let mut operator = Operator::new(&world.dice, founders);
+    let mut clients = Clients::default();
+    let pause = world.dice.millis(&[30, 200, 1000]);
+    if world.dice.one_in(4) {
+        let earlier = world.dice.pick(&[Release::WithoutTrailer, Release::WithoutExtension]);
+        world.reach(format!("{earlier:?}"));
+        for node in &mut world.nodes {
+            node.release = world.dice.pick(&[earlier, Release::Current]);
+        }
+    }
+    while world.now < FAULT_TIME {
+        world.step(10 * MILLISECOND)?;
+        clients.act(world, Some(pause))?;
+        operator.act(world, true)?;
+        faults.act(world, operator.wanted)?;
+    }
+    recovery::check(world, &mut clients, &mut operator)?;
+    clients.judge(world)
+}
+
+fn run_carelessly(world: &mut World, founders: u8) -> Checked {
+    world.checker = None;
+    world.histories = Some(Histories::default());
+    let mut faults = Faults::new(&world.dice);
+    let mut operator = CarelessOperator::new(&world.dice, founders);
+    let mut clients = Clients::default();
+    let pause = world.dice.millis(&[30, 200, 1000]);
+    // Later mistakes tend to stop the nodes that an earlier one has left different, so many runs are short.
+    let end = world.dice.about(FAULT_TIME) / world.dice.pick(&[1, 2, 4]);
+    while world.now < end {
+        world.step(10 * MILLISECOND)?;
+        clients.act(world, Some(pause))?;
+        operator.act(world)?;
+        faults.act(world, operator.wanted)?;
+    }
+    mistakes::check_agreement(world, &mut clients, operator.wanted)
+}
+
+/// Runs [`SEEDS`] seeds, and further ones until the runs have reached every expected case. Any change to a node
+/// reshuffles the runs, so a fixed number of them would miss a rare case now and then.
+fn run_until_reached(operation: Operation, expected: &BTreeSet<String>) -> BTreeSet<String> {
     let mut reached = BTreeSet::new();
-    for seed in 0..SEEDS {
-        let world = run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
-        reached.extend(world.checker.unwrap().frames.into_iter().map(String::from).chain(world.reached));
+    for seed in 0..10 * SEEDS {
+        if seed >= SEEDS && reached.is_superset(expected) {
+            return reached;
+        }
+        let world = run(seed, operation, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
+        if let Some(checker) = world.checker {
+            reached.extend(checker.frames.into_iter().map(String::from));
+        }
+        reached.extend(world.reached);
         for notice in ["installs a snapshot", "has a slow disk", "waiting for its disk", "the cluster ID"] {
             if world.printed.iter().any(|line| line.contains(notice)) {
                 reached.insert(notice.to_string());
             }
         }
     }
-    let expected = "PreVote, PreVoteReply, RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, \
+    panic!("no run reaches {:?}", expected.difference(&reached));
+}
+
+#[test]
+fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
+    let cases = "PreVote, PreVoteReply, RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, \
         later part of a snapshot, InstallSnapshotReply, TimeoutNow, Forward, ReadIndex, ReadIndexReply, Goal, LogLost, \
         answer: ok, answer: value, answer: key exists, answer: key not found, answer: ID reused, answer: unavailable, \
         answer: unknown, repeated answer, operator: ok, operator: refused, operator: unavailable, operator: unfinished, \
         operator: unknown, torn write, refused greeting, stop: no storage space, stop: is damaged, stop: cut off, \
-        stop: is missing, stop: old copy, stop: was deleted, stop: lacks, \
-        installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
+        stop: is missing, stop: is an old copy, stop: was deleted, stop: lacks, upgrade, WithoutTrailer, \
+        WithoutExtension, installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
     let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
-    let expected: BTreeSet<_> =
-        expected.split(", ").chain(DRILLS.map(|(name, _)| name)).map(String::from).chain(kinds).collect();
-    assert_eq!(reached.symmetric_difference(&expected).collect::<Vec<_>>(), [""; 0]);
+    let expected = cases.split(", ").chain(DRILLS.map(|(name, _)| name)).map(String::from).chain(kinds).collect();
+    let reached = run_until_reached(Operation::Careful, &expected);
+    assert_eq!(reached.difference(&expected).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn after_mistakes_every_ok_is_true_and_nodes_in_contact_agree() {
+    let stops = ["log differs", "lacks", "was deleted", "cut off"].map(|stop| format!("stop: {stop}"));
+    let expected = MISTAKES.map(|mistake| format!("{mistake:?}")).into_iter().chain(stops).collect();
+    run_until_reached(Operation::Careless, &expected);
 }
 
 #[test]
 fn equal_seeds_give_equal_runs() {
-    let hashes = [1, 2, 1, 2].map(|seed| run(seed, Without::Nothing).unwrap().hash.finish());
-    assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
+    for operation in [Operation::Careful, Operation::Careless] {
+        let hashes = [1, 2, 1, 2].map(|seed| run(seed, operation, Without::Nothing).unwrap().hash.finish());
+        assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
+    }
 }
 
-/// Each safeguard, with part of the error that a run gets without it. The first four are found within seconds.
-const SAFEGUARDS: [(Without, &str); 8] = [
-    (Without::Fsync("wal"), "is damaged"),
-    (Without::Mark, "without something that it has stored"),
-    (Without::ClusterId, "commit"),
-    (Without::PresenceCheck, "its disk does not back"),
-    (Without::AgeOfGoals, "does not recover: the members are"),
-    (Without::Option("ignore_old_acks"), "stops without a reason"),
-    (Without::Care, "commit"),
-    (Without::Floor, "without the committed entry"),
+/// A safeguard, the runs that need it, and part of the error that such a run gets without it.
+type Safeguard = (Without, Operation, &'static str);
+
+/// These are found within seconds.
+const QUICK_SAFEGUARDS: [Safeguard; 7] = [
+    (Without::Fsync("wal"), Operation::Careful, "is damaged"),
+    (Without::Mark, Operation::Careful, "without something that it has stored"),
+    (Without::ClusterId, Operation::Careful, "commit"),
+    (Without::PresenceCheck, Operation::Careful, "its disk does not back"),
+    (Without::Floor, Operation::Careful, "has joined after the entry"),
+    (Without::Digests, Operation::Careless, "commits a log"),
+    (Without::Append, Operation::Careless, "commits a log"),
+];
+
+const SLOW_SAFEGUARDS: [Safeguard; 3] = [
+    (Without::Digests, Operation::Careless, "serves other keys"),
+    (Without::AgeOfGoals, Operation::Careful, "does not recover: the members are"),
+    (Without::Option("ignore_old_acks"), Operation::Careful, "stops without a reason"),
 ];
 
 /// For each safeguard, runs seeds without it until one fails in the expected way.
-fn find_each(safeguards: &[(Without, &str)]) {
-    for &(without, expected_error) in safeguards {
+fn find_each(safeguards: &[Safeguard]) {
+    for &(without, operation, expected_error) in safeguards {
         let began = Instant::now();
         let first = variable("SEED").unwrap_or(0);
-        let mut failures = (first..first + 5000).filter_map(|seed| run(seed, without).err());
+        let mut failures = (first..first + 5000).filter_map(|seed| run(seed, operation, without).err());
         let found =
             failures.find_map(|why| why.lines().next().filter(|line| line.contains(expected_error)).map(String::from));
         std::println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(expected_error));
@@ -155,14 +230,15 @@ fn find_each(safeguards: &[(Without, &str)]) {
 
 #[test]
 fn a_missing_safeguard_is_found() {
-    find_each(&SAFEGUARDS[..4]);
+    find_each(&QUICK_SAFEGUARDS);
 }
 
 /// `./build.sh test simulation` runs this and the next test.
 #[test]
 #[ignore = "it takes minutes"]
 fn every_missing_safeguard_is_found() {
-    find_each(&SAFEGUARDS);
+    find_each(&QUICK_SAFEGUARDS);
+    find_each(&SLOW_SAFEGUARDS);
 }
 
 #[test]
@@ -172,7 +248,9 @@ fn many_seeds_pass() {
     let first = variable("SEED").unwrap_or(SEEDS);
     let time = Duration::from_secs(variable("SIMULATION_SECONDS").unwrap_or(600));
     for seed in first.. {
-        run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
+        for operation in [Operation::Careful, Operation::Careless] {
+            run(seed, operation, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
+        }
         if began.elapsed() >= time {
             return std::println!("The seeds {first} to {seed} have passed.");
         }

@@ -10,7 +10,8 @@ use tokio::sync::oneshot::{self, error::TryRecvError};
 
 use super::clients::kind;
 use super::losses::{LOSSES, Loss};
-use super::world::{Without, World};
+use super::releases::Release;
+use super::world::World;
 use super::{Checked, NODES};
 use crate::server::tests::Dice;
 use crate::server::{ClientResult, Failure, Goal};
@@ -22,6 +23,8 @@ pub(super) enum Task {
     /// Asks only once, and takes any answer.
     Try(Goal),
     Snapshot(NodeId),
+    /// Restarts the node with the current release.
+    Upgrade(NodeId),
     Join(NodeId),
     End(NodeId),
     Backup(NodeId),
@@ -90,9 +93,14 @@ impl Operator {
         let is_candidate = |id: &NodeId| self.voters.len() >= 3 || !self.voters.contains(*id) || dice.one_in(2);
         let id = dice.pick(&NodeId::all(NODES).filter(is_candidate).collect::<Vec<_>>());
         let is_member = self.voters.or(self.learners).contains(id);
+        let is_outdated = world.nodes[id.index()].release != Release::Current;
+        // Release 0.1.2 has no safeguards for names that are used again, so the operator upgrades it first.
+        let may_change_members = world.nodes.iter().all(|node| node.release != Release::WithoutTrailer);
         match dice.below(10) {
             0 => vec![Task::Try(Goal::Leader(id))],
             1 => vec![Task::Snapshot(id)],
+            2..4 if is_outdated => vec![Task::Upgrade(id)],
+            _ if !may_change_members => Vec::new(),
             // A node that was removed may come back with its folder.
             _ if !is_member => {
                 let start = (!self.wanted.contains(id) || dice.one_in(2)).then_some(Task::Join(id));
@@ -103,9 +111,6 @@ impl Operator {
             _ if self.voters.len() == 1 => vec![Task::Try(Goal::Removed(id))],
             2 => vec![Task::Reach(dice.pick(&[Goal::Learner(id), Goal::Removed(id)]))],
             3 => vec![Task::Reach(Goal::Removed(id)), Task::End(id)],
-            4..8 if self.voters.len() >= 3 && world.without == Without::Care => {
-                vec![Task::Backup(id), Task::Lose(id, Loss::OldCopy)]
-            }
             4..8 if self.voters.len() >= 3 && !self.losses.is_empty() => {
                 vec![Task::Backup(id), Task::Lose(id, dice.pick(&self.losses)), Task::Repair(id)]
             }
@@ -115,7 +120,7 @@ impl Operator {
 
     fn begin(&mut self, world: &mut World) -> Checked {
         let task = self.tasks[0];
-        let running: Vec<_> = NodeId::all(NODES).filter(|id| world.replica(*id).is_some()).collect();
+        let running = world.running();
         let members: Vec<_> = running.iter().copied().filter(|id| self.voters.contains(*id)).collect();
         let choices = if members.is_empty() || world.dice.one_in(8) { running } else { members };
         match task {
@@ -129,6 +134,11 @@ impl Operator {
                 self.answer = Some(world.ask(id, |replica, reply, _| replica.take_snapshot(reply)));
                 return Ok(());
             }
+            Task::Upgrade(id) => {
+                world.reach("upgrade");
+                world.node(id).release = Release::Current;
+                world.kill(id);
+            }
             Task::Join(id) => {
                 self.wanted = self.wanted.with(id);
                 world.join(id)?;
@@ -140,7 +150,7 @@ impl Operator {
             Task::Backup(id) if world.dice.one_in(2) => world.node(id).backup = world.node(id).folder.after_kill(None),
             Task::Lose(id, loss) => {
                 loss.inflict(world, id)?;
-                if world.node(id).is_lost && loss != Loss::OldCopy {
+                if world.node(id).is_lost {
                     self.wanted = self.wanted.without(id);
                 }
             }

@@ -12,7 +12,7 @@ use crate::kv::Command;
 use crate::server::Folder;
 use crate::types::{NodeId, NodeSet};
 
-const RECOVERY_TIME: Duration = Duration::from_secs(120);
+pub(super) const RECOVERY_TIME: Duration = Duration::from_secs(120);
 
 /// Ends all faults, and checks that the members then respond promptly, agree on the store, take their snapshots and go
 /// quiet. A cluster of at least three voters also gets one drill.
@@ -51,7 +51,7 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
         clients.act(world, None)?;
         operator.act(world, false)?;
         let obstacle = disagreement(world, operator);
-        let is_calm = obstacle.is_none() && !has_pending_work(world) && clients.are_idle() && operator.is_idle();
+        let is_calm = obstacle.is_none() && !is_held_up(world) && clients.are_idle() && operator.is_idle();
         if !is_calm {
             calm_since = world.now;
         }
@@ -66,7 +66,7 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
 }
 
 /// Whether a fault still holds up a link, a node or a frame, or a disk is still writing.
-fn has_pending_work(world: &World) -> bool {
+pub(super) fn is_held_up(world: &World) -> bool {
     let is_later = |until: Duration| until > world.now + MILLISECOND;
     let has_stalled_link = world.network.busy_until.values().any(|until| is_later(*until));
     let has_paused_node = world.nodes.iter().any(|node| is_later(node.paused_until));

@@ -1,72 +1,17 @@
 //! Situations that are set up step by step.
 
-use std::time::Duration;
-
 use super::clients::Clients;
+use super::stage::{N1, N2, N3, N4, Stage, last_index, set, settings};
 use super::world::{Without, World};
 use super::{Checked, MILLISECOND, NODES, SECOND};
 use crate::kv::Command;
 use crate::server::tests::Dice;
 use crate::server::tests::formats::frames;
 use crate::server::wire::{Frame, Trailer};
-use crate::server::{ClientResult, Failure, Goal, Packet, Settings};
-use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
-
-const N1: NodeId = NodeId(1);
-const N2: NodeId = NodeId(2);
-const N3: NodeId = NodeId(3);
-const N4: NodeId = NodeId(4);
-
-struct Stage {
-    world: World,
-    clients: Clients,
-}
-
-fn settings() -> Settings {
-    Settings::new(Span::millis(300), None)
-}
-
-fn set(nodes: &[NodeId]) -> NodeSet {
-    nodes.iter().copied().collect()
-}
+use crate::server::{Failure, Goal, Packet, Settings};
+use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 impl Stage {
-    /// Three founders, of which `leader` leads.
-    fn new(settings: Settings, without: Without, leader: NodeId) -> Stage {
-        let mut stage = Stage { world: World::new(Dice(1.into()), 3, settings, without), clients: Clients::default() };
-        stage.reach(leader, Goal::Leader(leader));
-        stage.put(leader, "x", "old");
-        stage.world.run_for(SECOND).unwrap();
-        stage
-    }
-
-    #[track_caller]
-    fn run_until(&mut self, is_done: impl Fn(&World) -> bool) -> Duration {
-        let began = self.world.now;
-        while !is_done(&self.world) {
-            assert!(self.world.now < began + 30 * SECOND, "{:#?}", self.world.printed);
-            self.world.step(SECOND).unwrap();
-        }
-        self.world.now - began
-    }
-
-    #[track_caller]
-    fn reach(&mut self, node: NodeId, goal: Goal) {
-        let answer = self.world.ask(node, move |replica, reply, now| replica.pursue(goal, reply, now));
-        assert_eq!(self.world.wait_for(answer, 30 * SECOND), Ok(Ok(None)), "{goal:?}");
-    }
-
-    #[track_caller]
-    fn put(&mut self, node: NodeId, key: &str, value: &str) {
-        // The checker tells writes apart by their values.
-        let value = format!("{value} at {:?}", self.world.now).into();
-        assert_eq!(self.clients.call(&mut self.world, node, Command::Put { key: key.into(), value }), Ok(Ok(None)));
-    }
-
-    fn get(&mut self, node: NodeId) -> Checked<ClientResult> {
-        self.clients.call(&mut self.world, node, Command::Get { key: "x".into() })
-    }
-
     /// Two changes that n2 misses: n4 takes the place of n3. Then x gets a new value.
     fn replace_n3_with_n4(&mut self) {
         self.world.join(N4).unwrap();
@@ -87,18 +32,6 @@ impl Stage {
         assert!(self.get(N2)?.unwrap().unwrap().starts_with("new"));
         Ok(())
     }
-
-    fn last_index(&self, id: NodeId) -> u64 {
-        last_index(&self.world, id)
-    }
-
-    fn count_printed(&self, text: &str) -> usize {
-        self.world.printed.iter().filter(|line| line.contains(text)).count()
-    }
-}
-
-fn last_index(world: &World, id: NodeId) -> u64 {
-    world.replica(id).unwrap().core.log().last_index().0
 }
 
 /// Asserts that the scenario passes, and that without a joining node's floor it fails with this message.
@@ -185,7 +118,8 @@ fn a_joiner_that_lacks_its_floor_votes_for_a_node_that_has_it() {
 
 #[test]
 fn a_follower_that_has_lost_the_end_of_its_log_stops() {
-    let mut stage = Stage::new(settings(), Without::Care, N1);
+    let mut stage = Stage::new(settings(), Without::Nothing, N1);
+    stage.world.checks_starts = false;
     let old = stage.world.node(N2).folder.after_kill(None);
     stage.put(N2, "x", "new");
     stage.world.run_for(SECOND).unwrap();
@@ -202,7 +136,7 @@ fn late_news_of_a_lost_log_does_not_stop_the_node_that_has_replaced_it() {
     let news = |world: &World| {
         let leader = &world.replica(N1).unwrap().core;
         let trailer = Some(Trailer { cluster_id: None, commit: leader.commit() });
-        Packet { frame: Frame::LogLost(leader.term(), LogIndex(1000)), trailer }
+        Packet { frame: Frame::LogLost(leader.term(), LogIndex(1000)), trailer, extension: None }
     };
     let late = news(&stage.world);
     stage.reach(N1, Goal::Removed(N3));
@@ -311,13 +245,22 @@ fn no_frame_makes_a_replica_panic_or_spoils_its_folder() {
             let from = NodeId(dice.pick(&[next_member, other_member, next_member, non_member]));
             let forged: Vec<_> = (0..dice.below(4)).map(|_| all.swap_remove(dice.below(all.len()))).collect();
             drop(world.ask(to, move |replica, _, now| {
-                forged.into_iter().for_each(|frame| replica.deliver(from, Packet { frame, trailer: None }, now));
+                forged
+                    .into_iter()
+                    .for_each(|frame| replica.deliver(from, Packet { frame, trailer: None, extension: None }, now));
                 drop(replica.metrics(now));
             }));
             world.run_for(world.dice.millis(&[1, 40])).unwrap();
         }
         for id in NodeId::all(NODES).take(3) {
-            assert!(world.node(id).stopped.take().is_none_or(|why| why.contains("folder lacks")), "seed {seed}");
+            assert!(
+                world
+                    .node(id)
+                    .stopped
+                    .take()
+                    .is_none_or(|why| why.contains("folder lacks") || why.contains("log differs")),
+                "seed {seed}"
+            );
             world.cut_power(id);
             assert_eq!((world.start(id), &world.node(id).stopped), (Ok(()), &None), "seed {seed}");
         }

@@ -1,12 +1,15 @@
 //! Five machines with their clocks and disks, and the network between them. This takes the place of `server/node/`.
 
+use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
 use super::checker::{Checker, check_size};
+use super::histories::Histories;
 use super::network::Network;
+use super::releases::Release;
 use super::{Checked, MILLISECOND, NODES};
 use crate::raft::Disk;
 use crate::rng::StableHasher;
@@ -16,9 +19,21 @@ use crate::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::server::tests::Dice;
 use crate::server::tests::folder::Memory;
 use crate::server::{
-    Batch, ClientResult, Failure, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage,
+    Batch, ClientResult, Failure, Flushed, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage,
 };
 use crate::types::{LogIndex, NodeId};
+
+/// A part of each error with which a node can stop.
+const STOPS: [&str; 8] = [
+    "no storage space",
+    "is damaged",
+    "cut off",
+    "is missing",
+    "is an old copy",
+    "was deleted",
+    "lacks",
+    "log differs",
+];
 
 /// A safeguard that a run goes without, to show that the simulation needs it.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -29,10 +44,28 @@ pub(super) enum Without {
     ClusterId,
     PresenceCheck,
     AgeOfGoals,
+    Digests,
+    /// The log is opened without `O_APPEND`.
+    Append,
     Fsync(&'static str),
     Option(&'static str),
-    /// The operator starts a member with an old copy of its folder.
-    Care,
+}
+
+impl Without {
+    /// Removes from a packet what the missing safeguard would need.
+    fn weaken(self, packet: &mut Packet) {
+        let Some(trailer) = &mut packet.trailer else { return };
+        match self {
+            // The digests would catch most of what the ID is there to prevent, so they go, too.
+            Without::ClusterId => {
+                trailer.cluster_id = None;
+                packet.extension = None;
+            }
+            Without::AgeOfGoals => trailer.commit = LogIndex(u64::MAX),
+            Without::Digests => packet.extension = None,
+            _ => {}
+        }
+    }
 }
 
 pub(super) struct Process {
@@ -54,6 +87,7 @@ pub(super) struct Node {
     pub backup: Memory,
     /// For an empty folder. Zero stands for `--join`.
     pub founders: u8,
+    pub release: Release,
     pub process: Option<Process>,
     /// Counts the starts, so that no event of an earlier process happens to this one.
     starts: u64,
@@ -61,6 +95,8 @@ pub(super) struct Node {
     pub stopped: Option<String>,
     /// Whether its folder is damaged, deleted, old or foreign. Only then may the node refuse to go on.
     pub is_lost: bool,
+    /// Whether somebody has truncated or deleted files under the running process.
+    pub is_tampered_with: bool,
     /// Whether its folder comes from another cluster. The checker ignores such a node.
     pub is_foreign: bool,
     /// What its clock shows at the time zero.
@@ -97,8 +133,10 @@ pub(super) struct World {
     pub now: Duration,
     pub nodes: Vec<Node>,
     pub network: Network,
-    /// None if a test forges frames.
+    /// None if Raft's guarantees can't hold, because the operator makes mistakes or a test forges frames.
     pub checker: Option<Checker>,
+    /// The weaker checker for a run with mistakes.
+    pub histories: Option<Histories>,
     /// False if a node may start with an old folder.
     pub checks_starts: bool,
     /// Ordered by time, and then by the order in which they were scheduled.
@@ -121,10 +159,12 @@ impl World {
             folder: empty_folder(without),
             backup: empty_folder(without),
             founders,
+            release: Release::Current,
             process: None,
             starts: 0,
             stopped: None,
             is_lost: false,
+            is_tampered_with: false,
             is_foreign: false,
             clock,
             paused_until: Duration::ZERO,
@@ -142,7 +182,8 @@ impl World {
             nodes,
             network: Network::default(),
             checker,
-            checks_starts: without != Without::Care,
+            histories: None,
+            checks_starts: true,
             events: BTreeMap::new(),
             scheduled: 0,
             hash: StableHasher::default(),
@@ -161,6 +202,10 @@ impl World {
         self.nodes[id.index()].process.as_ref().map(|process| &process.replica)
     }
 
+    pub(super) fn running(&self) -> Vec<NodeId> {
+        NodeId::all(NODES).filter(|id| self.replica(*id).is_some()).collect()
+    }
+
     /// The leader of the latest term.
     pub(super) fn leader(&self) -> Option<NodeId> {
         let term = |id| self.replica(id).filter(|it| it.core.leader() == Some(id)).map(|it| (it.core.term(), id));
@@ -176,6 +221,7 @@ impl World {
         let seed = self.dice.below(usize::MAX) as u64;
         let node = &mut self.nodes[id.index()];
         node.backup = node.folder.after_kill(None);
+        node.is_tampered_with = false;
         if self.without == Without::Mark {
             node.folder = node.folder.with("synced", None);
         }
@@ -191,6 +237,10 @@ impl World {
             && let Some(checker) = &mut self.checker
         {
             checker.started(id, &storage.disk, !self.checks_starts)?;
+        }
+        if let Some(histories) = &mut self.histories {
+            // A write that failed halfway may have left its entries all the same.
+            histories.stored(id, storage.disk.log());
         }
         node.process = Some(Process {
             storage,
@@ -222,13 +272,17 @@ impl World {
 
     /// Starts a node with `--join` and an empty folder.
     pub(super) fn join(&mut self, id: NodeId) -> Checked {
+        self.start_empty(id, 0)
+    }
+
+    pub(super) fn start_empty(&mut self, id: NodeId, founders: u8) -> Checked {
         let node = &mut self.nodes[id.index()];
         node.folder = empty_folder(self.without);
-        node.founders = 0;
+        node.founders = founders;
         node.is_lost = false;
         node.is_foreign = false;
         if let Some(checker) = &mut self.checker {
-            checker.stored(id, &Disk::default());
+            checker.joined(id);
         }
         self.start(id)
     }
@@ -247,12 +301,12 @@ impl World {
     /// Runs until the answer comes, which must be within `limit`.
     pub(super) fn wait_for(
         &mut self,
-        mut answer: oneshot::Receiver<ClientResult>,
+        mut answer: impl BorrowMut<oneshot::Receiver<ClientResult>>,
         limit: Duration,
     ) -> Checked<ClientResult> {
         let end = self.now + limit;
         loop {
-            match answer.try_recv() {
+            match answer.borrow_mut().try_recv() {
                 Err(TryRecvError::Empty) if self.now < end => self.step(end - self.now)?,
                 Err(TryRecvError::Empty) => return Err(format!("no answer comes within {limit:?}")),
                 answer => return Ok(answer.unwrap_or(Err(Failure::Unknown))),
@@ -263,8 +317,8 @@ impl World {
     fn stop(&mut self, id: NodeId, why: String) -> Checked {
         self.kill(id);
         let is_expected = why.contains("no storage space") || self.node(id).is_lost || self.checker.is_none();
-        let kinds = ["no storage space", "is damaged", "cut off", "is missing", "old copy", "was deleted", "lacks"];
-        self.reached.extend(kinds.iter().filter(|kind| why.contains(*kind)).map(|kind| format!("stop: {kind}")));
+        self.reached.extend(STOPS.iter().filter(|kind| why.contains(*kind)).map(|kind| format!("stop: {kind}")));
+        self.printed.push(why.clone());
         self.node(id).stopped = Some(why.clone());
         if is_expected { Ok(()) } else { Err(format!("{id} stops without a reason: {why}")) }
     }
@@ -327,11 +381,8 @@ impl World {
         match event {
             Event::Frame(from, bytes) if process.storage.files.identity.admit(&from, id).is_ok() => {
                 let mut packet = Packet::from_record(&bytes).unwrap();
-                match (self.without, &mut packet.trailer) {
-                    (Without::ClusterId, Some(trailer)) => trailer.cluster_id = None,
-                    (Without::AgeOfGoals, Some(trailer)) => trailer.commit = LogIndex(u64::MAX),
-                    _ => {}
-                }
+                node.release.drop_unknown_parts(&mut packet);
+                self.without.weaken(&mut packet);
                 process.replica.deliver(from.node, packet, now);
             }
             Event::Frame(..) => self.reach("refused greeting"),
@@ -343,10 +394,13 @@ impl World {
                     checker.storing(id, &batch.writes);
                 }
                 let flushed = Flushed { receipts: process.storage.store(&batch, now)?, took: now - began };
-                // What goes to a deleted file is not stored.
-                let has_log = node.folder.names().unwrap().iter().any(|name| name == "wal");
-                if has_log && let Some(checker) = checker {
-                    checker.stored(id, &process.storage.disk);
+                let disk = &process.storage.disk;
+                let is_stored = !node.is_tampered_with || would_recover(&node.folder, id, disk);
+                if is_stored && let Some(checker) = checker {
+                    checker.stored(id, disk);
+                }
+                if is_stored && let Some(histories) = &mut self.histories {
+                    histories.stored(id, disk.log());
                 }
                 process.is_writing = false;
                 process.last_write = self.now;
@@ -368,10 +422,14 @@ impl World {
 
     fn observe(&mut self, id: NodeId) -> Checked {
         let node = &self.nodes[id.index()];
+        let core = &node.process.as_ref().unwrap().replica.core;
         if !node.is_foreign
             && let Some(checker) = &mut self.checker
         {
-            checker.observe(id, &node.process.as_ref().unwrap().replica.core)?;
+            checker.observe(id, core)?;
+        }
+        if let Some(histories) = &mut self.histories {
+            histories.observe(id, core)?;
         }
         Ok(())
     }
@@ -380,6 +438,7 @@ impl World {
         let node = &mut self.nodes[id.index()];
         let now = node.clock + self.now;
         let is_foreign = node.is_foreign;
+        let release = node.release;
         let sync_time = self.dice.about(node.sync_time);
         let process = node.process.as_mut().unwrap();
         let (output, next) = process.replica.advance(now);
@@ -404,7 +463,8 @@ impl World {
         if let Some(job) = output.snapshot {
             self.schedule(id, self.dice.millis(&[1, 20, 300]), Event::Snapshot(job));
         }
-        for (to, packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
+        for (to, mut packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
+            release.drop_unknown_parts(&mut packet);
             if !is_foreign && let Some(checker) = &mut self.checker {
                 checker.sent(id, to, &packet.frame)?;
                 check_size(&packet.frame, &self.settings.config)?;
@@ -423,5 +483,13 @@ impl World {
 }
 
 fn empty_folder(without: Without) -> Memory {
-    Memory::new(if let Without::Fsync(kind) = without { kind } else { "" }, usize::MAX)
+    let folder = Memory::new(if let Without::Fsync(kind) = without { kind } else { "" }, usize::MAX);
+    folder.state().ignores_append = without == Without::Append;
+    folder
+}
+
+/// Whether a start from this folder would find the log of `disk`.
+fn would_recover(folder: &Memory, id: NodeId, disk: &Disk) -> bool {
+    let opened = folder.after_kill(None).open(id, 0);
+    opened.is_ok_and(|(storage, _)| storage.disk.log().last_digest() == disk.log().last_digest())
 }
