@@ -23,7 +23,7 @@ impl Raft {
     }
 
     /// The entry after which a follower of this leader needs the log, once it has what is being sent to it.
-    pub(super) fn needs_after(&self, id: NodeId) -> Option<LogIndex> {
+    fn needs_after(&self, id: NodeId) -> Option<LogIndex> {
         self.progress_of_target(id).map(|peer| match &peer.state {
             ProgressState::Probe { .. } => peer.next.prev(),
             ProgressState::Replicate(_) => peer.matched,

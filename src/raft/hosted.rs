@@ -8,7 +8,7 @@ use crate::protocol::{Effect, Effects, Input, Protocol};
 use crate::raft::progress::ProgressState;
 use crate::raft::state::Role;
 use crate::raft::{Base, Config, Disk, Entry, InstallSnapshot, Log, Members, Raft, Snapshot, Write};
-use crate::types::{LogIndex, NodeId, Term};
+use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 /// A node with its configuration and its effects.
 pub(crate) struct Hosted {
@@ -73,9 +73,9 @@ impl Hosted {
         }
     }
 
-    /// The entry after which a follower of this leader needs the log, once it has what is being sent to it.
-    pub(crate) fn needs_after(&self, id: NodeId) -> Option<LogIndex> {
-        self.node.needs_after(id)
+    /// How many of the entries that a new snapshot covers must stay in the log, so that `followers` can do without it.
+    pub(crate) fn entries_needed_by(&self, followers: NodeSet, snapshot: &Snapshot) -> u64 {
+        self.node.entries_needed_by(&self.config, followers, snapshot)
     }
 
     pub(crate) fn has_committed_in_term(&self) -> bool {

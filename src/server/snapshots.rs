@@ -188,16 +188,6 @@ fn entries_to_keep(core: &Hosted, snapshot: &Snapshot, running: NodeSet) -> u64 
     let newly_covered = snapshot.index.0.saturating_sub(snapshot_index(core).0);
     let margin = (newly_covered / 4).min(KEPT_ENTRIES);
 
-    // So do the entries that a running follower needs next, or it would have to start over with this snapshot. If its
-    // link is faster than the clients, it is never behind by more than a snapshot's worth of log plus what is written
-    // during a transfer. One that is further behind doesn't get to hold entries in memory.
-    let max_bytes = 2 * snapshot.data.len() as u64 + core.config.backlog_bytes();
-    let can_keep_entries_after = |after: &LogIndex| {
-        let sizes = (after.0 + 1..=snapshot.index.0).map(|index| core.log().get(LogIndex(index)).map(Entry::bytes));
-        // The sum is `None` if one of the entries is already gone.
-        sizes.sum::<Option<u64>>().is_some_and(|bytes| bytes <= max_bytes)
-    };
-    let furthest_behind = running.iter().filter_map(|id| core.needs_after(id)).filter(can_keep_entries_after).min();
-    let needed = furthest_behind.map_or(0, |after| snapshot.index.0.saturating_sub(after.0));
-    margin.max(needed)
+    // So do the entries that a running follower needs next, or it would have to start over with this snapshot.
+    margin.max(core.entries_needed_by(running, snapshot))
 }
