@@ -64,8 +64,7 @@ impl Status {
     }
 
     pub(super) fn add_report(&mut self, report: MembersReport) {
-        // A node that has joined knows no members until its log names some.
-        if !report.members.is_empty() && self.latest_report.is_none_or(|latest| latest.commit < report.commit) {
+        if self.latest_report.is_none_or(|latest| latest.commit < report.commit) {
             self.latest_report = Some(report);
         }
     }

@@ -116,6 +116,23 @@ fn a_node_that_lacks_join_stops_instead_of_founding_a_second_cluster() {
 }
 
 #[test]
+fn a_removed_founder_with_an_empty_folder_stops_instead_of_founding_a_second_cluster() {
+    let mut cluster = Cluster::start(3, &[]);
+    cluster.client(0).expect("DELETE /v1/members/n3 → 200\nDELETE /v1/members/n2 → 200");
+    cluster.nodes[1..].iter_mut().for_each(|node| node.kill());
+    // A leader sends its log for a while to nodes that it has removed, unless it starts from a later snapshot.
+    cluster.client(0).expect("POST /v1/snapshot → 200");
+    cluster.nodes[0].restart();
+    cluster.client(0).expect("GET /v1/keys/x → 404");
+    let n2 = &mut cluster.nodes[1];
+    std::fs::remove_dir_all(&n2.data).unwrap();
+    n2.restart();
+    let (status, why) = n2.wait_for_end();
+    let sentence = "n2 would found a new cluster of 3, but n1 already belongs to one whose members are n1: to add n2";
+    assert!(status == Some(2) && why.contains(sentence), "{why}");
+}
+
+#[test]
 fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
     let (free, listener) = wait_for("two ports in a row", || {
         let free = reserve_port();

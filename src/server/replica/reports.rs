@@ -30,10 +30,19 @@ impl Replica {
         self.status.leader(&self.core).is_some()
     }
 
-    /// Notes that the peer `from` has committed its log up to `commit`, where the members are `members`. This only
-    /// changes what the node says about itself.
+    /// The commit index, and the members as of that entry.
+    pub(crate) fn committed(&self) -> (LogIndex, NodeSet) {
+        (self.core.commit(), self.core.committed_members().all())
+    }
+
+    /// Takes what [`Replica::committed`] has returned at the peer `from`. Raft never sees it: it can only change what
+    /// this node says about itself, or stop a node that is about to found a second cluster.
     pub(crate) fn hear_of_members(&mut self, from: NodeId, commit: LogIndex, members: NodeSet) {
-        self.status.add_report(MembersReport { from, commit, members });
+        // A node that has joined knows no members until its log names some.
+        if !members.is_empty() {
+            self.status.add_report(MembersReport { from, commit, members });
+            self.check_removed_founders(from, members);
+        }
     }
 
     pub(crate) fn status(&self) -> serde_json::Value {

@@ -116,6 +116,16 @@ fn only_a_node_without_data_stops_for_a_founder_that_began_differently() {
 }
 
 #[test]
+fn a_founder_stops_only_if_the_removed_founders_are_a_majority_that_includes_it() {
+    for (members, stops) in [(&[2][..], true), (&[2, 4, 5], true), (&[2, 3], false), (&[1], false), (&[], false)] {
+        let mut node = Node::start(3, Vec::new());
+        node.replica.hear_of_members(NodeId(2), LogIndex(9), members.iter().copied().map(NodeId).collect());
+        node.run(1);
+        assert_eq!(node.stop.is_some(), stops, "{members:?}");
+    }
+}
+
+#[test]
 fn only_the_latest_members_of_a_peer_that_is_ahead_show_a_removal() {
     let mut node = Node::start(3, Vec::new());
     let others = NodeSet::first(3).without(NodeId(1));

@@ -25,6 +25,8 @@ pub(super) struct Hello {
     pub to: NodeId,
     pub addresses: Addresses,
     pub cluster_id: Option<String>,
+    /// The caller's commit index, and the members as of that entry.
+    pub committed: Option<(LogIndex, NodeSet)>,
     /// A random name for the calling process.
     pub instance: Option<String>,
     /// Where that process listens, which `--listen` can make differ from its entry in `addresses`.

@@ -67,6 +67,9 @@ impl Peers {
             for (id, address) in &hello.addresses {
                 self.add(*id, address, Source::Learned);
             }
+            if let Some((commit, members)) = hello.committed {
+                self.replica.input(|replica, _| replica.hear_of_members(id, commit, members));
+            }
         }
         self.with_link(id, |link| link.signals.has_called.notify_waiters());
         Ok(Caller { node: id, address: hello.address().into(), instance: hello.instance })

@@ -78,11 +78,13 @@ impl Peers {
     }
 
     fn hello(&self, to: NodeId) -> Hello {
+        let committed = self.replica.lock().committed();
         Hello {
             from: self.own.identity.clone(),
             to,
             addresses: self.addresses(),
             cluster_id: self.cluster_id(),
+            committed: Some(committed),
             instance: Some(self.own.instance.clone()),
             listens: Some(self.own.listens),
         }
