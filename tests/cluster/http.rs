@@ -105,8 +105,10 @@ fn a_condition_is_honored_or_refused_but_never_ignored() {
     let date = "if-unmodified-since: Sat, 29 Oct 1994 19:43:31 GMT";
     let writes = r#"PUT /v1/keys/x?overwrite=true {"value":"second"} → 400 nothing was changed
         DELETE /v1/keys/x → 400 nothing was changed"#;
-    let others =
-        "PUT /v1/members/n1 → 400\nDELETE /v1/members/n2 → 400\nPUT /v1/leader/n1 → 400\nPOST /v1/snapshot → 400";
+    let others = "PUT /v1/members/n1 → 400
+        DELETE /v1/members/n2 → 400
+        PUT /v1/leader/n1 → 400
+        POST /v1/snapshot → 400";
     for unsupported in
         [&[r#"if-match: "1""#][..], &[r#"if-none-match: "1""#], &[date], &["if-match: *", "if-none-match: *"]]
     {

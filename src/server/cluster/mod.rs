@@ -139,9 +139,9 @@ impl Cluster {
 
         for (id, restart_command) in not_started {
             log::warn(format!(
-                "{id} could not start (see its message above), so the others run without it. If its files are lost, move \
-                 {} away and run this command again, which then says how to add {id} again. If you can repair them, \
-                 start it with: {restart_command}",
+                "{id} could not start (see its message above), so the others run without it. If its files are lost, \
+                 move {} away and run this command again, which then says how to add {id} again. If you can repair \
+                 them, start it with: {restart_command}",
                 folders.of(id).display()
             ));
         }

@@ -95,7 +95,7 @@ impl File for fs::File {
     }
 
     fn stamp(&mut self) -> io::Result<SystemTime> {
-        // The kernel may stamp writes with a clock that ticks only every few milliseconds, so a write by another program
+        // The kernel may stamp writes with a clock that ticks only every few milliseconds, so another program's write
         // could get the same time as ours. The precise time differs from that. Some file systems don't let us set it.
         drop(self.set_modified(SystemTime::now()));
         self.modified()

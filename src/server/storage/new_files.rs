@@ -119,8 +119,8 @@ impl Files {
 
     /// Rewrites the log at startup, along with the two files that guard it. Returns the open log and its marker.
     ///
-    /// What a killed process or a copy wrote can be read back even if it never reached the disk. The node is about to make
-    /// promises based on it, so it must be made durable first.
+    /// What a killed process or a copy wrote can be read back even if it never reached the disk. The node is about to
+    /// make promises based on it, so it must be made durable first.
     pub(super) fn start_generation(
         &self,
         disk: &Disk,

@@ -311,8 +311,8 @@ fn a_storage_acknowledges_nothing_after_a_file_was_changed_in_place() {
     for name in ["wal", "snapshot", "synced"] {
         for change in CHANGES {
             // The first snapshot is in place after five batches.
-            for count in 5..batches.len() {
-                for next in [&batches[count][..], &[]] {
+            for (count, batch) in batches.iter().enumerate().skip(5) {
+                for next in [&batch[..], &[]] {
                     let (memory, mut storage) = running(count);
                     change(&memory, name);
                     let why = store_or_seal(&mut storage, next).unwrap_err();
