@@ -19,7 +19,7 @@ const CASES: [Case; 2] = [
     Case { keys: 8_000, value_bytes: 1_000, head_start: Duration::from_secs(4) },
 ];
 /// For five seconds, our leader keeps the entries that a silent follower lacks.
-const ABSENCE: Duration = Duration::from_secs(6);
+pub const ABSENCE: Duration = Duration::from_secs(6);
 /// Single runs differ by half, mostly by how fast the system provides fresh memory.
 const RUNS: usize = 7;
 const LIMIT: Duration = Duration::from_secs(30);
@@ -55,7 +55,7 @@ async fn write(mut client: Client, number: u32, case: Case, acknowledged: Arc<At
 }
 
 /// Writes one new key after the other, until the follower returns one of them while it is fresh.
-async fn wait_for_follower(cluster: &Cluster, leader: usize, first_key: u32) {
+pub async fn wait_for_follower(cluster: &Cluster, leader: usize, first_key: u32) {
     let (system, mut attempts) = (cluster.system, JoinSet::new());
     let [leader, follower] = [leader, FAR].map(|node| cluster.addresses[node]);
     for key in first_key.. {
@@ -74,7 +74,7 @@ async fn wait_for_follower(cluster: &Cluster, leader: usize, first_key: u32) {
 }
 
 /// A linearizable read needs another node, so it shows whether the proxies have recognized the follower.
-async fn check_distance(cluster: &Cluster) -> Result<()> {
+pub async fn check_distance(cluster: &Cluster) -> Result<()> {
     cluster.leader().await?;
     let (mut client, began) = (cluster.client(FAR).await?, Instant::now());
     client.get(0).await?;

@@ -88,6 +88,11 @@ impl Client {
         if is_ok { Ok(()) } else { Err(format!("the read of {key} has a wrong answer").into()) }
     }
 
+    /// Only ours takes a snapshot on request.
+    pub async fn take_snapshot(&mut self) -> Result<()> {
+        self.http("POST /v1/snapshot", "").await.map(drop)
+    }
+
     /// Whether the node leads, and its term.
     pub async fn role(&mut self) -> Result<(bool, u64)> {
         if let Client::Http(..) = self {

@@ -4,11 +4,12 @@ use std::fs::File;
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{sleep, timeout};
 
-use crate::distance::Proxies;
+use crate::distance::{FarLink, Proxies};
 use crate::{Client, Result};
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -72,6 +73,10 @@ impl Cluster {
         command.args(arguments.split(' ')).arg(self.folder.path().join(name)).stdout(File::create(self.log(node))?);
         self.processes[node] = Some(command.spawn().map_err(|error| format!("{}: {error}", self.program.display()))?);
         Ok(())
+    }
+
+    pub fn far_link(&self) -> Option<Arc<FarLink>> {
+        self.proxies.as_ref().map(|proxies| proxies.link.clone())
     }
 
     fn log(&self, node: usize) -> PathBuf {

@@ -11,6 +11,7 @@ mod catch_up;
 mod client;
 mod cluster;
 mod distance;
+mod slow_link;
 
 use std::path::Path;
 use std::process::Command;
@@ -25,8 +26,18 @@ use cluster::{Cluster, System};
 type Result<T, E = Box<dyn std::error::Error + Send + Sync>> = std::result::Result<T, E>;
 
 /// The last two run without etcd.
-const PARTS: [&str; 9] =
-    ["writes-1", "writes-64", "reads-1", "reads-64", "follower", "failover", "catch-up", "watcher", "million"];
+const PARTS: [&str; 10] = [
+    "writes-1",
+    "writes-64",
+    "reads-1",
+    "reads-64",
+    "follower",
+    "failover",
+    "catch-up",
+    "slow-link",
+    "watcher",
+    "million",
+];
 const KEYS: u32 = 1_000;
 const MANY_KEYS: u32 = 1_000_000;
 const ROW_TIME: Duration = Duration::from_secs(4);
@@ -183,7 +194,7 @@ async fn run() -> Result<()> {
     let program = |system| if system == System::Ours { ours } else { etcd.as_ref() };
     let disk = ours.parent().unwrap_or(ours);
     let start = |system| Cluster::start(system, program(system), disk, false);
-    match PARTS.into_iter().take(7).any(wants).then(|| Command::new(&etcd).arg("--version").output()) {
+    match PARTS.into_iter().take(8).any(wants).then(|| Command::new(&etcd).arg("--version").output()) {
         Some(Ok(version)) => {
             println!("{}", String::from_utf8_lossy(&version.stdout).lines().next().unwrap_or_default());
             if PARTS.into_iter().take(6).any(wants) {
@@ -194,6 +205,9 @@ async fn run() -> Result<()> {
             }
             if wants("catch-up") {
                 catch_up::compare(|system| Cluster::start(system, program(system), disk, true)).await?;
+            }
+            if wants("slow-link") {
+                slow_link::compare(|system| Cluster::start(system, program(system), disk, true)).await?;
             }
         }
         Some(Err(why)) => println!("etcd cannot run ({why}): install it, as with `apt install etcd-server`."),
@@ -208,7 +222,7 @@ async fn run() -> Result<()> {
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
     tokio::select! {
-        ended = timeout(Duration::from_secs(1200), run()) => ended.unwrap_or(Err("the benchmark has taken twenty minutes".into())),
+        ended = timeout(Duration::from_secs(1800), run()) => ended.unwrap_or(Err("the benchmark has taken half an hour".into())),
         _ = tokio::signal::ctrl_c() => Err("the benchmark was interrupted".into()),
     }
 }
