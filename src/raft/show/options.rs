@@ -357,7 +357,7 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         PATIENT_PROBES,
         "patient_probes",
         "patient probes",
-        "A leader does not repeat a large probe or snapshot part that may still be on its way. Otherwise copies may fill a slow link.",
+        "A leader repeats no large message that may still be on its way, and sends a lagging follower fewer read rounds. Otherwise it may flood a slow link.",
         "since format 6"
     ),
     added_rule_option!(
@@ -466,8 +466,15 @@ pub(in crate::raft) const SWARM_VARIANTS: &[&[(&str, &str)]] = &[
     &[("drift_bound", "50%")],
     &[("drift_bound", "20%")],
     &[("election", "150ms..400ms"), ("heartbeat", "30ms")],
-    &[("election", "300ms..600ms"), ("heartbeat", "140ms")],
-    &[("early_probe", "false"), ("count_inherited_bytes", "false")],
+    // With these sessions, a retry can come too late if the attempt before it was lost.
+    &[("election", "300ms..600ms"), ("heartbeat", "140ms"), ("session_timeout", "500ms")],
+    &[
+        ("early_probe", "false"),
+        ("count_inherited_bytes", "false"),
+        ("patient_probes", "false"),
+        ("keep_needed_entries", "false"),
+        ("retries_renew", "false"),
+    ],
 ];
 
 /// Options that let a cluster recover once faults end. Without the first two, a removed node can depose leaders again
