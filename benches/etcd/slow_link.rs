@@ -81,7 +81,8 @@ async fn run(mut cluster: Cluster, case: Case) -> Result<Run> {
     let snapshots = cluster.installed_snapshots(FAR)?;
     let outcome = if has_caught_up { "caught up" } else { "did not catch up" };
     println!(
-        "{:?}: the follower {outcome} in {seconds:.2} s; installed snapshots: {snapshots}; it was sent {megabytes:.2} MB",
+        "{:?}: the follower {outcome} in {seconds:.2} s; installed snapshots: {snapshots}; \
+         it was sent {megabytes:.2} MB",
         cluster.system
     );
     if let Some(Ok(Err(why))) = reader.try_join_next() {

@@ -130,7 +130,7 @@ impl Raft {
             }
             // Rounds for reads can follow each other quickly, so they say nothing about whether a part is overdue.
             ProgressState::Snapshot { .. } if purpose == RoundFor::Reads => self.send_heartbeat(config, to, out),
-            // A part of a large snapshot counts as lost once the follower has answered a message that was sent after it.
+            // A part of a large snapshot counts as lost once the follower has answered a later message.
             ProgressState::Snapshot { sent_in: PartRound(Some(round)), .. } => {
                 if peer.round > *round {
                     self.send_snapshot_part(config, to, out);
