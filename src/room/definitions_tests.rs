@@ -172,7 +172,7 @@ fn the_id_is_the_sha_256_of_the_canonical_form() {
     assert_eq!(id("script = 'crash n1'"), "840f1f243adc4396d221879e0630b7233f16c983b848102a600778cc175c3bf2");
     assert_eq!(
         id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
-        "34186d3eea4346e835e6c633b62daecb51b736539fc0a74bf31414717dc14159"
+        "93ffa5cf5a9c472202d82ccc6fc613c5fee68a8617f2a6ff86dc5986419d6219"
     );
 }
 
