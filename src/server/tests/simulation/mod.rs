@@ -48,6 +48,8 @@ type Checked<T = ()> = Result<T, String>;
 
 /// How many seeds the ordinary tests run.
 const SEEDS: u64 = 100;
+/// A run with mistakes is shorter, and less likely to reach the one that matters.
+const CARELESS_SEEDS: u64 = 400;
 const FAULT_TIME: Duration = Duration::from_secs(20);
 
 /// Chooses random settings, often with tiny limits. With those of a real server, no snapshot would have two parts, and
@@ -144,12 +146,12 @@ fn run_carelessly(world: &mut World, founders: u8) -> Checked {
     mistakes::check_agreement(world, &mut clients, operator.wanted)
 }
 
-/// Runs [`SEEDS`] seeds, and further ones until the runs have reached every expected case. Any change to a node
+/// Runs this many `seeds`, and further ones until the runs have reached every expected case. Any change to a node
 /// reshuffles the runs, so a fixed number of them would miss a rare case now and then.
-fn run_until_reached(operation: Operation, expected: &BTreeSet<String>) -> BTreeSet<String> {
+fn run_until_reached(operation: Operation, seeds: u64, expected: &BTreeSet<String>) -> BTreeSet<String> {
     let mut reached = BTreeSet::new();
-    for seed in 0..10 * SEEDS {
-        if seed >= SEEDS && reached.is_superset(expected) {
+    for seed in 0..10 * seeds {
+        if seed >= seeds && reached.is_superset(expected) {
             return reached;
         }
         let world = run(seed, operation, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
@@ -177,7 +179,7 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
         WithoutExtension, installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
     let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
     let expected = cases.split(", ").chain(DRILLS.map(|(name, _)| name)).map(String::from).chain(kinds).collect();
-    let reached = run_until_reached(Operation::Careful, &expected);
+    let reached = run_until_reached(Operation::Careful, SEEDS, &expected);
     assert_eq!(reached.difference(&expected).collect::<Vec<_>>(), [""; 0]);
 }
 
@@ -185,7 +187,7 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
 fn after_mistakes_every_ok_is_true_and_nodes_in_contact_agree() {
     let stops = ["log differs", "lacks", "was deleted", "cut off"].map(|stop| format!("stop: {stop}"));
     let expected = MISTAKES.map(|mistake| format!("{mistake:?}")).into_iter().chain(stops).collect();
-    run_until_reached(Operation::Careless, &expected);
+    run_until_reached(Operation::Careless, CARELESS_SEEDS, &expected);
 }
 
 #[test]
