@@ -65,6 +65,10 @@ impl Raft {
     /// Stops tracking the followers that are silent or have the log up to `index`, and returns the others.
     pub(super) fn update_catching_up(&mut self, config: &Config, index: LogIndex) -> NodeSet {
         let Some(leader) = self.as_leader() else { return NodeSet::EMPTY };
+        if !config.follows(KEEP_NEEDED_ENTRIES) {
+            // The rule may have been turned off during the run.
+            leader.catching_up = Default::default();
+        }
         let max_silence = config.election.max.0.saturating_mul(TIMEOUTS_UNTIL_SILENT);
         let mut followers = NodeSet::EMPTY;
         for (&id, &answered_at) in std::mem::take(&mut leader.catching_up).iter() {

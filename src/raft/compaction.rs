@@ -10,7 +10,7 @@ use crate::protocol::After;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::membership::MembershipLog;
-use crate::raft::progress::{PartRound, ProgressState};
+use crate::raft::progress::{ProgressState, is_too_large_to_repeat};
 use crate::raft::state::{IncomingSnapshot, Role};
 use crate::raft::{AppendResult, Config, InstallSnapshot, Message, Note, Out, Raft, Snapshot, StateMachine, Write};
 use crate::types::{LogIndex, NodeId};
@@ -88,8 +88,7 @@ impl Raft {
         let Some(snapshot) = self.snapshot.clone() else { return };
         let Some(peer) = self.progress_mut(to) else { return };
         let index = snapshot.index;
-        let sent_in = PartRound::default();
-        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: false, sent_in };
+        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: false, sent_in: None };
         out.note(Note::SnapshotSent { to, index });
         self.send_snapshot_part(config, to, out);
     }
@@ -103,7 +102,7 @@ impl Raft {
             return;
         };
         *sent_since_heartbeat = true;
-        *sent_in = PartRound::new(config, snapshot, leader.round);
+        *sent_in = is_too_large_to_repeat(config, snapshot.data.len() as u64).then_some(leader.round);
         let within_data = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(snapshot.data.len());
         let start = within_data(*offset);
         let end = within_data(offset.saturating_add(config.chunk.max(1)));

@@ -25,7 +25,6 @@
 //! etcd has the same states in its `tracker` package.
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::raft::config::PATIENT_PROBES;
@@ -75,29 +74,9 @@ pub(super) enum ProgressState {
         offset: u64,
         /// Whether a part was sent since the last heartbeat.
         sent_since_heartbeat: bool,
-        /// The round in which the part at `offset` was sent.
-        sent_in: PartRound,
+        /// The round in which the part at `offset` was sent. None if the snapshot is small enough to repeat its parts.
+        sent_in: Option<u64>,
     },
-}
-
-/// The round in which a part of a snapshot was sent. None if the snapshot is small enough to repeat its parts.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct PartRound(pub Option<u64>);
-
-impl PartRound {
-    /// For a part of `snapshot` that is sent in `round`.
-    pub(super) fn new(config: &Config, snapshot: &Snapshot, round: u64) -> PartRound {
-        PartRound(is_too_large_to_repeat(config, snapshot.data.len() as u64).then_some(round))
-    }
-}
-
-/// None adds nothing, because scenarios from before `patient_probes` have stored hashes of their states.
-impl Hash for PartRound {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if let Some(round) = self.0 {
-            round.hash(state);
-        }
-    }
 }
 
 /// An AppendEntries that was sent and not answered yet.
@@ -387,8 +366,7 @@ mod tests {
         let base = Base { index: LogIndex(6), ..Base::default() };
         let snapshot = Arc::new(Snapshot::new(base, Members::first(3), Arc::new([])));
         let mut peer = Progress::new(LogIndex(7));
-        let sent_in = PartRound::default();
-        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: true, sent_in };
+        peer.state = ProgressState::Snapshot { snapshot, offset: 0, sent_since_heartbeat: true, sent_in: None };
         assert!(peer.acknowledge(LogIndex(4)));
         assert!(!peer.reject(LogIndex(6), LogIndex(2)), "an answer from before the snapshot");
         assert_eq!(peer.state_name(), "snapshot");

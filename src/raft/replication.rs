@@ -11,7 +11,7 @@ use crate::raft::bugs::RaftBug;
 use crate::raft::config::EARLY_PROBE;
 use crate::raft::fired::fired;
 use crate::raft::heartbeat::RoundFor;
-use crate::raft::progress::{InFlight, PartRound, ProgressState, is_too_large_to_repeat};
+use crate::raft::progress::{InFlight, ProgressState, is_too_large_to_repeat};
 use crate::raft::state::Role;
 use crate::raft::{AppendEntries, AppendResult, Config, Content, Entry, Log, Message, Note, Out, Raft, Write};
 use crate::types::{LogIndex, NodeId, Span, Term};
@@ -131,7 +131,7 @@ impl Raft {
             // Rounds for reads can follow each other quickly, so they say nothing about whether a part is overdue.
             ProgressState::Snapshot { .. } if purpose == RoundFor::Reads => self.send_heartbeat(config, to, out),
             // A part of a large snapshot counts as lost once the follower has answered a later message.
-            ProgressState::Snapshot { sent_in: PartRound(Some(round)), .. } => {
+            ProgressState::Snapshot { sent_in: Some(round), .. } => {
                 if peer.round > *round {
                     self.send_snapshot_part(config, to, out);
                 } else {

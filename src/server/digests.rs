@@ -48,48 +48,57 @@ fn matching_prefix(frame: &Frame, core: &Hosted) -> Option<Prefix> {
     }
 }
 
-/// The follower's check. Returns an index up to which this node's log should equal that of the leader who sent the
-/// frame, but doesn't.
-pub(super) fn difference_from_leader(core: &Hosted, frame: &Frame, extension: &Extension) -> Option<LogIndex> {
-    let Frame::Raft(message) = frame else { return None };
-    // A deposed leader may well lack committed entries.
-    if message.term() < core.term() {
-        return None;
-    }
-    match message {
-        Message::AppendEntries(append) => difference_in_entries(core, append, extension.matching?),
-        Message::InstallSnapshot(part) => {
-            let snapshot = Prefix { last: part.base.index, digest: part.base.digest };
-            contradicts(core, snapshot, part.base.term).then_some(snapshot.last)
-        }
-        _ => None,
-    }
+/// A node that receives a leader's frame.
+pub(super) struct Follower<'a> {
+    pub term: Term,
+    pub log: &'a Log,
+    /// The last entry that it knows to be committed.
+    pub committed: LogIndex,
 }
 
-/// Extends the leader's prefix `previous` by one entry after another, as far as this node's own log goes.
-fn difference_in_entries(core: &Hosted, append: &AppendEntries, previous: Prefix) -> Option<LogIndex> {
-    if contradicts(core, previous, append.prev_term) {
-        return Some(previous.last);
-    }
-    let mut prefix = previous;
-    for entry in append.entries.iter() {
-        if prefix.last >= core.log().last_index() {
-            break;
+impl Follower<'_> {
+    /// The follower's check. Returns an index up to which its log should equal the sender's, but doesn't.
+    pub(super) fn difference_from_leader(&self, frame: &Frame, extension: &Extension) -> Option<LogIndex> {
+        let Frame::Raft(message) = frame else { return None };
+        // A deposed leader may well lack committed entries.
+        if message.term() < self.term {
+            return None;
         }
-        prefix = Prefix { last: prefix.last.next(), digest: entry.digest_after(prefix.digest) };
-        if contradicts(core, prefix, entry.term) {
-            return Some(prefix.last);
+        match message {
+            Message::AppendEntries(append) => self.difference_in_entries(append, extension.matching?),
+            Message::InstallSnapshot(part) => {
+                let snapshot = Prefix { last: part.base.index, digest: part.base.digest };
+                self.contradicts(snapshot, part.base.term).then_some(snapshot.last)
+            }
+            _ => None,
         }
     }
-    None
-}
 
-/// Whether a prefix of the leader's log, whose last entry has this term, contradicts this node's log. An uncommitted
-/// entry of another term is an ordinary conflict, which Raft resolves.
-fn contradicts(core: &Hosted, prefix: Prefix, last_term: Term) -> bool {
-    let has_same_term = core.log().term_at(prefix.last) == Some(last_term);
-    let must_be_equal = has_same_term || prefix.last <= core.commit();
-    must_be_equal && prefix.differs_from(core.log())
+    /// Extends the leader's prefix `previous` by one entry after another, as far as the follower's log goes.
+    fn difference_in_entries(&self, append: &AppendEntries, previous: Prefix) -> Option<LogIndex> {
+        if self.contradicts(previous, append.prev_term) {
+            return Some(previous.last);
+        }
+        let mut prefix = previous;
+        for entry in append.entries.iter() {
+            if prefix.last >= self.log.last_index() {
+                break;
+            }
+            prefix = Prefix { last: prefix.last.next(), digest: entry.digest_after(prefix.digest) };
+            if self.contradicts(prefix, entry.term) {
+                return Some(prefix.last);
+            }
+        }
+        None
+    }
+
+    /// Whether the follower's log contradicts a prefix of the leader's, whose last entry has this term. An uncommitted
+    /// entry of another term is an ordinary conflict, which Raft resolves.
+    fn contradicts(&self, prefix: Prefix, last_term: Term) -> bool {
+        let has_same_term = self.log.term_at(prefix.last) == Some(last_term);
+        let must_be_equal = has_same_term || prefix.last <= self.committed;
+        must_be_equal && prefix.differs_from(self.log)
+    }
 }
 
 /// The leader's check. Returns a prefix of the sender's log with which this node's log should begin, but doesn't.

@@ -154,7 +154,8 @@ impl Reader {
             }
             Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(lost(&path, "is cut off")),
             Ok(_) => Err(format!(
-                "{path} does not begin with `{}`: it is damaged, of a later release, or not the file of a node",
+                "{path} does not begin with `{}`: it is damaged, of a later release, or not the file of a node: check \
+                 --data and the release, or {REPLACE}",
                 line.trim_end()
             )),
         }

@@ -13,7 +13,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::joining::Floor;
 use super::machine::{ID_KEY, Machine};
 use crate::kv::{Command, Request};
-use crate::types::{NodeId, excerpt};
+use crate::raft::{Entry, Log};
+use crate::types::{LogIndex, NodeId, excerpt};
 
 /// Whose folder it is.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -76,6 +77,13 @@ impl ClusterId {
     /// The write that proposes this ID. A put fails if its key exists, so the first proposal to be committed wins.
     pub(super) fn proposal(self) -> Arc<Request> {
         Request::without_client(Command::Put { key: ID_KEY.into(), value: self.to_string().into() })
+    }
+
+    /// The index of the entry that proposed this ID, unless `log` lacks it.
+    pub(super) fn index_in(self, log: &Log) -> Option<LogIndex> {
+        let proposal = self.proposal();
+        let mut indexes = (log.base().index.0 + 1..=log.last_index().0).map(LogIndex);
+        indexes.find(|index| log.get(*index).and_then(Entry::request) == Some(&proposal))
     }
 
     /// The committed ID, if the state machine has applied a proposal.

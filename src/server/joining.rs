@@ -10,7 +10,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::JOINING;
-use crate::raft::{Log, Message};
+use crate::raft::{Hosted, Log, Message};
 use crate::types::{LogIndex, Term};
 
 /// The term and index of the entry that a joined node requires of every candidate and leader. The derived order, term
@@ -30,15 +30,18 @@ impl Floor {
         index > commit
     }
 
-    /// Whether a node with this floor and this log may pass the message on to its core.
-    pub(super) fn admits(self, message: &Message, log: &Log) -> bool {
+    /// Whether a node with this floor may pass the message on to its core.
+    pub(super) fn admits(self, message: &Message, core: &Hosted) -> bool {
         let Floor(floor_term, _) = self;
         match message {
             Message::RequestVote(request) => Floor(request.last_term, request.last_index) >= self,
             // This would make the node itself a candidate.
-            Message::TimeoutNow { .. } => self.is_reached_by(log),
+            Message::TimeoutNow { .. } => self.is_reached_by(core.log()),
             // Another joining node may be asking for its floor, and it doesn't know the term yet.
             Message::ReadIndex { .. } => true,
+            // The core rejects this with a later term, which makes the sender step down. Without that, a leader that was
+            // started from an old copy of its folder would go on serving beside this node.
+            Message::AppendEntries(_) | Message::InstallSnapshot(_) if core.term() >= floor_term => true,
             // A leader of an earlier term has been deposed, and must not count this node's responses.
             _ => message.term() >= floor_term,
         }

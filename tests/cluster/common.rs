@@ -34,6 +34,15 @@ pub(crate) fn temporary_folder() -> tempfile::TempDir {
     tempfile::Builder::new().prefix("cluster-").tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap()
 }
 
+/// Replaces `to`, if it exists.
+pub(crate) fn copy_folder(from: &Path, to: &Path) {
+    drop(std::fs::remove_dir_all(to));
+    std::fs::create_dir(to).unwrap();
+    for file in std::fs::read_dir(from).unwrap().map(Result::unwrap) {
+        std::fs::copy(file.path(), to.join(file.file_name())).unwrap();
+    }
+}
+
 /// A port that refuses connections until a node listens there, and that no other test gets meanwhile.
 pub(crate) struct Reserved {
     pub address: SocketAddr,

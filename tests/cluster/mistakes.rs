@@ -1,17 +1,6 @@
 //! Operators' mistakes, as far as they depend on the command line and on the process. The simulation has the rest.
 
-use std::fs;
-use std::path::Path;
-
-use crate::common::{Cluster, Node, reserve_port, temporary_folder, wait_for};
-
-fn copy_folder(from: &Path, to: &Path) {
-    drop(fs::remove_dir_all(to));
-    fs::create_dir(to).unwrap();
-    for file in fs::read_dir(from).unwrap().map(Result::unwrap) {
-        fs::copy(file.path(), to.join(file.file_name())).unwrap();
-    }
-}
+use crate::common::{Cluster, Node, copy_folder, reserve_port, temporary_folder, wait_for};
 
 #[test]
 fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {

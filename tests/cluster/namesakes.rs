@@ -1,6 +1,5 @@
 //! Two processes with one name, and the cases that only look like that.
 
-use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
@@ -18,13 +17,10 @@ fn established(count: usize) -> Cluster {
 }
 
 /// Copies the folder of a node, which is down meanwhile.
-fn copy_folder(node: &mut Node) -> PathBuf {
+fn copy_of(node: &mut Node) -> PathBuf {
     node.kill();
     let copy = node.data.with_extension("copy");
-    fs::create_dir(&copy).unwrap();
-    for file in fs::read_dir(&node.data).unwrap().map(Result::unwrap) {
-        fs::copy(file.path(), copy.join(file.file_name())).unwrap();
-    }
+    copy_folder(&node.data, &copy);
     node.restart();
     copy
 }
@@ -58,7 +54,7 @@ fn the_process_at_the_address_in_peers_keeps_its_name() {
     let mut former = established(2);
     former.nodes.iter_mut().for_each(|node| node.kill());
     let mut cluster = established(2);
-    let copy = copy_folder(&mut cluster.nodes[0]);
+    let copy = copy_of(&mut cluster.nodes[0]);
     let same_peers = cluster.nodes[0].arguments[1].clone();
     let other_peers = format!("n1=127.0.0.1:0,n2={}", cluster.nodes[1].address);
     for (data, arguments) in [
@@ -87,7 +83,7 @@ fn a_joined_node_can_move_but_a_copy_cannot_take_its_address() {
     wait_for_connection(n1, &n2);
     n1.client().expect("PUT /v1/members/n2 → 200");
     // With port 0, each start is a move.
-    let copy = copy_folder(&mut n2);
+    let copy = copy_of(&mut n2);
     wait_for_connection(n1, &n2);
     n2.client().expect("GET /v1/keys/x → 200");
 

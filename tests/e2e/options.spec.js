@@ -223,3 +223,14 @@ test('a store that overwrites starts a new run, which the address and a restart 
   await overwrite.click();
   await expect(page).not.toHaveURL(/overwrite/);
 });
+
+test('the rule that no step can change starts a new run', async ({ page }) => {
+  await openPaused(page, 'protocol=raft');
+  await openSection(page, 'Options');
+  await page.getByRole('button', { name: 'compatibility' }).click();
+  const rule = page.getByRole('switch', { name: 'retries renew sessions' });
+  await rule.click();
+  await expect(rule).toHaveAttribute('aria-checked', 'false');
+  await rule.click();
+  await expect(rule).toHaveAttribute('aria-checked', 'true');
+});

@@ -371,7 +371,7 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         RETRIES_RENEW,
         "retries_renew",
         "retries renew sessions",
-        "A retry renews the client's session. Otherwise the session may expire while the client waits for its answer.",
+        "A retry renews the client's session. Otherwise the session may expire while the client waits for its answer. A change needs a new run.",
         "since format 6"
     ),
 ];

@@ -123,6 +123,6 @@ impl Replica {
             }
             return false;
         }
-        self.facts.floor.is_none_or(|floor| floor.admits(message, self.core.log()))
+        self.facts.floor.is_none_or(|floor| floor.admits(message, &self.core))
     }
 }

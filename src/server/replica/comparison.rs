@@ -2,7 +2,7 @@
 //! right, so the leader goes on, and the follower stops without changing its folder.
 
 use super::Replica;
-use crate::server::digests;
+use crate::server::digests::{self, Follower};
 use crate::server::files::REPLACE;
 use crate::server::wire::{Extension, Frame, Prefix};
 use crate::types::{LogIndex, NodeId, Term};
@@ -18,7 +18,10 @@ impl Replica {
             // Two leaders that differ tell each other, and neither would ever stop if it dropped that frame, too.
             return matches!(frame, Frame::LogDiffers(..));
         }
-        if let Some(index) = digests::difference_from_leader(&self.core, frame, extension) {
+        // The ID's entry keeps nodes with empty folders from overwriting the last copy of a cluster's log.
+        let committed = self.core.commit().max(self.id_index.unwrap_or_default());
+        let follower = Follower { term: self.core.term(), log: self.core.log(), committed };
+        if let Some(index) = follower.difference_from_leader(frame, extension) {
             self.stop_for_difference(from, index);
             return false;
         }
@@ -49,7 +52,8 @@ impl Replica {
     fn stop_for_difference(&mut self, leader: NodeId, index: LogIndex) {
         self.output.stop = Some(format!(
             "{} stops, because its log differs from that of the leader {leader} at or before entry {index}. {CAUSE}. \
-             Keep a copy of this folder before you start the node again. To go on with the leader's data, {REPLACE}.",
+             Keep a copy of this folder before you start the node again. If the leader is right and still has a majority, \
+             {REPLACE}. Otherwise see \"When logs differ\" in the manual.",
             self.id
         ));
     }

@@ -108,6 +108,9 @@ pub(crate) struct Replica {
     id: NodeId,
     pub(super) core: Hosted,
     facts: Facts,
+    /// The entry with the cluster ID, if the node started with it in its log. A restart resets the commit index, but
+    /// this entry is still known to be committed.
+    id_index: Option<LogIndex>,
     /// Set while this node is joining and doesn't know its floor yet.
     floor_requests: Option<FloorRequests>,
     pub(super) machine: Machine,
@@ -156,6 +159,7 @@ impl Replica {
         let mut replica = Replica {
             id: identity.node,
             facts,
+            id_index: facts.cluster_id.and_then(|id| id.index_in(core.log())),
             floor_requests: is_joining.then(|| FloorRequests::new(seed)),
             machine,
             applied: core.commit(),

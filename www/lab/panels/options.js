@@ -1,5 +1,5 @@
 // The protocol's options, and its store. A change is a step of the run, so the user can undo
-// it; only another store needs a new run.
+// it; only another store, or another way to apply entries, needs a new run.
 //
 // Options are in groups, and the panel shows one group at a time.
 
@@ -16,6 +16,8 @@ import { switchStore } from './store.js';
 /** @typedef {import('../../model/types.js').View} View */
 
 const STORE = 'store';
+/** The option that no `set` step can change, because all nodes must apply an entry in the same way. */
+const FIXED_RULE = 'retries_renew';
 
 /**
  * The setting `overwrite`, which every protocol has.
@@ -218,6 +220,7 @@ export class OptionsPanel {
    */
   #set({ name, label, group, value }, text) {
     if (group === STORE && name === 'overwrite') return void switchStore(this.#app);
+    if (name === FIXED_RULE) return void this.#startWith(name, text);
     const wanted = text.trim();
     if (wanted === value) {
       this.#drafts.delete(name);
@@ -227,5 +230,14 @@ export class OptionsPanel {
     this.#invalidOption = name;
     if (wanted === '') this.#app.setFeedback('options', `“${label}” is empty. Enter a value.`);
     else if (this.#app.apply('options', `set ${name} ${wanted}`)) this.#drafts.delete(name);
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} value
+   */
+  #startWith(name, value) {
+    const { settings, view } = this.#app.session;
+    return this.#app.start({ ...settings, traffic: view.traffic, [name]: value });
   }
 }

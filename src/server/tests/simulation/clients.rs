@@ -12,6 +12,7 @@ use super::world::World;
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
 use crate::kv::{Command, KvError};
 use crate::rng::StableHasher;
+use crate::server::tests::Dice;
 use crate::server::{ClientResult, Failure, IfExists, REQUEST_TIME};
 use crate::types::{NodeId, Text};
 
@@ -58,9 +59,16 @@ pub(super) struct Clients {
     history: Vec<Request>,
     /// Counts calls and returns, so that no two have the same time.
     clock: u64,
+    /// Values are padded to this length.
+    value_bytes: usize,
 }
 
 impl Clients {
+    /// In some runs, a few values are too large for a leader to repeat them without evidence of a loss.
+    pub(super) fn new(dice: &Dice) -> Clients {
+        Clients { value_bytes: dice.pick(&[0, 0, 0, 2500]), ..Clients::default() }
+    }
+
     /// `pause` is about the time between the requests of a client. Without one, they only take their answers.
     pub(super) fn act(&mut self, world: &mut World, pause: Option<Duration>) -> Checked {
         for place in 0..self.clients.len() {
@@ -129,7 +137,7 @@ impl Clients {
             let key = dice.pick(&*KEYS);
             let name = dice.below(usize::MAX).to_string();
             let get = Command::Get { key: key.clone() };
-            let put = Command::Put { key: key.clone(), value: (*name).into() };
+            let put = Command::Put { key: key.clone(), value: format!("{name:0$}", self.value_bytes).into() };
             let command = dice.pick(&[get.clone(), get, put.clone(), put, Command::Delete { key }]);
             let has_id = !matches!(command, Command::Get { .. }) && dice.one_in(2);
             self.add(command, dice.one_in(2), has_id.then_some(name))

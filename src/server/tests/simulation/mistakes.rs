@@ -171,10 +171,13 @@ fn restore_old_copies(world: &World) -> Vec<Step> {
     // If the whole cluster restarts both times, the same term is likely to be used twice.
     let stopped = if world.dice.one_in(3) { restored.clone() } else { world.running() };
     let each = |nodes: &[NodeId], step: fn(NodeId) -> Step| nodes.iter().copied().map(step).collect::<Vec<_>>();
+    // The copies may also bring back members and terms that are long gone.
+    let procedures = (0..world.dice.pick(&[0, 0, 1, 4])).flat_map(|_| botch_procedure(world)).collect();
     let phases = [
         each(&stopped, Step::Stop),
         each(&restored, Step::Copy),
         each(&stopped, Step::Start),
+        procedures,
         vec![Step::Wait],
         each(&stopped, Step::Stop),
         each(&restored, Step::Restore),

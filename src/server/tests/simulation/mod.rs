@@ -109,7 +109,7 @@ fn run(seed: u64, operation: Operation, without: Without) -> Checked<World> {
 fn run_carefully(world: &mut World, founders: u8) -> Checked {
     let mut faults = Faults::new(&world.dice);
     let mut operator = Operator::new(&world.dice, founders);
-    let mut clients = Clients::default();
+    let mut clients = Clients::new(&world.dice);
     let pause = world.dice.millis(&[30, 200, 1000]);
     if world.dice.one_in(4) {
         let earlier = world.dice.pick(&[Release::WithoutTrailer, Release::WithoutExtension]);
@@ -133,7 +133,7 @@ fn run_carelessly(world: &mut World, founders: u8) -> Checked {
     world.histories = Some(Histories::default());
     let mut faults = Faults::new(&world.dice);
     let mut operator = CarelessOperator::new(&world.dice, founders);
-    let mut clients = Clients::default();
+    let mut clients = Clients::new(&world.dice);
     let pause = world.dice.millis(&[30, 200, 1000]);
     // Later mistakes tend to stop the nodes that an earlier one has left different, so many runs are short.
     let end = world.dice.about(FAULT_TIME) / world.dice.pick(&[1, 2, 4]);

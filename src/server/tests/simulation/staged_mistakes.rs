@@ -3,6 +3,7 @@
 use super::SECOND;
 use super::stage::{N1, N2, N3, N4, Stage, settings};
 use super::world::Without;
+use crate::raft::Log;
 use crate::server::wire::{Frame, Prefix};
 use crate::server::{Failure, Folder, Goal, Packet};
 use crate::types::{LogIndex, NodeId, NodeSet};
@@ -50,17 +51,21 @@ impl Stage {
         self.get(id).unwrap().unwrap().unwrap().to_string()
     }
 
+    fn stored_log(&mut self, id: NodeId) -> Log {
+        let (storage, _) = self.world.node(id).folder.after_kill(None).open(id, 3).unwrap();
+        storage.disk.log().clone()
+    }
+
     /// Starts n3, and expects it to stop without having stored anything.
     #[track_caller]
     fn expect_n3_to_stop(&mut self) {
         self.world.start(N3).unwrap();
-        let log = |stage: &mut Stage| stage.world.node(N3).folder.after_kill(None).open(N3, 3).unwrap().0.disk;
-        let before = log(self);
+        let log = self.stored_log(N3);
         self.run_until(|world| world.replica(N3).is_none());
         let why = self.world.node(N3).stopped.take().unwrap();
         assert!(why.starts_with("n3 stops, because its log differs from that of the leader n1"), "{why}");
         assert!(why.contains("either side may be the wrong one"), "{why}");
-        assert_eq!(log(self).log(), before.log());
+        assert_eq!(self.stored_log(N3), log);
     }
 }
 
@@ -95,6 +100,38 @@ fn a_follower_that_has_committed_more_than_the_leader_has_is_told_to_stop() {
     stage.expect_n3_to_stop();
     stage.expect_n3_to_stop();
     assert_eq!(stage.count_printed("n1 tells n3 to stop"), 1);
+}
+
+#[test]
+fn two_empty_folders_do_not_overwrite_the_last_copy_of_the_log() {
+    let mut stage = Stage::new(settings(), Without::Nothing, N1);
+    stage.world.checker = None;
+    stage.world.kill(N3);
+    [N1, N2].into_iter().for_each(|id| stage.world.start_empty(id, 3).unwrap());
+    let log = stage.stored_log(N3);
+    stage.restart_under_n1(&ALL);
+    stage.run_until(|world| world.replica(N3).is_none());
+    assert_eq!(stage.stored_log(N3), log);
+}
+
+#[test]
+fn restored_members_do_not_go_on_serving_beside_a_node_that_has_joined_since() {
+    let mut stage = Stage::new(settings(), Without::Nothing, N1);
+    stage.world.checker = None;
+    let copies = [N2, N3].map(|id| (id, stage.world.node(id).folder.after_kill(None)));
+    // The new n1 gets a floor of a later term than the copies will reach.
+    [N2, N3, N2, N3].into_iter().for_each(|id| stage.reach(id, Goal::Leader(id)));
+    stage.reach(N3, Goal::Removed(N1));
+    stage.world.join(N1).unwrap();
+    stage.reach(N3, Goal::Voter(N1));
+    [N2, N3].into_iter().for_each(|id| stage.reach(N1, Goal::Removed(id)));
+    stage.put(N1, "x", "monday");
+    for (id, copy) in copies {
+        stage.world.node(id).folder = copy;
+        stage.world.start(id).unwrap();
+    }
+    stage.run_until(|world| world.running().len() < 3);
+    assert!(stage.count_printed("stops, because its log differs") > 0);
 }
 
 #[test]
