@@ -229,3 +229,25 @@ pub(super) fn electable(config: &Config, nodes: &[Option<Raft>], linked: &dyn Fn
     }
     electable
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::Effects;
+    use crate::raft::Disk;
+
+    /// The liveness check demands nothing of a cluster with cut links unless some node is electable.
+    #[test]
+    fn nodes_that_reach_a_majority_are_electable_if_all_three_extensions_are_on() {
+        let electable_without_n3 = |config: Config| {
+            let start = |id| Some(Raft::start(id, &config, &Disk::default(), &mut Effects::without_notes()));
+            let nodes: Vec<_> = NodeId::all(3).map(start).collect();
+            electable(&config, &nodes, &|from, to| (from == NodeId(3)) == (to == NodeId(3)))
+        };
+        let all_on = Config::in_practice(3);
+        assert_eq!(electable_without_n3(all_on.clone()), NodeSet::first(2));
+        assert_eq!(electable_without_n3(Config { pre_vote: false, ..all_on.clone() }), NodeSet::EMPTY);
+        assert_eq!(electable_without_n3(Config { withhold_votes: false, ..all_on.clone() }), NodeSet::EMPTY);
+        assert_eq!(electable_without_n3(Config { check_quorum: false, ..all_on }), NodeSet::EMPTY);
+    }
+}

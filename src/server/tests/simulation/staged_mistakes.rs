@@ -1,7 +1,7 @@
 //! Operators' mistakes that are set up step by step, for outcomes that are more exact than those of `mistakes`.
 
 use super::SECOND;
-use super::stage::{N1, N2, N3, N4, Stage, settings};
+use super::stage::{N1, N2, N3, N4, Stage, set, settings};
 use super::world::Without;
 use crate::raft::Log;
 use crate::server::wire::{Frame, Prefix};
@@ -126,10 +126,17 @@ fn restored_members_do_not_go_on_serving_beside_a_node_that_has_joined_since() {
     stage.reach(N3, Goal::Voter(N1));
     [N2, N3].into_iter().for_each(|id| stage.reach(N1, Goal::Removed(id)));
     stage.put(N1, "x", "monday");
+    stage.world.run_for(SECOND).unwrap();
+
+    stage.world.network.split(set(&[N1]));
     for (id, copy) in copies {
         stage.world.node(id).folder = copy;
         stage.world.start(id).unwrap();
     }
+    stage.put(N2, "x", "tuesday");
+    // By then, n1 has given up telling the others of their removal.
+    stage.world.run_for(10 * SECOND).unwrap();
+    stage.world.network.cuts.clear();
     stage.run_until(|world| world.running().len() < 3);
     assert!(stage.count_printed("stops, because its log differs") > 0);
 }
