@@ -1,12 +1,14 @@
 //! Operators' mistakes that are set up step by step, for outcomes that are more exact than those of `mistakes`.
 
+use std::time::Instant;
+
 use super::SECOND;
 use super::stage::{N1, N2, N3, N4, Stage, set, settings};
 use super::world::Without;
-use crate::raft::Log;
+use crate::raft::{Log, Write};
 use crate::server::wire::{Frame, Prefix};
-use crate::server::{Failure, Folder, Goal, Packet};
-use crate::types::{LogIndex, NodeId, NodeSet};
+use crate::server::{Batch, Failure, Folder, Goal, Packet};
+use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 const ALL: [NodeId; 3] = [N1, N2, N3];
 
@@ -107,7 +109,14 @@ fn two_empty_folders_do_not_overwrite_the_last_copy_of_the_log() {
     let mut stage = Stage::new(settings(), Without::Nothing, N1);
     stage.world.checker = None;
     stage.world.kill(N3);
-    [N1, N2].into_iter().for_each(|id| stage.world.start_empty(id, 3).unwrap());
+    for id in [N1, N2] {
+        stage.world.start_empty(id, 3).unwrap();
+        stage.world.kill(id);
+        // A rejected pre-vote can teach them n3's term. Their entries then look like an ordinary conflict.
+        let (mut storage, _) = stage.world.node(id).folder.open(id, 3).unwrap();
+        let writes = vec![Write::TermAndVote { term: Term(5), vote: None }];
+        storage.store(&Batch { facts: None, writes }, Instant::now()).unwrap();
+    }
     let log = stage.stored_log(N3);
     stage.restart_under_n1(&ALL);
     stage.run_until(|world| world.replica(N3).is_none());
