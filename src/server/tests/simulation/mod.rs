@@ -212,8 +212,7 @@ const QUICK_SAFEGUARDS: [Safeguard; 7] = [
     (Without::Append, Operation::Careless, "commits a log"),
 ];
 
-const SLOW_SAFEGUARDS: [Safeguard; 3] = [
-    (Without::Digests, Operation::Careless, "serves other keys"),
+const SLOW_SAFEGUARDS: [Safeguard; 2] = [
     (Without::AgeOfGoals, Operation::Careful, "does not recover: the members are"),
     (Without::Option("ignore_old_acks"), Operation::Careful, "stops without a reason"),
 ];

@@ -3,6 +3,7 @@
 use std::time::Instant;
 
 use super::SECOND;
+use super::mistakes::check_agreement;
 use super::stage::{N1, N2, N3, N4, Stage, set, settings};
 use super::world::Without;
 use crate::raft::{Log, Write};
@@ -87,8 +88,17 @@ fn a_follower_with_another_entry_at_the_same_index_and_term_stops() {
     assert!(stage.value_at(N3).starts_with("monday") && stage.value_at(N2).starts_with("tuesday"));
 }
 
+/// In random runs without digests, the check of commits always fails before the final comparison can.
 #[test]
-fn so_does_one_that_is_sent_a_snapshot_of_that_entry() {
+fn the_search_notices_nodes_that_keep_serving_different_data() {
+    let mut stage = Stage::restore_n1_and_n2(Without::Digests, |_| {});
+    stage.put(N1, "x", "tuesday");
+    let checked = check_agreement(&mut stage.world, &mut stage.clients, set(&ALL));
+    assert_eq!(checked, Err("n3 serves other keys or members than its leader n1".to_string()));
+}
+
+#[test]
+fn a_follower_that_is_sent_a_snapshot_of_another_such_entry_stops() {
     let mut stage = Stage::restore_n1_and_n2(Without::Nothing, |_| {});
     stage.put(N1, "x", "tuesday");
     stage.take_snapshot(N1);
