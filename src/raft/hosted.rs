@@ -82,8 +82,8 @@ impl Hosted {
         self.node.has_committed_in_term()
     }
 
-    /// The entry that defines the current members, or that of a later snapshot. Zero if the founders are all that the
-    /// log has ever had.
+    /// The entry that defines the current members, or that of a later snapshot. Zero if no entry has ever named
+    /// the members, which are then the founders.
     pub(crate) fn members_index(&self) -> LogIndex {
         self.node.membership.last().index
     }

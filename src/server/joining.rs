@@ -39,8 +39,8 @@ impl Floor {
             Message::TimeoutNow { .. } => self.is_reached_by(core.log()),
             // Another joining node may be asking for its floor, and it doesn't know the term yet.
             Message::ReadIndex { .. } => true,
-            // The core rejects this with a later term, which makes the sender step down. Without that, a leader that was
-            // started from an old copy of its folder would go on serving beside this node.
+            // Once the core has reached the floor's term, it rejects a leader of an earlier one by itself, which makes
+            // that leader step down. If it got no reply, a leader with an old copy of its folder would go on serving.
             Message::AppendEntries(_) | Message::InstallSnapshot(_) if core.term() >= floor_term => true,
             // A leader of an earlier term has been deposed, and must not count this node's responses.
             _ => message.term() >= floor_term,

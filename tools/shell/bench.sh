@@ -18,7 +18,7 @@ unpack_etcd() (
 
 run_benchmarks() {
   local name program=$TARGET_DIR/release/raft-playground
-  # All that may be missing comes first, because the benchmarks take half an hour.
+  # All that may be missing comes first, because the benchmarks take over twenty minutes.
   [ "$(uname)" = Linux ] || die "The benchmarks read the memory of processes from /proc, so they need Linux."
   need_rust
   need_npm test

@@ -233,7 +233,9 @@ impl Replica {
     pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer, extension }: Packet, now: Instant) {
         self.now = now;
         let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
-        if self.output.stop.is_some() || self.is_stalled() || !self.admit(from, &frame, cluster_id) {
+        // A node that must stop ends only at the next `advance`, and must take no more entries until then.
+        let is_stopping = self.output.stop.is_some();
+        if is_stopping || self.is_stalled() || !self.admit(from, &frame, cluster_id) {
             return;
         }
         if let Some(extension) = &extension
