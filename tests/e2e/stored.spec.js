@@ -86,6 +86,7 @@ test('a link to a scene of each release shows this scene, also after a reload', 
 
 const DIALOGS = { sessions: '.sessions-dialog', open: '.share-dialog', 'lecture-editor': '.lecture-dialog' };
 const readSceneId = (page) => page.evaluate(() => window.raftPlayground?.stage.scenes?.id);
+const readEventNumber = (page) => page.evaluate(() => window.raftPlayground?.stage.frame?.step);
 
 /** What the page must show for each parameter of a URL. */
 const EFFECTS = {
@@ -94,6 +95,9 @@ const EFFECTS = {
   tab: (page, name) => expect(page.getByRole('tab', { selected: true })).toHaveId(new RegExp(`-tab-${name}$`)),
   story: (page, name) => expect(page).toHaveTitle(new RegExp(name, 'i')),
   scene: (page, id) => expect.poll(() => readSceneId(page)).toBe(id),
+  event: (page, number) => expect.poll(() => readEventNumber(page)).toBe(Number(number)),
+  // It only says how to read the other parameters.
+  format: () => {},
   bug: (page, name) => expect.poll(() => readSession(page, 'settings')).toMatchObject({ bug: name }),
   show: (page, name) => expect(page.locator(DIALOGS[name])).toBeVisible(),
   q: (page, query) => expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue(query),

@@ -105,6 +105,7 @@ fn the_state_of_each_release_opens_whole_and_its_rooms_go_on() {
         let code = |name: &str| expected["rooms"][name]["code"].as_str().unwrap();
         let results = fs::read_to_string(folder.join("results.csv")).unwrap();
         finish_second_vote(&master, code("lecture"), &results);
+        show_slides(&master, code("lecture"), &folder);
         continue_class(&master, code("class"));
         assert_eq!(master.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
         master.start_room(Some("talk"));
@@ -243,6 +244,22 @@ fn finish_second_vote(master: &Master, code: &str, stored_results: &str) {
     assert_eq!([&votes[0]["right"], &votes[1]["right"]], [1, 2]);
     assert_eq!(revealed["poll"]["graded"]["choices"][1]["reason"], "Two are too few.");
     assert_eq!(next(&mut presenter)["number"], 3);
+}
+
+/// `slides.json` has what the release showed for each slide of the lecture. Releases before 0.1.4 had no slides.
+fn show_slides(master: &Master, code: &str, folder: &Path) {
+    let Ok(stored) = fs::read(folder.join("slides.json")) else { return };
+    let slides: Vec<Value> = serde_json::from_slice(&stored).unwrap();
+    let mut presenter = master.presenter(code);
+    for slide in slides {
+        presenter.ok(json!({ "do": "open", "part": slide["part"] }));
+        assert_eq!(presenter.latest["room"]["slide"], slide["lines"]);
+        assert_eq!(presenter.latest["notes"]["notes"], slide["notes"]);
+        if presenter.latest["room"]["hasQuestion"] == true {
+            presenter.ok(json!({ "do": "ask" }));
+        }
+        assert_eq!(presenter.latest["room"]["poll"]["text"], slide["question"]);
+    }
 }
 
 /// The teams are deciding on a vote, and Anna's second write waits for them.

@@ -16,8 +16,8 @@ const FOR_THE_PAGE = /^(node|steps|nodes\.detail)\./;
 const SITE = ['GET /index.html', 'GET /learn', 'GET /learn/', 'GET /sim.js', 'GET /raft_bg.wasm', 'GET /no/such/page'];
 
 /**
- * A request is `METHOD PATH BODY`, or a command that talks to the server. The first group of `address` is where the
- * server says that it listens.
+ * A request is `METHOD PATH BODY`, or a command that talks to the server. A condition such as `If-Match:*` may precede
+ * the body. The first group of `address` is where the server says that it listens.
  *
  * @type {Record<string, { command: string, address: RegExp, requests: string[] }>}
  */
@@ -60,6 +60,11 @@ export const SERVERS = {
       'DELETE /v1/keys/x?id=2',
       'GET /v1/keys/x?id=3',
       `GET /v1/keys/x?id=${'4'.repeat(257)}`,
+      'PUT /v1/keys/y If-None-Match:* {"value":"1"}',
+      'PUT /v1/keys/y?overwrite=true If-None-Match:* {"value":"2"}',
+      'DELETE /v1/keys/y If-Match:"tag"',
+      'DELETE /v1/keys/y If-Match:*',
+      'DELETE /v1/keys/y?id=5 If-Match:*',
       'POST /v1/snapshot',
       'GET /v1/status',
       'GET /v1/health',
@@ -74,6 +79,9 @@ export const SERVERS = {
   },
 };
 
+/** @param {string} word of a request */
+const isCondition = (word) => word.startsWith('If-');
+
 /**
  * The status and the headers of an answer, with its JSON fields or its metrics.
  *
@@ -82,8 +90,11 @@ export const SERVERS = {
  * @returns {Promise<string[]>}
  */
 async function listAnswer(url, request) {
-  const [method, path, body] = request.split(' ');
-  const response = await fetch(new URL(path, url), { method, body, redirect: 'manual' });
+  const [method, path, ...rest] = request.split(' ');
+  const conditions = rest.filter(isCondition).map((word) => word.split(':'));
+  const body = rest.find((word) => !isCondition(word));
+  const options = { method, headers: Object.fromEntries(conditions), body };
+  const response = await fetch(new URL(path, url), { ...options, redirect: 'manual' });
   const text = await response.text();
   // A node on a busy computer may have no leader yet. The time limit of the server ends these attempts.
   if ([503, 504].includes(response.status)) return listAnswer(url, request);

@@ -10,7 +10,7 @@ import { decodeLink } from '../app/share-link.js';
 import { parseOptions } from '../app/url-options.js';
 import { parseResult } from '../course/exam.js';
 import { addressOf, parseAddress } from '../course/exercise-html.js';
-import { currentName, readProgress, rightAnswers, saveProgress } from '../course/progress.js';
+import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../course/progress.js';
 import { NEWER } from '../model/formats.js';
 import { PANEL_NAMES } from '../lab/panels/index.js';
 import { loadLanguage } from '../texts/languages.js';
@@ -46,6 +46,10 @@ for (const { release, storage, meant } of stored) {
       const names = questions.map((/** @type {string} */ name) => currentName(lesson, name));
       assert.deepEqual(rightAnswers(lesson), new Set(names.filter(Boolean)), lesson);
       assert.equal(readProgress()[lesson].isDone, meant.done.includes(lesson));
+    }
+    for (const [lesson, questions] of Object.entries(meant.wrong ?? {})) {
+      const names = questions.map((/** @type {string} */ name) => currentName(lesson, name));
+      assert.deepEqual(wrongAnswers(lesson), new Set(names.filter(Boolean)), lesson);
     }
   });
 }

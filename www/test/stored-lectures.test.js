@@ -5,6 +5,7 @@
 // the story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come
 // from today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later. The
 // lecturer's questions are listed without their position `after`, which changes when a story gets more scenes.
+// `slide` has the lines and the note of a slide, and `unasked` the scenes whose questions the lecturer has removed.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -59,6 +60,20 @@ function expectedScenes(release, { scenario = '', text }, shown) {
   });
 }
 
+/**
+ * The IDs of the scenes that end with a question of the story.
+ *
+ * @param {string} text
+ */
+function askingScenes(text) {
+  const { scenes, lines } = wasm.read_outline(text);
+  const asking = scenes.filter(({ line }, at) => lines.slice(line, scenes[at + 1]?.line).some(isQuestion));
+  return asking.map(({ id }) => id);
+}
+
+/** @param {{ kind: string }} line */
+const isQuestion = ({ kind }) => kind === 'ask';
+
 const files = readdirSync('tests/released', { recursive: true }).filter((file) => /lectures.*\.toml$/.test(file));
 assert.ok(files.length > 0);
 for (const file of files) {
@@ -69,18 +84,22 @@ for (const file of files) {
     const { parts, warnings, ...texts } = await load(read(path));
     assert.deepEqual([texts, warnings, parts.length], [ownTexts, [], shown.length]);
     for (const [at, part] of parse(read(path)).part.entries()) {
-      const { title = parts[at].title, scenes, questions = [] } = shown[at];
-      assert.deepEqual(
-        { part: at + 1, title: parts[at].title, scenes: [...scenesOf(parts[at].text).values()] },
-        { part: at + 1, title, scenes: expectedScenes(release, part, scenes) },
-      );
+      const { title = parts[at].title, slide, scenes, unasked = [], questions = [] } = shown[at];
+      const place = `part ${at + 1}`;
+      assert.equal(parts[at].title, title, place);
+      if (slide) {
+        assert.deepEqual({ lines: parts[at].slide, note: parts[at].note }, slide, place);
+      } else {
+        assert.deepEqual([...scenesOf(parts[at].text).values()], expectedScenes(release, part, scenes), place);
+        for (const id of unasked) assert.ok(!askingScenes(parts[at].text).includes(id), `${place} asks after ${id}`);
+      }
       const asked = (parts[at].questions ?? []).map(({ text, kind, choices, scene }) => ({
         text,
         kind,
         choices,
         scene,
       }));
-      assert.deepEqual(asked, questions, `the questions of part ${at + 1}`);
+      assert.deepEqual(asked, questions, `the questions of ${place}`);
     }
   });
 }

@@ -33,6 +33,7 @@ fn scenes_of(text: &str) -> Vec<(String, ScriptedScene)> {
                 scenes.push((id, ScriptedScene { start, sentence: text, notes: Vec::new() }));
             }
             Some(ScriptAction::Note(note)) => scenes.last_mut().unwrap().1.notes.push(note),
+            Some(ScriptAction::Ask(_)) => {}
             _ => start += 1,
         }
     }
@@ -102,6 +103,8 @@ fn the_lectures_of_each_release_show_what_they_showed() {
                     scenes_of(&parts[at].text).into_iter().map(|(_, scene)| scene).collect();
                 assert_eq!(scenes, expected_scenes(split, &part.story, &shown["scenes"]), "{place}");
                 assert!(shown.get("title").is_none_or(|title| *title == parts[at].title), "{place}");
+                let slide = parts[at].slide.as_ref().map(|slide| json!({ "lines": slide.lines(), "note": slide.note }));
+                assert_eq!(slide.unwrap_or_default(), shown["slide"], "{place}");
                 let questions: Vec<Value> = parts[at].questions.iter().map(describe_question).collect();
                 assert_eq!(questions, shown["questions"].as_array().cloned().unwrap_or_default(), "{place}");
             }

@@ -399,3 +399,21 @@ fn a_joined_node_of_each_release_keeps_its_floor() {
         assert_eq!(serde_json::json!(storage.facts.floor), serde_json::json!([1, 3]), "{folder:?}");
     }
 }
+
+/// Release 0.1.4 added this fact to the header of the log.
+#[test]
+fn a_founder_of_each_release_remembers_that_the_members_have_changed() {
+    let releases = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).unwrap();
+    let folders = releases.map(|release| release.unwrap().path().join("founder"));
+    let folders: Vec<_> = folders.filter(|folder| folder.exists()).collect();
+    assert!(!folders.is_empty());
+    for folder in folders {
+        let memory = Memory::new("", usize::MAX);
+        for name in ["has-wal", "synced", "wal"] {
+            memory.create(name).unwrap().write_all(&fs::read(folder.join(name)).unwrap()).unwrap();
+        }
+        let (storage, warning) = memory.open(NodeId(1), 1).unwrap();
+        assert_eq!(warning, None);
+        assert!(storage.facts.has_seen_membership_change, "{folder:?}");
+    }
+}
