@@ -43,8 +43,13 @@ fn scenarios(folder: &Path) -> String {
 fn bug_runs(folder: &Path) -> String {
     println!("cargo::rerun-if-changed={}", folder.display());
     let mut files = String::new();
-    include_folder(folder, "", &mut files);
+    include_folder(folder, "", is_scenario, &mut files);
     format!("&[{files}]")
+}
+
+/// Editors and file managers leave files such as `.DS_Store`, `._a.toml` and `a.toml~` beside the scenarios.
+fn is_scenario(name: &str) -> bool {
+    name.ends_with(".toml") && !name.starts_with('.')
 }
 
 /// The files for src/host/source.rs: those of a packed crate, or of cargo's copy of a git repository. A clone gives none,
@@ -52,24 +57,30 @@ fn bug_runs(folder: &Path) -> String {
 fn source(root: &Path) -> String {
     let mut files = String::new();
     if ["Cargo.toml.orig", ".cargo-ok"].iter().any(|mark| root.join(mark).exists()) {
-        include_folder(root, "", &mut files);
+        include_folder(root, "", is_source, &mut files);
     }
     format!("&[{files}]")
 }
 
-fn include_folder(folder: &Path, prefix: &str, files: &mut String) {
-    const LEFT_OUT: [&str; 7] = [".git", ".github", "node_modules", "target", "tests", "www/pkg", "www/test"];
+fn is_source(name: &str) -> bool {
+    ![".git", ".github", "node_modules", "target", "tests", "www/pkg", "www/test"].contains(&name)
+}
+
+fn include_folder(folder: &Path, prefix: &str, is_wanted: fn(&str) -> bool, files: &mut String) {
     let entries = fs::read_dir(folder).expect("the source can be read");
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("the source can be read").path()).collect();
     paths.sort();
     for path in paths {
         let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
         // Cargo puts this file into each target folder, whatever its name is.
-        if LEFT_OUT.contains(&name.as_str()) || path.join("CACHEDIR.TAG").exists() {
+        let is_target = path.join("CACHEDIR.TAG").exists();
+        // Emacs marks a file that it edits with a link to nowhere.
+        let is_dangling_link = !path.exists();
+        if !is_wanted(&name) || is_target || is_dangling_link {
             continue;
         }
         if path.is_dir() {
-            include_folder(&path, &format!("{name}/"), files);
+            include_folder(&path, &format!("{name}/"), is_wanted, files);
         } else {
             write!(files, "({name:?}, include_bytes!({path:?})), ").expect("a string");
         }

@@ -23,6 +23,7 @@ import { drawScenes } from '../shared/picture.mjs';
 import { withPreview } from '../shared/preview-tags.mjs';
 import { loadSimulation, openWasm } from '../shared/simulation.mjs';
 import { siteHeader } from '../shared/site-header.mjs';
+import { copySourceFiles } from '../shared/source-files.mjs';
 import { readStoryTexts } from './story-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
 import { translationImports } from './translation-imports.mjs';
@@ -270,9 +271,9 @@ async function bundleElement(from, to, wasm, options) {
   // The scripts of wasm-bindgen load the wasm from their own folder.
   for (const path of wasm) await cp(path, join(to, basename(path)));
   await cp(join(from, 'LICENSES.txt'), join(to, 'LICENSES.txt'));
-  await cp(join(from, 'scenarios'), join(to, 'scenarios'), { recursive: true });
+  await copySourceFiles(join(from, 'scenarios'), join(to, 'scenarios'), '.toml');
   // The program knows these as `bug/NAME`, too.
-  await cp(join(from, '../src/host/bug_runs'), join(to, 'scenarios/bug'), { recursive: true });
+  await copySourceFiles(join(from, '../src/host/bug_runs'), join(to, 'scenarios/bug'), '.toml');
   await writePage(join(to, 'frame.html'), await readFile(join(from, 'element/frame.html'), 'utf8'));
   await drawScenes(from, join(to, 'pictures'));
 }
@@ -321,7 +322,7 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  */
 async function bundleRoom(from, to, options) {
   for (const tag of TRANSLATIONS) {
-    await cp(join(from, 'texts', tag, 'stories'), join(to, `stories-${tag}`), { recursive: true });
+    await copySourceFiles(join(from, 'texts', tag, 'stories'), join(to, `stories-${tag}`), '.json');
   }
   // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
   /** @type {import('esbuild').Plugin} */
@@ -510,7 +511,7 @@ export async function bundle(from, to, development) {
     page = withPreview(page.replace('<!-- front -->', () => front));
     page = addPolicy(page, 'index.html');
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
-    await cp(join(from, 'lecture/lectures'), join(fresh, 'lectures'), { recursive: true });
+    await copySourceFiles(join(from, 'lecture/lectures'), join(fresh, 'lectures'), '.toml');
     await writeFile(join(fresh, 'scenarios', 'index.json'), JSON.stringify(sources.scenarios));
     await chmod(fresh, 0o755);
     await mkdir(dirname(to), { recursive: true });

@@ -2,7 +2,7 @@
 // simulation.
 //
 // A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them.
-import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Scenes } from '../../www/story/scenes.js';
 import { Session } from '../../www/app/session.js';
@@ -13,6 +13,7 @@ import { pageNames } from '../../www/texts/names.js';
 import { TRANSLATIONS } from '../shared/languages.mjs';
 import { packRecording } from './pack-recording.mjs';
 import { openWasm, settingNames } from '../shared/simulation.mjs';
+import { listSourceFiles } from '../shared/source-files.mjs';
 
 /** @typedef {import('../../www/story/recording.js').Recording} Recording */
 /** @typedef {import('../../www/app/wasm.js').Wasm} Wasm */
@@ -29,12 +30,14 @@ export async function recordStories(from, to) {
   const languages = await Promise.all(TRANSLATIONS.map(loadLanguage));
   /** @type {string[]} */
   const names = [];
-  for (const file of await readdir(join(from, 'scenarios'))) {
-    const text = await readFile(join(from, 'scenarios', file), 'utf8');
-    if (file === 'list.toml' || wasm.read_outline(text).scenes.length === 0) continue;
-    const recording = await record(wasm, text).catch((error) => {
-      throw new Error(`cannot record ${file}: ${error.message}`);
+  for (const file of await listSourceFiles(join(from, 'scenarios'), '.toml')) {
+    if (file === 'list.toml') continue;
+    const path = join(from, 'scenarios', file);
+    const recording = await record(wasm, await readFile(path, 'utf8')).catch((cause) => {
+      throw new Error(`cannot record ${path}: ${cause.message}`, { cause });
     });
+    if (!recording) continue;
+
     const name = file.replace('.toml', '');
     await writeFile(join(to, `${name}.json`), packRecording(recording));
     for (const language of languages) {
@@ -54,7 +57,7 @@ export async function recordStories(from, to) {
     names.push(name);
   }
   // A module for each recording: so every bundler can include them, and a figure loads only its own.
-  const loaders = names.map((name) => `  ${name}: () => import('./${name}.js'),\n`).join('');
+  const loaders = names.map((name) => `  '${name}': () => import('./${name}.js'),\n`).join('');
   const module = `export const recordings = {\n${loaders}};
 export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n`;
   await writeFile(join(to, 'index.js'), module);
@@ -106,9 +109,11 @@ export async function recordFrontDoor(wasm) {
 /**
  * @param {Wasm} wasm
  * @param {string} text of a scenario
- * @returns {Promise<Recording>}
+ * @returns {Promise<Recording | undefined>} nothing if it has no scenes
  */
 async function record(wasm, text) {
+  if (wasm.read_outline(text).scenes.length === 0) return undefined;
+
   const session = new Session(wasm, {});
   const check = (/** @type {string | undefined} */ error) => {
     if (error !== undefined) throw new Error(error);

@@ -1,6 +1,7 @@
 // The translations of the shipped stories and lectures: www/texts/TAG/stories/NAME.json has each sentence of NAME.toml.
-import { readFile, readdir } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { listSourceFiles } from '../shared/source-files.mjs';
 
 /**
  * @param {string} from the page's sources
@@ -9,7 +10,7 @@ import { join } from 'node:path';
  */
 export async function readStoryTexts(from, tag) {
   const folder = join(from, `texts/${tag}/stories`);
-  const files = (await readdir(folder)).filter((file) => file.endsWith('.json')).sort();
+  const files = await listSourceFiles(folder, '.json');
   const read = async (/** @type {string} */ file) => {
     try {
       return [file.replace('.json', ''), JSON.parse(await readFile(join(folder, file), 'utf8'))];

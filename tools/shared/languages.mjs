@@ -1,6 +1,7 @@
 // The languages are the folders of www/texts/. Node reads them here, as `#languages` (see package.json). A browser
 // cannot, so for the page that name leads to a list that tools/bundle/language-files.mjs writes.
 import { readdirSync } from 'node:fs';
+import { isHidden } from './source-files.mjs';
 
 /**
  * @param {string} texts a folder of www/ with a folder for each language
@@ -8,7 +9,7 @@ import { readdirSync } from 'node:fs';
  */
 function languagesIn(texts) {
   const entries = readdirSync(new URL(`../../www/${texts}/`, import.meta.url), { withFileTypes: true });
-  const tags = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  const tags = entries.filter((entry) => entry.isDirectory() && !isHidden(entry.name)).map(({ name }) => name);
   return ['en', ...tags.filter((tag) => tag !== 'en').sort()];
 }
 
