@@ -85,30 +85,50 @@ function resolve(value, variables) {
 }
 
 /**
+ * @param {Rule[]} rules
+ * @param {Step[]} elements from the root
+ * @returns {Record<string, string>} the attributes of the last element
+ */
+function findAttributes(rules, elements) {
+  /** @type {Record<string, string>} */
+  const variables = {};
+  /** @type {Record<string, string>} */
+  let attributes = {};
+  // Variables are inherited from all ancestors. Of the other properties only the element's own are kept, since SVG
+  // inherits attributes by itself.
+  for (let depth = 1; depth <= elements.length; depth += 1) {
+    const matching = rules.filter(({ steps }) => matches(steps, elements.slice(0, depth)));
+    /** @type {Record<string, string>} */
+    const declared = Object.assign({}, ...matching.map(({ declarations }) => declarations));
+    attributes = {};
+    for (const [name, value] of Object.entries(declared)) {
+      if (name.startsWith('--')) variables[name] = resolve(value, variables);
+      else attributes[name] = resolve(value, variables);
+    }
+  }
+  return attributes;
+}
+
+/**
+ * The build draws hundreds of pictures with one style sheet, and most of their elements look alike.
+ *
+ * @type {Map<string, { rules: Rule[], byPath: Map<string, Record<string, string>> }>}
+ */
+const knownSheets = new Map();
+
+/**
  * @param {string} css the text of styles/picture-file.css, as the build writes it
- * @returns {(path: string[]) => Record<string, string>} the attributes of the last element in a path such as
+ * @returns {(path: string[]) => Readonly<Record<string, string>>} the attributes of the last element in a path such as
  *   `['svg playground', 'g stage', 'rect sky']`
  */
 export function plainStyles(css) {
-  const rules = parseRules(css);
+  const sheet = knownSheets.get(css) ?? { rules: parseRules(css), byPath: new Map() };
+  knownSheets.set(css, sheet);
+
   return (path) => {
-    const elements = path.map(parseStep);
-    /** @type {Record<string, string>} */
-    const variables = {};
-    /** @type {Record<string, string>} */
-    let attributes = {};
-    // Variables are inherited from all ancestors. Of the other properties only the element's own are kept, since SVG
-    // inherits attributes by itself.
-    for (let depth = 1; depth <= elements.length; depth += 1) {
-      const matching = rules.filter(({ steps }) => matches(steps, elements.slice(0, depth)));
-      /** @type {Record<string, string>} */
-      const declared = Object.assign({}, ...matching.map(({ declarations }) => declarations));
-      attributes = {};
-      for (const [name, value] of Object.entries(declared)) {
-        if (name.startsWith('--')) variables[name] = resolve(value, variables);
-        else attributes[name] = resolve(value, variables);
-      }
-    }
+    const key = path.join('/');
+    const attributes = sheet.byPath.get(key) ?? findAttributes(sheet.rules, path.map(parseStep));
+    sheet.byPath.set(key, attributes);
     return attributes;
   };
 }
