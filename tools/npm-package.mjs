@@ -7,8 +7,11 @@
 // custom-elements.json. The version comes from Cargo.toml.
 import { build } from 'esbuild';
 import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { parse } from 'smol-toml';
+import { pageOf } from './manual/manual.mjs';
+import { findRepository } from './shared/repository.mjs';
+import { copySourceFiles } from './shared/source-files.mjs';
 
 const GUIDE = 'docs/embedding.md';
 const REFERENCE = 'docs/embedding/reference.md';
@@ -17,19 +20,28 @@ const folder = process.argv[2] ?? 'target/npm';
 const cargo = /** @type {{ package: Record<string, string> }} */ (
   /** @type {unknown} */ (parse(await readFile('Cargo.toml', 'utf8')))
 ).package;
+const repository = findRepository('.');
 
 /**
- * Reads a page of the manual and makes its links absolute, so that they work outside the repository.
+ * Where the README links for a page or a picture of the manual: to the repository, or else to the package's own copy.
+ *
+ * @param {string} file from the root of the repository
+ */
+function urlOf(file) {
+  const isPicture = file.endsWith('.svg');
+  if (!repository) return isPicture ? file : pageOf(file);
+  // For a picture, `blob` would lead to a web page instead of the file.
+  return `${repository}/${isPicture ? 'raw' : 'blob'}/main/${file}`;
+}
+
+/**
+ * Reads a page of the manual and rewrites its links, so that they work outside the repository.
  *
  * @param {string} path
  */
 async function readPage(path) {
   const text = await readFile(path, 'utf8');
-  return text.replace(/(?<=\]\()(?!https?:|#)[^)]+/g, (href) => {
-    // For an image, `blob` would lead to a web page instead of the file.
-    const view = href.endsWith('.svg') ? 'raw' : 'blob';
-    return new URL(href, `${cargo.repository}/${view}/main/${path}`).href;
-  });
+  return text.replace(/(?<=\]\()(?!https?:)[^)#]+/g, (href) => urlOf(posix.join(posix.dirname(path), href)));
 }
 
 /**
@@ -100,7 +112,7 @@ const description = {
   version: cargo.version,
   description: 'A figure of a Raft cluster for any document: elections, replication, partitions, Figure 8',
   license: cargo.license,
-  repository: { type: 'git', url: `git+${cargo.repository}.git` },
+  repository: repository && { type: 'git', url: `git+${repository}.git` },
   keywords: ['raft', 'consensus', 'web-component', 'custom-element', 'teaching'],
   type: 'module',
   bin: { [cargo.name]: 'bin/npx.mjs' },
@@ -117,7 +129,7 @@ const write = (/** @type {string} */ name, /** @type {unknown} */ content) =>
   writeFile(join(folder, name), `${JSON.stringify(content, undefined, 2)}\n`);
 await write('package.json', description);
 await write('custom-elements.json', manifest);
-await cp('tools/npm', folder, { recursive: true });
+await copySourceFiles('tools/npm', folder, '.d.ts');
 for (const name of ['raft-playground.d.ts', 'sim.d.ts']) {
   const types = await readFile(join('tools/npm', name), 'utf8');
   await writeFile(join(folder, name), types.replace(/\.\.\/\.\.\/src\/wasm(\/wasm)?/g, './wasm'));

@@ -19,33 +19,42 @@ const DOCUMENTS: [(&str, &str); 4] = [
     ("docs/scenarios.md", include_str!("../../docs/scenarios.md")),
     ("docs/scenarios/reference.md", include_str!("../../docs/scenarios/reference.md")),
 ];
+/// Empty as long as Cargo.toml names no repository.
 const REPOSITORY: &str = env!("CARGO_PKG_REPOSITORY");
 
-/// Rewrites the links and pictures in the document at `path`, so that they also work in a new crate.
-fn rewrite_links(path: &str, markdown: &str) -> String {
-    let mut parts = markdown.split("](");
-    let mut text = parts.next().unwrap_or_default().to_string();
-    for part in parts {
-        let (target, rest) = part.split_at(part.find([')', '#']).unwrap_or(part.len()));
-        text.extend(["](", target_in_crate(path, target).as_str(), rest]);
+/// Rewrites the links in the document at `path`, so that they also work in a new crate. A link that has nowhere to
+/// point becomes plain text.
+fn rewrite_links(path: &str, markdown: &str, repository: Option<&str>) -> String {
+    let mut text = String::new();
+    let mut rest = markdown;
+    while let Some((before, after)) = rest.split_once("](") {
+        let Some((target, following)) = after.split_once(')') else { break };
+        let (prose, label) = before.rsplit_once('[').unwrap_or(("", before));
+        text += prose;
+        match target_in_crate(path, target, repository) {
+            Some(target) => text += &format!("[{label}]({target})"),
+            None => text += label,
+        }
+        rest = following;
     }
-    text
+    text + rest
 }
 
-/// Where a link in `document` must point: to the repository, if a new crate has no copy of its target. `target` has no
-/// fragment, so it is empty for a link within the document.
-fn target_in_crate(document: &str, target: &str) -> String {
-    if target.is_empty() || target.contains("://") {
-        return target.to_string();
+/// Where a link in `document` must point: to the repository, if a new crate has no copy of its target.
+fn target_in_crate(document: &str, target: &str, repository: Option<&str>) -> Option<String> {
+    let (file, fragment) = target.split_at(target.find('#').unwrap_or(target.len()));
+    if file.is_empty() || file.contains("://") {
+        return Some(target.to_string());
     }
-    let path = resolve(document, target);
+    let path = resolve(document, file);
     if DOCUMENTS.iter().any(|(copied, _)| *copied == path) {
-        return target.to_string();
+        return Some(target.to_string());
     }
+
     // A `blob` URL is an HTML page, which cannot be shown as a picture.
     let is_picture = Path::new(&path).extension().is_some_and(|extension| extension == "svg");
     let view = if is_picture { "raw" } else { "blob" };
-    format!("{REPOSITORY}/{view}/main/{path}")
+    Some(format!("{}/{view}/main/{path}{fragment}", repository?))
 }
 
 /// Turns a path that is relative to `document` into one that is relative to the root of the repository.
@@ -67,7 +76,7 @@ fn resolve(document: &str, relative: &str) -> String {
 // No doc comment: clap would use it as the description of each command that has these arguments.
 #[derive(Args)]
 pub(super) struct NewCrate {
-    /// Path of the raft-playground crate to use, or `published` for crates.io [default: this binary's source]
+    /// Path of the raft-playground crate to use [default: this binary's source]
     #[arg(long, value_name = "DIR")]
     library: Option<PathBuf>,
 }
@@ -95,7 +104,8 @@ impl NewCrate {
             _ => Refused(format!("cannot write {}: {error}", folder.display())),
         };
         std::fs::create_dir(folder).map_err(refuse)?;
-        let documents = DOCUMENTS.map(|(file, text)| (file, rewrite_links(file, text)));
+        let repository = Some(REPOSITORY).filter(|url| !url.is_empty());
+        let documents = DOCUMENTS.map(|(file, text)| (file, rewrite_links(file, text, repository)));
         let common = [(".gitignore", "/target/\n".to_string()), ("Cargo.toml", manifest)];
         let files = files.iter().chain(&documents).chain(&common).map(|(file, text)| (*file, text.as_bytes()));
         let mut written = source::write_files(folder, files);
@@ -121,11 +131,12 @@ impl NewCrate {
         let Some(path) = &self.library else {
             return Ok(source::clone()?.map_or(Library::Copy, |clone| Library::Folder(clone.into())));
         };
+        // The help leaves this value out until the crate is on crates.io.
         if path == Path::new("published") {
             return Ok(Library::Published);
         }
         let found = std::path::absolute(path).ok().filter(|path| path.join("Cargo.toml").exists());
-        let expected = "expected the raft-playground source directory, or `published`";
+        let expected = "expected the raft-playground source directory";
         found
             .map(Library::Folder)
             .ok_or_else(|| Refused(format!("cannot find Cargo.toml in {}: {expected}", path.display())))
@@ -150,7 +161,7 @@ mod tests {
             ("docs/scenarios.md", "[a](scenarios/reference.md#steps), [b](#steps) and [c](https://toml.io/#top)"),
             ("docs/scenarios/reference.md", "[a](../scenarios.md) and [b](../your-own-protocol/reference.md)"),
         ] {
-            assert_eq!(rewrite_links(document, markdown), markdown);
+            assert_eq!(rewrite_links(document, markdown, None), markdown);
         }
     }
 
@@ -162,8 +173,16 @@ mod tests {
             ("docs/scenarios/reference.md", "../bugs.md", "blob/main/docs/bugs.md"),
             ("docs/scenarios/reference.md", "../election.svg", "raw/main/docs/election.svg"),
         ] {
-            let rewritten = rewrite_links(document, &format!("See [this]({target})."));
-            assert_eq!(rewritten, format!("See [this]({REPOSITORY}/{expected})."));
+            let rewritten =
+                rewrite_links(document, &format!("See [this]({target})."), Some("https://example.org/raft"));
+            assert_eq!(rewritten, format!("See [this](https://example.org/raft/{expected})."));
         }
+    }
+
+    #[test]
+    fn without_a_repository_other_links_become_text() {
+        let markdown = "In `[network]`, see [`the limits`](limits.md#memory) and [steps](#steps).";
+        let expected = "In `[network]`, see `the limits` and [steps](#steps).";
+        assert_eq!(rewrite_links("docs/scenarios.md", markdown, None), expected);
     }
 }

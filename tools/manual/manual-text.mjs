@@ -77,16 +77,19 @@ function highlight(code, language) {
 /**
  * @param {string} markdown
  * @param {string} root of the site
- * @param {(href: string) => string} correct the URL of a link or an image
+ * @param {(href: string) => string | undefined} correct the URL of a link or an image. A link without one becomes text.
  */
 export function htmlOf(markdown, root, correct) {
   const marked = new Marked({
     walkTokens(token) {
-      if (token.type === 'link' || token.type === 'image') token.href = correct(token.href);
+      if (token.type === 'link' || token.type === 'image') token.href = correct(token.href) ?? '';
     },
     renderer: {
       heading({ tokens, depth, text }) {
         return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+      },
+      link({ href, tokens }) {
+        return href === '' && this.parser.parseInline(tokens);
       },
       codespan: ({ text }) =>
         ADDRESS.test(text) && `<a href="${root}${escapeXml(text)}"><code>${escapeXml(text)}</code></a>`,

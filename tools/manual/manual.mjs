@@ -1,19 +1,20 @@
 // Makes the pages of the documentation, `docs/`, from the Markdown files of the repository. So the page can link to
 // them wherever it is served, also without a network. www/manual/ has their script and their styles.
-import { cp, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
-import { parse } from 'smol-toml';
 import { escapeXml } from '../../www/stage/to-svg.js';
 import { parentOf, readGroups } from './manual-contents.mjs';
 import { htmlOf, sectionsOf } from './manual-text.mjs';
+import { findRepository } from '../shared/repository.mjs';
 import { withSearch } from '../shared/search-field.mjs';
 import { sitePage } from '../shared/site-page.mjs';
+import { listSourceFiles } from '../shared/source-files.mjs';
 
 /**
  * @typedef {import('./manual-contents.mjs').Entry} Entry
  * @typedef {{ source: string, markdown: string, sections: import('./manual-text.mjs').Section[] }} Page
  * @typedef {import('./manual-contents.mjs').Group} Group
- * @typedef {{ pages: Page[], groups: Group[], pictures: string[], repository: string }} Manual
+ * @typedef {{ pages: Page[], groups: Group[], pictures: string[], repository?: string }} Manual
  */
 
 /** The source of the first page. */
@@ -123,7 +124,8 @@ function textPage(manual, page) {
     const [path, anchor = ''] = href.split(/(?=#)/);
     const target = posix.join(posix.dirname(source), path);
     const built = builtPathOf(manual, target);
-    return (built ? wayTo(source, built) : `${repository}/blob/main/${target}`) + anchor;
+    if (built) return wayTo(source, built) + anchor;
+    return repository && `${repository}/blob/main/${target}${anchor}`;
   };
   const group = groups.find(({ entries }) => entries.some((entry) => entry.source === parentOf(source)));
   const text = htmlOf(markdown, `${wayTo(source, '.')}/`, correct).replace('</h1>', (end) => end + onThisPage(page));
@@ -137,14 +139,13 @@ function textPage(manual, page) {
  */
 export async function readManual(folder) {
   const read = (/** @type {string} */ path) => readFile(join(folder, path), 'utf8');
-  const { repository } = /** @type {any} */ (parse(await read('Cargo.toml'))).package;
-  const names = await readdir(join(folder, 'docs'), { recursive: true });
-  const files = names.map((path) => `docs/${path.replaceAll('\\', '/')}`).sort();
-  const sources = ['CHANGELOG.md', ...files.filter((path) => path.endsWith('.md'))];
+  const list = async (/** @type {string} */ extension) =>
+    (await listSourceFiles(join(folder, 'docs'), extension)).map((path) => `docs/${path}`);
+  const sources = ['CHANGELOG.md', ...(await list('.md'))];
   const [readme, ...texts] = await Promise.all([README, ...sources].map(read));
   const pages = texts.map((markdown, at) => ({ source: sources[at], markdown, sections: sectionsOf(markdown) }));
-  const pictures = files.filter((path) => path.endsWith('.svg'));
-  return { pages, groups: readGroups(readme, sources), repository, readme, pictures };
+  const pictures = await list('.svg');
+  return { pages, groups: readGroups(readme, sources), repository: findRepository(folder), readme, pictures };
 }
 
 /**

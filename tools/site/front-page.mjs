@@ -85,12 +85,14 @@ ${drawHistory(layoutWindow(report))}<span>${words.conflict(report.total)}</span>
   });
 }
 
-/** @param {Edition} edition */
-function runItYourself({ crate, root, words: { front: words } }) {
-  const commands = [`cargo install --locked --git ${crate.repository}`, 'raft-playground serve'];
+/** @param {Pick<Edition, 'repository' | 'root' | 'words'>} edition */
+export function runItYourself({ repository, root, words: { front: words } }) {
+  const source = repository ? `--git ${escapeXml(repository)}` : '--path .';
+  const commands = [`cargo install --locked ${source}`, 'raft-playground serve'];
+  const needs = repository ? words.needs : words.needsClone;
   return `<div><h2>${words.run}</h2><p>${words.runText}</p></div>
 <div class="commands"><pre>${commands.map((line) => `<code>${line}</code>`).join('\n')}</pre>
-<p>${words.needs} <a href="${root}docs/install.html">${words.otherWays}</a></p><p role="status"></p>
+<p>${needs} <a href="${root}docs/install.html">${words.otherWays}</a></p><p role="status"></p>
 <button type="button" data-copied="${words.copied}" data-selected="${words.selected}">${words.copy}</button></div>`;
 }
 

@@ -9,6 +9,7 @@ import { loadLanguage } from '../../www/texts/languages.js';
 import { pageTexts } from '../../www/texts/page.js';
 import { LANGUAGES } from '../shared/languages.mjs';
 import { readRecording } from '../shared/picture.mjs';
+import { findRepository } from '../shared/repository.mjs';
 import { placesIn } from '../shared/site-header.mjs';
 import { sceneOf, thumbnail } from './thumbnail.mjs';
 
@@ -51,8 +52,9 @@ export async function openEdition(sources, tag, root) {
   const cargo = /** @type {any} */ (parse(await readFile(join(from, '../Cargo.toml'), 'utf8')));
   return {
     ...{ from, wasm, tag, root, translate },
-    /** @type {{ repository: string, license: string }} */
-    crate: cargo.package,
+    /** @type {string} */
+    license: cargo.package.license,
+    repository: findRepository(join(from, '..')),
     stories: await listStories(sources),
     words: siteTexts(tag),
     names: pageTexts(tag).site,
@@ -106,15 +108,16 @@ export function entrance({ title, figure, text, links }, heading = 'h2') {
  * @param {'home' | 'stories' | 'teach'} place
  * @param {string} [content] HTML above its links
  */
-export function footer({ tag, root, words, crate }, place, content = '') {
+export function footer({ tag, root, words, license, repository }, place, content = '') {
   const { source, or, changelog, theme } = words.footer;
   const languages = LANGUAGES.filter((other) => other !== tag).map((other) => {
     // The front page would choose the language of the browser again.
     const href = place === 'home' ? `?lang=${other}` : placesIn(other)[place];
     return `<a href="${root}${href}" lang="${other}" hreflang="${other}">${siteTexts(other).language}</a>`;
   });
-  return `<footer>${content}<div class="links"><a href="${crate.repository}"><b>${source}</b></a>
-<a href="${root}LICENSES.txt">${crate.license.replace(' OR ', ` ${or} `)}</a>
+  const sourceLink = repository ? `<a href="${escapeXml(repository)}"><b>${source}</b></a>` : '';
+  return `<footer>${content}<div class="links">${sourceLink}
+<a href="${root}LICENSES.txt">${license.replace(' OR ', ` ${or} `)}</a>
 <a href="${root}docs/CHANGELOG.html">${changelog}</a> ${languages.join(' ')}
 <button type="button" data-theme-toggle>${theme}</button></div></footer>`;
 }

@@ -87,11 +87,10 @@ test('Teach leads to the export for Moodle and Canvas, and to the lab with its s
 });
 
 test('the front page shows what the checker finds in the example, and how to install the program', () => {
-  const [, repository] = /^repository = "(.*)"/m.exec(readFileSync('Cargo.toml', 'utf8'));
   const [{ html }] = pagesOf('front');
   assert.match(html, /write 1 → OK.*lines 1 and 2.*read → &quot;2&quot;.*read → &quot;1&quot;.*these 3 requests/);
-  assert.ok(html.includes(`cargo install --locked --git ${repository}<`));
-  assert.ok(readFileSync('docs/install.md', 'utf8').includes('cargo install --locked --git URL'));
+  const [command] = /cargo install --locked (--git|--path \.)/.exec(html);
+  assert.ok(readFileSync('docs/install.md', 'utf8').includes(command));
 });
 
 test('a translation keeps its language in links, has all themes, and marks titles that it lacks', async () => {

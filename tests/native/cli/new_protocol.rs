@@ -24,9 +24,10 @@ fn new_protocol_writes_a_crate_with_the_chosen_name() {
     assert!(read("docs/your-own-protocol.md").contains("](scenarios.md)"));
     assert!(read("docs/your-own-protocol/reference.md").starts_with("# "));
     assert!(read("docs/scenarios.md").contains("](scenarios/reference.md#steps)"));
-    for link in ["](#conditions)", "](../scenarios.md)", "](https://toml.io)", "/blob/main/docs/bugs.md)"] {
+    for link in ["](#conditions)", "](../scenarios.md)", "](https://toml.io)"] {
         assert!(read("docs/scenarios/reference.md").contains(link), "{link}");
     }
+    assert!(!read("docs/scenarios/reference.md").contains("](../bugs.md)"), "the crate has no copy of that page");
 
     for (name, why) in [
         ("two_rounds", "two_rounds already exists"),

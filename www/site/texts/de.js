@@ -123,6 +123,7 @@ export const texts = {
     run: 'Selbst ausführen',
     runText: 'Derselbe Rust-Code ist diese Seite, eine Bibliothek und ein Programm mit Fuzzer und Model Checker.',
     needs: 'Diese Befehle brauchen Rust, Node und bash.',
+    needsClone: 'Führe diese Befehle in einem Klon des Quellcodes aus. Sie brauchen Rust, Node und bash.',
     otherWays: 'Andere Wege zur Installation',
     copy: 'Kopieren',
     copied: 'Kopiert.',

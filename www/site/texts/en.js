@@ -118,6 +118,7 @@ export const texts = {
     run: 'Run it yourself',
     runText: 'The same Rust code is this page, a library, and a program with a fuzzer and a model checker.',
     needs: 'These commands need Rust, Node and bash.',
+    needsClone: 'Run these commands in a clone of the source code. They need Rust, Node and bash.',
     otherWays: 'Other ways to install it',
     copy: 'Copy',
     copied: 'Copied.',
