@@ -1,6 +1,6 @@
 // Collects the license notices of the software that the page and the binary contain.
 import { execFileSync } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 const WASM = 'wasm32-unknown-unknown';
@@ -32,12 +32,19 @@ export function listCrates(target = WASM) {
 }
 
 /**
+ * Whether a path is a file with notices. Directories can have such a name too, like `LicenseProtection` in windows-sys.
+ *
+ * @param {string} path
+ */
+const isNotice = (path) => NOTICE.test(basename(path)) && statSync(path).isFile();
+
+/**
  * The notices of a package. Where it offers a choice, this is the MIT licence.
  *
  * @param {string} folder
  */
 function readNotice(folder) {
-  const all = readdirSync(folder).filter((name) => NOTICE.test(name));
+  const all = readdirSync(folder).filter((name) => isNotice(join(folder, name)));
   const names = all.filter((name) => !/apache/i.test(name) || all.length === 1);
   if (names.length === 0) throw new Error(`${folder} has no license file.`);
   return names.map((name) => readFileSync(join(folder, name), 'utf8').trim()).join('\n\n');
@@ -90,7 +97,7 @@ export function programNotices(target) {
   const notices = findCrates(target).flatMap(({ name, version, license, folder }) => {
     // A crate can contain C code with notices of its own.
     const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
-      NOTICE.test(basename(path)),
+      isNotice(join(folder, path)),
     );
     const texts = files.sort().map((path) => readFileSync(join(folder, path), 'utf8').trim());
     const heading = `${name} ${version} (Rust; ${license})`;
