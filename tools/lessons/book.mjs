@@ -7,7 +7,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { escapeXml } from '../../www/stage/to-svg.js';
 import { loadLanguage } from '../../www/texts/languages.js';
-import { addExperiments } from './experiments.mjs';
+import { addExperiments, prepareExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 import { findMistakes } from './lesson-checks.mjs';
@@ -427,7 +427,7 @@ async function makeEdition(edition, from, to, exercises, wasm) {
  * @param {string} wasm the package of the workers, which makes the exercises and runs the experiments
  */
 export async function makeBook(from, to, wasm) {
-  const exercises = await loadExercises(wasm);
+  const [exercises] = await Promise.all([loadExercises(wasm), prepareExperiments(wasm)]);
   await writeExercises(exercises, join(to, 'learn/exercises'));
   for (const edition of editions) {
     const { translate, texts: stage } = await loadLanguage(edition.tag);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { texts } from '../../www/course/texts/en/book.js';
 import { translatePhrases } from '../../www/texts/phrases.js';
 import { cached } from '../shared/cache.mjs';
+import { callInWorker } from '../shared/in-worker.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 
@@ -55,26 +56,30 @@ export function translateExercise(question, tag) {
 }
 
 /**
- * Generating the exercises takes longer than all the rest of a build, so they are kept until the simulation changes.
+ * @param {string} wasm
+ * @returns {Promise<Exercises>}
+ */
+export async function generateExercises(wasm) {
+  const { exercise } = await loadSimulation(wasm);
+  /** @type {Exercises} */
+  const exercises = {};
+  for (const kind of Object.keys(KINDS)) {
+    for (const level of LEVELS) {
+      exercises[`${kind}-${level}`] = Array.from({ length: COUNT }, (_, at) => exercise(kind, at + 1, level).question);
+    }
+  }
+  return exercises;
+}
+
+/**
+ * Generating the exercises takes seconds, so they are kept until the simulation changes.
  *
  * @param {string} wasm the package of the workers, `fast_bg.wasm`
  * @returns {Promise<Exercises>}
  */
 export async function loadExercises(wasm) {
-  return cached(CACHE, [await readFile(wasm), [Object.keys(KINDS), LEVELS, COUNT].join()], async () => {
-    const { exercise } = await loadSimulation(wasm);
-    /** @type {Exercises} */
-    const exercises = {};
-    for (const kind of Object.keys(KINDS)) {
-      for (const level of LEVELS) {
-        exercises[`${kind}-${level}`] = Array.from(
-          { length: COUNT },
-          (_, at) => exercise(kind, at + 1, level).question,
-        );
-      }
-    }
-    return exercises;
-  });
+  const inputs = [await readFile(wasm), [Object.keys(KINDS), LEVELS, COUNT].join()];
+  return cached(CACHE, inputs, () => callInWorker(import.meta.url, 'generateExercises', wasm));
 }
 
 /**

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import * as setups from '../../www/course/experiments/setups.js';
 import { cached } from '../shared/cache.mjs';
+import { callInWorker } from '../shared/in-worker.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 
 /** @typedef {import('../../www/pkg/fast/fast.js').Playground} Run */
@@ -109,7 +110,7 @@ const MEASURE = {
  */
 export async function loadResults(name, wasm) {
   const inputs = await Promise.all([wasm, ...SOURCES].map((path) => readFile(path)));
-  return cached(`${CACHE}/${name}.json`, inputs, () => runExperiment(name, wasm));
+  return cached(`${CACHE}/${name}.json`, inputs, () => callInWorker(import.meta.url, 'runExperiment', name, wasm));
 }
 
 /**
@@ -117,7 +118,7 @@ export async function loadResults(name, wasm) {
  * @param {string} wasm
  * @returns {Promise<any>}
  */
-async function runExperiment(name, wasm) {
+export async function runExperiment(name, wasm) {
   const { Playground } = await loadSimulation(wasm);
   return MEASURE[name]((scenario, measure) => {
     /** @type {Run} */

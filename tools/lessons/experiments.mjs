@@ -73,6 +73,13 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
 }
 
 /**
+ * Runs all experiments at the same time, so that the lessons, which are made one after the other, find them cached.
+ *
+ * @param {string} wasm the package of the workers
+ */
+export const prepareExperiments = (wasm) => Promise.all(Object.keys(LAYOUTS).map((name) => loadResults(name, wasm)));
+
+/**
  * @param {string} html the page of a lesson
  * @param {Place} place
  */
