@@ -1,4 +1,5 @@
-// Tools that take the figure from a CDN, and pages without scripts. Each test follows the recipe in docs/embedding/.
+// Tools that take the figure from a copy of dist/ or a CDN, and pages without scripts. Each test follows the recipe in
+// docs/embedding/.
 //
 //   ./build.sh test hosts
 import assert from 'node:assert/strict';
@@ -9,6 +10,7 @@ import {
   checkFigure,
   checkSimulation,
   checkTheme,
+  copyBuild,
   fillCdn,
   LIMIT,
   readRecipe,
@@ -36,10 +38,21 @@ async function checkInline(page) {
 }
 
 test('plain HTML', options, async () => {
-  const page = await browser.open(await browser.serve(await writeProject('html', await readRecipe('html'))));
+  const cwd = await writeProject('html', await readRecipe('html'));
+  await copyBuild(cwd, 'raft');
+  const page = await browser.open(await browser.serve(cwd));
   await page.setViewportSize({ width: 1366, height: 650 });
   const { y, height } = (await page.locator('raft-playground').boundingBox()) ?? assert.fail('no figure');
   assert.ok(y + height <= 650, 'the figure does not fit the window of a laptop');
+  await checkFigure(page);
+  await checkSimulation(page);
+});
+
+test('the npm package also works from a CDN', options, async () => {
+  const { 'index.html': html } = await readRecipe('html');
+  const fromCdn = html.replace('src="raft/', 'src="https://cdn.jsdelivr.net/npm/raft-playground@0/');
+  assert.notEqual(fromCdn, html);
+  const page = await browser.open(await browser.serve(await writeProject('html-cdn', { 'index.html': fromCdn })));
   await checkFigure(page);
   await checkSimulation(page);
 });
@@ -63,6 +76,7 @@ ${recipe['mkdocs.yml']}`,
     'docs/guide/inline.md': `# Inline\n\n${INLINE}`,
     'docs/guide/ours.toml': INLINE.replace(/<.*>\n/g, ''),
   });
+  await copyBuild(cwd, 'docs/raft');
   await run(cwd, join(PYTHON, 'mkdocs'), 'build', '--quiet');
   const page = await browser.open(url);
   await checkFigure(page);
@@ -92,6 +106,7 @@ test('mdBook', options, async () => {
     'src/next.md': `# Next\n\n${INLINE}`,
     ...(await readRecipe('mdbook')),
   });
+  await copyBuild(cwd, 'src/raft');
   await run(cwd, 'mdbook', 'build');
   const url = await browser.serve(join(cwd, 'book'));
   await checkInline(await browser.open(`${url}next.html`));
@@ -111,6 +126,7 @@ test('Sphinx, with pages in reStructuredText and in Markdown', options, async ()
     'inline.md': `# Inline\n\n${INLINE}`,
     'figure.md': `# Figure\n\n${recipe['figure.md']}`,
   });
+  await copyBuild(cwd, '_static/raft');
   await run(cwd, join(PYTHON, 'sphinx-build'), '-q', '-W', '.', 'site');
   const url = await browser.serve(join(cwd, 'site'));
   const page = await browser.open(url);
@@ -121,7 +137,9 @@ test('Sphinx, with pages in reStructuredText and in Markdown', options, async ()
 });
 
 test('reveal.js', options, async () => {
-  const url = await browser.serve(await writeProject('revealjs', await readRecipe('revealjs')));
+  const cwd = await writeProject('revealjs', await readRecipe('revealjs'));
+  await copyBuild(cwd, 'raft');
+  const url = await browser.serve(cwd);
   const page = await browser.open(url);
   const figure = page.locator('raft-playground');
   await page.waitForLoadState('networkidle');

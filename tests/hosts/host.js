@@ -1,7 +1,7 @@
 // What the tests of all tools share: a project with the files of a recipe, and a browser that opens the finished site.
 import { chromium } from '@playwright/test';
 import { execFile } from 'node:child_process';
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, extname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { browsers } from '../../tools/shared/browsers.js';
@@ -40,6 +40,9 @@ export async function writeProject(name, files) {
   }
   return cwd;
 }
+
+/** Copies the built files to where a recipe says. @param {string} cwd @param {string} path */
+export const copyBuild = (cwd, path) => cp('dist', join(cwd, path), { recursive: true });
 
 /** Installs our packed package, and others from the registry. @param {string} cwd @param {string[]} others */
 export async function installPackages(cwd, ...others) {
