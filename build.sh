@@ -20,9 +20,9 @@ usage: ./build.sh COMMAND
   test             run the Rust tests, the wasm tests in Firefox, the JavaScript unit tests and a short browser tour:
                      native build-local unit tour wasm-firefox
   test all         run those tests against the release build, plus the linters, packaging tests and all browser tests:
-                     build sizes crates smoke e2e webkit wasm-chrome wasm-node shell
+                     build sizes crates released smoke e2e webkit wasm-chrome wasm-node shell
                      clippy clippy-wasm doc fmt tsc eslint prettier shellcheck workflows go python
-  test rest        run the stages that `test all` adds to `test`, and repeat `unit` against the release build
+  test rest        run the stages that `test all` adds to `test`, except crates, webkit, wasm-chrome and wasm-node
   test STAGE...    run the given stages in order, with full output. Four pre-release stages run only when named:
                      hosts       test the recipes in docs/embedding/ with the real tools
                      git         install the latest commit with `cargo install --git`, and serve its web app
@@ -104,9 +104,9 @@ wasm_package() {
     fresh=$(mktemp -d target/pkg-XXXXXX)
     if [ "$3" = quick ]; then
       # wasm-opt would take minutes, and make it no faster.
-      wasm-bindgen --target web --out-dir "$fresh" --out-name "$name" --remove-name-section "$wasm"
+      wasm-bindgen-web "$wasm" "$fresh" "$name" --remove-name-section
     else
-      wasm-bindgen --target web --out-dir "$fresh" --out-name "$name" "$wasm"
+      wasm-bindgen-web "$wasm" "$fresh" "$name"
       wasm=$fresh/${name}_bg.wasm
       note "wasm-opt ${optimise[0]}"
       wasm-opt "${optimise[@]}" "$wasm" -o "$wasm"
@@ -127,10 +127,11 @@ compile_workers() { RUSTFLAGS=${RUSTFLAGS:-} compile_wasm fast "$1" all-protocol
 
 # What is published: a small package for the page, and a fast one for its workers.
 published_packages() {
+  need_wasm_bindgen_web
   # Each uses only one core. A pipeline runs both at once, and unlike a background job it ends with Ctrl-C.
   {
-    compile_workers wasm-fast
-    wasm_package fast "$(wasm_file fast wasm-fast)" quick
+    compile_workers release-lto
+    wasm_package fast "$(wasm_file fast release-lto)" quick
   } >&2 | {
     compile_wasm raft wasm protocols,bugs
     wasm_package raft "$(wasm_file raft wasm)" small
@@ -139,16 +140,16 @@ published_packages() {
 
 # On loopback, size does not count. So the page gets the wasm of its workers, which can do all that its own does.
 local_packages() {
-  compile_workers wasm-local
+  # rustc uses only one core for much of its time, so the tool compiles beside it.
+  need_wasm_bindgen_web >&2 | compile_workers wasm-local
   wasm_package fast "$(wasm_file fast wasm-local)" quick >&2 | wasm_package raft "$(wasm_file fast wasm-local)" quick
 }
 
 # build_page published|local
 build_page() {
   # First what only the user can install, so that its absence shows at once.
-  need_npm serve
   need_wasm_target
-  need_wasm_bindgen
+  need_npm serve
   # Two builds at the same time would remove each other's folders.
   mkdir -p target
   if command -v flock >/dev/null; then
@@ -200,7 +201,7 @@ archive() {
   target=$(rustc --print host-tuple)
   # With musl the program is static, so it runs on every distribution.
   target=${target/linux-gnu/linux-musl}
-  [[ $target != *musl ]] || need_command musl-gcc musl-tools
+  [[ $target != *musl ]] || need_musl
   need_target "$target"
   node tools/archive.mjs "$target"
   node tests/crates/archive.test.js "$target"
@@ -297,7 +298,7 @@ serve)
 dev)
   [ $# -le 1 ] || unknown "dev takes one argument, the port"
   need_wasm_target
-  need_wasm_bindgen
+  need_wasm_bindgen_web
   need_npm serve
   exec node tools/bundle/dev.mjs "$@"
   ;;

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { measure, median } from './measure.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
-const PROGRAM = process.argv[2] ?? 'target/release/raft-playground';
+const PROGRAM = process.argv[2] ?? 'target/release-lto/raft-playground';
 const RUNS = IS_SMOKE ? 1 : 3;
 const DIVISOR = IS_SMOKE ? 200 : 1;
 const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));

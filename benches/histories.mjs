@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { IS_SMOKE } from './smoke.mjs';
 
 const DEFAULT_SIZE = IS_SMOKE ? 100 : 1_000_000;
-const [PROGRAM = 'target/release/raft-playground', SIZE = DEFAULT_SIZE, FILTER = ''] = process.argv.slice(2);
+const [PROGRAM = 'target/release-lto/raft-playground', SIZE = DEFAULT_SIZE, FILTER = ''] = process.argv.slice(2);
 const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 const FILE = join(folder, 'history');

@@ -16,7 +16,7 @@ import { WebSocketServer } from 'ws';
 import { Client, Master, openSocket, parse } from '../tests/e2e/master.js';
 import { IS_SMOKE } from './smoke.mjs';
 
-const [PROGRAM = 'target/release/raft-playground', ...counts] = process.argv.slice(2);
+const [PROGRAM = 'target/release-lto/raft-playground', ...counts] = process.argv.slice(2);
 const [PARTICIPANTS = IS_SMOKE ? 2 : 500, WRITES = IS_SMOKE ? 6 : 300] = counts.map(Number);
 /** Milliseconds between two steps, in which the participants read the rest of the last one. */
 const PAUSE = IS_SMOKE ? 0 : 30;

@@ -2,7 +2,7 @@
 // second.
 //
 //   node benches/wasm.mjs events|explore FOLDER            FOLDER is a package, such as www/pkg/fast
-//   node benches/wasm.mjs swarm FOLDER PROGRAM [PROTOCOL]  PROGRAM is the command line, built with --release
+//   node benches/wasm.mjs swarm FOLDER PROGRAM [PROTOCOL]  PROGRAM is the CLI, built with --profile release-lto
 //
 // Both use one thread. They take turns, so that a computer that slows down affects both. Prints the medians:
 // `bench NAME UNIT ours=N peer=N ratio=X`, where the peer is the native build.

@@ -123,6 +123,11 @@ mod server;
 #[doc(hidden)]
 pub use crate::compat::modules::*;
 
+/// The simulations in the unit tests are faster with the CLI's allocator.
+#[cfg(all(test, feature = "cli"))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// For `./build.sh fuzz`.
 #[cfg(all(fuzzing, feature = "cluster"))]
 #[doc(hidden)]

@@ -69,4 +69,16 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
+      - name: ./build.sh serve
+        run: |
+          /bin/bash build.sh serve 8080 &
+          server=$!
+          until curl --fail --silent --output /dev/null http://127.0.0.1:8080/; do
+            # This fails the step if the build has failed.
+            kill -0 "$server"
+            sleep 5
+          done
+          curl --fail --output /dev/null http://127.0.0.1:8080/raft_bg.wasm
+          kill "$server"
+      # An installed CLI runs this to get its web app.
       - run: /bin/bash build.sh build

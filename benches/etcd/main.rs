@@ -1,5 +1,5 @@
 //! Compares a real cluster with etcd:
-//! `cargo run --release -p against-etcd --example against-etcd -- target/release/raft-playground [PART…]`.
+//! `cargo run --profile release-lto -p against-etcd --example against-etcd -- target/release-lto/raft-playground [PART…]`.
 //! The environment variable ETCD names its program, if that is not on the PATH.
 //!
 //! Each system in turn runs three nodes on loopback, with fsync, in a folder beside the program. Both have pre-vote, a

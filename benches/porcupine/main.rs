@@ -1,7 +1,7 @@
 //! Judges history files with our checker and with the crate `porcupine-rs`, and prints a table in Markdown.
 //!
-//! `cargo run --release -p against-porcupine --example against-porcupine -- FILE...`; the repositories of Porcupine and
-//! Knossos have such files.
+//! `cargo run --profile release-lto -p against-porcupine --example against-porcupine -- FILE...`; the repositories of
+//! Porcupine and Knossos have such files.
 //!
 //! Both get the same requests, without those that failed, and must agree. A time is that of the verdict alone, without
 //! reading the file, because the peer has no reader and looks for no conflict. It is the best of several runs, in

@@ -12,7 +12,7 @@ const [, BINDGEN] = /^version = "(.*)"/m.exec(readFileSync('tools/wasm-bindgen/C
 /** They write tiny files where the real ones write theirs. */
 const TOOLS = {
   cargo: `out=$7/$\{11}/$9; mkdir -p "$out"; echo "$9" >"$out/raft_playground.wasm"`,
-  'wasm-bindgen': `[ "$1" != --version ] || { echo wasm-bindgen ${BINDGEN}; exit; }; : >"$4/$6_bg.wasm"`,
+  'wasm-bindgen-web': `[ "$1" != --version ] || { echo wasm-bindgen-web ${BINDGEN}; exit; }; : >"$2/$3_bg.wasm"`,
   node: '[ "$1" = --version ] && echo v20.0.0 || echo node "$@"',
   npm: 'mkdir -p node_modules',
   ...{ 'wasm-opt': '', rustc: '', rustup: '', cc: '' },
@@ -44,6 +44,23 @@ test('serve and build need only the tools of POSIX, only build makes the wasm sm
   assert.doesNotMatch(published.stderr, /not found/);
   assert.match(published.stderr, /wasm-opt -Oz/);
   assert.doesNotMatch((await system.run('bash ~/clone/build.sh build')).stderr, /installing npm|wasm-bindgen -> /);
+});
+
+test('a Mac whose cc is only a stub is told how to get the compiler', async (t) => {
+  const system = new System(t);
+  const stub = 'echo "xcode-select: note: No developer tools were found" >&2; exit 1';
+  system.write('bin', { ...TOOLS, uname: 'echo Darwin', cc: stub });
+  const { status, stderr } = await system.run('build_page local');
+  assert.equal(status, 1);
+  assert.match(stderr, /^xcode-select: note: No developer tools.*\nbuild.sh: .*run `xcode-select --install`.*\n$/);
+});
+
+test('on Debian, a cc that lacks the C library gets it', async (t) => {
+  const system = new System(t, { gcc: {}, 'libc6-dev': { cc: '' } });
+  system.write('bin', { cargo: '', cc: 'exit 1' });
+  const { status, stderr } = await system.run('need_rust');
+  assert.equal(status, 0, stderr);
+  assert.deepEqual(system.list('installed'), ['gcc', 'libc6-dev']);
 });
 
 test('the scripts use nothing that came with bash 4', () => {

@@ -21,12 +21,13 @@ test('`test all` runs every stage, except those that run only by name and the lo
   assert.deepEqual(await listStages(t, 'all'), expected.sort());
 });
 
-test('`test` and `test rest` together run the stages of `test all`, and repeat only unit', async (t) => {
+test('`test` and `test rest` together run the stages of `test all` once, except four', async (t) => {
   const first = await listStages(t, '');
   const rest = await listStages(t, 'rest');
   const all = await listStages(t, 'all');
   assert.deepEqual(first, ['build-local', 'native', 'tour', 'unit', 'wasm-firefox']);
-  assert.deepEqual([...first, ...rest].sort(), [...all, 'build-local', 'unit'].sort());
+  const onlyInAll = ['crates', 'wasm-chrome', 'wasm-node', 'webkit'];
+  assert.deepEqual([...first, ...rest, ...onlyInAll].sort(), [...all, 'build-local'].sort());
 });
 
 test('the help names every stage', async (t) => {
@@ -38,7 +39,7 @@ test('the help names every stage', async (t) => {
   );
 });
 
-test('CI and the hosted workflows run all stages', () => {
+test('CI runs `test` and `test rest`, and the hosted workflows run all stages', () => {
   assert.match(readFileSync('.ci/run', 'utf8'), /^\.\/build.sh test\n\.\/build.sh test rest$/m);
   for (const workflow of ['test', 'release'])
     assert.match(readFileSync(`.github/workflows/${workflow}.yml`, 'utf8'), /run: \.\/build.sh test all$/m);
@@ -150,7 +151,7 @@ test('named stages share a build of the page, which is the published one unless 
 async function runNative(t, cargo) {
   const system = new System(t);
   system.write('bin', { cargo });
-  const script = 'need_tmux() { :; }; need_go() { :; }; need_python() { :; }; TEST_RUN=~; stage_native';
+  const script = 'need_tmux() { :; }; need_go() { :; }; use_python_directly() { :; }; TEST_RUN=~; stage_native';
   return system.run(script, { PATH: `${system.home}/bin:${process.env.PATH}` });
 }
 

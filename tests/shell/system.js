@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
 const BASIC =
-  'bash cat chmod cp dirname env grep head ln mkdir mktemp mv readlink rm sed sh tail tar unzip wc xz'.split(' ');
+  'bash cat chmod cp dirname env grep head ln mkdir mktemp mv nice readlink rm sed sh tail tar unzip wc xz'.split(' ');
 const REAL = execFileSync('bash', ['-c', 'type -P "$@"', '', ...BASIC], { encoding: 'utf8' }).split('\n');
 
 /** Each package is a folder with its commands. Like the real one, it installs all or nothing, and only for root. */

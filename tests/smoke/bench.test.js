@@ -26,7 +26,9 @@ function listCommands() {
     cargo() { echo cargo "$@"; }
     TARGET_DIR=target run_benchmarks`;
   const lines = execFileSync('bash', ['-c', script], { encoding: 'utf8', timeout: TIME_LIMIT }).trim().split('\n');
-  return lines.map((line) => line.split(' ').map((word) => word.replace('target/release/raft-playground', PROGRAM)));
+  return lines.map((line) =>
+    line.split(' ').map((word) => word.replace('target/release-lto/raft-playground', PROGRAM)),
+  );
 }
 
 const commands = listCommands();

@@ -16,11 +16,15 @@ const copy = (files, to) => files.forEach((file) => cpSync(file, join(to, file))
 /** What the next commit would have. */
 const FILES = run('.', 'git ls-files -z --cached --others --exclude-standard').split('\0').filter(existsSync);
 
+/** What editors and file managers leave in a directory. */
+const STRAYS = ['.DS_Store', '._no_sessions.toml', '.no_sessions.toml.swp', 'no_sessions.toml~'];
+
 /** Runs build.rs in what cargo would check out, and writes the source that the program would contain to a folder. */
 function writeEmbeddedSource() {
   const [checkout, source] = [join(HOME, 'checkout'), join(HOME, 'source')];
   copy(FILES, checkout);
   writeFileSync(join(checkout, '.cargo-ok'), '');
+  for (const stray of STRAYS) writeFileSync(join(checkout, 'src/host/bug_runs', stray), '');
   run(checkout, 'rustc --edition 2024 build.rs -o ../build');
   run(HOME, './build', { CARGO_MANIFEST_DIR: checkout, OUT_DIR: HOME });
   const names = readFileSync(join(HOME, 'source.rs'), 'utf8').matchAll(/\("([^"]+)", include_bytes/g);
@@ -28,6 +32,12 @@ function writeEmbeddedSource() {
   return source;
 }
 const SOURCE = writeEmbeddedSource();
+
+test('the runs of injected bugs include no stray files', () => {
+  const names = [...readFileSync(join(HOME, 'bug_runs.rs'), 'utf8').matchAll(/\("([^"]+)", include_bytes/g)];
+  const committed = FILES.filter((file) => dirname(file) === 'src/host/bug_runs').map((file) => basename(file));
+  assert.deepEqual(names.map(([, name]) => name).sort(), committed.sort());
+});
 
 test('only one package has a program, because cargo would not know which to install', () => {
   const withProgram = FILES.filter((file) => basename(file) === 'Cargo.toml')
@@ -45,7 +55,7 @@ test('cargo accepts the embedded source with its lock file', () => {
 test('the embedded source has all files that the compiler has read for the wasm', () => {
   const list = join(
     process.env.CARGO_TARGET_DIR ?? 'target',
-    'fast/wasm32-unknown-unknown/wasm-fast/raft_playground.d',
+    'fast/wasm32-unknown-unknown/release-lto/raft_playground.d',
   );
   const read = readFileSync(list, 'utf8')
     .trim()

@@ -45,7 +45,7 @@ const lastWritten = (path) =>
 async function buildWasm() {
   await run('cargo', ['build', '--quiet', '--locked', '--lib', '--target', TARGET]);
   if ((await lastWritten(WASM)) < (await lastWritten(PACKAGE_WASM))) return;
-  await run('wasm-bindgen', ['--target', 'web', '--out-dir', PACKAGE, '--out-name', 'raft', WASM]);
+  await run('wasm-bindgen-web', [WASM, PACKAGE, 'raft']);
 }
 
 async function buildPage() {

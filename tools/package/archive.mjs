@@ -64,5 +64,5 @@ export function makeArchive(target, { archive = archivePath(target), flags = rel
  */
 function releaseFlags(target) {
   const isStatic = `--config=target.${target}.rustflags=['-Ctarget-feature=+crt-static']`;
-  return ['--target', target, '--target-dir', join(TARGET_DIR, 'archive-build'), isStatic];
+  return ['--profile', 'release-lto', '--target', target, '--target-dir', join(TARGET_DIR, 'archive-build'), isStatic];
 }

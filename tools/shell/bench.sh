@@ -17,7 +17,7 @@ unpack_etcd() (
 )
 
 run_benchmarks() {
-  local name program=$TARGET_DIR/release/raft-playground
+  local name program=$TARGET_DIR/release-lto/raft-playground
   # All that may be missing comes first, because the benchmarks take over twenty minutes.
   [ "$(uname)" = Linux ] || die "the benchmarks require Linux because they read memory usage from /proc"
   need_rust
@@ -28,7 +28,7 @@ run_benchmarks() {
   say "native"
   cargo bench --locked --bench events --bench explore --bench linearizability --bench travel
   cargo bench --locked -p peer
-  cargo build --locked --release
+  cargo build --locked --profile release-lto
   node benches/growth.mjs "$program"
   node benches/histories.mjs "$program"
   say "wasm, compared with native"
@@ -45,5 +45,5 @@ run_benchmarks() {
   say "a room with 500 participants"
   guard 900 node benches/room.mjs "$program"
   say "a real cluster, compared with etcd"
-  cargo run --locked --release -p against-etcd --example against-etcd -- "$program"
+  cargo run --locked --profile release-lto -p against-etcd --example against-etcd -- "$program"
 }

@@ -7,8 +7,8 @@
 
 # Our target directories, below $TARGET_DIR. Each is saved and restored whole, because a library only works with the very
 # builds of its dependencies that it was compiled against.
-readonly CACHED_TARGETS=(. fast raft crates)
-readonly CACHED_PROFILES=(debug wasm wasm-fast wasm-local)
+readonly CACHED_TARGETS=(. wasm-dev fast raft crates)
+readonly CACHED_PROFILES=(debug wasm release-lto wasm-local)
 readonly DAYS_TO_KEEP_UNUSED=7
 
 # Prints the cache directory for this compiler, these flags and these versions of the dependencies.

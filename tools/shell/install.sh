@@ -24,7 +24,8 @@ readonly WASM_BINDGEN_VERSION
 # These tools are installed outside the repository, so that all clones share them. The path has the version of each
 # tool.
 readonly CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/raft-playground
-TOOLS_PATH=$CACHE/wasm-bindgen-$WASM_BINDGEN_VERSION/bin:$CACHE/wasm-pack-$WASM_PACK_VERSION/bin
+TOOLS_PATH=$CACHE/wasm-bindgen-$WASM_BINDGEN_VERSION/bin:$CACHE/wasm-bindgen-web-$WASM_BINDGEN_VERSION/bin
+TOOLS_PATH=$TOOLS_PATH:$CACHE/wasm-pack-$WASM_PACK_VERSION/bin
 TOOLS_PATH=$TOOLS_PATH:$CACHE/geckodriver-$GECKODRIVER_VERSION/bin:$CACHE/actionlint-$ACTIONLINT_VERSION/bin
 TOOLS_PATH=$TOOLS_PATH:$CACHE/mdbook-v$MDBOOK_VERSION/bin:$CACHE/ruff-$RUFF_VERSION/bin:$CACHE/mypy-$MYPY_VERSION/bin
 TOOLS_PATH=$TOOLS_PATH:$CACHE/chrome-$CHROME_VERSION:$CACHE/chrome-headless-shell-$CHROME_VERSION:$CACHE/firefox-$FIREFOX_VERSION
@@ -81,10 +82,32 @@ apt_install() {
 # need_command COMMAND PACKAGE...: installs these packages if a command is missing.
 need_command() { command -v "$1" >/dev/null || apt_install "$@"; }
 
+# Whether cc can build a program. That it exists proves nothing: macOS has a stub of that name until the Command Line
+# Tools are installed, and Debian's gcc can be installed without the C library.
+has_c_compiler() {
+  local folder status=0
+  folder=$(mktemp -d)
+  echo 'int main(void) { return 0; }' >"$folder/empty.c"
+  cc "$folder/empty.c" -o "$folder/empty" || status=$?
+  rm -r "$folder"
+  return "$status"
+}
+
+# Rust links with it, and rustup does not install it.
+need_c_compiler() {
+  has_c_compiler 2>/dev/null && return
+  # The second attempts show the compiler's own error.
+  if [ "$(uname)" = Darwin ]; then
+    has_c_compiler || die "cc cannot compile a C program: run \`xcode-select --install\` and try again"
+  else
+    apt_install "a C compiler" gcc libc6-dev
+    has_c_compiler || die "cc cannot compile a C program: see the error above"
+  fi
+}
+
 need_rust() {
   command -v cargo >/dev/null || die "Rust is missing: install it from https://rustup.rs and try again"
-  # Rust links with it, and rustup does not install it.
-  need_command cc gcc libc6-dev
+  need_c_compiler
 }
 
 rustup_add() { # rustup_add component|target NAME
@@ -127,12 +150,12 @@ from_conda() {
 }
 
 # from_cargo NAME VERSION CARGO-INSTALL-ARGS...: builds without optimisation, which takes half the time. These tools have
-# little to do.
+# little to do. With a low priority, the build takes only the cores that one beside it leaves idle.
 from_cargo() {
   local name=$1 version=$2
   need_rust
-  installing "$name $version (cargo builds it, once, in one to two minutes)" \
-    env -u CARGO_TARGET_DIR CARGO_PROFILE_DEV_DEBUG=0 CARGO_INCREMENTAL=0 \
+  installing "$name $version (cargo builds it, once)" \
+    nice env -u CARGO_TARGET_DIR CARGO_PROFILE_DEV_DEBUG=0 CARGO_INCREMENTAL=0 \
     cargo install --quiet --locked --debug --force --root "$CACHE/$name-$version" --target-dir "$CACHE/$name-build" "${@:3}" ||
     die "cargo could not install $name $version: see the error above"
   rm -rf "$CACHE/$name-build"
@@ -140,11 +163,17 @@ from_cargo() {
 
 from_conda_or_cargo() { from_conda "$1" "$2" || from_cargo "$1" "$2" "$1" --version "$2"; }
 
-need_wasm_bindgen() {
+# need_bindgen_tool NAME CARGO-INSTALL-ARGS...
+need_bindgen_tool() {
   grep -q "^version = \"$WASM_BINDGEN_VERSION\"" tools/wasm-bindgen/Cargo.toml ||
     die "tools/wasm-bindgen does not match wasm-bindgen $WASM_BINDGEN_VERSION in Cargo.lock: use the same version in both"
-  need_tool wasm-bindgen "$WASM_BINDGEN_VERSION" from_cargo --path tools/wasm-bindgen --examples
+  need_tool "$1" "$WASM_BINDGEN_VERSION" from_cargo --path tools/wasm-bindgen "${@:2}"
 }
+
+need_wasm_bindgen_web() { need_bindgen_tool wasm-bindgen-web --example wasm-bindgen-web; }
+
+# This installs wasm-bindgen-web too.
+need_wasm_bindgen() { need_bindgen_tool wasm-bindgen --examples --all-features; }
 
 need_wasm_pack() {
   need_wasm_target
@@ -187,6 +216,9 @@ need_download_tools() {
 
 # The tests of `steer` run it in a real terminal.
 need_tmux() { need_command tmux tmux; }
+
+# The C compiler for the Linux archives. Its package also has the license notice that they include.
+need_musl() { need_command musl-gcc musl-tools; }
 
 need_shellcheck() { need_command shellcheck shellcheck; }
 
@@ -288,18 +320,20 @@ need_test_tools() {
   note "all tools are ready after $SECONDS s"
 }
 
-# Installs what `./build.sh test all` needs.
-need_everything() {
+# need_ci_tools [BROWSER...]: installs what `./build.sh test rest` needs, and these browsers.
+need_ci_tools() {
   need_runtimes
   need_download_tools
   need_shellcheck
+  need_musl
   need_venv
-  # One of the packages that clippy checks builds libFuzzer.
-  need_command c++ g++
   need_component fmt rustfmt
   need_component clippy clippy
   need_actionlint
-  install_in_parallel 'need_browsers chromium chromedriver headless-shell firefox webkit' 'need_npm all' \
+  install_in_parallel "need_browsers chromium headless-shell firefox $*" 'need_npm all' \
     need_wasm_bindgen need_wasm_test_runners need_python_linters
   note "all tools are ready after $SECONDS s"
 }
+
+# Installs what `./build.sh test all` needs.
+need_everything() { need_ci_tools chromedriver webkit; }

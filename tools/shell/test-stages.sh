@@ -16,6 +16,18 @@ need_page() {
   } 6>"$TEST_RUN/page.lock"
 }
 
+# Makes target/npm once in a run, so that no stage replaces it while another one reads it.
+need_npm_package() {
+  need_page published
+  {
+    flock 6
+    if [ ! -f "$TEST_RUN/npm" ]; then
+      node tools/npm-package.mjs target/npm
+      touch "$TEST_RUN/npm"
+    fi
+  } 6>"$TEST_RUN/npm.lock"
+}
+
 # Builds the command line. With an example, the dependencies get the features that they have in tests, so this is the
 # build of the stage native. Once is enough: cargo would wait for the other stage even if it had nothing to do.
 need_program() {
@@ -38,9 +50,23 @@ list_test_targets() {
   for path in tests/*.rs tests/*/main.rs; do basename "${path%/main.rs}" .rs; done
 }
 
+# Gives cargo another target directory for the rest of a stage. In the usual one, a build for wasm and a native build
+# would wait for each other's lock, although they share almost nothing.
+use_wasm_directory() { export CARGO_TARGET_DIR=$TARGET_DIR/wasm-dev; }
+
+# Puts Python itself on the PATH. A version manager's python3 is a shell script that takes longer to start than Python
+# does, and the tests of `raft-playground test` start it for every node.
+use_python_directly() {
+  need_python
+  mkdir -p "$TEST_RUN/bin"
+  ln -sf "$(python3 -c 'import sys; print(sys.executable)')" "$TEST_RUN/bin/python3"
+  PATH=$TEST_RUN/bin:$PATH
+}
+
 # wasm_tests ARGS...: runs `wasm-pack test`. It prints all results at the end, and has its own time limits.
 wasm_tests() {
   need_wasm_pack
+  use_wasm_directory
   cargo build --locked --tests --target "$WASM_TARGET"
   WASM_BINDGEN_TEST_TIMEOUT=900 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=120 guard 1000 wasm-pack test "$@" --locked
 }
@@ -49,6 +75,12 @@ wasm_tests() {
 browser_tests() {
   need_page published
   guard "$1" node --test --test-reporter=spec "${@:2}"
+}
+
+# check_workspace clippy|doc ARGS...: these link nothing, so any file can stand in for libFuzzer, which the fuzzer's
+# dependency would otherwise compile.
+check_workspace() {
+  CUSTOM_LIBFUZZER_PATH=$PWD/LICENSE-MIT cargo "$1" --locked --workspace --features serve "${@:2}"
 }
 
 # clippy_template NAME COMMAND...: checks the crate that a command writes, with its tests. It gets the library that this
@@ -111,8 +143,7 @@ stage_shell() {
 }
 stage_clippy() {
   need_component clippy clippy
-  need_command c++ g++
-  cargo clippy --locked --workspace --all-targets --features serve -- -D warnings
+  check_workspace clippy --all-targets -- -D warnings
   need_program
   clippy_template protocol new-protocol
   clippy_template lab new-lab
@@ -121,6 +152,7 @@ stage_clippy() {
 stage_clippy-wasm() {
   need_component clippy clippy
   need_wasm_target
+  use_wasm_directory
   cargo clippy --locked --lib --tests --target "$WASM_TARGET" -- -D warnings
   # The package of the page, and the library with Raft only.
   cargo clippy --locked --lib --target "$WASM_TARGET" --no-default-features --features protocols,bugs -- -D warnings
@@ -132,13 +164,15 @@ stage_doc() {
   export RUSTDOC=$PWD/target/rustdoc RUSTDOCFLAGS='-D warnings -Z unstable-options --document-hidden-items'
   printf '#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc "$@"\n' >"$RUSTDOC"
   chmod +x "$RUSTDOC"
-  cargo doc --locked --no-deps --lib --document-private-items
+  # With the examples, the dependencies get the features that they have in the stage clippy, which has checked them.
+  check_workspace doc --no-deps --lib --examples --document-private-items
+  use_wasm_directory
   cargo doc --locked --no-deps --lib --document-private-items --target "$WASM_TARGET"
 }
 stage_native() {
   need_tmux
   need_go
-  need_python
+  use_python_directly
   cargo test --locked --no-run
   touch "$TEST_RUN/program"
   # The tests with real processes mostly wait for timeouts, so the others run beside them. Those get a lower priority, or
@@ -219,17 +253,27 @@ stage_webkit() {
 }
 stage_crates() {
   need_browsers chromium firefox
-  need_page published
-  node tools/npm-package.mjs target/npm
+  need_npm_package
   need_program
   # With the lock of cargo, because another stage may be building there.
   { flock 8 && reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"; } 8<"$TARGET_DIR/debug/.cargo-lock"
   # The first build of a new crate prints nothing.
-  browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm,released,serve}.test.js
+  browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm}.test.js
 }
-# The commands in the manual, and a short form of what otherwise runs only by name.
+# What earlier releases offered, in the published web app, the npm package and the CLI's servers. The unit tests here
+# also run in the stage unit, but usually against the local build, whose wasm exports more.
+stage_released() {
+  local unit_tests
+  need_npm_package
+  need_program
+  unit_tests=$(grep -lE 'released-files|tests/released' www/test/*.test.js)
+  # shellcheck disable=SC2086 # one word for each file
+  guard 700 node --test --test-reporter=spec --test-concurrency=2 tests/crates/released.test.js $unit_tests
+}
+# The commands in the manual, `raft-playground serve`, and a short form of what otherwise runs only by name.
 stage_smoke() {
   need_command curl curl ca-certificates
+  need_musl
   need_browsers chromium firefox
   need_page published
   need_program
@@ -245,8 +289,7 @@ stage_hosts() {
   need_documentation_tools
   PATH=$PATH:/usr/sbin need_command nginx nginx-light
   need_command openssl openssl
-  need_page published
+  need_npm_package
   need_program
-  node tools/npm-package.mjs target/npm
   browser_tests 900 tests/hosts/*.test.js
 }

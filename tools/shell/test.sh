@@ -7,23 +7,24 @@ SECONDS_BETWEEN_REPORTS=20
 
 # Two workers share a list, because many steps use only one core. The expensive stages start first, so that the cheap ones
 # fill the gaps at the end. e2e is the exception: it keeps two cores busy alone, and its browsers should not have to share.
-# wasm-firefox starts late too, because it would wait for cargo's lock while native compiles.
-readonly DEFAULT_STAGES=(native build-local unit tour wasm-firefox)
+readonly DEFAULT_STAGES=(native build-local wasm-firefox unit tour)
 readonly ALL_STAGES=(
-  native build crates wasm-firefox clippy clippy-wasm unit doc smoke webkit wasm-chrome wasm-node
+  native build clippy crates wasm-firefox clippy-wasm unit doc smoke released webkit wasm-chrome wasm-node
   tsc eslint prettier tour shell go fmt shellcheck python sizes workflows e2e
 )
+# `test rest` leaves these out, so that .ci/run keeps a safe margin to its time limit.
+readonly ONLY_IN_ALL=(crates webkit wasm-chrome wasm-node)
 
 # ---------------------------------------------------------------------------------------------- choosing stages
 
 # is_in WORD LIST...
 is_in() { [[ " ${*:2} " = *" $1 "* ]]; }
 
-# Prints the stages that `test all` adds to `test`. unit repeats, because it tests the built files and the published ones differ.
+# Prints the stages that .ci/run adds to `test`.
 remaining_stages() {
   local stage
   for stage in "${ALL_STAGES[@]}"; do
-    if [ "$stage" = unit ] || ! is_in "$stage" "${DEFAULT_STAGES[@]}"; then echo "$stage"; fi
+    is_in "$stage" "${DEFAULT_STAGES[@]}" "${ONLY_IN_ALL[@]}" || echo "$stage"
   done
 }
 
@@ -55,7 +56,7 @@ count_tests() {
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;
-  shell | unit | webkit | crates | smoke | hosts | git)
+  shell | unit | webkit | crates | released | smoke | hosts | git)
     awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log"
     ;;
   e2e | tour)
@@ -212,7 +213,8 @@ run_tests() {
   choose_stages "$@"
   case $* in
   '') need_test_tools ;;
-  all | rest) need_everything ;;
+  rest) need_ci_tools ;;
+  all) need_everything ;;
   # Each stage installs what it needs.
   *) run=run_in_order ;;
   esac

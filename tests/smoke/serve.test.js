@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { before, describe, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
-import { expect, HOME, newPage, serve, TARGET, waitUntilReady } from './user.js';
+import { expect, HOME, newPage, serve, TARGET, waitUntilReady } from '../crates/user.js';
 
 const start = (/** @type {string[]} */ ...args) => serve([join(TARGET, 'debug/raft-playground'), 'serve', ...args]);
 const story = (/** @type {string} */ sentence) =>
