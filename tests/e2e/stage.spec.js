@@ -63,6 +63,17 @@ test(
   },
 );
 
+test('a key is not lost if the story is live but the app has not taken the keys yet', async ({ page }) => {
+  // The app takes the keys only once it has its menus.
+  const sendMenus = await holdFiles(page, '**/menus-*.js');
+  await page.goto('/?story=election&scene=3', { waitUntil: 'domcontentloaded' });
+  await page.waitForFunction(() => window.raftPlayground?.stage.scenes.app?.session.isTravelling === false);
+
+  await page.keyboard.press('q');
+  sendMenus();
+  await expect(page.getByRole('dialog').getByRole('link')).toHaveAttribute('href', /story=election.*scene=3/);
+});
+
 test('what the user does plays its consequences, also before the simulation is there', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const arrive = await openEarly(page, '&story=election&scene=100');

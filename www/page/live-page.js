@@ -99,8 +99,9 @@ export async function start(wasm, { stage, door, resumes, earlyKeys }) {
   };
   await app.load(() => place.follow(openAddress));
   const { actionWithKey } = (await menus) ?? {};
-  earlyKeys.abort();
   listenToKeys(document, app, app.signal, actionWithKey);
+  // Keys that have waited are pressed again now, so the app must be listening already.
+  earlyKeys.abort();
   oldNames.then(() => (document.documentElement.dataset.ready = 'true'));
   dialogs.preload();
   if (query.has('check')) app.show('check', { isExample: query.get('check') === 'example' });

@@ -85,7 +85,7 @@ export async function playRecording(stage, keys) {
     href: new URL(`./scenarios/${name}.toml`, import.meta.url),
   };
   document.head.append(Object.assign(document.createElement('link'), preload));
-  document.addEventListener('keydown', (event) => handleEarlyKey(stage, event), { signal: keys });
+  document.addEventListener('keydown', (event) => handleEarlyKey(stage, event, keys), { signal: keys });
   await openScene(stage, query.get('scene'), query.get('event'));
 }
 
@@ -94,13 +94,27 @@ export async function playRecording(stage, keys) {
  *
  * @param {StoryPlayer} stage
  * @param {KeyboardEvent} event
+ * @param {AbortSignal} keys aborts when the app takes the keys
  */
-function handleEarlyKey(stage, event) {
+function handleEarlyKey(stage, event, keys) {
   const { command } = commandFor(event, focusContextOf(event.target), readPreference('keys') !== 'off') ?? {};
   if (!command || event.defaultPrevented) return;
   event.preventDefault();
   if (command in stage.commands) stage.commands[command]();
-  else stage.whenLive(() => document.dispatchEvent(new KeyboardEvent('keydown', event)));
+  else stage.whenLive(() => pressAgain(event, keys));
+}
+
+/**
+ * The run can be live before the app takes the keys. A key that was pressed again at that point would only return to
+ * `handleEarlyKey`, without end.
+ *
+ * @param {KeyboardEvent} event
+ * @param {AbortSignal} keys aborts when the app takes the keys
+ */
+function pressAgain(event, keys) {
+  const press = () => document.dispatchEvent(new KeyboardEvent('keydown', event));
+  if (keys.aborted) press();
+  else keys.addEventListener('abort', press);
 }
 
 /**
