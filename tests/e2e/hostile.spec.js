@@ -55,6 +55,8 @@ test('links from attackers neither freeze the page nor run scripts', { tag: '@fi
       for (const dialog of document.querySelectorAll('dialog[open]')) dialog.close();
       return longestGap;
     }, fragment);
+    // The `close` event comes later and clears the error, which by then could be that of the next link.
+    await expect(page.locator('.share-dialog')).toHaveCount(0);
     expect(await readSession(page, 'failure'), `text ${number}`).toBeUndefined();
     if (millis > longest.millis) Object.assign(longest, { millis, number });
     expect(await page.evaluate((name) => name in window, INJECTED), `text ${number} ran a script`).toBe(false);
