@@ -10,7 +10,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
 import { LECTURES } from '../../www/model/lectures.js';
-import { makeBook, practiceScript } from '../lessons/book.mjs';
+import { makeBook, practiceScript, prepareBook } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
 import { withDoor } from './door-page.mjs';
 import { frontPage } from '../site/front-page.mjs';
@@ -434,10 +434,14 @@ const firstScripts = (from) => [join(from, 'page/main.js'), join(from, 'page/liv
  *
  * @param {string} from
  * @param {string} to
- * @param {{ wasm: string[], options: import('esbuild').BuildOptions, isDevelopment: boolean }} settings
+ * @param {object} settings
+ * @param {string[]} settings.wasm
+ * @param {import('esbuild').BuildOptions} settings.options
+ * @param {boolean} settings.isDevelopment
+ * @param {Promise<unknown>} settings.bookIsPrepared
  * @returns {Promise<import('esbuild').Metafile>} of the web app's scripts
  */
-async function buildParts(from, to, { wasm, options, isDevelopment }) {
+async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepared }) {
   const [main, live] = firstScripts(from);
   const shared = sharedOptions(to, options);
   const pages = {
@@ -463,7 +467,7 @@ async function buildParts(from, to, { wasm, options, isDevelopment }) {
     build({ ...shared, entryPoints: classic, ...CLASSIC }),
     build({ ...shared, entryPoints: ['site/footer.js', 'site/gallery.js'].map((path) => join(from, path)) }),
     bundlePractice(from, to, options),
-    makeBook(from, to, wasm[wasm.length - 1]),
+    bookIsPrepared.then(() => makeBook(from, to, wasm[wasm.length - 1])),
     makeManual(join(from, '..'), to),
     bundleManual(from, join(to, 'docs'), options),
     bundleSearch(from, join(to, 'search'), options),
@@ -489,13 +493,18 @@ export async function bundle(from, to, development) {
   const { wasm = WASM.map((path) => join(from, path)), options = {} } = development ?? {};
   for (const path of wasm) if (!(await exists(path))) throw new Error(`${path} is missing: run ./build.sh build first`);
 
+  // This takes longest, so it starts first. `buildParts` reports its error.
+  const bookIsPrepared = prepareBook(wasm[wasm.length - 1]);
+  bookIsPrepared.catch(() => {});
+
   // The build goes to a temporary folder first, so that an open page never loads half of it.
   await mkdir('target', { recursive: true });
   const fresh = await mkdtemp(join('target', 'dist-'));
   try {
     await writeLanguageFiles(from);
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
-    const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment: development !== undefined });
+    const isDevelopment = development !== undefined;
+    const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment, bookIsPrepared });
     let page = await withDoor(await readFile(join(from, 'page/index.html'), 'utf8'));
     if (!development) {
       await copyAllProtocols(fresh);

@@ -422,12 +422,19 @@ async function makeEdition(edition, from, to, exercises, wasm) {
 }
 
 /**
+ * Runs the simulations that `makeBook` needs on other threads, and caches their results for it.
+ *
+ * @param {string} wasm the package of the workers
+ */
+export const prepareBook = (wasm) => Promise.all([loadExercises(wasm), prepareExperiments(wasm)]);
+
+/**
  * @param {string} from the page's sources
  * @param {string} to the folder of the built page
  * @param {string} wasm the package of the workers, which makes the exercises and runs the experiments
  */
 export async function makeBook(from, to, wasm) {
-  const [exercises] = await Promise.all([loadExercises(wasm), prepareExperiments(wasm)]);
+  const exercises = await loadExercises(wasm);
   await writeExercises(exercises, join(to, 'learn/exercises'));
   for (const edition of editions) {
     const { translate, texts: stage } = await loadLanguage(edition.tag);

@@ -33,6 +33,8 @@ TOOLS_PATH=$TOOLS_PATH:$PWD/node_modules/.bin
 readonly TOOLS_PATH
 export PATH=$TOOLS_PATH:$PATH
 export CARGO_NET_RETRY=3
+# With large pages of memory, rustc is a little faster. Its allocator complains where there are none.
+[ ! -d /sys/kernel/mm/transparent_hugepage ] || export MALLOC_CONF=thp:always,metadata_thp:always
 # Firefox refuses to start as root if HOME belongs to another user, as under sudo. So HOME changes to the home of this
 # user, but Rust stays where it was.
 export CARGO_HOME=${CARGO_HOME:-$HOME/.cargo} RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}

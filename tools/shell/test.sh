@@ -222,8 +222,6 @@ run_tests() {
   if [ "$run" = run_in_parallel ] && ! compgen -G "$TARGET_DIR/debug/incremental/*" >/dev/null; then
     export CARGO_INCREMENTAL=0
   fi
-  # With large pages of memory, rustc is a little faster. Its allocator complains where there are none.
-  [ ! -d /sys/kernel/mm/transparent_hugepage ] || export MALLOC_CONF=thp:always,metadata_thp:always
   mkdir -p "$LOGS"
   TEST_RUN=$(mktemp -d)
   export TEST_RUN
