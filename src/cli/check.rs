@@ -6,7 +6,8 @@ use std::time::{Duration, Instant};
 use super::check_budget::Budget;
 use crate::check::linearizability::{Judgement, KeyStatus, Limit, Refutation, Resource, Store, Verdicts};
 use crate::compat::json::with_former_fields;
-use crate::history::{FORMAT, FittingInitial, HistoryFile, Refusal, STEPS};
+use crate::history::{FORMAT, FittingInitial, HistoryFile, MAX_MEGABYTES, Refusal, STEPS};
+use crate::host::file_kind::FileKind;
 use crate::host::memory::MB;
 use crate::host::{input, output};
 use crate::playground::Playground;
@@ -17,6 +18,12 @@ use clap::Args;
 use clap::builder::PossibleValue;
 use serde::Serialize;
 use serde_json::{Value, json};
+
+const HISTORY_INPUT: input::Kind = input::Kind {
+    expected: "a history file, such as one from `run --history` or Jepsen",
+    max_megabytes: MAX_MEGABYTES,
+    own: &[FileKind::History, FileKind::OtherJson],
+};
 
 const EXAMPLES: &str = "\
 A history is linearizable if a single server, handling one request at a time, could have
@@ -92,10 +99,10 @@ impl Check {
         let started = Instant::now();
         let time_limit: Option<Span> = self.time_limit.as_deref().map(str::parse).transpose()?;
         let time_limit = time_limit.map(|span| Duration::from_micros(span.0));
-        let text = input::read_text(&self.file, input::HISTORY)?;
+        let text = input::read_text(&self.file, HISTORY_INPUT)?;
         let model = if self.overwrite { Some("kv") } else { self.model.as_deref() };
         let mut file = HistoryFile::parse(&input::name(&self.file), &text, model).or_else(|why| {
-            input::check_kind(&self.file, &text, input::HISTORY)?;
+            input::check_kind(&self.file, &text, HISTORY_INPUT)?;
             Err(why)
         })?;
         if self.overwrite {

@@ -81,8 +81,8 @@ pub(crate) use row::FORMAT;
 use scalar::Scalar;
 use texts::Ambiguity;
 
-/// The default limit of the search for one key. A step keeps about four bytes, so this bounds the memory, too.
-pub const STEPS: u64 = 200_000_000;
+/// The default limit of the search for one key.
+pub const STEPS: u64 = Limit::DEFAULT_STEPS;
 /// The most that a file may have. All of it stays in memory, for the words of the report.
 pub const MAX_MEGABYTES: u64 = 512;
 /// A file of very short requests would need many times its own size in memory.

@@ -6,7 +6,6 @@
 
 use crate::host::output::quoted;
 use crate::host::program;
-use crate::referee::Record;
 use crate::scenario::Scenario;
 use crate::sim::INVISIBLE;
 
@@ -76,7 +75,7 @@ impl FileKind {
     /// For JSON, and for the maps of EDN. The order matters, because a run or a trace quotes the fields of others.
     fn of_objects(text: &str) -> FileKind {
         let has = |fields: &[&str]| fields.iter().all(|field| text.contains(&format!("\"{field}\"")));
-        if Record::is_record(text) {
+        if text.trim_start().starts_with('{') && has(&["raft-playground-test"]) {
             FileKind::TestRun
         } else if has(&["sha256", "state"]) {
             FileKind::MasterState

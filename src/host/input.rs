@@ -18,11 +18,11 @@ use crate::sim::Refused;
 /// What a command expects in a file.
 #[derive(Clone, Copy)]
 pub(crate) struct Kind {
-    expected: &'static str,
-    max_megabytes: u64,
+    pub(crate) expected: &'static str,
+    pub(crate) max_megabytes: u64,
     /// The files whose errors the command's own reader explains best. The first is the usual one. Empty if any text will
     /// do, as for a secret.
-    own: &'static [FileKind],
+    pub(crate) own: &'static [FileKind],
 }
 
 /// A scenario or a saved run.
@@ -31,24 +31,6 @@ pub(crate) const SCENARIO: Kind = Kind {
     max_megabytes: Scenario::MAX_MEGABYTES as u64,
     own: &[FileKind::Scenario],
 };
-pub(crate) const HISTORY: Kind = Kind {
-    expected: "a history file, such as one from `run --history` or Jepsen",
-    max_megabytes: crate::history::MAX_MEGABYTES,
-    own: &[FileKind::History, FileKind::OtherJson],
-};
-/// What `serve` shows. Only a run of `test` may reach this limit.
-pub(crate) const SERVED: Kind = Kind {
-    expected: "a scenario, a lecture or a run saved by `test`",
-    max_megabytes: crate::referee::Record::MAX_MEGABYTES,
-    own: &[FileKind::Scenario, FileKind::Lecture, FileKind::TestRun, FileKind::OtherJson],
-};
-#[cfg(feature = "room")]
-pub(crate) const DEFINITION: Kind =
-    Kind { expected: "a scenario or a lecture file", max_megabytes: 1, own: &[FileKind::Scenario, FileKind::Lecture] };
-#[cfg(feature = "room")]
-pub(crate) const KEY: Kind = Kind { expected: "the classroom server's presenter key", max_megabytes: 1, own: &[] };
-#[cfg(feature = "cluster")]
-pub(crate) const SECRET: Kind = Kind { expected: "the cluster secret on a single line", max_megabytes: 1, own: &[] };
 
 /// How much of a file is looked at to recognize it, if it is too large or no text.
 const START_BYTES: u64 = 1 << 16;
@@ -241,7 +223,7 @@ mod tests {
     fn a_compressed_file_is_named_as_one() {
         let file = tempfile::NamedTempFile::new().expect("a temporary file");
         std::fs::write(&file, b"\x1f\x8b\x08\0").expect("a temporary file");
-        let Refused(why) = read_text(&file, HISTORY).expect_err("no text");
+        let Refused(why) = read_text(&file, SCENARIO).expect_err("no text");
         assert!(why.ends_with("is compressed with gzip: decompress it first"), "{why}");
     }
 

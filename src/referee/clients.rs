@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::{Event, Finding, Happening, Rule};
-use crate::check::linearizability::{Action, Judgement, Operation, Outcome, Store};
-use crate::history::STEPS;
+use crate::check::linearizability::{Action, Judgement, Limit, Operation, Outcome, Store};
 use crate::types::excerpt;
 
 /// Maelstrom's error code for a key that has no value.
@@ -83,7 +82,7 @@ pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> HistoryVerdic
     let (refused, requests): (Vec<_>, Vec<_>) =
         client_requests(nodes, events).into_iter().partition(|request| request.is_refused);
     let operations: Vec<_> = requests.iter().map(|request| request.operation.clone()).collect();
-    let refutation = match Store::Register.judge(&operations, None, STEPS.into()).judgement {
+    let refutation = match Store::Register.judge(&operations, None, Limit::DEFAULT_STEPS.into()).judgement {
         Judgement::Linearizable { .. } => {
             let answers = operations.iter().filter(|operation| operation.returned.is_some()).count();
             return HistoryVerdict::Linearizable { answers: answers as u64 };
@@ -92,7 +91,7 @@ pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> HistoryVerdic
         Judgement::NotLinearizable(refutation) => refutation,
     };
 
-    let conflict = Store::Register.conflict(&operations, None, &refutation, STEPS.into());
+    let conflict = Store::Register.conflict(&operations, None, &refutation, Limit::DEFAULT_STEPS.into());
     let why = Store::Register.explain(&operations, &conflict, &|index| requests[index].client.to_string());
     let text = format!("No order of the requests for key {} explains their answers. {why}", refutation.key);
     let conflicting: Vec<_> = conflict.requests.iter().map(|index| &requests[*index]).collect();

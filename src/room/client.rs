@@ -25,6 +25,9 @@ use crate::room::wire::{Bye, ByeReason, Command, PROTOCOL, Received, Request};
 use crate::sim::Refused;
 use crate::types::excerpt;
 
+const KEY_INPUT: input::Kind =
+    input::Kind { expected: "the classroom server's presenter key", max_megabytes: 1, own: &[] };
+
 const KEY_VARIABLE: &str = "RAFT_PLAYGROUND_KEY";
 /// For each stage of connecting, and for sending.
 const NETWORK_TIME: Duration = Duration::from_secs(10);
@@ -164,7 +167,7 @@ impl MasterArgs {
 
 /// The key, and where it is from.
 fn read_key(file: &Path) -> Result<(String, String), Refused> {
-    Ok((input::read_text(file, input::KEY)?, input::name(file)))
+    Ok((input::read_text(file, KEY_INPUT)?, input::name(file)))
 }
 
 /// An address as people type it, as `http://HOST/PATH/` or `https://HOST/PATH/`.

@@ -26,6 +26,10 @@ impl From<u64> for Limit<'_> {
 }
 
 impl Limit<'_> {
+    /// The default for one key. A step keeps about four bytes, so this bounds the memory, too.
+    #[cfg(feature = "histories")]
+    pub(crate) const DEFAULT_STEPS: u64 = 200_000_000;
+
     /// Whether the time or the memory has run out.
     pub(crate) fn must_stop(self) -> bool {
         (self.used_up)().is_some()

@@ -37,11 +37,19 @@ use crate::host::scenario_file::read_scenario;
 use crate::host::site::{Files, page};
 use crate::host::{input, scenario_file};
 use crate::playground::own_protocol;
+use crate::referee::Record;
 use crate::referee::show::TestRun;
 use crate::scenario::{Scenario, ScriptAction};
 use crate::sim::Refused;
 use routes::Site;
 use watch::Watched;
+
+/// Only a run of `test` may reach this limit.
+const SERVED_INPUT: input::Kind = input::Kind {
+    expected: "a scenario, a lecture or a run saved by `test`",
+    max_megabytes: Record::MAX_MEGABYTES,
+    own: &[FileKind::Scenario, FileKind::Lecture, FileKind::TestRun, FileKind::OtherJson],
+};
 
 /// The name under which the page finds the user's file.
 const OWN_FILE: &str = "your_file";
@@ -119,8 +127,8 @@ impl Serve {
 }
 
 fn read_file(file: &str) -> Result<Part, Refused> {
-    let (text, warning) = input::read_with_warning(file, input::SERVED)?;
-    input::check_kind(file, &text, input::SERVED)?;
+    let (text, warning) = input::read_with_warning(file, SERVED_INPUT)?;
+    input::check_kind(file, &text, SERVED_INPUT)?;
     warning.iter().for_each(scenario_file::warn);
     let kind = FileKind::of(&text);
     // Other JSON may be a damaged run, which gets the message of its own reader.

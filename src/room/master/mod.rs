@@ -56,6 +56,7 @@ use clap::Args;
 use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
 
+use crate::host::file_kind::FileKind;
 use crate::host::net::{lock, signal};
 use crate::host::site::compressed::{Site, read_site};
 use crate::host::site::page;
@@ -66,6 +67,12 @@ use access::Access;
 use address::{Address, Location, PublicUrl};
 use rooms::Rooms;
 use store::Store;
+
+const DEFINITION_INPUT: input::Kind = input::Kind {
+    expected: "a scenario or a lecture file",
+    max_megabytes: 1,
+    own: &[FileKind::Scenario, FileKind::Lecture],
+};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -212,8 +219,8 @@ pub(super) fn read_definitions(paths: impl Iterator<Item: AsRef<Path>>) -> Resul
     let mut files = Vec::new();
     let mut warnings = Vec::new();
     for path in paths {
-        let (text, warning) = input::read_with_warning(&path, input::DEFINITION)?;
-        input::check_kind(&path, &text, input::DEFINITION)?;
+        let (text, warning) = input::read_with_warning(&path, DEFINITION_INPUT)?;
+        input::check_kind(&path, &text, DEFINITION_INPUT)?;
         files.push(File { name: input::name(&path), text });
         warnings.extend(warning);
     }

@@ -21,6 +21,9 @@ use crate::host::{input, net};
 use crate::sim::Refused;
 use crate::types::{NodeId, excerpt};
 
+const SECRET_INPUT: input::Kind =
+    input::Kind { expected: "the cluster secret on a single line", max_megabytes: 1, own: &[] };
+
 const SECRET_VARIABLE: &str = "RAFT_PLAYGROUND_SECRET";
 pub(super) const NEEDS_SECRET: &str =
     "is not a loopback address, so all nodes need a shared secret: pass --secret-file, or set RAFT_PLAYGROUND_SECRET";
@@ -73,7 +76,7 @@ impl SecretArgs {
     /// Reads the secret from `--secret-file` or, without that option, from the environment.
     pub(in crate::server) fn read(&self) -> Result<Secret, Refused> {
         let (text, origin) = match (&self.secret_file, std::env::var_os(SECRET_VARIABLE)) {
-            (Some(file), _) => (input::read_text(file, input::SECRET)?, input::name(file)),
+            (Some(file), _) => (input::read_text(file, SECRET_INPUT)?, input::name(file)),
             (_, Some(text)) if !text.is_empty() => (text.to_string_lossy().into_owned(), SECRET_VARIABLE.to_string()),
             _ => return Ok(Secret(None)),
         };
