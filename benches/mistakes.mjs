@@ -1,4 +1,4 @@
-// How reliably `test` finds each mistake of tests/referee/mistakes.txt, with the directed test that is meant for it.
+// How reliably `test` finds each mistake of tests/addons/tester/mistakes.txt, with the directed test that is meant for it.
 //
 //   node benches/mistakes.mjs PROGRAM [RUNS [MISTAKE...]]
 //
@@ -12,9 +12,9 @@ import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 
-const RAFT = fileURLToPath(new URL('../tests/referee/raft.py', import.meta.url));
-const MIT_SOLUTION = fileURLToPath(new URL('../tests/referee/mit/new', import.meta.url));
-const TABLE = new URL('../tests/referee/mistakes.txt', import.meta.url);
+const RAFT = fileURLToPath(new URL('../tests/addons/tester/raft.py', import.meta.url));
+const MIT_SOLUTION = fileURLToPath(new URL('../tests/addons/tester/mit/new', import.meta.url));
+const TABLE = new URL('../tests/addons/tester/mistakes.txt', import.meta.url);
 const MIN_PERCENT = 90;
 /** A run mostly waits for election timeouts. */
 const AT_ONCE = 4;

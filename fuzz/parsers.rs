@@ -2,7 +2,7 @@
 
 #![no_main]
 
-#[path = "../tests/native/common/history_readers.rs"]
+#[path = "../tests/addons/history/readers.rs"]
 mod history_readers;
 mod node;
 #[path = "../tests/native/common/round_trip.rs"]

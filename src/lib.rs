@@ -65,6 +65,7 @@
 
 #[doc(hidden)]
 pub mod bench;
+mod bug_search;
 pub mod check;
 mod compat;
 #[doc(hidden)]
@@ -72,11 +73,6 @@ pub mod drive;
 #[cfg(feature = "all-protocols")]
 #[doc(hidden)]
 pub mod exercise;
-#[cfg(feature = "histories")]
-#[doc(hidden)]
-// Only the command and the page put a verdict into words.
-#[cfg_attr(not(any(feature = "cli", target_arch = "wasm32")), allow(dead_code, unused_imports))]
-pub mod history;
 pub mod kv;
 #[doc(hidden)]
 pub mod metrics;
@@ -88,15 +84,10 @@ pub mod protocols;
 #[doc(hidden)]
 pub mod quorum;
 pub mod raft;
-#[cfg(feature = "histories")]
-// The command judges a run, and the page shows it.
-#[cfg_attr(not(all(feature = "cli", not(target_arch = "wasm32"))), allow(dead_code, unused_imports))]
-mod referee;
 pub mod rng;
 pub mod scenario;
-#[doc(hidden)]
-pub mod search;
 pub mod sim;
+mod simple_protocol;
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 mod story;
 #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
@@ -112,13 +103,10 @@ pub mod wasm;
 #[macro_use]
 mod host;
 
+mod addons;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 #[doc(hidden)]
 pub mod cli;
-#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
-mod room;
-#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
-mod server;
 
 #[doc(hidden)]
 pub use crate::compat::modules::*;
@@ -133,11 +121,11 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[doc(hidden)]
 pub mod fuzz_node {
     pub fn check(target: &str, input: &[u8]) {
-        crate::server::tests::fuzz::check(target, input);
+        crate::addons::server::tests::fuzz::check(target, input);
     }
 
     pub fn seeds(target: &str) -> Vec<Vec<u8>> {
-        crate::server::tests::fuzz::seeds(target)
+        crate::addons::server::tests::fuzz::seeds(target)
     }
 }
 

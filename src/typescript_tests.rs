@@ -7,17 +7,17 @@ use std::collections::btree_map::Entry;
 
 use ts_rs::{Config, TS, TypeVisitor};
 
+use crate::addons::tester::referee::show::{TestOutline, TestScene};
+use crate::bug_search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 use crate::exercise::{AnyKind, Exercise};
 use crate::metrics::Metrics;
-use crate::playground::explain::{Answer, Candidacy, Explained};
 use crate::playground::timeline::{BranchCard, EventLine, LoggedEvent, Strip};
 use crate::playground::view::{CheckCard, Difference, MessageDetails, NodeDetails, OptionCard, View};
+use crate::playground::why::{Answer, Candidacy, Explained};
 use crate::playground::{LinearizabilityReport, ProtocolCard};
 use crate::protocol::Bug;
 use crate::protocol::view::{LabelContent, Vocabulary};
-use crate::referee::show::{TestOutline, TestScene};
 use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
-use crate::search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 use crate::story::lecture::for_page::PreparedLecture;
 use crate::story::outline::Outline;
 

@@ -4,12 +4,12 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
+use crate::bug_search::counterexample_scenario;
 use crate::check::{Gap, LINEARIZABILITY};
 use crate::compat::json::with_former_fields;
 use crate::drive::explore::{Bounds, ExploreProgress, Search, Status};
 use crate::playground::{self, AnyExplorer, Playground, Schedule};
 use crate::scenario::{self, Failure, Scenario};
-use crate::search::counterexample_scenario;
 use crate::sim::Refused;
 use clap::{Args, ValueEnum};
 use indicatif::{ProgressBar, ProgressStyle};
@@ -17,10 +17,10 @@ use serde_json::json;
 
 use crate::cli::SettingArgs;
 use crate::cli::shrink::write_finding;
-use crate::cli::stop::{Stop, StopArgs, Stopper};
 use crate::host::memory::{self, MB};
 use crate::host::output::{self, Outputs};
 use crate::host::scenario_file::read_scenario;
+use crate::host::stop::{Stop, StopArgs, Stopper};
 use crate::host::{cores, limits};
 
 /// The fewest moves to try before the progress is updated and the memory is measured.

@@ -1,17 +1,13 @@
 //! The command line: its arguments, the dispatch, and a module for each small command.
 //!
-//! The large commands live with their products: `master`, `apply` and `steer` in `room/`, and `node` and `cluster` in
-//! `server/`. All of them read and print through `host/`.
+//! The commands of the add-ons are in `addons/`. All commands read and print through `host/`.
 //!
 //! `EXAMPLES` lists the exit codes that all commands share. An error is one sentence on stderr.
 //!
 //! Help texts are the doc comments of arguments. Each is a single short paragraph, so that `--help` has one line per
 //! option.
 
-mod amounts;
 mod bugs;
-mod check;
-mod check_budget;
 mod event_printer;
 mod exercise;
 mod exercise_report;
@@ -26,10 +22,8 @@ mod run;
 mod scenarios;
 mod serve;
 mod shrink;
-mod stop;
 mod summary;
 mod swarm;
-mod test;
 mod tla;
 mod trace;
 mod watch;
@@ -38,13 +32,14 @@ mod why;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
+#[cfg(feature = "room")]
+use crate::addons::room::{apply, master, steer};
+#[cfg(feature = "cluster")]
+use crate::addons::server::{cluster, node};
+use crate::addons::{history, tester};
 use crate::host::output::{self, Printed};
 use crate::playground::own_protocol;
 use crate::playground::settings::Settings;
-#[cfg(feature = "room")]
-use crate::room::{apply, master, steer};
-#[cfg(feature = "cluster")]
-use crate::server::{cluster, node};
 use crate::sim::Refused;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, ColorChoice, CommandFactory, Parser, Subcommand};
@@ -107,9 +102,9 @@ enum Command {
     /// List the injectable bugs, or find a run that exposes one
     Bugs(bugs::Bugs),
     /// Check a history of client requests for linearizability
-    Check(check::Check),
+    Check(history::command::Check),
     /// Test your own Raft implementation, written in any language
-    Test(test::Test),
+    Test(tester::command::Test),
     /// Generate a Raft exercise, or export a quiz for Moodle or Canvas
     Exercise(exercise::ExerciseCommand),
     /// Start the classroom server, whose live rooms students join from their phones

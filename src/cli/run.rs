@@ -10,10 +10,11 @@ use crate::sim::Refused;
 use crate::types::{Span, Time};
 use clap::Args;
 
+use crate::addons::history::command::history_text;
 use crate::cli::event_printer::{EventPrinter, PrintOptions, SayLine};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{check, metrics, summary};
+use crate::cli::{metrics, summary};
 use crate::host::output::{self, OutputFile, Outputs, quoted, quoted_path};
 use crate::host::scenario_file::{failed_line, parse_file, read_scenario, read_text, replay};
 use crate::host::{limits, program};
@@ -118,7 +119,7 @@ impl Run {
 
         // The files are written however the run has ended. If one fails, the others and the verdict are unaffected.
         let written = [
-            history.map(|file| file.write(&check::history_text(&cluster))),
+            history.map(|file| file.write(&history_text(&cluster))),
             step_logs.trace.map(|trace| trace.file.finish()),
             step_logs.tla.map(Tla::finish),
             save.map(|file| file.write(&saved_run_text(&cluster, &scenario.title))),

@@ -3,19 +3,19 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use crate::bug_search::{FailingRun, Shrinker};
 use crate::compat::json::with_former_fields;
 use crate::scenario::{self, Scenario};
-use crate::search::{FailingRun, Shrinker};
 use crate::sim::Refused;
 use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
-use crate::cli::stop::{Stop, StopArgs, Stopper};
 use crate::host::limits;
 use crate::host::memory::MB;
 use crate::host::output::{self, OutputFile, Outputs};
 use crate::host::scenario_file::read_scenario;
+use crate::host::stop::{Stop, StopArgs, Stopper};
 
 /// How many steps to simulate before the progress is updated.
 const STEPS_PER_SLICE: u64 = 2_000;

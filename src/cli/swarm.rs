@@ -6,13 +6,13 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 
+use crate::bug_search::swarm_gaps::SwarmGap;
+use crate::bug_search::{FailedSeed, Shrinker, SwarmConfig};
 use crate::check::{Gap, LINEARIZABILITY, LIVENESS};
 use crate::compat::json::with_former_fields;
 use crate::drive::fault_run::{Failed, Passed};
 use crate::playground;
 use crate::scenario::Scenario;
-use crate::search::swarm_gaps::SwarmGap;
-use crate::search::{FailedSeed, Shrinker, SwarmConfig};
 use crate::sim::Refused;
 use crate::types::Span;
 use clap::Args;
@@ -21,9 +21,9 @@ use serde_json::json;
 
 use crate::cli::explore::nothing_to_check;
 use crate::cli::shrink::{check_length, shrink_with_progress};
-use crate::cli::stop::{Stop, StopArgs, Stopper};
 use crate::cli::{SettingArgs, bugs};
 use crate::host::output::{self, Outputs};
+use crate::host::stop::{Stop, StopArgs, Stopper};
 use crate::host::{cores, memory, program};
 use crate::playground::own_protocol;
 

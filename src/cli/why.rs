@@ -3,8 +3,8 @@
 use std::process::ExitCode;
 
 use crate::compat::json::with_former_fields;
-use crate::playground::explain::{Asked, Explained};
 use crate::playground::timeline::Moment;
+use crate::playground::why::{Asked, Explained};
 use crate::scenario::{self, Failure};
 use crate::sim::Refused;
 use clap::Args;

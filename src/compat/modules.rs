@@ -2,6 +2,15 @@
 
 pub use crate::protocols::{multi_paxos, single_server};
 
+#[cfg(feature = "histories")]
+pub mod history {
+    pub use crate::addons::history::{HistoryFile, MAX_MEGABYTES, STEPS};
+}
+
+pub mod search {
+    pub use crate::bug_search::*;
+}
+
 pub mod more_protocols {
     pub use crate::protocols::{Eventual, TwoPhaseCommit, Viewstamped};
 }

@@ -1,8 +1,8 @@
 //! What the commands need from the computer that they run on: input, output, private files, sockets and the served
 //! site.
 //!
-//! The simulation below this module reads no file and prints nothing. The commands above it, in `cli/`, `room/` and
-//! `server/`, all meet the same troubles: a file that Notepad has saved as UTF-16, a pipe whose reader has left, a full
+//! The simulation below this module reads no file and prints nothing. The commands above it, in `cli/` and
+//! `addons/`, all meet the same troubles: a file that Notepad has saved as UTF-16, a pipe whose reader has left, a full
 //! disk, a name with control characters. Each of these is handled here once, so that all commands behave alike and say
 //! what is wrong in one sentence.
 //!
@@ -20,6 +20,7 @@
 //! | `output/` | standard output, standard error and result files; the exit status after a lost output |
 //! | `scenario_file.rs`, `bug_runs.rs` | finds the scenario that a name stands for: a file, a shipped one, or `bug/NAME` |
 //! | `limits.rs`, `memory.rs` | stops a run that takes too long; how much memory this process has and may get |
+//! | `stop.rs`, `amounts.rs` | ends a search at Ctrl-C or at its memory limit; reads flags such as `--max-memory` |
 //! | `private_files.rs` | durable files that only their owner can read, and locks |
 //! | `net.rs` | listening, accepting, signals and secrets, for the master and for nodes |
 //! | `site/` | finds or builds the page, and hands out its files |
@@ -29,6 +30,7 @@
 #[macro_use]
 pub(crate) mod output;
 
+pub(crate) mod amounts;
 pub(crate) mod bug_runs;
 pub(crate) mod file_kind;
 pub(crate) mod input;
@@ -41,6 +43,7 @@ pub(crate) mod private_files;
 pub(crate) mod scenario_file;
 pub(crate) mod site;
 pub(crate) mod source;
+pub(crate) mod stop;
 
 use crate::playground::own_protocol;
 

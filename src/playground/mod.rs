@@ -20,6 +20,7 @@
 mod any_run;
 mod client_history;
 pub mod explain;
+mod explanations;
 mod explore;
 mod fault_runs;
 mod impossible_states;
@@ -36,7 +37,7 @@ pub mod timeline;
 pub mod tla_trace;
 mod travel;
 pub mod view;
-mod why;
+pub(crate) mod why;
 
 #[doc(hidden)]
 pub use client_history::{ClientRequest, KeyReport, LinearizabilityReport};
@@ -70,9 +71,9 @@ use crate::protocol::view::{Kind, Retry};
 use crate::sim::{Links, Refusal, Refused, Roles, Step, read_as_typed, second_step};
 use crate::types::{MessageId, Process, Span, Time, read_switch};
 use any_run::AnyRun;
-pub(crate) use impossible_states::impossible_states;
 #[doc(hidden)]
-pub use why::Explanations;
+pub use explanations::Explanations;
+pub(crate) use impossible_states::impossible_states;
 
 /// A run of a cluster of any protocol. It can be advanced, changed and inspected, and it can travel through its past;
 /// see [`timeline`].

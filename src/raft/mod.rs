@@ -152,7 +152,7 @@ pub use crate::compat::raft::*;
 
 use bugs::RaftBug;
 use fired::fired;
-use show::{explain, options, vocabulary};
+use show::{options, vocabulary, why};
 use verify::invariants;
 
 use crate::kv::{Read, ShownKeys};
@@ -353,7 +353,7 @@ impl Protocol for Raft {
     }
 
     fn claims(state: &ClusterState<'_, Self>, topic: Topic<'_>) -> Claims {
-        explain::claims(state, topic)
+        why::claims(state, topic)
     }
 
     fn longest_timeout(config: &Config) -> Option<Span> {

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
 use super::{plain, refuse};
+use crate::addons::history::{HistoryFile, Refusal, STEPS};
 use crate::check::linearizability::Judgement;
-use crate::history::{HistoryFile, Refusal, STEPS};
 
 /// The most keys in a menu.
 const MAX_KEYS: usize = 2000;

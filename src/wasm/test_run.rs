@@ -3,9 +3,9 @@
 use wasm_bindgen::prelude::*;
 
 use super::{JsView, add_node_details, old_fields, plain, refuse, set};
+use crate::addons::tester::referee::{Record, show};
 use crate::playground::view::{NodeCard, NodeDetails};
 use crate::protocol::view::Quorum;
-use crate::referee::{Record, show};
 
 #[wasm_bindgen]
 extern "C" {

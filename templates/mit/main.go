@@ -1,7 +1,7 @@
 // The adapter runs one peer of a Raft for MIT's 6.5840 as a process that speaks Maelstrom's protocol.
 //
 // It reaches the solution by reflection on Make, so it does not depend on the layout of the course's packages. Besides
-// Maelstrom's messages, it exchanges notices with the CLI, which src/cli/test/mit/link.rs describes.
+// Maelstrom's messages, it exchanges notices with the CLI, which src/addons/tester/command/mit/link.rs describes.
 package main
 
 // First of all imports: see console/console.go.

@@ -1,12 +1,12 @@
-// The page that plays a saved run of `raft-playground test`. src/referee/show/tests.rs has the scenes and the damaged files.
+// The page that plays a saved run of `raft-playground test`. src/addons/tester/referee/show/tests.rs has the scenes and the damaged files.
 
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, test } from './fixtures.js';
 import { openPaused } from './page.js';
 
-const SAVED = readFileSync(new URL('../referee/saved-run-1/run.json', import.meta.url), 'utf8');
+const SAVED = readFileSync(new URL('../addons/tester/saved-run-1/run.json', import.meta.url), 'utf8');
 
-const LATE_APPEND = readFileSync(new URL('../referee/saved-run-2/run.json', import.meta.url), 'utf8');
+const LATE_APPEND = readFileSync(new URL('../addons/tester/saved-run-2/run.json', import.meta.url), 'utf8');
 
 const drop = (page, text) =>
   page.evaluate((content) => {

@@ -14,25 +14,26 @@ const LAYERS: &[&[&str]] = &[
     &["rng"],
     &["kv", "quorum"],
     &["protocol"],
+    &["simple_protocol"],
     &["node"],
     PROTOCOLS,
     &["sim"],
     &["check", "metrics"],
-    &["drive", "history"],
+    &["drive", "addons::history"],
     &["playground::timeline"],
     &["playground::view"],
-    &["playground::explain", "playground::tla_trace"],
+    &["playground::why", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
     &["story"],
-    &["referee"],
+    &["addons::tester"],
     // The logic of a room and of a server stands beside `host`, so only their commands can reach sockets and files.
-    &["search", "exercise", "room", "server", "host"],
-    &["room::master", "server::node"],
-    &["room::client"],
-    &["room::apply", "room::steer", "server::cluster"],
+    &["bug_search", "exercise", "addons::room", "addons::server", "host", "compat::json"],
+    &["addons::room::master", "addons::server::node", "addons::tester::command", "addons::history::command"],
+    &["addons::room::client"],
+    &["addons::room::apply", "addons::room::steer", "addons::server::cluster"],
     &["test_cluster"],
-    &["bench", "compat::json"],
+    &["bench", "addons"],
     &["wasm", "cli"],
     &["main"],
 ];
@@ -40,11 +41,17 @@ const LAYERS: &[&[&str]] = &[
 const PROTOCOLS: &[&str] = &["raft", "protocols", "protocols::multi_paxos", "protocols::single_server"];
 
 /// The only modules that may use the protocols. All other code works with any protocol.
-const PROTOCOL_USERS: [&str; 6] =
-    ["playground::registry", "playground::tla_trace", "exercise::raft_node", "room::decisions", "server", "bench"];
+const PROTOCOL_USERS: [&str; 6] = [
+    "playground::registry",
+    "playground::tla_trace",
+    "exercise::raft_node",
+    "addons::room::decisions",
+    "addons::server",
+    "bench",
+];
 
 /// So many layers, up to `sim`, must behave in the same way on every platform.
-const CORE_LAYERS: usize = 7;
+const CORE_LAYERS: usize = 8;
 
 /// Not deterministic, or different between platforms: clocks, threads, input and output, the order of hash maps,
 /// floats.
@@ -229,17 +236,17 @@ fn wrong_imports_are_found() {
         ("raft/log.rs", "use crate::sim::Cluster;"),
         ("sim/cluster.rs", "use crate::raft::Raft;"),
         ("playground/timeline/mod.rs", "use crate::playground::open;"),
-        ("playground/view/build.rs", "use crate::playground::explain::Answer;"),
+        ("playground/view/build.rs", "use crate::playground::why::Answer;"),
         ("playground/view/build.rs", "use crate::raft::Raft;"),
         ("playground/mod.rs", "use crate::raft::Raft;"),
-        ("scenario/run.rs", "use crate::search::Shrinker;"),
-        ("room/machine.rs", "use crate::host::output;"),
-        ("room/machine.rs", "use super::master::store::Store;"),
-        ("room/master/mod.rs", "use crate::cli::main;"),
-        ("server/storage.rs", "use crate::host::private_files;"),
-        ("server/replica/mod.rs", "use crate::server::node::log;"),
-        ("server/node/http.rs", "use crate::raft::Raft;"),
-        ("host/input.rs", "use crate::room::Room;"),
+        ("scenario/run.rs", "use crate::bug_search::Shrinker;"),
+        ("addons/room/machine.rs", "use crate::host::output;"),
+        ("addons/room/machine.rs", "use super::master::store::Store;"),
+        ("addons/room/master/mod.rs", "use crate::cli::main;"),
+        ("addons/server/storage.rs", "use crate::host::private_files;"),
+        ("addons/server/replica/mod.rs", "use crate::addons::server::node::log;"),
+        ("addons/server/node/http.rs", "use crate::raft::Raft;"),
+        ("host/input.rs", "use crate::addons::room::Room;"),
         ("wasm/mod.rs", "use crate::raft::Raft;"),
         ("wasm/mod.rs", "use crate::cli::main;"),
         ("raft/log.rs", "use crate::compat::raft::Verdict;"),
@@ -251,8 +258,8 @@ fn wrong_imports_are_found() {
         ("sim/admin.rs", "use super::Cluster; use crate::protocol::Protocol;"),
         ("playground/mod.rs", "use crate::playground::timeline::Timeline;"),
         ("playground/registry.rs", "use crate::raft::Raft; use super::open;"),
-        ("room/master/mod.rs", "use crate::room::Room; use crate::host::net;"),
-        ("server/replica/mod.rs", "use crate::raft::Raft;"),
+        ("addons/room/master/mod.rs", "use crate::addons::room::Room; use crate::host::net;"),
+        ("addons/server/replica/mod.rs", "use crate::raft::Raft;"),
         ("bench.rs", "use crate::raft::Raft;"),
         ("main.rs", "use raft_playground::cli;"),
         ("raft/mod.rs", "pub use crate::compat::raft::*;"),

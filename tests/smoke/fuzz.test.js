@@ -46,7 +46,7 @@ const IS_VALID = {
 test('the script, the fuzzer and this test have the same targets', () => {
   const readArms = (file) => [...new Set(readFileSync(file, 'utf8').match(/(?<=")\w+(?=" =>)/g))];
   // The readers of histories and the targets of a node have tests of their seeds in Rust.
-  const files = ['fuzz/parsers.rs', 'tests/native/common/history_readers.rs', 'src/server/tests/fuzz.rs'];
+  const files = ['fuzz/parsers.rs', 'tests/addons/history/readers.rs', 'src/addons/server/tests/fuzz.rs'];
   const [parsers, ...others] = files.map(readArms);
   assert.deepEqual(shell('echo "${FUZZ_TARGETS[@]}"').trim().split(' '), [parsers, ...others].flat());
   assert.deepEqual(Object.keys(IS_VALID), parsers);

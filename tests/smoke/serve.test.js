@@ -118,7 +118,7 @@ test('the page follows a scenario file, stays at its scene, and shows its errors
 });
 
 test('a saved run of `test` opens at its finding, and follows its file', async () => {
-  const run = readFileSync('tests/referee/saved-run-1/run.json', 'utf8');
+  const run = readFileSync('tests/addons/tester/saved-run-1/run.json', 'utf8');
   save('run.json', run.slice(0, 2000));
   await assert.rejects(start('run.json'), /status 2\n.*run.json is damaged/);
   save('run.json', run);

@@ -269,8 +269,8 @@ fn check_test_run(declarations: &mut Declarations) {
     let open = |text: &str| {
         JsValue::from(TestRun::new("run.json", text).unwrap_or_else(|_| panic!("the saved run does not open")))
     };
-    let late_append = include_str!("../referee/saved-run-2/run.json");
-    for text in [include_str!("../referee/saved-run-1/run.json"), late_append] {
+    let late_append = include_str!("../addons/tester/saved-run-2/run.json");
+    for text in [include_str!("../addons/tester/saved-run-1/run.json"), late_append] {
         let run = open(text);
         declarations.check_call(&run, "outline", &[], "TestOutline");
         declarations.check_call(&run, "scene", &[0.into(), 1.into()], "TestScene");

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # `./build.sh fuzz`: builds and runs the targets in fuzz/. docs/CONTRIBUTING/testing.md says what they check.
 
-# The four after `links` read histories, with the seeds of tests/native/common/history_readers.rs.
-# The last three are in src/server/tests/fuzz.rs, which also makes their seeds.
+# The four after `links` read histories, with the seeds of tests/addons/history/readers.rs.
+# The last three are in src/addons/server/tests/fuzz.rs, which also makes their seeds.
 readonly FUZZ_TARGETS=(steps conditions scripts links requests edn json jepsenlog log snapshots frames)
 
 # Sets FUZZER. Stable Rust has the coverage counters of libFuzzer. Only the sanitizers need nightly Rust, and safe code needs none.

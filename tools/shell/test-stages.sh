@@ -44,7 +44,8 @@ reuse_dependencies() {
   cp -a "$1"/{deps,build,.fingerprint} "$2"
 }
 
-# Prints the names of the integration tests, which cargo finds in the same way.
+# Prints the names of the playground's integration tests, which cargo finds in the same way. Cargo.toml lists those of the
+# add-ons.
 list_test_targets() {
   local path
   for path in tests/*.rs tests/*/main.rs; do basename "${path%/main.rs}" .rs; done
@@ -118,11 +119,11 @@ stage_shellcheck() {
 stage_go() {
   need_go
   local unformatted module=$TEST_RUN/adapter
-  unformatted=$(gofmt -l templates tests/referee)
+  unformatted=$(gofmt -l templates tests/addons/tester)
   [ -z "$unformatted" ] || die "these files need gofmt -w: $unformatted"
   go vet templates/starter/raft.go
-  (cd tests/referee/mit/old/src && GO111MODULE=off go vet ./...)
-  (cd tests/referee/mit/new/src && go vet ./...)
+  (cd tests/addons/tester/mit/old/src && GO111MODULE=off go vet ./...)
+  (cd tests/addons/tester/mit/new/src && go vet ./...)
   # The adapter compiles only together with a solution.
   cp -r templates/mit "$module"
   mkdir "$module/raft"
@@ -132,8 +133,8 @@ stage_go() {
 }
 stage_python() {
   need_python_linters
-  ruff check --config tools/config/ruff.toml templates/starter tests/referee
-  ruff format --check --config tools/config/ruff.toml templates/starter tests/referee
+  ruff check --config tools/config/ruff.toml templates/starter tests/addons/tester
+  ruff format --check --config tools/config/ruff.toml templates/starter tests/addons/tester
   mypy --strict --cache-dir "$TARGET_DIR/mypy" templates/starter/raft.py
 }
 stage_shell() {
@@ -179,7 +180,7 @@ stage_native() {
   # their simulations would delay the heartbeats.
   local waiting=(--test cluster --test referee --test room) computing=(--lib) name status=0
   for name in $(list_test_targets); do
-    is_in "$name" "${waiting[@]}" || computing+=(--test "$name")
+    computing+=(--test "$name")
   done
   cargo test --locked "${waiting[@]}" >"$TEST_RUN/waiting.log" 2>&1 &
   # A failure in the foreground ends them, so that its message is the last thing in the log.

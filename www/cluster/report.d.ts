@@ -1,5 +1,5 @@
 // What `raft-playground cluster` answers to `GET nodes.json?n1=TIME&n2=TIME`, where each time is that of the node's
-// last report. src/server/watch.rs and src/server/cluster/relay.rs write it. Times are microseconds since 1970, by the
+// last report. src/addons/server/watch.rs and src/addons/server/cluster/relay.rs write it. Times are microseconds since 1970, by the
 // clock of the node. Unlike in the views from wasm, an absent value is null.
 
 import type { Message, NodeCard, SnapshotProgress } from '../model/types.js';

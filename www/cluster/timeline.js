@@ -13,7 +13,7 @@
 // The steps of each node wait in a queue, in the node's own order. A step that receives a message leaves its queue only
 // after the step that sent it. Times choose only among the steps that are ready.
 //
-// Sender and receiver compute the ID of a message from its content (src/server/watch.rs), which is how the two steps
+// Sender and receiver compute the ID of a message from its content (src/addons/server/watch.rs), which is how the two steps
 // find each other.
 //
 // The sending may never be reported, because a busy node leaves steps out and a killed one takes its record with it. So

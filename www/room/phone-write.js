@@ -8,7 +8,7 @@ import { onSubmit } from './on-submit.js';
 
 /** @import { Language } from '../texts/languages.js' */
 
-/** The rules of src/room/writes.rs, so that a phone can say in its own language what is wrong. */
+/** The rules of src/addons/room/writes.rs, so that a phone can say in its own language what is wrong. */
 const MAX_BYTES = 64;
 const HIDDEN = /[\p{Cc}\p{Cs}\p{Bidi_Control}]/u;
 

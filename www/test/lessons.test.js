@@ -278,7 +278,7 @@ test('each lesson opens on one of its stories, before any text, and stops it whe
 test('a lesson links to switches that exist, and names a test exactly where it finds the mistake', () => {
   const known = wasm.protocols().flatMap(({ protocol }) => wasm.bugs(protocol).map(({ name }) => name));
   // Each line begins with a mistake that `raft-playground test` finds, and the test that finds it.
-  const lines = readFileSync('tests/referee/mistakes.txt', 'utf8').split('\n');
+  const lines = readFileSync('tests/addons/tester/mistakes.txt', 'utf8').split('\n');
   const rows = lines.map((line) => line.split(/ +/));
   for (const { name, bugs } of lessons) {
     for (const { bug, test: finder } of parseBugs(bugs)) {

@@ -1,4 +1,4 @@
-// The lectures in tests/released/RELEASE/lectures/ show what their release showed. src/room/tests/stored_lectures.rs
+// The lectures in tests/released/RELEASE/lectures/ show what their release showed. src/addons/room/tests/stored_lectures.rs
 // asks the same of a room.
 //
 // The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of

@@ -31,14 +31,14 @@ use std::process::ExitCode;
 
 use clap::Args;
 
+use crate::addons::tester::referee::Record;
+use crate::addons::tester::referee::show::TestRun;
 use crate::host::file_kind::FileKind;
 use crate::host::output;
 use crate::host::scenario_file::read_scenario;
 use crate::host::site::{Files, page};
 use crate::host::{input, scenario_file};
 use crate::playground::own_protocol;
-use crate::referee::Record;
-use crate::referee::show::TestRun;
 use crate::scenario::{Scenario, ScriptAction};
 use crate::sim::Refused;
 use routes::Site;
@@ -138,7 +138,7 @@ fn read_file(file: &str) -> Result<Part, Refused> {
         return Ok(Part { files, page: Some(TEST_PAGE), query: Some(format!("run={OWN_FILE}")) });
     }
     input::check_size(file, &text, input::SCENARIO)?;
-    // The page shows the errors of a lecture. The reader in src/room/ is missing without the feature `room`.
+    // The page shows the errors of a lecture. The reader in src/addons/room/ is missing without the feature `room`.
     let (folder, query) = if kind == Some(FileKind::Lecture) {
         ("lectures", format!("lecture={OWN_FILE}"))
     } else {

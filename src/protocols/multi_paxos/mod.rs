@@ -26,7 +26,6 @@
 mod acceptor;
 mod bugs;
 mod config;
-mod explain;
 mod fingerprint;
 mod invariants;
 mod leader;
@@ -35,6 +34,7 @@ mod note;
 mod replica;
 mod slots;
 mod view;
+mod why;
 
 #[doc(hidden)]
 pub use {
@@ -295,7 +295,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<u64> {
-        explain::slot_of(self, origin)
+        why::slot_of(self, origin)
     }
 
     fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
@@ -350,7 +350,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn claims(state: &ClusterState<'_, Self>, topic: Topic<'_>) -> Claims {
-        explain::claims(state, topic)
+        why::claims(state, topic)
     }
 
     /// The leaders that can exchange messages with a majority of the acceptors.

@@ -1,10 +1,10 @@
 //! What users see of Raft: the sentences of events, the views of nodes and messages, explanations, and the options by
 //! name.
 
-pub(super) mod explain;
 mod message_view;
 mod note_text;
 pub(super) mod options;
 mod reason_text;
 mod view;
 pub(super) mod vocabulary;
+pub(super) mod why;

@@ -1,6 +1,6 @@
 //! The reason for one choice of a question: what "Why?" says about its condition, cut down to a sentence or two.
 
-use crate::playground::explain::{Asked, Claim, Question};
+use crate::playground::why::{Asked, Claim, Question};
 use crate::playground::{Explanations, Playground};
 use crate::protocol::{Listed, Sentence, Value, claim, node_id};
 use crate::scenario::{Condition, NodeField};

@@ -1,8 +1,8 @@
-//! JavaScript bindings of [`crate::search::Exploration`], for a worker of the page.
+//! JavaScript bindings of [`crate::bug_search::Exploration`], for a worker of the page.
 
 use wasm_bindgen::prelude::*;
 
-use crate::search::{Exploration, ExploreConfig};
+use crate::bug_search::{Exploration, ExploreConfig};
 use crate::wasm::{JsEntries, entries, old_fields, plain, refuse, scenario};
 
 #[wasm_bindgen]

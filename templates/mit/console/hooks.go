@@ -1,6 +1,6 @@
 package console
 
-// The build adds a few lines to its copy of the solution (see src/cli/test/mit/hooks.rs). They use these names.
+// The build adds a few lines to its copy of the solution (see src/addons/tester/command/mit/hooks.rs). They use these names.
 
 import "os"
 

@@ -1,6 +1,6 @@
 package console
 
-// surroundings is what the build has found around the solution. See src/cli/test/mit/surroundings.rs.
+// surroundings is what the build has found around the solution. See src/addons/tester/command/mit/surroundings.rs.
 type surroundings struct {
 	// These three describe the solution's own copy of the course's tester, and are false if it has none.
 	// The tester has called Snapshot since 2021, and CondInstallSnapshot only in 2021 and 2022.

@@ -1,6 +1,7 @@
 //! The command line program: what it prints, the files that it writes, and its exit status.
 
 mod bugs;
+#[path = "../../addons/history/command.rs"]
 mod check;
 #[cfg(unix)]
 mod exercise_export;

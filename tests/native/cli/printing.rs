@@ -156,10 +156,10 @@ fn no_command_prints_or_writes_past_the_output_module() {
         "private_files.rs",
         "node/folder.rs",
         "steer/mod.rs",
-        "test/mit",
+        "command/mit",
     ];
     let is_exempt = |file: &str| exempt.iter().any(|part| file.contains(part));
-    let folders = ["cli/", "host/", "room/", "server/"];
+    let folders = ["cli/", "host/", "addons/"];
     let is_command = |file: &str| folders.iter().any(|folder| file.starts_with(folder)) && !file.contains("tests");
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_command(file) && !is_exempt(file)) {
         let code = without_tests(&without_comments_and_strings(source));

@@ -6,6 +6,7 @@ pub(crate) mod cli;
 pub(crate) mod clusters;
 pub(crate) mod exercise_hashes;
 pub(crate) mod grammar;
+#[path = "../../addons/history/readers.rs"]
 pub(crate) mod history_readers;
 pub(crate) mod metrics_example;
 pub(crate) mod paxos;

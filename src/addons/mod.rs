@@ -1,0 +1,20 @@
+//! Four products that build on the playground. Only the entry points `cli`, `wasm` and `compat` import them, and they
+//! don't import each other.
+//!
+//! | module | product | commands |
+//! | --- | --- | --- |
+//! | `room` | a live cluster that a class shares | `master`, `apply`, `steer` |
+//! | `tester` | tests for other people's Raft implementations | `test` |
+//! | `history` | a linearizability checker for history files | `check` |
+//! | `server` | a real key-value server | `node`, `cluster` |
+
+#[cfg(feature = "histories")]
+// Only the command and the page put a verdict into words.
+#[cfg_attr(not(any(feature = "cli", target_arch = "wasm32")), allow(dead_code, unused_imports))]
+pub(crate) mod history;
+#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+pub(crate) mod room;
+#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
+pub(crate) mod server;
+#[cfg(feature = "histories")]
+pub(crate) mod tester;

@@ -1,0 +1,143 @@
+//! One replica with its storage, for what needs no network: a snapshot that is stuck, and news of other nodes.
+
+use std::time::{Duration, Instant};
+
+use tokio::sync::oneshot;
+
+use super::folder::Memory;
+use super::put;
+use crate::addons::server::snapshots::SnapshotJob;
+use crate::addons::server::{Batch, ClientResult, Failure, Flushed, Identity, Replica, Settings, Storage};
+use crate::raft::{Base, Entry, Members, Snapshot, Write};
+use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
+
+const STEP: Duration = Duration::from_millis(100);
+
+struct Node {
+    storage: Storage,
+    replica: Replica,
+    now: Instant,
+    /// The test decides when this runs.
+    job: Option<SnapshotJob>,
+    warnings: Vec<String>,
+    stop: Option<String>,
+}
+
+impl Node {
+    /// Starts n1 with a folder that has these writes.
+    fn start(founders: u8, writes: Vec<Write>) -> Node {
+        let now = Instant::now();
+        let mut storage = Memory::new("", usize::MAX).open(NodeId(1), founders).unwrap().0;
+        storage.store(&Batch { facts: None, writes }, now).unwrap();
+        let replica = Replica::new(&storage, Settings::new(Span::millis(300), None), 1, now).unwrap();
+        Node { storage, replica, now, job: None, warnings: Vec::new(), stop: None }
+    }
+
+    fn run(&mut self, seconds: u64) {
+        let end = self.now + Duration::from_secs(seconds);
+        while self.now < end {
+            self.now += STEP;
+            let output = self.replica.advance(self.now).0;
+            let receipts = self.storage.store(&output.batch, self.now).unwrap();
+            self.replica.flushed(Flushed { receipts, took: Duration::ZERO }, self.now);
+            self.job = self.job.take().or(output.snapshot);
+            self.stop = self.stop.take().or(output.stop);
+            self.warnings.extend(output.warnings);
+        }
+    }
+
+    fn ask_for_snapshot(&mut self) -> oneshot::Receiver<ClientResult> {
+        let (reply, answer) = oneshot::channel();
+        self.replica.take_snapshot(reply);
+        answer
+    }
+
+    fn finish_snapshot(&mut self) {
+        let snapshot = self.job.take().unwrap().run().unwrap();
+        self.replica.snapshot_taken(snapshot, self.now);
+        self.run(1);
+    }
+}
+
+#[test]
+fn a_snapshot_that_is_stuck_is_reported_and_fails_its_request() {
+    let mut node = Node::start(1, Vec::new());
+    node.run(20);
+    let mut answer = node.ask_for_snapshot();
+    node.run(9);
+    assert!(answer.try_recv().is_err() && node.warnings.is_empty());
+    node.run(6);
+    let problem = "n1 is taking a snapshot, but has been waiting for its disk for 10.";
+    assert!(matches!(answer.try_recv(), Ok(Err(Failure::Unfinished(why))) if why.starts_with(problem)));
+    assert!(matches!(&node.warnings[..], [warning] if warning.starts_with(problem)), "{:?}", node.warnings);
+
+    node.finish_snapshot();
+    let mut answer = node.ask_for_snapshot();
+    node.run(20);
+    assert_eq!(answer.try_recv(), Ok(Ok(None)));
+    assert_eq!(node.warnings.len(), 1);
+}
+
+#[test]
+fn a_snapshot_may_take_long_as_long_as_the_disk_takes_its_parts() {
+    let mut node = Node::start(1, Vec::new());
+    node.run(2);
+    let mut answer = node.ask_for_snapshot();
+    // A job can't be paused between its parts, so this small snapshot stands in for each of them.
+    let part = Snapshot::new(Base::default(), Members::first(1), [0].into());
+    for _ in 0..5 {
+        node.run(8);
+        node.storage.files.prepare_snapshot(&part).unwrap();
+    }
+    node.finish_snapshot();
+    assert_eq!(answer.try_recv(), Ok(Ok(None)));
+    assert_eq!(node.warnings, [""; 0]);
+}
+
+#[test]
+fn only_a_node_without_data_stops_for_a_founder_that_began_differently() {
+    let stops = |mut node: Node, id, cluster: &str, founders| {
+        node.run(1);
+        node.replica.meet_established(&Identity { node: NodeId(id), cluster: cluster.into(), founders });
+        node.run(1);
+        node.stop.is_some()
+    };
+    let new = || Node::start(3, Vec::new());
+    assert!(stops(new(), 2, "test", 5));
+    assert!(!stops(new(), 2, "test", 3), "its own cluster has begun without it");
+    assert!(!stops(new(), 2, "test", 0), "a founder has been replaced");
+    assert!(!stops(new(), 4, "test", 5), "a stranger");
+    assert!(!stops(new(), 2, "other", 5), "another cluster's name");
+    assert!(!stops(Node::start(0, Vec::new()), 2, "test", 5), "it joins");
+
+    let entries = [Entry::plain(Term(1), put(1, "key", "value"))].into_iter().collect();
+    let written = Write::Entries { term: Some(Term(1)), after: LogIndex::ZERO, entries };
+    assert!(!stops(Node::start(3, vec![written]), 2, "test", 5), "release 0.1.2 has used its folder");
+}
+
+#[test]
+fn a_founder_stops_only_if_the_removed_founders_are_a_majority_that_includes_it() {
+    for (members, stops) in [(&[2][..], true), (&[2, 4, 5], true), (&[2, 3], false), (&[1], false), (&[], false)] {
+        let mut node = Node::start(3, Vec::new());
+        node.replica.hear_of_members(NodeId(2), LogIndex(9), members.iter().copied().map(NodeId).collect());
+        node.run(1);
+        assert_eq!(node.stop.is_some(), stops, "{members:?}");
+    }
+}
+
+#[test]
+fn only_the_latest_members_of_a_peer_that_is_ahead_show_a_removal() {
+    let mut node = Node::start(3, Vec::new());
+    let others = NodeSet::first(3).without(NodeId(1));
+    for (commit, members, is_removed) in [
+        (0, others, false),
+        (3, NodeSet::EMPTY, false),
+        (5, others, true),
+        (4, NodeSet::first(3), true),
+        (6, NodeSet::first(3), false),
+        (5, others, false),
+    ] {
+        node.replica.hear_of_members(NodeId(2), LogIndex(commit), members);
+        assert_eq!(node.replica.obstacle(node.now).is_some(), is_removed, "{members} at {commit}");
+    }
+}

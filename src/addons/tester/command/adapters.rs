@@ -1,0 +1,100 @@
+//! What the adapters for MIT's course have told the CLI during one test, and what that means for a finding.
+
+use std::collections::BTreeSet;
+
+use super::setup::Stop;
+use crate::addons::tester::referee::{Finding, Rule};
+
+const SNAPSHOT_BLOCKS: &str = "A call of Snapshot has not returned. It comes from the goroutine that reads applyCh, \
+    so it waits forever if Raft holds its lock while it sends on applyCh. Release the lock before each send.";
+const INDEX_BEFORE_SNAPSHOT: &str = "Its output should name the cause. After a snapshot, a common one is an index \
+    that is no longer in the log: prevLogIndex in a late AppendEntries, nextIndex, or lastApplied after a restart.";
+
+/// What the CLI knows about the adapters of one test.
+#[derive(Default)]
+pub(super) struct Adapters {
+    /// The nodes whose `Make` has returned at least once.
+    pub(super) made_nodes: BTreeSet<usize>,
+    pub(super) takes_snapshots: bool,
+    pub(super) are_snapshots_optional: bool,
+    pub(super) has_called_snapshot: bool,
+    pub(super) has_saved_snapshot: bool,
+    /// The nodes whose call of `Snapshot` has not returned yet.
+    pub(super) nodes_in_snapshot: BTreeSet<usize>,
+    pub(super) shared_variable: Option<String>,
+}
+
+impl Adapters {
+    pub(super) fn has_make_returned(&self, node: usize) -> bool {
+        self.made_nodes.contains(&node)
+    }
+
+    /// Whether a node is inside a call of `Snapshot` that the course's tests make too.
+    pub(super) fn awaits_required_snapshot(&self) -> bool {
+        !self.are_snapshots_optional && !self.nodes_in_snapshot.is_empty()
+    }
+
+    /// Why snapshots are not judged if the Persister gets none.
+    pub(super) fn why_nothing_is_saved(&self) -> String {
+        if self.nodes_in_snapshot.is_empty() {
+            "Snapshot saves nothing in the Persister".to_string()
+        } else {
+            "Snapshot saves nothing in the Persister, and does not return".to_string()
+        }
+    }
+
+    /// Turns a finding into the end of the test, in view of what only the adapter knows.
+    pub(super) fn stop_for(&self, mut finding: Finding) -> Stop {
+        // Snapshots may be unfinished, but the skeleton's empty `Snapshot` neither panics nor blocks.
+        let fails_even_if_unfinished = match finding.rule {
+            Rule::KeepRunning => !self.are_snapshots_optional,
+            Rule::Progress => self.awaits_required_snapshot(),
+            _ => false,
+        };
+        if self.has_called_snapshot && !self.has_saved_snapshot && !fails_even_if_unfinished {
+            return Stop::NotApplicable(self.why_nothing_is_saved());
+        }
+        let is_stuck_or_dead = matches!(finding.rule, Rule::Progress | Rule::KeepRunning);
+        if is_stuck_or_dead && let Some(name) = &self.shared_variable {
+            return Stop::Unusable(format!(
+                "{} That may be due to the package variable `{name}`: here each peer is a process of its own, so the \
+                 peers do not share it. Remove it, and run the tests again",
+                finding.text
+            ));
+        }
+        if finding.rule == Rule::Progress && !self.nodes_in_snapshot.is_empty() {
+            finding.likely = SNAPSHOT_BLOCKS.to_string();
+        } else if finding.rule == Rule::KeepRunning && self.has_called_snapshot {
+            finding.likely = INDEX_BEFORE_SNAPSHOT.to_string();
+        }
+        Stop::Found(Box::new(finding))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn before_a_snapshot_is_saved_only_a_panic_or_a_blocked_call_is_reported() {
+        let cases = [
+            (Rule::KeepRunning, false, true),
+            (Rule::Progress, true, true),
+            (Rule::Progress, false, false),
+            (Rule::SameCommands, true, false),
+        ];
+        for (rule, is_in_snapshot, is_reported) in cases {
+            for are_snapshots_optional in [false, true] {
+                let nodes_in_snapshot = is_in_snapshot.then_some(0).into_iter().collect();
+                let adapters = Adapters {
+                    has_called_snapshot: true,
+                    are_snapshots_optional,
+                    nodes_in_snapshot,
+                    ..Adapters::default()
+                };
+                let stop = adapters.stop_for(Finding::new(rule, String::new(), ""));
+                assert_eq!(matches!(stop, Stop::Found(_)), is_reported && !are_snapshots_optional, "{rule:?}");
+            }
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Runs one test once, with new processes in a new temporary folder.
+
+use std::collections::BTreeSet;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use super::calm::{self, Lessons};
+use super::case::{Case, Steps};
+use super::network::{MAX_MEGABYTES, Network};
+use super::random;
+use super::result::{Observations, TestResult, Verdict};
+use super::setup::{Patience, Setup, Stop};
+use super::steps::INIT_TIMEOUT;
+use crate::addons::tester::referee::{Happening, HistoryVerdict, Kind, Rule, judge_history};
+
+/// How many lines of a node's output the report shows.
+const OUTPUT_LINES: usize = 15;
+
+/// `first_number` is the number in the name of the first node.
+pub(super) fn attempt(case: Case, setup: &Setup, first_number: usize, patience: Patience) -> TestResult {
+    let folder = match tempfile::Builder::new().prefix("raft-playground-test-").tempdir() {
+        Ok(folder) => folder,
+        Err(error) => {
+            let why = format!("cannot create a temporary directory ({error}): set TMPDIR to a writable directory");
+            return TestResult::without_run(case, Verdict::Unusable(why), setup);
+        }
+    };
+    let mut network = Network::new(setup, setup.new_record(case, first_number), folder, patience);
+    let start = Instant::now();
+    let mut lessons = Lessons::default();
+    let end = play(case, &mut network, &mut lessons);
+    let end = check_whole_run(&mut network, end);
+    let verdict = conclude(&mut network, end);
+    let doubt = setup
+        .usual_flags
+        .doubt_about_finding(&network.record, &network.referee)
+        .or_else(|| network.doubt_about_progress());
+
+    let unknown_statuses = unknown_statuses(&network);
+    // An InstallSnapshot may look like an AppendEntries.
+    let has_unreadable_entries = network.referee.recognition.are_logs_unknown && !network.referee.has_snapshots();
+
+    let Network { referee, record, oddities, nodes, folder, .. } = network;
+    let observed = Observations {
+        judged: referee.judged,
+        kinds: referee.recognition.requests,
+        unknown_types: referee.recognition.unknown.into_keys().collect(),
+        has_unreadable_entries,
+        unknown_statuses,
+        oddities,
+        lessons,
+        has_persisted: record.nodes.iter().any(|name| folder.path().join(name).join("persister").exists()),
+        output: nodes.iter().map(|node| node.output.last(OUTPUT_LINES)).max_by_key(Vec::len).unwrap_or_default(),
+    };
+    // The processes must end before their folder is removed.
+    drop(nodes);
+    let result = TestResult { case, verdict, attempts: 1, time: start.elapsed(), record, observed, chance: None };
+    match doubt {
+        Some(doubt) => result.into_question(doubt),
+        None => result,
+    }
+}
+
+fn unknown_statuses(network: &Network<'_>) -> BTreeSet<String> {
+    let mut values = BTreeSet::new();
+    for event in &network.record.events {
+        let Happening::Send { id, body, .. } = &event.what else { continue };
+        let meaning = network.referee.meaning(*id);
+        let is_checked = matches!(meaning.kind, Kind::Vote | Kind::Append);
+        if is_checked && meaning.reply_to.is_some_and(|reply| !reply.is_understood) {
+            values.extend(network.record.dialect.unknown_status_values(body));
+        }
+    }
+    values
+}
+
+/// Starts the nodes and runs the steps of a test. The calm test also fills in `lessons`.
+fn play(case: Case, network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(), Stop> {
+    network.setup.check_cancelled()?;
+    let started = network.start_all(&network.all());
+    // In later tests, the program has already shown that it can start, so a timeout there is only a missed situation.
+    if case.is_calm() && matches!(started, Err(Stop::Missed(_))) {
+        return Err(Stop::Unusable(format!(
+            "a node did not respond to `init` within {} s: print an `init_ok` message to stdout, and flush stdout \
+             after each line",
+            INIT_TIMEOUT.as_secs()
+        )));
+    }
+    started?;
+    match case.steps {
+        Steps::Calm => calm::calm(network, lessons),
+        Steps::Directed(steps) => steps(network),
+        Steps::Random(time) => random::random(network, time),
+    }
+}
+
+/// Applies the rules that concern a run as a whole, and returns the possibly revised `end` of the test.
+///
+/// The clients' history is checked even if the test stopped early, unless it was cancelled or already has a finding. A
+/// lack of progress is the exception: a busy machine can fake that, so a wrong answer takes precedence.
+fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(), Stop> {
+    let mut count_checks = |rule, count| *network.referee.judged.entry(rule).or_default() += count;
+    if end.is_ok() {
+        count_checks(Rule::Progress, 1);
+        count_checks(Rule::KeepRunning, 1);
+    }
+    let is_final = match &end {
+        Err(Stop::Found(finding)) => finding.rule != Rule::Progress,
+        Err(Stop::Cancelled) => true,
+        _ => false,
+    };
+    if is_final || network.setup.ignored.contains(&Rule::Linearizable) {
+        return end;
+    }
+    match judge_history(&network.record.nodes, &network.record.events) {
+        HistoryVerdict::Linearizable { answers } => {
+            count_checks(Rule::Linearizable, answers);
+            end
+        }
+        HistoryVerdict::Violation(finding) => Err(Stop::Found(Box::new(network.referee.explain_wrong_state(*finding)))),
+        HistoryVerdict::Undecided => {
+            // A test that stopped early keeps its own reason. One that reached its end must not count as passed.
+            end?;
+            Err(Stop::Missed("a history that is simple enough to check".to_string()))
+        }
+    }
+}
+
+/// Turns the end of a test into its verdict. A finding is added to the record, with the accused node's last output.
+fn conclude(network: &mut Network<'_>, end: Result<(), Stop>) -> Verdict {
+    match end {
+        Ok(()) => Verdict::Passed,
+        // The referee never reports an ignored rule, but an exit or a lack of progress stops a test regardless.
+        Err(Stop::Found(finding)) if network.setup.ignored.contains(&finding.rule) => {
+            Verdict::Missed(format!("a run that keeps the rule {}", finding.rule.name()))
+        }
+        Err(Stop::Found(mut finding)) => {
+            // What the node prints about this moment may still be in the pipe.
+            thread::sleep(Duration::from_millis(20));
+            let node = finding.node.as_ref().and_then(|name| network.referee.node(name));
+            finding.output = node.map(|node| network.nodes[node].output.last(OUTPUT_LINES)).unwrap_or_default();
+            network.record.findings.push(*finding);
+            Verdict::Failed
+        }
+        Err(Stop::Missed(what)) => Verdict::Missed(what),
+        Err(Stop::Full) => Verdict::Missed(format!("its end within {MAX_MEGABYTES} MB of messages")),
+        Err(Stop::Unusable(why)) => Verdict::Unusable(why),
+        Err(Stop::NotApplicable(why)) => Verdict::NotJudged(why),
+        Err(Stop::Cancelled) => Verdict::NotRun,
+    }
+}

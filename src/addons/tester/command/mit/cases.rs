@@ -1,0 +1,238 @@
+//! The tests that need the adapter, because they watch `applyCh` or call `Snapshot`.
+
+use std::time::Instant;
+
+use crate::addons::tester::command::case::{Case, Need};
+use crate::addons::tester::command::network::{ClientOp, Network};
+use crate::addons::tester::command::packet::{Delivery, Packet};
+use crate::addons::tester::command::setup::Stop;
+use crate::addons::tester::command::steps::FILLER_KEY;
+use crate::addons::tester::referee::{Finding, Kind, NO_TERM, Rule};
+
+pub(in crate::addons::tester::command) const CASES: &[Case] = &[
+    Case::directed("stale-commit", stale_commit, "a follower with old entries hears of a later commit")
+        .needing(&[Need::Adapter]),
+    Case::directed("snapshot-install", snapshot_install, "a follower is behind the leader's snapshot")
+        .needing(&[Need::Adapter]),
+    Case::directed("snapshot-late", snapshot_late, "a snapshot arrives again after newer entries")
+        .needing(&[Need::Adapter]),
+    Case::directed("snapshot-restart", snapshot_restart, "nodes restart from their snapshots")
+        .needing(&[Need::Adapter, Need::Crashes]),
+];
+
+/// The indexes at which the adapter calls `Snapshot`.
+const FIRST_SNAPSHOT: i64 = 9;
+const SECOND_SNAPSHOT: i64 = 19;
+const THIRD_SNAPSHOT: i64 = 29;
+
+/// A follower with leftover entries learns that their indexes are committed, from messages that don't replace them. It
+/// must not apply them (Figure 2, step 5 of AppendEntries).
+fn stale_commit(network: &mut Network<'_>) -> Result<(), Stop> {
+    let old = network.settle()?;
+    let followers = network.others(old.node);
+    let last_shared = network.last_index(old.term);
+    network.cut_off(&[old.node])?;
+    network.give_uncommittable_writes(old, 3)?;
+    network.commit(&followers)?;
+    network.commit(&followers)?;
+
+    network.set_filter(move |packet| {
+        let replaces_entries = packet.meaning.has_entries() && packet.meaning.end_index > last_shared;
+        let is_repair = packet.to == old.node && packet.is_request(Kind::Append) && replaces_entries;
+        let is_own_campaign = packet.from == old.node && packet.is_campaign();
+        if is_repair || is_own_campaign { Delivery::Lose } else { Delivery::Pass }
+    });
+    network.heal()?;
+    // Nothing need arrive: a leader that always sends all missing entries can't bring this situation about.
+    network.pause(network.timeout * 3)?;
+    network.pass_all();
+    network.await_success(&network.all(), ClientOp::Read)
+}
+
+/// A follower campaigns among nodes whose logs end at their snapshots, catches up through a snapshot, and is then
+/// needed for a majority. Meanwhile the old leader collects entries that conflict with the next snapshot.
+fn snapshot_install(network: &mut Network<'_>) -> Result<(), Stop> {
+    /// From just after the second snapshot, these reach beyond the third.
+    const STALE_ENTRIES: usize = 12;
+    let all = network.all();
+    let behind = leave_follower_behind_snapshot(network, SECOND_SNAPSHOT)?;
+    let_campaign_alone(network, behind)?;
+    apply_new_write(network, &all)?;
+
+    let leader = network.commit(&all)?;
+    let absent = if leader.node == behind { network.others(behind)[0] } else { leader.node };
+    network.cut_off(&[absent])?;
+    if absent == leader.node {
+        network.give_uncommittable_writes(leader, STALE_ENTRIES)?;
+    }
+    let majority = network.others(absent);
+    apply_up_to(network, &majority, THIRD_SNAPSHOT)?;
+
+    // The returning node is needed for a majority too. Otherwise a later snapshot could cover up its conflict.
+    let successor = network.commit(&majority)?;
+    let follower = if successor.node == majority[0] { majority[1] } else { majority[0] };
+    network.cut_off(&[follower])?;
+    apply_new_write(network, &network.others(follower))?;
+    network.await_success(&network.others(follower), ClientOp::Read)
+}
+
+/// Ends the partition, but lets a node ask for votes before it hears from anyone else. A voter that has forgotten the
+/// term of its snapshot elects it.
+fn let_campaign_alone(network: &mut Network<'_>, candidate: usize) -> Result<(), Stop> {
+    network.set_filter(move |packet| {
+        let caller = if packet.meaning.is_reply() { packet.to } else { packet.from };
+        if caller == candidate { Delivery::Pass } else { Delivery::Lose }
+    });
+    network.heal()?;
+    let first_packet = network.packets.len();
+    // With pre-votes, no such reply need come.
+    network.run_while(network.timeout * 3, |network| {
+        !network.packets[first_packet..].iter().any(|packet| packet.to == candidate && packet.is_reply(Kind::Vote))
+    })?;
+    network.pass_all();
+    Ok(())
+}
+
+/// A follower gets an InstallSnapshot again: after it has applied later entries, and after it has taken a later
+/// snapshot of its own.
+fn snapshot_late(network: &mut Network<'_>) -> Result<(), Stop> {
+    let all = network.all();
+    leave_follower_behind_snapshot(network, SECOND_SNAPSHOT + 1)?;
+    network.heal()?;
+    apply_new_write(network, &all)?;
+    let late = network.delivered_snapshots.clone();
+    if late.is_empty() {
+        return Err(Stop::NotApplicable("the leader sends entries instead of its snapshot".to_string()));
+    }
+    // A follower rejects a snapshot of an earlier term without looking at it.
+    let latest = network.packets.iter().rfind(|packet| packet.is_request(Kind::Snapshot));
+    let is_outdated =
+        |sent: &Packet| sent.meaning.term != NO_TERM && sent.meaning.term < network.referee.term_of(sent.to);
+    if latest.is_some_and(is_outdated) {
+        return Err(Stop::Missed("a leader to stay in office after it has sent its snapshot".to_string()));
+    }
+    let repeat_snapshots = |network: &mut Network<'_>| {
+        network.deliver_again(&late)?;
+        network.pause(network.timeout / 2)?;
+        apply_new_write(network, &all)
+    };
+    repeat_snapshots(network)?;
+    apply_up_to(network, &all, THIRD_SNAPSHOT + 1)?;
+    repeat_snapshots(network)?;
+    network.await_success(&all, ClientOp::Read)
+}
+
+/// All nodes restart: two from snapshots that they have taken, and one from a snapshot that it has installed.
+fn snapshot_restart(network: &mut Network<'_>) -> Result<(), Stop> {
+    let all = network.all();
+    leave_follower_behind_snapshot(network, SECOND_SNAPSHOT + 1)?;
+    network.heal()?;
+    apply_new_write(network, &all)?;
+    // The second time, the nodes start from what they have saved after a restart.
+    for _ in 0..2 {
+        for node in &all {
+            network.crash(*node)?;
+        }
+        network.start_all(&all)?;
+        apply_new_write(network, &all)?;
+    }
+    network.await_success(&all, ClientOp::Read)
+}
+
+/// Cuts a follower off, and has the other nodes apply the index `goal`, so that they take a snapshot of entries that
+/// it lacks. Returns that follower.
+fn leave_follower_behind_snapshot(network: &mut Network<'_>, goal: i64) -> Result<usize, Stop> {
+    let all = network.all();
+    network.start_taking_snapshots();
+    apply_up_to(network, &all, FIRST_SNAPSHOT)?;
+    // A solution may hand the snapshot to another goroutine, which saves it later.
+    network.run_while(network.timeout * 4, |network| !network.adapter.has_saved_snapshot)?;
+    if network.adapter.awaits_required_snapshot() {
+        // If the call is stuck, so is its node, and this shows it.
+        apply_new_write(network, &all)?;
+    }
+    if !network.adapter.has_saved_snapshot {
+        return Err(Stop::NotApplicable(network.adapter.why_nothing_is_saved()));
+    }
+    // The follower needs an entry after its snapshot. Otherwise a solution that forgets the term of a snapshot would
+    // forget it on both sides of a comparison of logs.
+    apply_new_write(network, &all)?;
+    let leader = network.commit(&all)?;
+    let behind = network.others(leader.node)[0];
+    network.cut_off(&[behind])?;
+    apply_up_to(network, &network.others(behind), goal)?;
+    Ok(behind)
+}
+
+fn highest_applied(network: &Network<'_>, among: &[usize]) -> i64 {
+    among.iter().map(|node| network.referee.last_applied(*node)).max().unwrap_or(0)
+}
+
+/// Commits a write among these nodes, which must be a connected majority, and waits until all have applied it.
+fn apply_new_write(network: &mut Network<'_>, among: &[usize]) -> Result<(), Stop> {
+    network.await_success(among, ClientOp::Write)?;
+    await_applied(network, among, highest_applied(network, among))
+}
+
+/// Commits writes among these nodes until all of them have applied the index `goal`.
+fn apply_up_to(network: &mut Network<'_>, among: &[usize], goal: i64) -> Result<(), Stop> {
+    /// Each write can take a heartbeat interval, so several are sent at once.
+    const MAX_EXTRA_WRITES: i64 = 4;
+    network.await_success(among, ClientOp::Write)?;
+    while highest_applied(network, among) < goal {
+        let mut extra_writes = Vec::new();
+        if let Some(leader) = network.leader_among(among) {
+            let missing = goal - highest_applied(network, among);
+            for _ in 0..(missing - 1).min(MAX_EXTRA_WRITES) {
+                extra_writes.push(network.ask(leader.node, ClientOp::Write, FILLER_KEY)?);
+            }
+        }
+        network.await_success(among, ClientOp::Write)?;
+        // They may have been overtaken. If the next round did not count them, the log would grow beyond the goal.
+        network.await_answers(&extra_writes)?;
+    }
+    await_applied(network, among, goal)
+}
+
+/// Waits until these nodes have applied an index that one of them has applied already. Like the course's tests, it
+/// sends another write now and then, because some leaders tell their followers of a commit only with a new entry.
+fn await_applied(network: &mut Network<'_>, among: &[usize], index: i64) -> Result<(), Stop> {
+    let limit = network.patience.limit(network.timeout);
+    let start = Instant::now();
+    let first_packet = network.packets.len();
+    let find_lagging =
+        |network: &Network<'_>| among.iter().copied().find(|node| network.referee.last_applied(*node) < index);
+    loop {
+        network.run_while(network.timeout * 3, |network| find_lagging(network).is_some())?;
+        let Some(lagging) = find_lagging(network) else { return Ok(()) };
+        if start.elapsed() > limit {
+            let text = format!(
+                "{} could reach a majority for {} s, but has not applied index {index}, which is committed. It has \
+                 come as far as index {}.",
+                network.name(lagging),
+                start.elapsed().as_secs(),
+                network.referee.last_applied(lagging)
+            );
+            return Err(network.accuse(lagging, lagging_finding(network, lagging, first_packet, text)));
+        }
+        network.await_success(among, ClientOp::Write)?;
+    }
+}
+
+/// The finding for a node that has not caught up while the packets from index `first_packet` on were sent.
+fn lagging_finding(network: &Network<'_>, node: usize, first_packet: usize, text: String) -> Finding {
+    const CITED_MESSAGES: usize = 6;
+    let meanwhile = || network.packets[first_packet..].iter().filter(|packet| packet.involves(node));
+    let has_got_snapshot = meanwhile().any(|packet| packet.to == node && packet.is_request(Kind::Snapshot));
+    let likely = if has_got_snapshot {
+        "The follower has been sent a snapshot. It doesn't pass that to applyCh, or rejects the entries that follow \
+         it, or the leader doesn't advance nextIndex afterwards."
+    } else if network.referee.has_snapshots() {
+        "The leader doesn't send its snapshot when nextIndex is at or before the snapshot's last index, or the node \
+         has stopped applying entries."
+    } else {
+        "The follower doesn't advance commitIndex, or doesn't send committed entries on applyCh."
+    };
+    let last_few = meanwhile().rev().take(CITED_MESSAGES).map(|packet| packet.id);
+    Finding::new(Rule::Progress, text, likely).proved_by(last_few)
+}

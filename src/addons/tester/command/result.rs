@@ -1,0 +1,110 @@
+//! How one test ended.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use super::calm::Lessons;
+use super::case::Case;
+use super::network::Oddities;
+use super::setup::Setup;
+use crate::addons::tester::referee::{Finding, Kind, Record, Rule};
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Passed,
+    Failed,
+    /// It has a finding that is not certain. The text says why not, and what to do about it.
+    Question(String),
+    /// It missed its situation; the text says what it waited for.
+    Missed(String),
+    /// The program cannot be tested; the text says why.
+    Unusable(String),
+    /// It doesn't apply to this program; the text says why. By itself, that leaves the exit status unchanged.
+    NotJudged(String),
+    /// It was canceled before its end, or never started.
+    NotRun,
+}
+
+/// The result of a test, which is that of its last attempt.
+pub(super) struct TestResult {
+    pub(super) case: Case,
+    pub(super) verdict: Verdict,
+    pub(super) attempts: u32,
+    pub(super) time: Duration,
+    /// Its events are dropped if it will not be saved.
+    pub(super) record: Record,
+    pub(super) observed: Observations,
+    /// If its finding came up by chance: a sentence that says so, and how much a pass of the next run would prove.
+    pub(super) chance: Option<String>,
+}
+
+/// What the referee and the network saw besides findings.
+#[derive(Default)]
+pub(super) struct Observations {
+    pub(super) judged: BTreeMap<Rule, u64>,
+    /// The kinds of requests that the program has sent.
+    pub(super) kinds: BTreeSet<Kind>,
+    pub(super) unknown_types: BTreeSet<String>,
+    pub(super) has_unreadable_entries: bool,
+    /// The values of a status whose meaning is not known, such as `Status=3`.
+    pub(super) unknown_statuses: BTreeSet<String>,
+    pub(super) oddities: Oddities,
+    /// Only the calm test fills this in.
+    pub(super) lessons: Lessons,
+    /// Whether the adapter for Go has stored a node's state.
+    pub(super) has_persisted: bool,
+    /// The last lines of the node that printed the most.
+    pub(super) output: Vec<String>,
+}
+
+impl TestResult {
+    /// The result of a test that has not started any node.
+    pub(super) fn without_run(case: Case, verdict: Verdict, setup: &Setup) -> TestResult {
+        TestResult {
+            case,
+            verdict,
+            attempts: 0,
+            time: Duration::ZERO,
+            record: setup.new_record(case, setup.names.first()),
+            observed: Observations::default(),
+            chance: None,
+        }
+    }
+
+    pub(super) fn finding(&self) -> Option<&Finding> {
+        self.record.findings.first()
+    }
+
+    pub(super) fn breaks(&self, rule: Rule) -> bool {
+        self.finding().is_some_and(|finding| finding.rule == rule)
+    }
+
+    /// Whether this result of the calm test makes it pointless to run any other, even with `--keep-going`.
+    pub(super) fn stops_every_test(&self) -> bool {
+        let is_alive = !self.breaks(Rule::Progress) && !self.breaks(Rule::KeepRunning);
+        let can_go_on = is_alive && matches!(self.verdict, Verdict::Passed | Verdict::Failed);
+        self.case.is_calm() && !can_go_on
+    }
+
+    pub(super) fn is_missed(&self) -> bool {
+        matches!(self.verdict, Verdict::Missed(_))
+    }
+
+    /// Turns a failure into a question. `doubt` says why the finding is not certain, and what to do about it.
+    pub(super) fn into_question(mut self, doubt: String) -> TestResult {
+        for finding in &mut self.record.findings {
+            finding.certain = false;
+        }
+        TestResult { verdict: Verdict::Question(doubt), ..self }
+    }
+
+    pub(super) fn breaks_same_rule_as(&self, other: &TestResult) -> bool {
+        other.finding().is_some_and(|finding| self.breaks(finding.rule))
+    }
+
+    /// Whether both results have a finding, and these seem to come from the same mistake.
+    pub(super) fn has_same_finding_as(&self, other: &TestResult) -> bool {
+        let (Some(one), Some(other)) = (self.finding(), other.finding()) else { return false };
+        one.rule == other.rule && one.likely == other.likely && one.certain == other.certain
+    }
+}

@@ -1,0 +1,157 @@
+//! Answers questions about a run: replays its last steps, records them, and explains.
+
+use super::Playground;
+use super::why::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, Question, Record, Subject};
+use crate::playground::settings::Settings;
+use crate::playground::timeline::RunState;
+use crate::playground::view::OptionCard;
+use crate::sim::Refused;
+use crate::types::NodeId;
+
+/// How many steps before the moment of the question are recorded. Their replay takes a few tenths of a second.
+const RECORDED_STEPS: u64 = 20_000;
+
+/// Answers any number of questions about one moment, with one replay.
+#[doc(hidden)]
+pub struct Explanations<'a> {
+    cluster: &'a Playground,
+    record: Record,
+    breaches: Vec<Breach>,
+}
+
+impl Explanations<'_> {
+    /// See [`Playground::explain`].
+    ///
+    /// # Errors
+    ///
+    /// The same.
+    pub fn explain(&self, question: &str) -> Result<Explained, Refused> {
+        self.answer(question.parse()?)
+    }
+
+    /// Like [`Explanations::explain`], but without experiments.
+    ///
+    /// # Errors
+    ///
+    /// The same.
+    pub fn facts(&self, question: &str) -> Result<Explained, Refused> {
+        self.answer_with(question.parse()?, None)
+    }
+
+    /// See [`why::bare_facts`].
+    pub(crate) fn bare_facts(&self, asked: Asked) -> Result<Vec<Claim>, Refused> {
+        let run = self.cluster.present().explain_source();
+        Ok(why::bare_facts((run, &self.record), &self.breaches, asked)?)
+    }
+
+    pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
+        let Playground { settings, timeline } = self.cluster;
+        let after_steps = |steps| {
+            let past = timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
+            Some(past.present().experiment_cluster())
+        };
+        let subject = Subject {
+            present: &*timeline.present().experiment_cluster(),
+            after_steps: &after_steps,
+            script: timeline.script(),
+            role_steps: timeline.role_steps(),
+            seed: settings.seed,
+            normal_options: &normal_options(settings)?,
+        };
+        self.answer_with(asked, Some(&subject))
+    }
+
+    fn answer_with(&self, asked: Asked, subject: Option<&Subject<'_>>) -> Result<Explained, Refused> {
+        let run = self.cluster.present().explain_source();
+        Ok(why::explain((run, &self.record), Some(&self.breaches), subject, asked)?)
+    }
+
+    /// Why a node, which must exist, would win an election now, or not.
+    pub(crate) fn candidacy(&self, node: NodeId) -> Result<Vec<Claim>, Refused> {
+        let run = self.cluster.present().explain_source();
+        Ok(why::candidacy(run, &self.record, &run.view(None), node).1)
+    }
+
+    /// See [`why::granted_vote`]. Both nodes must exist.
+    pub(crate) fn granted_vote(&self, voter: NodeId, candidate: NodeId) -> Option<Claim> {
+        let view_after = |steps| {
+            let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
+            Some(past.present().explain_source().view(None))
+        };
+        why::granted_vote(&self.record, voter, candidate, &view_after)
+    }
+}
+
+/// The options of a cluster in which nobody has set any. Only a protocol with presets declares its defaults.
+fn normal_options(Settings { protocol, sizes, .. }: &Settings) -> Result<Vec<OptionCard>, Refused> {
+    Ok(super::open(&Settings { protocol: protocol.clone(), sizes: sizes.clone(), ..Settings::default() })?.options())
+}
+
+impl Playground {
+    /// Answers a question about this moment, such as `leader`, `changes` or `entry n2 5`; see [`explain`]. The answer
+    /// considers the last 20,000 steps, and its experiments take up to 500,000 more.
+    ///
+    /// # Errors
+    ///
+    /// If the text is not a question, or names a node, client, request or message that does not exist.
+    pub fn explain(&self, question: &str) -> Result<Explained, Refused> {
+        let asked = question.parse()?;
+        self.explanations()?.answer(asked)
+    }
+
+    /// The answer of [`Playground::explain`] without its claims.
+    ///
+    /// # Errors
+    ///
+    /// If the question names a node, client, request or message that does not exist.
+    pub fn why(&self, question: &Question) -> Result<Answer, Refused> {
+        Ok(self.explanations()?.answer(Asked::About(*question))?.answer)
+    }
+
+    /// Prepares for several questions about this moment.
+    ///
+    /// # Errors
+    ///
+    /// If the simulation refuses to repeat one of its own steps.
+    #[doc(hidden)]
+    pub fn explanations(&self) -> Result<Explanations<'_>, Refused> {
+        let end = self.steps();
+        let mut past = self.timeline.branch_copy_at(self.current_branch(), end.saturating_sub(RECORDED_STEPS))?;
+        let mut record = past.present().start_record();
+        while past.present().steps() < end {
+            let step = past.next_known_step().map(|next| next.step).unwrap_or_default();
+            if !past.step()? {
+                break;
+            }
+            past.present().add_to_record(&mut record, step);
+        }
+        let mut breaches = Breach::all(self.settings.bug.as_deref(), &self.options(), self.script());
+        if !super::impossible_states(&self.settings).is_empty() {
+            breaches.push(Breach::ImpossibleStart);
+        }
+        Ok(Explanations { cluster: self, record, breaches })
+    }
+
+    /// The messages of a request in these steps of the run, which count from 1; see [`super::request_trace`].
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    pub(crate) fn trace_request(
+        &self,
+        origin: (crate::types::ClientId, u64),
+        steps: std::ops::RangeInclusive<u64>,
+    ) -> Result<super::request_trace::RequestTrace, Refused> {
+        let mut past = self.timeline.branch_copy_at(self.current_branch(), steps.start().saturating_sub(1))?;
+        past.record(|run| run.mute_events(true));
+        let mut trace = super::request_trace::RequestTrace::new(origin);
+        while past.present().steps() < *steps.end() && past.step()? {
+            past.present().add_to_trace(&mut trace);
+        }
+        Ok(trace)
+    }
+
+    /// Says for each node whether it would win an election at this moment, and why.
+    #[doc(hidden)]
+    pub fn candidacies(&self) -> Vec<Candidacy> {
+        let run = self.present();
+        why::candidacies(run.explain_source(), &run.start_record())
+    }
+}

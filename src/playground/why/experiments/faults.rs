@@ -1,0 +1,187 @@
+//! The faults and unusual settings of a run, each with the change that undoes it.
+
+use super::cluster::ExperimentCluster;
+use super::conditions::{BUG, Condition, conditions, is_partly_undone, rules};
+use super::goal::Goal;
+use super::plan::{Change, PlannedStep};
+use crate::playground::timeline::RecordedStep;
+use crate::playground::view::OptionCard;
+use crate::playground::why::request_log::Stamp;
+use crate::protocol::view::Kind;
+use crate::protocol::{AdminCommand, NO_BUG};
+use crate::rng::Ratio;
+use crate::sim::{DiskOp, LinkRules, Links, Rule, Step};
+use crate::types::{Span, Time};
+
+/// Something that a run can do without.
+#[derive(Clone)]
+pub(super) struct Fault {
+    /// The step that brought it about, or one that would.
+    pub step: Step,
+    /// When the run got that step; `None` for a setting.
+    pub when: Option<Stamp>,
+    /// The kind of the message that the step concerns.
+    pub message: Option<&'static str>,
+    /// Whether only a part of it is still in force, such as one link of a partition.
+    pub is_partial: bool,
+    pub class: Class,
+    pub undo: Change,
+}
+
+impl Fault {
+    /// Whether it is in force where the copies start. Then they repair it, instead of leaving out its step.
+    pub(super) fn is_repaired(&self) -> bool {
+        !self.undo.steps.is_empty()
+    }
+
+    pub(super) fn is_same(&self, other: &Fault) -> bool {
+        self.step == other.step && self.when == other.when
+    }
+}
+
+/// The change that undoes all these faults.
+pub(super) fn undoing(faults: &[&Fault]) -> Change {
+    let mut changes = faults.iter().map(|fault| &fault.undo);
+    let first = changes.next().cloned().unwrap_or_default();
+    changes.fold(first, Change::and)
+}
+
+/// A kind of fault. It decides the order in which faults are tried and told.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Class {
+    /// The guarantees assume that it does not happen.
+    Breach,
+    /// A node, a link, a disk or a clock does not work as it should.
+    Failure,
+    /// Someone has dropped, copied or delayed one message.
+    Message,
+    /// A command of an operator, or a forced timeout.
+    Operator,
+    /// An option that only one node has.
+    NodeOption,
+    /// An option that is a duration.
+    Timing,
+    /// A choice of how the protocol does something, such as reads, or a feature that is turned off.
+    Mode,
+    /// A limit or a size.
+    Size,
+    /// A feature that is turned on, or a timeout that is forced while no node leads or before any time has passed.
+    /// Presets and stories are full of these, and they are seldom what has gone wrong, so one counts only if nothing
+    /// else does.
+    Background,
+}
+
+impl Class {
+    /// Lower for a class that explains a missed goal better.
+    pub(super) fn rank(self, goal: Goal) -> usize {
+        use Class::{Background, Breach, Failure, Message, Mode, NodeOption, Operator, Size, Timing};
+        // A failure may stop a cluster, but is no excuse for a wrong result: it only exposes what is set up unsafely.
+        let order = match goal.is_about_correctness() {
+            true => [Breach, NodeOption, Mode, Failure, Message, Timing, Operator, Size, Background],
+            false => [Breach, Failure, Message, Operator, NodeOption, Timing, Mode, Size, Background],
+        };
+        order.iter().take_while(|class| **class != self).count()
+    }
+}
+
+/// What counts as normal in a run.
+pub(super) struct Normal<'a> {
+    /// The options of the protocol, each with the value that it has unless someone sets it.
+    pub options: &'a [OptionCard],
+    pub drift_bound: Option<Ratio>,
+}
+
+impl Normal<'_> {
+    pub(super) fn option(&self, name: &str) -> Option<&OptionCard> {
+        self.options.iter().find(|option| option.name == name)
+    }
+
+    /// The faults that are in force in a cluster, which has had the steps of `script`. All that one step has brought
+    /// about is one fault, such as the cut links of `isolate n3`.
+    pub(super) fn in_force(&self, cluster: &dyn ExperimentCluster, script: &[RecordedStep]) -> Vec<Fault> {
+        let mut faults: Vec<Fault> = Vec::new();
+        for Condition { state, repair, origin } in conditions(cluster, script, self.options) {
+            let Some(class) = self.class_of(&state) else { continue };
+            let when = origin.map(|origin| Stamp { at: origin.when.at, steps: origin.before + 1 });
+            if let Some(same) = faults.iter_mut().find(|fault| when.is_some() && fault.when == when) {
+                same.undo.steps.push((Span::ZERO, repair));
+                continue;
+            }
+            let step = origin.map_or(state, |origin| origin.step.clone());
+            let is_partial = is_partly_undone(&step, cluster);
+            faults.push(Fault { step, when, message: None, is_partial, class, undo: Change::taking(None, &[repair]) });
+        }
+        shorten_healing(&mut faults);
+        faults
+    }
+
+    /// The faults among the steps of a plan.
+    pub(super) fn planned(&self, plan: &[PlannedStep]) -> Vec<Fault> {
+        let fault = |planned: &PlannedStep| {
+            let is_timeout = matches!(planned.step, Step::Timeout(..));
+            let is_staged_timeout = is_timeout && (planned.when.at == Time::START || planned.leader.is_none());
+            // Many scripts begin with a timeout, only to choose their first leader.
+            let is_opening_timeout = is_timeout && planned.before == 0;
+            if is_opening_timeout || planned.is_drop_on_cut_link() {
+                return None;
+            }
+            Some(Fault {
+                class: if is_staged_timeout { Class::Background } else { self.class_of(&planned.step)? },
+                step: planned.step.clone(),
+                when: Some(Stamp { at: planned.when.at, steps: planned.before + 1 }),
+                message: planned.message.map(|message| message.kind),
+                is_partial: false,
+                undo: Change::omitting(planned.before),
+            })
+        };
+        plan.iter().filter_map(fault).collect()
+    }
+
+    /// `None` if the step is no fault: an ordinary request, a repair, or a return to normal.
+    fn class_of(&self, step: &Step) -> Option<Class> {
+        let usual = LinkRules::default();
+        Some(match step {
+            Step::Set(name, value) if &**name == BUG && &**value != NO_BUG => Class::Breach,
+            Step::Set(name, value) => self.class_of_option(name, value)?,
+            Step::SetOn(_, name, value, _) => match self.class_of_option(name, value)? {
+                Class::Breach => Class::Breach,
+                _ => Class::NodeOption,
+            },
+            Step::ChangeDisk(_, DiskOp::Wipe | DiskOp::Restore, _)
+            | Step::AdminCommand(_, AdminCommand::ForceNewCluster(_)) => Class::Breach,
+            Step::Drift(_, drift) if self.drift_bound.is_some_and(|bound| drift.exceeds(bound)) => Class::Breach,
+            Step::Drift(_, drift) if drift.is_off() => Class::Failure,
+            Step::Rule(_, Rule::Latency(latency)) if latency.max <= usual.latency.max => return None,
+            Step::Rule(_, rule) if !rules(usual).contains(rule) => Class::Failure,
+            Step::Disk(_, time) if time.max > Span::ZERO => Class::Failure,
+            Step::Crash(_) | Step::Tear(_) | Step::Pause(_) | Step::Cut(_) | Step::Isolate(_) | Step::Partition(_) => {
+                Class::Failure
+            }
+            Step::Request { read: Some(_), .. } => Class::Mode,
+            Step::Drop(_) | Step::Duplicate(_) | Step::Delay(..) => Class::Message,
+            Step::AdminCommand(..) | Step::Timeout(..) | Step::Align => Class::Operator,
+            _ => return None,
+        })
+    }
+
+    fn class_of_option(&self, name: &str, value: &str) -> Option<Class> {
+        Some(match self.option(name).filter(|normal| normal.value != value)? {
+            OptionCard { safety: true, .. } => Class::Breach,
+            OptionCard { kind: Kind::Span | Kind::Spread, .. } => Class::Timing,
+            OptionCard { kind: Kind::Word(_), .. } => Class::Mode,
+            OptionCard { kind: Kind::Switch, .. } if value == "false" => Class::Mode,
+            OptionCard { kind: Kind::Switch, .. } => Class::Background,
+            _ => Class::Size,
+        })
+    }
+}
+
+/// If one fault has cut all the links that are cut, a single step heals them.
+fn shorten_healing(faults: &mut [Fault]) {
+    let mut cuts = faults.iter_mut().filter(|fault| matches!(fault.undo.steps[0], (_, Step::Heal(_))));
+    if let (Some(only), None) = (cuts.next(), cuts.next())
+        && only.undo.steps.len() > 1
+    {
+        only.undo = Change::taking(None, &[Step::Heal(Links::All)]);
+    }
+}

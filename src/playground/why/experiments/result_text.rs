@@ -1,0 +1,103 @@
+//! Words how a copy has ended, as the clause for the `{why}` of a claim.
+
+use super::goal::{Demand, Goal, Leadership, RequestId, Success};
+use super::trial::Trial;
+use crate::kv::outcome_text;
+use crate::playground::why::claim::rounded;
+use crate::playground::why::request_log::LoggedRequest;
+use crate::protocol::{Sentence, reason};
+use crate::types::{NodeId, Time};
+
+/// How a copy has reached its goal. A replay gives times, and other copies the time since `now`, the moment of the
+/// question.
+pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<Sentence> {
+    Some(match (trial.success()?, trial.goal) {
+        (&Success::Leads { node, elected }, Goal::Leadership(goal)) if is_replay => {
+            tell_replayed_reign(trial, goal, node, elected)
+        }
+        (&Success::Leads { node, elected: Some(elected) }, _) => reason!(
+            "takes-lead"(node, after = rounded(elected.since(now)), held = rounded(trial.moment().at.since(elected))),
+            "{node} becomes a stable leader {}",
+            if elected == now { "at once".to_string() } else { format!("{} later", rounded(elected.since(now))) }
+        ),
+        (&Success::Leads { node, elected: None }, _) => {
+            let after = rounded(trial.moment().at.since(now));
+            reason!("keeps-lead"(node, after), "{node} still leads {after} later")
+        }
+        (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) if is_replay => {
+            reason!("catches-up-at"(node, slot, at), "{node} is keeping up at {at}")
+        }
+        (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) => {
+            reason!("catches-up-later"(node, slot, after = rounded(at.since(now))), "{node} catches up {after} later")
+        }
+        (Success::Answered(request), Goal::Request { demand, .. }) => tell_answer(request, demand, is_replay, now)?,
+        _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee is broken up to {at}"),
+    })
+}
+
+fn tell_replayed_reign(trial: &Trial, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
+    // A node can lead from the start of a run, but one that leads where a later replay starts was elected before.
+    let since = elected.or((trial.start_steps == 0).then_some(Time::START));
+    let end = trial.moment().at;
+    match (goal, since) {
+        (Leadership::Exists, _) => reason!("leads-at"(node, at = trial.deadline), "{node} leads at this point"),
+        (_, None) => reason!("leads-at"(node, at = end), "{node} still leads at {at}"),
+        (_, Some(since)) => reason!("leads-throughout"(node, since, at = end), "{node} leads from {since} to {at}"),
+    }
+}
+
+fn tell_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now: Time) -> Option<Sentence> {
+    let LoggedRequest { client, seq, .. } = *request;
+    let command = &request.request.command;
+    let (outcome, answered) = request.result()?;
+    let at = answered.at;
+    let after = rounded(at.since(now));
+    let took = rounded(request.duration()?);
+    Some(match demand {
+        Demand::Service => {
+            reason!("write-answered"(client, seq, command, after), "a new write by {client} is answered {after} later")
+        }
+        _ if !is_replay => {
+            reason!("answered-later"(client, seq, command, after), "{client} gets its answer {after} later")
+        }
+        Demand::Result => {
+            reason!("answered-at"(client, seq, command, at, succeeds = false), "{client} gets its answer at {at}")
+        }
+        Demand::Success => {
+            reason!("answered-at"(client, seq, command, at, succeeds = true), "{client}'s request succeeds at {at}")
+        }
+        Demand::Prompt(_) => {
+            reason!("answered-promptly"(client, seq, command, at, took), "{client} gets its answer in {took}")
+        }
+        Demand::Sooner(_) => {
+            reason!("answered-sooner"(client, seq, command, at, took), "{client} waits only {took}")
+        }
+        Demand::Fresh { .. } => reason!(
+            "read-fresh"(client, seq, command, at, outcome = outcome_text(outcome), exists = outcome.is_ok()),
+            "{client}'s `{command}` {}",
+            if outcome.is_ok() { format!("returns {}", outcome_text(outcome)) } else { "finds no value".to_string() }
+        ),
+    })
+}
+
+/// What a copy that ran on from the present has failed to do by its deadline.
+pub(super) fn tell_failure(trial: &Trial) -> Sentence {
+    let within = trial.deadline.since(trial.start);
+    match (trial.goal, trial.request()) {
+        (Goal::Request { demand: Demand::Service, .. }, Some(RequestId::Numbered { client, seq })) => {
+            reason!("write-unanswered"(client, seq, within), "a new write by {client} gets no result within {within}")
+        }
+        (Goal::Request { demand, .. }, Some(RequestId::Numbered { client, seq })) => {
+            let succeeds = matches!(demand, Demand::Success);
+            reason!(
+                "unanswered"(client, seq, within, succeeds),
+                "{client} gets no {} within {within}",
+                if succeeds { "successful answer" } else { "result" }
+            )
+        }
+        (Goal::CatchesUp { node, slot, .. }, _) => {
+            reason!("stays-behind"(node, slot, within), "{node} does not catch up for good within {within}")
+        }
+        _ => reason!("unsettled"(within), "no node becomes a stable leader within {within}"),
+    }
+}

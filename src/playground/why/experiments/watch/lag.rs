@@ -1,0 +1,75 @@
+//! Watches whether a node of a copy catches up, and then keeps up.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+
+use crate::playground::why::experiments::cluster::ExperimentCluster;
+use crate::playground::why::experiments::goal::{CALM, MOST_LAG, Success, Verdict};
+use crate::types::{NodeId, Time};
+
+/// The commit of a slot, or the moment at which the node knew of it.
+#[derive(Clone, Copy)]
+struct Commit {
+    slot: u64,
+    at: Time,
+}
+
+#[derive(Clone)]
+pub(crate) struct LagWatch {
+    node: NodeId,
+    /// The time in which the node has to catch up, including its end.
+    period: Range<Time>,
+    /// The highest slot that any node has committed.
+    committed: u64,
+    /// The node is behind unless it knows of this slot.
+    overdue: u64,
+    /// The later commits, which the node may still lack, oldest first.
+    recent: VecDeque<Commit>,
+    /// Since when in the period the node has kept up, and what it knew then.
+    caught_up: Option<Commit>,
+}
+
+impl LagWatch {
+    pub(super) fn new(node: NodeId, slot: u64, period: Range<Time>, start: &dyn ExperimentCluster) -> LagWatch {
+        let committed = highest_commit(start).max(slot);
+        LagWatch { node, period, committed, overdue: committed, recent: VecDeque::new(), caught_up: None }
+    }
+
+    pub(super) fn limit(&self) -> Time {
+        self.caught_up.map_or(self.period.end, |caught_up| caught_up.at + CALM)
+    }
+
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+        let now = copy.now();
+        let committed = highest_commit(copy);
+        if committed > self.committed {
+            self.committed = committed;
+            self.recent.push_back(Commit { slot: committed, at: now });
+        }
+        while let Some(oldest) = self.recent.front().filter(|oldest| oldest.at + MOST_LAG < now) {
+            self.overdue = oldest.slot;
+            self.recent.pop_front();
+        }
+
+        // A step that a replay has skipped may be the one that starts the node.
+        let known = if self.node.0 <= copy.count() { copy.machine(self.node).committed } else { 0 };
+        if known < self.overdue {
+            self.caught_up = None;
+            return (now > self.period.end).then_some(Verdict::Bad);
+        }
+        if self.caught_up.is_none() || now <= self.period.start {
+            self.caught_up = Some(Commit { slot: known, at: now.max(self.period.start) });
+        }
+        None
+    }
+
+    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Verdict {
+        // Time has passed since the last step, so a commit may have become overdue.
+        self.observe(copy);
+        self.caught_up.map_or(Verdict::Bad, |Commit { slot, at }| Verdict::Good(Success::CaughtUp { slot, at }))
+    }
+}
+
+fn highest_commit(copy: &dyn ExperimentCluster) -> u64 {
+    copy.nodes().map(|id| copy.machine(id).committed).max().unwrap_or(0)
+}

@@ -1,0 +1,105 @@
+//! Watches whether a copy has a stable leader.
+
+use crate::playground::why::experiments::cluster::{ExperimentCluster, Leader};
+use crate::playground::why::experiments::goal::{CALM, Leadership, Success, Verdict};
+use crate::protocol::AdminCommand;
+use crate::sim::Step;
+use crate::types::{NodeId, Span, Time};
+
+/// A leader must last for [`CALM`], and for so many times the longest timeout of any node. So a longer timeout, which
+/// only puts off the next disturbance, seldom passes for a cure.
+const CALM_TIMEOUTS: u64 = 5;
+
+/// A leadership transfer that an operator has asked for.
+#[derive(Clone, Copy)]
+struct Transfer {
+    target: NodeId,
+    until: Time,
+}
+
+#[derive(Clone)]
+pub(crate) struct LeaderWatch {
+    goal: Leadership,
+    deadline: Time,
+    pub(super) limit: Time,
+    started: Time,
+    leader: Option<Leader>,
+    /// When the leader last changed; `None` if not in this copy.
+    changed: Option<Time>,
+    transfer: Option<Transfer>,
+    /// Whether the old leader has made way for the target of the transfer, which has not won yet.
+    is_handing_over: bool,
+}
+
+impl LeaderWatch {
+    pub(super) fn new(goal: Leadership, deadline: Time, start: &dyn ExperimentCluster) -> LeaderWatch {
+        let leader = start.leader();
+        let started = start.now();
+        let mut watch = LeaderWatch {
+            goal,
+            deadline,
+            limit: deadline,
+            started,
+            leader,
+            changed: None,
+            transfer: None,
+            is_handing_over: false,
+        };
+        watch.limit = watch.calm_from().map_or(deadline, |from| from + CALM);
+        watch
+    }
+
+    /// The time from which the leader has to last. `None` while a leader may still come.
+    fn calm_from(&self) -> Option<Time> {
+        match self.goal {
+            Leadership::Settles if self.leader.is_none() => None,
+            Leadership::Settles => Some(self.changed.unwrap_or(self.started)),
+            Leadership::Exists | Leadership::Remains | Leadership::Steady { .. } => Some(self.deadline),
+        }
+    }
+
+    pub(super) fn note_planned(&mut self, step: &Step, now: Time) {
+        if let Leadership::Steady { transfer_time: Some(allowed), .. } = self.goal
+            && let Step::AdminCommand(_, AdminCommand::Transfer(target)) = step
+        {
+            self.transfer = Some(Transfer { target: *target, until: now + allowed });
+        }
+    }
+
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+        let leader = copy.leader();
+        if leader == self.leader {
+            return None;
+        }
+        let now = copy.now();
+        let had_leader = self.leader.is_some() || self.is_handing_over;
+        let open_transfer = self.transfer.filter(|transfer| now <= transfer.until);
+        let is_transfer = open_transfer.is_some_and(|transfer| leader.is_none_or(|new| new.node == transfer.target));
+        self.is_handing_over = is_transfer && leader.is_none();
+        self.leader = leader;
+        self.changed = Some(now);
+        self.limit = self.calm_from().map_or(self.deadline, |from| (from + CALM).max(now));
+
+        let is_missed = match self.goal {
+            Leadership::Settles | Leadership::Exists => now > self.deadline,
+            Leadership::Remains => had_leader && now > self.deadline,
+            Leadership::Steady { since, .. } => had_leader && now >= since && !is_transfer,
+        };
+        is_missed.then_some(Verdict::Bad)
+    }
+
+    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+        let (Some(Leader { node, .. }), Some(calm_from)) = (self.leader, self.calm_from()) else {
+            return Some(Verdict::Bad);
+        };
+        let is_paused = copy.machine(node).paused;
+        let longest_timeout = copy.nodes().map(|id| copy.machine(id).timeout.0).max().unwrap_or(0);
+        // A paused leader does not count, but another node may still replace it.
+        let end = if is_paused { self.deadline } else { calm_from + Span(CALM_TIMEOUTS * longest_timeout) };
+        if end > self.limit {
+            self.limit = end;
+            return None;
+        }
+        Some(if is_paused { Verdict::Bad } else { Verdict::Good(Success::Leads { node, elected: self.changed }) })
+    }
+}

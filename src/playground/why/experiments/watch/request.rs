@@ -1,0 +1,80 @@
+//! Watches what a client of a copy gets for its request.
+
+use crate::playground::why::experiments::cluster::ExperimentCluster;
+use crate::playground::why::experiments::goal::{Demand, RequestId, Success, Verdict};
+use crate::playground::why::request_log::{LoggedRequest, RequestLog, Stamp};
+use crate::types::{Span, Time};
+
+#[derive(Clone)]
+pub(crate) struct RequestWatch {
+    pub(super) request: RequestId,
+    demand: Demand,
+    pub(super) deadline: Time,
+    /// When the client got the request from the plan.
+    asked: Option<Time>,
+    log: RequestLog,
+}
+
+impl RequestWatch {
+    pub(super) fn new(request: RequestId, demand: Demand, deadline: Time, start: &dyn ExperimentCluster) -> Self {
+        RequestWatch { request, demand, deadline, asked: None, log: RequestLog::start(start.clients(), start.now()) }
+    }
+
+    /// Learns the number of a request if this step has made it.
+    pub(super) fn note_planned(&mut self, before: u64, copy: &dyn ExperimentCluster) {
+        if matches!(self.request, RequestId::Planned { before: made_by, .. } if made_by == before) {
+            self.asked = Some(copy.now());
+        }
+        let learn_number = |id: &mut RequestId| {
+            if let RequestId::Planned { client, before: made_by } = *id
+                && made_by == before
+            {
+                // A client sends the requests in its queue before any random one, and this one is the last in it.
+                let state = &copy.clients()[client.index()];
+                *id = RequestId::Numbered { client, seq: state.latest + state.queue.len() as u64 };
+            }
+        };
+        learn_number(&mut self.request);
+        if let Demand::Fresh { write } = &mut self.demand {
+            learn_number(write);
+        }
+    }
+
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+        self.log.observe(copy.clients(), Stamp { at: copy.now(), steps: copy.steps() });
+        let RequestId::Numbered { client, seq } = self.request else { return None };
+        if copy.clients()[client.index()].answered < seq {
+            return None;
+        }
+        Some(self.log.find(client, seq).map_or(Verdict::Bad, |request| self.judge(request)))
+    }
+
+    fn judge(&self, request: &LoggedRequest) -> Verdict {
+        let Some((outcome, _)) = request.result() else { return Verdict::Bad };
+        let is_good = match self.demand {
+            Demand::Result | Demand::Service => true,
+            Demand::Success => outcome.is_ok(),
+            Demand::Prompt(limit) => !request.is_late(limit) && !self.has_queued_behind_late_one(request, limit),
+            Demand::Sooner(limit) => request.duration().is_some_and(|duration| duration <= limit),
+            Demand::Fresh { write } => return self.judge_read(request, write),
+        };
+        if is_good { Verdict::Good(Success::Answered(request.clone())) } else { Verdict::Bad }
+    }
+
+    /// Then the trouble is still there, and has only hit the request before this one.
+    fn has_queued_behind_late_one(&self, request: &LoggedRequest, limit: Span) -> bool {
+        let has_queued = self.asked.is_some_and(|asked| asked < request.sent.at);
+        has_queued && self.log.find(request.client, request.seq - 1).is_some_and(|earlier| earlier.is_late(limit))
+    }
+
+    fn judge_read(&self, read: &LoggedRequest, write: RequestId) -> Verdict {
+        let RequestId::Numbered { client, seq } = write else { return Verdict::Bad };
+        // A get that overlaps the write may return either value, so it would prove nothing.
+        let Some(write) = self.log.find(client, seq).filter(|write| write.precedes(read)) else { return Verdict::Bad };
+        match self.log.missed_write(read) {
+            None => Verdict::Good(Success::Answered(read.clone())),
+            Some(missed) if missed.sent == write.sent => Verdict::Missed { read: read.clone(), write: write.clone() },
+            Some(_) => Verdict::Bad,
+        }
+    }
+}

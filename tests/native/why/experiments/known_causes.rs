@@ -1,0 +1,502 @@
+//! Situations whose causes are known, with the sentences that must name them.
+
+use std::collections::BTreeSet;
+
+use raft_playground::playground::explain::Claim;
+
+use super::end_of;
+use super::judge::judged;
+use crate::common::sources::read_files;
+use crate::why::sentences;
+
+struct Case {
+    settings: &'static str,
+    script: &'static str,
+    question: &'static str,
+    /// How each sentence about experiments above "Details" begins. There must be no others.
+    verdict: &'static [&'static str],
+}
+
+const NO_LEADER: &[Case] = &[
+    Case {
+        settings: "",
+        script: "timeout n2; at 300ms cut n2->n1; cut n3->n1; at 3s",
+        question: "leader",
+        verdict: &[
+            "One cause is the cut link from n2 to n1: after `heal n2->n1`, n1 becomes a stable leader",
+            "Another is the cut link from n3 to n1, which `heal n3->n1` repairs.",
+            "`set pre_vote true` helps, too.",
+        ],
+    },
+    Case {
+        settings: "network.loss=100%",
+        script: "at 2s",
+        question: "changes",
+        verdict: &["The cause is the 100% message loss on all links: after `loss all 0%`"],
+    },
+    // Harmless faults are not blamed.
+    Case {
+        settings: "network.duplication=20% clocks.n1=+5%",
+        script: "at 1s crash n2; pause n3; crash n1; restart n1; at 2s",
+        question: "elections",
+        verdict: &["One cause is the crash of n2: after `restart n2`", "Another is the pause of n3"],
+    },
+    // Without its crash n1 would keep the title, but a leader without a majority is no cure.
+    Case {
+        settings: "",
+        script: "at 1s crash n1; crash n2; crash n3; at 2s",
+        question: "leader",
+        verdict: &["The cause is the crash of n1 and n2: after `restart n1` and `restart n2`"],
+    },
+    Case {
+        settings: "num_nodes=5",
+        script: "crash n1; crash n2; crash n3; crash n4; crash n5; at 2s",
+        question: "leader",
+        verdict: &["The cause is the crash of n1, n2 and n3: after"],
+    },
+    Case {
+        settings: "network.latency=200ms",
+        script: "at 3s",
+        question: "changes",
+        verdict: &[
+            "The cause is the latency of 200ms on all links: after `latency all 10ms..20ms`",
+            "`set growing_timeouts true` helps",
+        ],
+    },
+    Case {
+        settings: "disk.all=400ms",
+        script: "at 3s",
+        question: "node n1",
+        verdict: &[
+            "The cause is the slow disk of every node (400ms per write): after `disk all 0ms`",
+            "`set election 1.5s..3s` helps",
+        ],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 1s crash n1; at 1010ms",
+        question: "leader",
+        verdict: &["The cause is the crash of n1 at 1s: in a replay without it, n1 leads at this point."],
+    },
+    Case {
+        settings: "protocol=viewstamped",
+        script: "at 1s crash n1; crash n2; at 3s",
+        question: "leader",
+        verdict: &["One cause is the crash of n1: after `restart n1`", "Another is the crash of n2"],
+    },
+    Case {
+        settings: "protocol=single_server",
+        script: "at 1s crash n1",
+        question: "leader",
+        verdict: &["The cause is the crash of the server: after `restart n1`"],
+    },
+    // All the links that one step has cut are one fault.
+    Case {
+        settings: "num_nodes=5",
+        script: "timeout n1; at 300ms partition n1 n2 | n3 n4 | n5; crash n1; at 3s",
+        question: "leader",
+        verdict: &["The cause is the network partition: after `heal`"],
+    },
+    // Without the pause, `crash leader` hits n1.
+    Case {
+        settings: "",
+        script: "timeout n1; at 500ms pause n1; at 1s resume n1; at 2s crash leader; at 2100ms",
+        question: "changes",
+        verdict: &["The cause is the crash of n3 at 2s"],
+    },
+    // Without the pause, n3 would be a follower. But the pause has only picked the victim.
+    Case {
+        settings: "",
+        script: "timeout n1; at 500ms pause n1; at 1s resume n1; at 2s crash n3; at 2100ms",
+        question: "leader",
+        verdict: &["The cause is the crash of n3 at 2s"],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 1s pause n1; at 1100ms",
+        question: "leader",
+        verdict: &["The cause is the pause of n1 at 1s"],
+    },
+];
+
+const CHANGES: &[Case] = &[
+    // The leader was lost long before the next election could begin.
+    Case {
+        settings: "",
+        script: "timeout n1; at 1s crash n1; crash n2; crash n3; at 4s resume; at 5s",
+        question: "changes",
+        verdict: &["The cause is the crash of n1 at 1s"],
+    },
+    // Without the first transfer, the second one is refused.
+    Case {
+        settings: "",
+        script: "timeout n1; at 1s tell n1 transfer n2; at 2s tell n2 transfer n3; at 3s",
+        question: "changes",
+        verdict: &["The cause is the command `tell n1 transfer n2` at 1s, together with the command `tell n2 transfer"],
+    },
+    // In a story, no time passes.
+    Case {
+        settings: "",
+        script: "timeout n1; settle; crash n1; timeout n2; settle",
+        question: "changes",
+        verdict: &["The cause is the crash of n1, together with the forced timeout of n2"],
+    },
+    Case {
+        settings: "heartbeat=400ms",
+        script: "at 3s",
+        question: "changes",
+        verdict: &[
+            "The cause is the setting `heartbeat = 400ms`: after `set heartbeat 50ms`",
+            "`set election 450ms..900ms` helps",
+        ],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 3s isolate n3; at 4s heal; at 5s",
+        question: "changes",
+        verdict: &[
+            "The cause is the isolation of n3 at 3s: in a replay without it, n1 leads from 30.197ms to 7s.",
+            "In a replay, `set pre_vote true` helps, too.",
+        ],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 3s timeout n2; at 4s",
+        question: "changes",
+        verdict: &["The cause is the forced timeout of n2 at 3s"],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 3s tell n1 transfer n2; at 4s",
+        question: "changes",
+        verdict: &["The cause is the command `tell n1 transfer n2` at 3s"],
+    },
+    // A longer timeout would only put off a needed election, so it is no advice.
+    Case {
+        settings: "",
+        script: "timeout n1; at 3s isolate n1; when two leaders",
+        question: "changes",
+        verdict: &["The cause is the isolation of n1 at 3s"],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 300ms cut n2--n3; at 600ms heal; at 5s crash n1; at 5500ms",
+        question: "changes",
+        verdict: &["The cause is the crash of n1 at 5s: in a replay without it, n1 leads from 30.197ms to 7.5s."],
+    },
+    // With a fast disk the leader changes, too, but as it was told to.
+    Case {
+        settings: "preset=practice",
+        script: "timeout n1; at 300ms disk n3 1s; tell n1 transfer n3; at 600ms put c1 a 1 to n1; at 4s",
+        question: "changes",
+        verdict: &[
+            "One cause is the slow disk of n3 (1s per write), starting at 300ms.",
+            "Another is the command `tell n1 transfer n3` at 300ms.",
+        ],
+    },
+    // With pre-votes n1 stays the leader, and then `follower` is never n1.
+    Case {
+        settings: "",
+        script: "timeout n1; at 500ms isolate n3; at 1s heal; at 1500ms isolate follower; at 2s heal; at 2500ms \
+                 isolate follower; at 3s heal; at 3500ms isolate follower; at 4s heal; at 4500ms",
+        question: "changes",
+        verdict: &[
+            "The cause is the isolation of n3 at 500ms, together with 3 more faults",
+            "In a replay, `set pre_vote true` helps, too.",
+        ],
+    },
+];
+
+const REQUESTS: &[Case] = &[
+    // To heal the link now would only bring the error of a second run.
+    Case {
+        settings: "protocol=single_server",
+        script: "at 1s cut n1->c1; put c1 a 1; at 2s",
+        question: "client c1",
+        verdict: &["The cause is the cut link from the server to c1, starting at 1s: in a replay"],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 300ms cut n2->n1; cut n3->n1; disk n2 1ms; put c1 a 1 to n1; at 500ms",
+        question: "client c1",
+        verdict: &[
+            "One cause is the cut link from n2 to n1: after `heal n2->n1`, c1 gets its answer",
+            "Another is the cut link from n3",
+        ],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 300ms crash n2; pause n3; at 500ms",
+        question: "leader",
+        verdict: &[
+            "One cause is the crash of n2: after `restart n2`, a new write by c1 is answered",
+            "Another is the pause of n3",
+        ],
+    },
+    // The write that is under way stays slow, so only a replay can show the cause.
+    Case {
+        settings: "protocol=single_server",
+        script: "at 1s disk n1 60s; put c1 a 1; at 2s",
+        question: "client c1",
+        verdict: &["The cause is the slow disk of the server (60s per write), starting at 1s: in a replay"],
+    },
+    Case {
+        settings: "preset=practice",
+        script: "timeout n1; at 300ms disk all 20s; put c1 a 1 to n1; deliver c1->n1; duplicate n1->n2; \
+                 duplicate n1->n3; at 2s",
+        question: "leader",
+        verdict: &["The cause is the slow disk of every node (20s per write), starting at 300ms: in a replay \
+             without it, a new write"],
+    },
+    Case {
+        settings: "protocol=two_phase_commit",
+        script: "at 1s pause n3; put c1 a 1; at 2s",
+        question: "client c1",
+        verdict: &["The cause is the pause of n3: after `resume n3`, c1 gets"],
+    },
+    Case {
+        settings: "protocol=multi_paxos",
+        script: "at 1s crash n1; crash n2; put c1 a 1; at 2s",
+        question: "client c1",
+        verdict: &["One cause is the crash of acceptor 1 at 1s.", "Another is the crash of acceptor 2 at 1s."],
+    },
+    Case {
+        settings: "protocol=eventual",
+        script: "at 1s cut all; put c1 a 1; at 2s",
+        question: "client c1",
+        verdict: &["The cause is the outage of all links: after `heal`"],
+    },
+    // Without the latency, the request with this number would be an earlier one.
+    Case {
+        settings: "traffic=true",
+        script: "timeout n1; at 500ms latency c1--n1 100ms; at 1500ms latency c1--n1 10ms..20ms; at 6s crash n2; \
+                 crash n3; at 7s restart n2; at 7010ms",
+        question: "client c1",
+        verdict: &["One cause is the crash of n2 at 6s.", "Another is the crash of n3 at 6s."],
+    },
+    Case {
+        settings: "reads=follower",
+        script: "timeout n1; at 200ms put c1 a 1 to n1; at 400ms get c1 a to n3; deliver c1->n3; drop n3->n1 \
+                 ReadIndex; at 500ms",
+        question: "client c1",
+        verdict: &["The cause is the dropped ReadIndex from n3 to n1 at 400ms: in a replay without it, c1 gets its \
+             answer in 80ms."],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 200ms crash n2; crash n3; put c1 a 1 to n1; at 4s restart n2; when answered c1 1",
+        question: "client c1",
+        verdict: &["One cause is the crash of n2 at 200ms.", "Another is the crash of n3 at 200ms."],
+    },
+    // The first election would make it late anyway, but not by seconds.
+    Case {
+        settings: "",
+        script: "crash n2; crash n3; put c1 a 1; at 3s restart n2; when answered c1 1",
+        question: "client c1",
+        verdict: &["One cause is the crash of n2.", "Another is the crash of n3."],
+    },
+];
+
+const WRONG_ANSWERS: &[Case] = &[
+    // The first violation of the run has other causes than this stale get.
+    Case {
+        settings: "",
+        script: "timeout n1; at 300ms isolate n3; put c1 a 1 to n1; at 600ms get c2 a to n3 by local; \
+                 at 2s crash n1; crash n2; wipe n2; heal; restart n2; at 4s get c2 a; at 5s",
+        question: "client c2",
+        verdict: &["One cause is the wipe of n2's disk at 2s", "Another is"],
+    },
+    // With another seed the drop would miss, but the setting is no luck.
+    Case {
+        settings: "sessions=false",
+        script: "timeout n1; at 200ms put c1 a 1 to n1; when committed 2 drop n1->c1; when answered c1 1",
+        question: "client c1",
+        verdict: &["One cause is the setting `sessions = false`.", "Another is the dropped answer from n1 to c1"],
+    },
+    Case {
+        settings: "protocol=eventual",
+        script: "at 100ms isolate n3; put c1 a 1 to n1; at 500ms get c2 a to n3; at 1s",
+        question: "client c2",
+        verdict: &["The cause is the isolation of n3 at 100ms: in a replay without it, c2's `get a` returns \"1\"."],
+    },
+    Case {
+        settings: "protocol=eventual",
+        script: "at 100ms isolate n3; put c1 a 1 to n1; at 500ms get c2 a to n3; at 1s",
+        question: "client c1",
+        verdict: &["The cause is the isolation of n3 at 100ms"],
+    },
+    Case {
+        settings: "protocol=single_server",
+        script: "put c1 a 1; at 200ms crash n1; wipe n1; restart n1; at 1s",
+        question: "client c1",
+        verdict: &[
+            "But a `get a` sent now would miss this write, and find no value.",
+            "The cause is the wipe of the server's disk at 200ms",
+        ],
+    },
+];
+
+const LAGS: &[Case] = &[
+    Case {
+        settings: "pre_vote=true",
+        script: "timeout n1; at 300ms loss all 100%; loss n1--n2 0%; loss c1--n1 0%; put c1 a 1 to n1; at 2s",
+        question: "node n3",
+        verdict: &["The cause is what remains of the 100% message loss on all links"],
+    },
+    // It makes progress, but less than the others.
+    Case {
+        settings: "traffic=true window=1 batch=1 pre_vote=true",
+        script: "timeout n1; at 300ms latency n1--n3 60ms; at 6s",
+        question: "node n3",
+        verdict: &[
+            "One cause is the latency of 60ms between n1 and n3: after",
+            "Another is the setting `window = 1`",
+            "A third is the setting `batch = 1`",
+        ],
+    },
+    Case {
+        settings: "traffic=true window=1 batch=1",
+        script: "timeout n1; at 300ms crash n3; at 2s restart n3",
+        question: "node n3",
+        verdict: &["The cause is the crash of n3 at 300ms: in a replay without it, n3 is keeping up at 2s."],
+    },
+    Case {
+        settings: "pre_vote=true",
+        script: "timeout n1; at 300ms cut n1->n3; put c1 a 1; at 1s",
+        question: "node n3",
+        verdict: &["The cause is the cut link from n1 to n3: after `heal n1->n3`, n3 catches up"],
+    },
+    Case {
+        settings: "pre_vote=true",
+        script: "timeout n1; at 300ms put c1 a 1; at 600ms crash n3; wipe n3; restart n3; at 2s",
+        question: "entry n3 2",
+        verdict: &["The cause is the wipe of n3's disk at 600ms: in a replay", "To repair it, use `tell n1 remove n3`"],
+    },
+    Case {
+        settings: "",
+        script: "timeout n1; at 200ms start n4; at 250ms put c1 a 1 to n1; at 2s",
+        question: "node n4",
+        verdict: &["Adding it helps: after `tell n1 add n4`, n4 catches up"],
+    },
+    // With `reads = log`, the retried get would bring n4 one more commit, but only by accident.
+    Case {
+        settings: "reads=follower",
+        script: "timeout n1; at 200ms start n4; tell n1 learn n4; at 400ms cut n4->n1; put c1 a 1 to n1; at \
+                 500ms get c2 a to n4; at 750ms",
+        question: "node n4",
+        verdict: &["The cause is the cut link from n4 to n1: after `heal n4->n1`"],
+    },
+    // Now and then a snapshot brings n3 close to the others, but it does not stay there.
+    Case {
+        settings: "keep_needed_entries=false num_clients=5 snapshot_every=10 chunk=16",
+        script: "timeout n1; at 200ms crash n3; traffic on; at 2s restart n3; at 8s",
+        question: "node n3",
+        verdict: &[
+            "One cause is the setting `keep_needed_entries = false`: after",
+            "Another is the crash of n3 at 200ms.",
+            "A third is the setting `snapshot_every = 10`",
+        ],
+    },
+];
+
+const VIOLATIONS: &[Case] = &[
+    // Without one fast clock the election comes later, and so must the requests that waited for it.
+    Case {
+        settings: "overwrite=true reads=lease election=1s..1.2s withhold_votes=true",
+        script: "timeout n1; at 500ms put c1 a 1 to n1; at 900ms drift n1 -50%; drift n2 +50%; drift n3 +50%; \
+                 at 2s isolate n1; when two leaders put c2 a 2 to leader; when answered c2 1 get c1 a to n1; at 5s",
+        question: "violation",
+        verdict: &["One cause is the clock drift of n1 (-50%", "Another is the setting `reads = lease`."],
+    },
+    Case {
+        settings: "num_nodes=4 bug=half_quorum noop=false",
+        script: "partition n1 n2 | n3 n4; timeout n1; at 50ms timeout n3; at 100ms",
+        question: "leader",
+        verdict: &["One cause is the injected bug `half_quorum`.", "Another is the network partition."],
+    },
+    // The cut is no cause: a follower that is not cut off lags, too.
+    Case {
+        settings: "",
+        script: "timeout n1; settle; isolate n1; timeout n2; settle; put c1 a 1 to n2; settle; get c2 a to n1 by \
+                 local; settle",
+        question: "violation",
+        verdict: &["The cause is c2's read `by local`: in a replay"],
+    },
+    // `settle` has dropped the messages on cut links, and a replay without the cut must deliver them.
+    Case {
+        settings: "num_nodes=4 bug=half_quorum",
+        script: "partition n1 n2 | n3 n4; timeout n1; settle; timeout n3; settle",
+        question: "violation",
+        verdict: &["One cause is the injected bug `half_quorum`.", "Another is the network partition."],
+    },
+    Case {
+        settings: "num_nodes=4 bug=half_quorum",
+        script: "partition n1 n2 | n3 n4; timeout n1; timeout n3; at 100ms",
+        question: "violation",
+        verdict: &["The cause is the injected bug `half_quorum`: in a replay without it, no guarantee is broken up \
+             to 2s."],
+    },
+    Case {
+        settings: "reads=lease withhold_votes=true overwrite=true network.latency=1ms election=150ms..200ms",
+        script: "timeout n1; at 100ms put c1 a old to n1; at 250ms drift n1 -50%; at 410ms isolate n1; when two \
+                 leaders put c1 a new to leader; when answered c1 2 get c2 a to n1; when answered c2 1",
+        question: "violation",
+        verdict: &[
+            "One cause is the clock drift of n1 (-50%, beyond the `drift_bound` of 5%)",
+            "Another is the setting `reads = lease`.",
+            "A third is the isolation of n1 at 410ms.",
+        ],
+    },
+    Case {
+        settings: "overwrite=true reads=lease withhold_votes=true pre_vote=true",
+        script: "timeout n1; at 300ms set election 2s..3s n1; put c1 a old to n1; at 1s isolate n1; at 1500ms \
+                 put c1 a new to n2; when answered c1 2 get c2 a to n1; when answered c2 1",
+        question: "violation",
+        verdict: &[
+            "One cause is the setting `election = 2s..3s` on n1, starting at 300ms.",
+            "Another is the setting `reads = lease`.",
+            "A third is the isolation of n1 at 1s.",
+        ],
+    },
+];
+
+const NO_CAUSE: &[Case] = &[
+    Case {
+        settings: "given.n1.members=n2 given.n2.members=n3 given.n3.members=n1",
+        script: "at 1s",
+        question: "leader",
+        verdict: &["No cause was found: there is no fault"],
+    },
+    Case {
+        settings: "given.n1.members=n2 given.n2.members=n3 given.n3.members=n1",
+        script: "pause n1; cut n2->n3; at 1s",
+        question: "leader",
+        verdict: &["No cause was found among 2 faults"],
+    },
+];
+
+#[test]
+fn an_answer_names_exactly_the_known_causes_and_every_kind_of_claim_occurs() {
+    let mut seen = BTreeSet::new();
+    let mut wrong = Vec::new();
+    let cases = [NO_LEADER, CHANGES, REQUESTS, WRONG_ANSWERS, LAGS, VIOLATIONS, NO_CAUSE];
+    for Case { settings, script, question, verdict } in cases.into_iter().flatten() {
+        let answer = judged(&end_of(settings, script), question, &mut seen);
+        let is_verdict = |claim: &&Claim| claim.experiment.is_some() || claim.kind == "no-cause";
+        let told: Vec<&Claim> = answer.claims[..answer.details_from].iter().filter(is_verdict).collect();
+        let begin_right = told.iter().zip(*verdict).all(|(claim, start)| claim.text.starts_with(start));
+        if told.len() != verdict.len() || !begin_right {
+            wrong.push(format!("{settings}: {script}: expected {verdict:?}, not:\n{}", sentences(&answer.answer)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+
+    // It has a test of its own.
+    seen.insert("budget-spent".to_string());
+    for (file, source) in read_files("src/playground/why/experiments", ".rs") {
+        let calls = source.split("claim!(").skip(1).chain(source.split("reason!(").skip(1));
+        for kind in calls.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next()) {
+            assert!(seen.contains(kind), "{file}: no answer had `{kind}`");
+        }
+    }
+}
