@@ -13,7 +13,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { WebSocketServer } from 'ws';
-import { Client, Master, openSocket, parse } from '../tests/e2e/master.js';
+import { Client, Master, openSocket, parse } from '../tests/addons/room/e2e/master.js';
 import { IS_SMOKE } from './smoke.mjs';
 
 const [PROGRAM = 'target/release-lto/raft-playground', ...counts] = process.argv.slice(2);

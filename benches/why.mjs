@@ -8,11 +8,11 @@
 import { chromium } from '@playwright/test';
 import { browsers } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
-import { App } from '../www/app/app.js';
-import { Player } from '../www/app/player.js';
-import { Session } from '../www/app/session.js';
-import { questionsAt } from '../www/rules/questions.js';
-import { LiveScenes } from '../www/story/live-scenes.js';
+import { App } from '../www/core/session/app.js';
+import { Player } from '../www/core/session/player.js';
+import { Session } from '../www/core/session/session.js';
+import { questionsAt } from '../www/views/why/questions.js';
+import { LiveScenes } from '../www/views/story/live-scenes.js';
 import { wasm } from '../www/test/packages.js';
 import { shippedScenarios } from '../www/test/shipped-scenarios.js';
 import { IS_SMOKE } from './smoke.mjs';

@@ -3,7 +3,7 @@
 //   node fuzz/link-seeds.js FOLDER
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { encodeLink } from '../www/app/share-link.js';
+import { encodeLink } from '../www/core/session/share-link.js';
 import { shippedScenarios } from '../www/test/shipped-scenarios.js';
 
 for (const { name, text } of shippedScenarios) {

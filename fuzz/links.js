@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
 import { deflateSync } from 'node:zlib';
-import { decodeLink, encodeLink, readPastedText } from '../www/app/share-link.js';
-import { parseOptions } from '../www/app/url-options.js';
+import { decodeLink, encodeLink, readPastedText } from '../www/core/session/share-link.js';
+import { parseOptions } from '../www/core/session/url-options.js';
 
 const COUNTS = [{ name: 'num_nodes', label: 'nodes', min: 1, max: 9, value: 5 }];
-const PROTOCOLS = /** @type {ReturnType<import('../www/app/wasm.js').Wasm['protocols']>} */ (
+const PROTOCOLS = /** @type {ReturnType<import('../www/core/session/wasm.js').Wasm['protocols']>} */ (
   ['raft', 'paxos'].map((protocol) => ({ protocol, title: protocol, counts: COUNTS }))
 );
 /** Stands in for the wasm package, so that this target needs no build. */

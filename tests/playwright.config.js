@@ -24,8 +24,7 @@ const executablePath = process.env.HEADLESS_SHELL_BIN ?? launchOptions.executabl
 const headlessShell = { ...browsers.chromium, launchOptions: { ...launchOptions, executablePath } };
 
 export default defineConfig({
-  testDir: 'e2e',
-  testMatch: '**/*.spec.js',
+  testMatch: '**/e2e/*.spec.js',
   outputDir: '../target/e2e-results',
   snapshotPathTemplate: 'e2e/snapshots/{arg}-{projectName}{ext}',
   // Tests often wait, so three of them can share two cores.
@@ -51,6 +50,6 @@ export default defineConfig({
     { name: 'chromium', use: headlessShell },
     { name: 'firefox', use: browsers.firefox, grep: /@firefox/ },
     // `./build.sh test` installs only Firefox.
-    { name: 'tour', testDir: 'tour', use: browsers.firefox },
+    { name: 'tour', testMatch: 'tour/*.spec.js', use: browsers.firefox },
   ],
 });

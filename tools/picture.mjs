@@ -5,8 +5,8 @@
 // Without a scene, the picture shows the whole story. The stories must have been recorded: run ./build.sh build first.
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { findScene } from '../www/model/scene-ids.js';
-import { pictureFile } from '../www/stage/picture-file.js';
+import { findScene } from '../www/core/model/scene-ids.js';
+import { pictureFile } from '../www/views/stage/picture-file.js';
 import { readPictureStyles, readRecording, sceneNames } from './shared/picture.mjs';
 
 /**

@@ -8,7 +8,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { FIRST_STORY } from '../www/story/recording.js';
+import { FIRST_STORY } from '../www/views/story/recording.js';
 import { TRANSLATIONS } from './shared/languages.mjs';
 import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
 

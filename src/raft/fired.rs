@@ -1,6 +1,6 @@
 //! Says which rules of Figure 2 a node applies to an input, and to which values. The page lights them.
 //!
-//! A report has only numbers; a test below writes their names to `www/rules/records.js`. It states what the node did,
+//! A report has only numbers; a test below writes their names to `www/views/why/records.js`. It states what the node did,
 //! which differs from Figure 2 under some options and injected bugs. Unlike a note, it is no event of the run.
 //!
 //! Only an `ObservedRun` keeps reports, and only those of its last step, so they change neither hashes nor events.
@@ -149,7 +149,7 @@ pub(super) use fired;
 mod typescript_tests {
     use std::fs;
 
-    const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/rules/records.js");
+    const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/views/why/records.js");
     const HEADER: &str = "\
 // The name of each rule and the names of its values, by the number of the rule. Those without values are not in
 // Figure 2. Do not edit them: this file is made from `Rule` in src/raft/fired.rs by

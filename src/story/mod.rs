@@ -32,7 +32,7 @@
 //!
 //! # What a scene says
 //!
-//! No sentence is written here. A scene has a *saying*: a kind with values, like an event, for which `www/texts/` has
+//! No sentence is written here. A scene has a *saying*: a kind with values, like an event, for which `www/core/texts/` has
 //! the words in each language. A master sends the same saying to the phones of its room, which therefore need no wasm.
 //!
 //! # What must not change

@@ -1,4 +1,4 @@
-//! A history file in a worker of the page: the verdict, and a window of the requests. `www/diagram/history-window.js`
+//! A history file in a worker of the page: the verdict, and a window of the requests. `www/addons/history/history-window.js`
 //! describes the fields of a report.
 
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! A saved run of `raft-playground test`, for `www/referee/`.
+//! A saved run of `raft-playground test`, for `www/addons/tester/`.
 
 use wasm_bindgen::prelude::*;
 

@@ -4,8 +4,8 @@
 //
 // tries that many texts from www/test/hostile.js. FIRST is the number of the first one.
 
-import { MAX_BYTES } from '../../www/app/share-link.js';
-import { encodeLink } from '../../www/app/share-link.js';
+import { MAX_BYTES } from '../../www/core/session/share-link.js';
+import { encodeLink } from '../../www/core/session/share-link.js';
 import { INJECTED, hostileText } from '../../www/test/hostile.js';
 import { shippedScenarios } from '../../www/test/shipped-scenarios.js';
 import { expect, test } from './fixtures.js';

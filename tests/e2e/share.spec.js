@@ -1,7 +1,7 @@
 // Links and files bring back the same moment, and a reload loses nothing.
 
 import { readFileSync } from 'node:fs';
-import { encodeLink } from '../../www/app/share-link.js';
+import { encodeLink } from '../../www/core/session/share-link.js';
 import { expect, expectAccessible, test } from './fixtures.js';
 import {
   copyLink,

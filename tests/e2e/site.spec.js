@@ -5,7 +5,7 @@ import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { staticServer } from '../../tools/shared/serve.mjs';
 import { addServiceWorker, makeSite, registerServiceWorker } from '../../tools/site/site.mjs';
-import { encodeLink } from '../../www/app/share-link.js';
+import { encodeLink } from '../../www/core/session/share-link.js';
 import { expect, test } from './fixtures.js';
 import { findInRing, readView } from './page.js';
 

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { browsers } from '../../tools/shared/browsers.js';
-import { Master, PROGRAM } from '../e2e/master.js';
+import { Master, PROGRAM } from '../addons/room/e2e/master.js';
 import { LIMIT } from './host.js';
 
 const [, RECIPE] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/classroom/administration.md', 'utf8')) ?? [];

@@ -138,5 +138,5 @@ fn run_finds_config_toml_and_suggests_a_shipped_scenario() {
     let output = stdout(&run_there());
     assert!(output.contains("[n2]") && !output.contains("[n3]"), "{output}");
     assert_contains(&refusal_of(&["run", "elektion"]), &["Did you mean `election`?"]);
-    assert_contains(&refusal_of(&["run", "www/lecture/lectures/ten_minutes.toml"]), &["this is a lecture"]);
+    assert_contains(&refusal_of(&["run", "www/teaching/lecture/lectures/ten_minutes.toml"]), &["this is a lecture"]);
 }

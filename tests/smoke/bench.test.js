@@ -10,7 +10,7 @@ import { createInterface } from 'node:readline';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { PROGRAM } from '../e2e/master.js';
+import { PROGRAM } from '../addons/room/e2e/master.js';
 
 const TIME_LIMIT = 240_000;
 /** These are parts of the benchmarks. */

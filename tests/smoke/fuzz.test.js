@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { loadSimulation } from '../../tools/shared/simulation.mjs';
-import { readPastedText } from '../../www/app/share-link.js';
+import { readPastedText } from '../../www/core/session/share-link.js';
 
 const OPTIONS = { encoding: 'utf8', timeout: 120_000 };
 const { Playground } = await loadSimulation('www/pkg/raft/raft_bg.wasm');

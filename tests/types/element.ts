@@ -1,8 +1,8 @@
 // The types of the npm package say what the element's own code does, and a script can use them. `tsc` checks it.
 // tests/e2e/released.spec.js compares the attributes and the details of the events with a running element.
 import type { RaftPlayground, Scene, Selected, View } from '../../tools/npm/raft-playground.js';
-import type { Thing } from '../../www/model/labels.js';
-import type { RaftPlayground as Real } from '../../www/element/raft-playground.js';
+import type { Thing } from '../../www/core/model/labels.js';
+import type { RaftPlayground as Real } from '../../www/shell/embed/raft-playground.js';
 
 type Equal<A, B> = [A, B] extends [B, A] ? true : false;
 type Holds<Claim extends true> = Claim;

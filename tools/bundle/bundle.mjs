@@ -9,10 +9,10 @@ import { chmod, cp, mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
-import { LECTURES } from '../../www/model/lectures.js';
+import { LECTURES } from '../../www/core/model/lectures.js';
 import { makeBook, practiceScript, prepareBook } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
-import { withDoor } from './door-page.mjs';
+import { withDoor } from './first-screen.mjs';
 import { frontPage } from '../site/front-page.mjs';
 import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
 import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
@@ -30,16 +30,16 @@ import { translationImports } from './translation-imports.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
 const ENTRIES = [
-  'page/main.js',
-  'styles/style.css',
-  'styles/late.css',
-  'styles/site.css',
-  'styles/overview.css',
-  'styles/picture.css',
-  'lab/styles/lab.css',
-  'lab/styles/plots.css',
-  'break/styles/break.css',
-  'course/styles/learn.css',
+  'shell/startup/main.js',
+  'shell/startup/styles/style.css',
+  'shell/startup/styles/late.css',
+  'core/styles/site.css',
+  'core/styles/overview.css',
+  'core/styles/picture.css',
+  'views/lab/styles/lab.css',
+  'views/lab/styles/plots.css',
+  'views/break-it/styles/break.css',
+  'teaching/course/styles/learn.css',
 ];
 /** The simulation: the package of the page, and last that of the workers, which has everything. */
 const WASM = ['raft', 'fast'].map((name) => `pkg/${name}/${name}_bg.wasm`);
@@ -81,8 +81,8 @@ const separatePackages = {
 const ownStyles = {
   name: 'own-styles',
   setup(context) {
-    context.onResolve({ filter: /\/ui\/styles\.js$/ }, ({ path, resolveDir }) => ({
-      path: resolve(resolveDir, path, '../../element/no-styles.js'),
+    context.onResolve({ filter: /\/widgets\/styles\.js$/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, path, '../../../shell/embed/no-styles.js'),
     }));
   },
 };
@@ -249,7 +249,7 @@ const sharedOptions = (outdir, options) => ({
  */
 async function bundleElement(from, to, wasm, options) {
   const shared = sharedOptions(to, { ...options, plugins: [ownStyles, ...(options.plugins ?? [])] });
-  const view = join(from, 'element/view.js');
+  const view = join(from, 'shell/embed/view.js');
   const hashed = { ...shared, entryNames: '[name]-[hash]' };
   /** @type {Record<string, string>} */
   const recordedLanguages = {};
@@ -262,19 +262,19 @@ async function bundleElement(from, to, wasm, options) {
   const { metafile } = await build({ ...(await withFewChunks(viewOptions, view)), metafile: true });
   const viewOutput = Object.keys(metafile.outputs).find((path) => metafile.outputs[path].entryPoint === view) ?? '';
   const entries = { 'view.js': basename(viewOutput), 'raft-playground.js': 'raft-playground.js' };
-  const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, 'element', entry));
+  const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, 'shell/embed', entry));
   await build({ ...shared, entryPoints, plugins: [...(shared.plugins ?? []), separateFiles(entries)] });
-  await build({ ...shared, entryPoints: [join(from, 'app/worker.js')], splitting: true });
+  await build({ ...shared, entryPoints: [join(from, 'shell/startup/worker.js')], splitting: true });
   const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));
   await build({ ...shared, entryPoints: [join(from, 'sim.js'), ...scripts] });
-  await build({ ...shared, entryPoints: [join(from, 'element/frame-error.js')], ...CLASSIC });
+  await build({ ...shared, entryPoints: [join(from, 'shell/embed/frame-error.js')], ...CLASSIC });
   // The scripts of wasm-bindgen load the wasm from their own folder.
   for (const path of wasm) await cp(path, join(to, basename(path)));
   await cp(join(from, 'LICENSES.txt'), join(to, 'LICENSES.txt'));
   await copySourceFiles(join(from, 'scenarios'), join(to, 'scenarios'), '.toml');
   // The program knows these as `bug/NAME`, too.
   await copySourceFiles(join(from, '../src/host/bug_runs'), join(to, 'scenarios/bug'), '.toml');
-  await writePage(join(to, 'frame.html'), await readFile(join(from, 'element/frame.html'), 'utf8'));
+  await writePage(join(to, 'frame.html'), await readFile(join(from, 'shell/embed/frame.html'), 'utf8'));
   await drawScenes(from, join(to, 'pictures'));
 }
 
@@ -287,14 +287,18 @@ async function bundleElement(from, to, wasm, options) {
  */
 async function bundlePractice(from, to, options) {
   for (const tag of COURSE_LANGUAGES) {
-    const path = resolve(from, 'course/texts', tag, 'book.js');
+    const path = resolve(from, 'teaching/course/texts', tag, 'book.js');
     /** @type {import('esbuild').Plugin} */
     const ownBook = {
       name: 'own-book',
       setup: (context) => context.onResolve({ filter: /^\.\/texts\/en\/book\.js$/ }, () => ({ path })),
     };
     const shared = sharedOptions(to, { ...options, plugins: [ownBook, ...(options.plugins ?? [])] });
-    await build({ ...shared, entryPoints: { [practiceScript(tag)]: join(from, 'course/practice.js') }, ...CLASSIC });
+    await build({
+      ...shared,
+      entryPoints: { [practiceScript(tag)]: join(from, 'teaching/course/practice.js') },
+      ...CLASSIC,
+    });
   }
 }
 
@@ -322,7 +326,7 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  */
 async function bundleRoom(from, to, options) {
   for (const tag of TRANSLATIONS) {
-    await copySourceFiles(join(from, 'texts', tag, 'stories'), join(to, `stories-${tag}`), '.json');
+    await copySourceFiles(join(from, 'core/texts', tag, 'stories'), join(to, `stories-${tag}`), '.json');
   }
   // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
   /** @type {import('esbuild').Plugin} */
@@ -338,11 +342,11 @@ async function bundleRoom(from, to, options) {
     },
   };
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
-    const script = join(from, `room/${name}.js`);
+    const script = join(from, `addons/room/${name}.js`);
     const plugins = [ownStyles, ...(name === 'phone' ? [noStories] : []), ...(options.plugins ?? [])];
-    const entryPoints = [script, join(from, `room/styles/room-${name}.css`)];
+    const entryPoints = [script, join(from, `addons/room/styles/room-${name}.css`)];
     await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
-    await writePage(join(to, page), await readFile(join(from, 'room', page), 'utf8'));
+    await writePage(join(to, page), await readFile(join(from, 'addons/room', page), 'utf8'));
   }
 }
 
@@ -354,7 +358,7 @@ async function bundleRoom(from, to, options) {
  * @param {import('esbuild').BuildOptions} options
  */
 function bundleManual(from, to, options) {
-  const entryPoints = ['manual/manual.js', 'manual/styles/manual.css'].map((path) => join(from, path));
+  const entryPoints = ['site/manual/manual.js', 'site/manual/styles/manual.css'].map((path) => join(from, path));
   return build({ ...sharedOptions(to, options), entryPoints });
 }
 
@@ -366,7 +370,7 @@ function bundleManual(from, to, options) {
  * @param {import('esbuild').BuildOptions} options
  */
 function bundleSearch(from, to, options) {
-  const entryPoints = ['search/search.js', 'search/styles/search.css'].map((path) => join(from, path));
+  const entryPoints = ['site/search/search.js', 'site/search/styles/search.css'].map((path) => join(from, path));
   return build({ ...sharedOptions(to, options), entryPoints, splitting: true });
 }
 
@@ -378,9 +382,9 @@ function bundleSearch(from, to, options) {
  * @param {import('esbuild').BuildOptions} options
  */
 async function bundleCluster(from, to, options) {
-  const entryPoints = ['cluster/cluster.js', 'cluster/styles/cluster.css'].map((path) => join(from, path));
+  const entryPoints = ['addons/server/cluster.js', 'addons/server/styles/cluster.css'].map((path) => join(from, path));
   await build({ ...sharedOptions(to, options), entryPoints });
-  await writePage(join(to, 'index.html'), await readFile(join(from, 'cluster/index.html'), 'utf8'));
+  await writePage(join(to, 'index.html'), await readFile(join(from, 'addons/server/index.html'), 'utf8'));
 }
 
 /**
@@ -391,9 +395,9 @@ async function bundleCluster(from, to, options) {
  * @param {import('esbuild').BuildOptions} options
  */
 async function bundleTest(from, to, options) {
-  const entryPoints = ['referee/test.js', 'referee/styles/test.css'].map((path) => join(from, path));
+  const entryPoints = ['addons/tester/test.js', 'addons/tester/styles/test.css'].map((path) => join(from, path));
   await build({ ...sharedOptions(to, options), entryPoints, splitting: true });
-  const html = await readFile(join(from, 'referee/test.html'), 'utf8');
+  const html = await readFile(join(from, 'addons/tester/test.html'), 'utf8');
   await writePage(join(to, 'test.html'), html, { root: './', content: '<h1></h1>' });
 }
 
@@ -427,7 +431,7 @@ async function withFirstPaint(html, folder) {
  *
  * @param {string} from
  */
-const firstScripts = (from) => [join(from, 'page/main.js'), join(from, 'page/live-page.js')];
+const firstScripts = (from) => [join(from, 'shell/startup/main.js'), join(from, 'shell/startup/live-page.js')];
 
 /**
  * Builds all scripts, style sheets, lessons and manual pages at once.
@@ -452,11 +456,11 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
   };
   // Classic scripts cannot import anything.
   const classic = [
-    'page/first-paint.js',
-    'site/theme.js',
-    'course/experiments/sliders.js',
-    'course/learn.js',
-    'course/results.js',
+    'shell/startup/first-paint.js',
+    'site/pages/theme.js',
+    'teaching/course/experiments/sliders.js',
+    'teaching/course/learn.js',
+    'teaching/course/results.js',
   ].map((path) => join(from, path));
   const buildPage = async () =>
     build({ ...(isDevelopment ? pages : await withFewChunks(pages, main, live)), metafile: true });
@@ -465,7 +469,10 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
     buildPage(),
     bundleElement(from, to, wasm, options),
     build({ ...shared, entryPoints: classic, ...CLASSIC }),
-    build({ ...shared, entryPoints: ['site/footer.js', 'site/gallery.js'].map((path) => join(from, path)) }),
+    build({
+      ...shared,
+      entryPoints: ['site/pages/footer.js', 'site/pages/gallery.js'].map((path) => join(from, path)),
+    }),
     bundlePractice(from, to, options),
     bookIsPrepared.then(() => makeBook(from, to, wasm[wasm.length - 1])),
     makeManual(join(from, '..'), to),
@@ -505,7 +512,7 @@ export async function bundle(from, to, development) {
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
     const isDevelopment = development !== undefined;
     const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment, bookIsPrepared });
-    let page = await withDoor(await readFile(join(from, 'page/index.html'), 'utf8'));
+    let page = await withDoor(await readFile(join(from, 'shell/startup/index.html'), 'utf8'));
     if (!development) {
       await copyAllProtocols(fresh);
       const recording = await (await import('./first-picture.mjs')).recordDoor(from);
@@ -520,7 +527,7 @@ export async function bundle(from, to, development) {
     page = withPreview(page.replace('<!-- front -->', () => front));
     page = addPolicy(page, 'index.html');
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
-    await copySourceFiles(join(from, 'lecture/lectures'), join(fresh, 'lectures'), '.toml');
+    await copySourceFiles(join(from, 'teaching/lecture/lectures'), join(fresh, 'lectures'), '.toml');
     await writeFile(join(fresh, 'scenarios', 'index.json'), JSON.stringify(sources.scenarios));
     await chmod(fresh, 0o755);
     await mkdir(dirname(to), { recursive: true });

@@ -75,7 +75,7 @@ async function buildPage() {
       ],
     },
   });
-  await cp('www/site/live-reload.js', join(PAGE, 'live-reload.js'));
+  await cp('www/site/pages/live-reload.js', join(PAGE, 'live-reload.js'));
   await appendFile(join(PAGE, 'index.html'), '<script type="module" src="./live-reload.js"></script>\n');
 }
 

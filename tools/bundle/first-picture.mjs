@@ -1,22 +1,22 @@
 // Records what the front door shows until the modules of the page have loaded: a round of heartbeats of its real run,
-// as SVG with keyframes. www/door/recording.js plays it, again and again.
-import { NUMBER, TRANSFORMS } from '../../www/door/recording.js';
-import { animate } from '../../www/stage/animation.js';
-import { pointAt } from '../../www/stage/curves.js';
-import { corners, findPieces } from '../../www/stage/keyframes.js';
-import { layoutScene } from '../../www/stage/layout.js';
-import { paintHints } from '../../www/stage/paint-hints.js';
-import { LAYERS, drawPicture } from '../../www/stage/picture.js';
-import { element, escapeXml } from '../../www/stage/to-svg.js';
-import { doorTexts } from '../../www/door/texts.js';
-import { loadLanguage } from '../../www/texts/languages.js';
+// as SVG with keyframes. www/shell/front-page/recording.js plays it, again and again.
+import { NUMBER, TRANSFORMS } from '../../www/shell/front-page/recording.js';
+import { animate } from '../../www/views/stage/animation.js';
+import { pointAt } from '../../www/views/stage/curves.js';
+import { corners, findPieces } from '../../www/views/stage/keyframes.js';
+import { layoutScene } from '../../www/views/stage/layout.js';
+import { paintHints } from '../../www/views/stage/paint-hints.js';
+import { LAYERS, drawPicture } from '../../www/views/stage/picture.js';
+import { element, escapeXml } from '../../www/views/stage/to-svg.js';
+import { doorTexts } from '../../www/shell/front-page/texts.js';
+import { loadLanguage } from '../../www/core/texts/languages.js';
 import { LANGUAGES } from '../shared/languages.mjs';
 import { recordFrontDoor } from './recordings.mjs';
 import { openWasm } from '../shared/simulation.mjs';
 
-/** @typedef {import('../../www/stage/picture.js').Mark} Mark */
+/** @typedef {import('../../www/views/stage/picture.js').Mark} Mark */
 
-/** door/styles/door.css gives the live figure the same shapes. */
+/** shell/front-page/styles/front-page.css gives the live figure the same shapes. */
 const ROOMS = {
   wide: { width: 1280, height: 680, top: 150, bottom: 0 },
   tall: { width: 390, height: 760, top: 350, bottom: 0 },
@@ -80,7 +80,7 @@ const inWholePixels = (text) => text.replace(NUMBER, (number) => String(Math.rou
 /**
  * Fewer keyframes, in whole pixels.
  *
- * @param {import('../../www/stage/keyframes.js').Keyframe[]} track
+ * @param {import('../../www/views/stage/keyframes.js').Keyframe[]} track
  */
 function coarsen(track) {
   const numbers = track.map(({ text }) => (text.match(NUMBER) ?? []).map(Number));
@@ -93,7 +93,7 @@ function coarsen(track) {
 /**
  * The keyframes of the attributes that change.
  *
- * @param {[string, import('../../www/stage/keyframes.js').Keyframe[]][]} tracks
+ * @param {[string, import('../../www/views/stage/keyframes.js').Keyframe[]][]} tracks
  */
 function tracksAttribute(tracks) {
   const moves = (/** @type {(typeof tracks)[0]} */ [, track]) => track.length > 1;
@@ -106,7 +106,7 @@ function tracksAttribute(tracks) {
   return entries.length > 0 ? { 'data-tracks': JSON.stringify(Object.fromEntries(entries)) } : {};
 }
 
-/** @param {import('../../www/stage/keyframes.js').Piece} piece */
+/** @param {import('../../www/views/stage/keyframes.js').Piece} piece */
 function drawPiece({ mark, shapes, spans, tracks }) {
   const content = shapes.map(([tag, attributes, text = ''], i) => {
     const own = Object.keys(attributes).filter((name) => tracks.has(`${i} ${name}`));

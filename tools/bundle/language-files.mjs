@@ -13,17 +13,17 @@ export const sentencesModule = (stories) =>
   `/** @type {Record<string, string>} */\nexport const sentences = ${JSON.stringify(Object.assign({}, ...stories))};\n`;
 
 /**
- * See www/element/recorded-language.js.
+ * See www/shell/embed/recorded-language.js.
  *
  * @param {string} tag
  */
-const recordedModule = (tag) => `import { recordedLanguage } from '../element/recorded-language.js';
-import { labels } from '../texts/${tag}/labels.js';
-import { glossary, texts } from '../texts/${tag}/stage.js';
+const recordedModule = (tag) => `import { recordedLanguage } from '../shell/embed/recorded-language.js';
+import { labels } from '../core/texts/${tag}/labels.js';
+import { glossary, texts } from '../core/texts/${tag}/stage.js';
 export const load = recordedLanguage({ tag: '${tag}', texts, glossary, labels });
 `;
 
-const recordedLoaders = `/** @type {Record<string, () => Promise<{ load: import('../element/recorded-language.js').LoadLanguage }>>} */
+const recordedLoaders = `/** @type {Record<string, () => Promise<{ load: import('../shell/embed/recorded-language.js').LoadLanguage }>>} */
 export const recordedLanguages = { ${TRANSLATIONS.map((tag) => `'${tag}': () => import('./recorded-${tag}.js')`).join(', ')} };
 `;
 

@@ -1,6 +1,6 @@
-// Makes a recording small. www/story/recording.js describes the changes, and applies them.
+// Makes a recording small. www/views/story/recording.js describes the changes, and applies them.
 import { isDeepStrictEqual as isEqual } from 'node:util';
-import { unpackRecording } from '../../www/story/recording.js';
+import { unpackRecording } from '../../www/views/story/recording.js';
 
 /**
  * @param {any} old
@@ -23,13 +23,13 @@ function findChange(old, now) {
 }
 
 /**
- * @param {import('../../www/story/recording.js').Recording} recording
+ * @param {import('../../www/views/story/recording.js').Recording} recording
  * @returns {string} JSON
  */
 export function packRecording(recording) {
   /** @type {typeof recording} */
   const plain = JSON.parse(JSON.stringify(recording));
-  /** @type {import('../../www/stage/frame.js').Frame | undefined} */
+  /** @type {import('../../www/views/stage/frame.js').Frame | undefined} */
   let last;
   const pack = (/** @type {NonNullable<typeof last>} */ frame) => {
     const change = findChange(last && { ...last, step: last.step + 1 }, frame);

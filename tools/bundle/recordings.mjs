@@ -1,22 +1,22 @@
 // Records the stories that come with the page, and its front door, so that a figure can play them without the
 // simulation.
 //
-// A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them.
+// A recording is plain JSON: the frames of each scene, as www/views/stage/frame.js describes them.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Scenes } from '../../www/story/scenes.js';
-import { Session } from '../../www/app/session.js';
-import { RUN, playCrashScene, playRound } from '../../www/door/run.js';
-import { textsOf } from '../../www/story/recorded-texts.js';
-import { loadLanguage } from '../../www/texts/languages.js';
-import { pageNames } from '../../www/texts/names.js';
+import { Scenes } from '../../www/views/story/scenes.js';
+import { Session } from '../../www/core/session/session.js';
+import { RUN, playCrashScene, playRound } from '../../www/shell/front-page/run.js';
+import { textsOf } from '../../www/views/story/recorded-texts.js';
+import { loadLanguage } from '../../www/core/texts/languages.js';
+import { pageNames } from '../../www/core/texts/names.js';
 import { TRANSLATIONS } from '../shared/languages.mjs';
 import { packRecording } from './pack-recording.mjs';
 import { openWasm, settingNames } from '../shared/simulation.mjs';
 import { listSourceFiles } from '../shared/source-files.mjs';
 
-/** @typedef {import('../../www/story/recording.js').Recording} Recording */
-/** @typedef {import('../../www/app/wasm.js').Wasm} Wasm */
+/** @typedef {import('../../www/views/story/recording.js').Recording} Recording */
+/** @typedef {import('../../www/core/session/wasm.js').Wasm} Wasm */
 
 /**
  * @param {string} from the page's sources
@@ -120,12 +120,12 @@ async function record(wasm, text) {
   };
   check(await session.open(text));
   const story = new Scenes(session);
-  /** @type {import('../../www/story/scenes.js').StoryScene[]} */
+  /** @type {import('../../www/views/story/scenes.js').StoryScene[]} */
   const scenes = [];
   while (scenes.length < (story.total ?? 0)) {
     check(await story.next());
     await story.question();
-    scenes.push(/** @type {import('../../www/story/scenes.js').StoryScene} */ (story.current));
+    scenes.push(/** @type {import('../../www/views/story/scenes.js').StoryScene} */ (story.current));
   }
   const { epoch } = session.vocabulary;
   const task = session.goal()?.text;

@@ -1,4 +1,4 @@
-// The translations of the shipped stories and lectures: www/texts/TAG/stories/NAME.json has each sentence of NAME.toml.
+// The translations of the shipped stories and lectures: www/core/texts/TAG/stories/NAME.json has each sentence of NAME.toml.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listSourceFiles } from '../shared/source-files.mjs';
@@ -9,7 +9,7 @@ import { listSourceFiles } from '../shared/source-files.mjs';
  * @returns {Promise<Record<string, Record<string, string>>>} by the name of the story, and then by the English sentence
  */
 export async function readStoryTexts(from, tag) {
-  const folder = join(from, `texts/${tag}/stories`);
+  const folder = join(from, `core/texts/${tag}/stories`);
   const files = await listSourceFiles(folder, '.json');
   const read = async (/** @type {string} */ file) => {
     try {

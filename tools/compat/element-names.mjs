@@ -1,7 +1,7 @@
 // Finds the attributes and the events of <raft-playground> by using it in a browser. It declares neither: it reads its
 // attributes when it needs them, and sends its events from several files.
 /* global Element, window -- some functions run in the page */
-import { parseOptions } from '../../www/app/url-options.js';
+import { parseOptions } from '../../www/core/session/url-options.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /**

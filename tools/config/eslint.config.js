@@ -4,7 +4,7 @@ import globals from 'globals';
 const browserOnly = ['www/**/*.js', 'examples/**/*.js'];
 const nodeOnly = ['tests/*.js', 'tests/shell/*.js', 'fuzz/*.js', 'tools/**/*.{js,mjs}', 'www/test/**/*.js'];
 // These run in Node, and contain functions that run in the browser.
-const nodeAndBrowser = ['tests/{e2e,tour,webkit,hosts,crates,smoke}/**/*.js', 'benches/**/*.mjs'];
+const nodeAndBrowser = ['tests/{addons,e2e,tour,webkit,hosts,crates,smoke}/**/*.js', 'benches/**/*.mjs'];
 
 export default [
   { ignores: ['dist/', 'target/', 'tools/*/target/', 'www/pkg/', 'tests/released/'] },

@@ -1,12 +1,12 @@
-// Makes the pages of the lessons, `learn/`, from the Markdown files in www/course/lessons/.
+// Makes the pages of the lessons, `learn/`, from the Markdown files in www/teaching/course/lessons/.
 // docs/teaching/authoring.md explains what a lesson contains.
 //
 // The pages in other languages are in folders `learn/TAG/`.
 import { Marked } from 'marked';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { escapeXml } from '../../www/stage/to-svg.js';
-import { loadLanguage } from '../../www/texts/languages.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { loadLanguage } from '../../www/core/texts/languages.js';
 import { addExperiments, prepareExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
@@ -50,9 +50,9 @@ const markdown = new Marked({
  * @typedef {object} Edition
  * @property {string} tag `en`
  * @property {string} folder of its pages
- * @property {typeof import('../../www/course/texts/en/book.js').texts} texts
- * @property {import('../../www/texts/languages.js').Language['texts']} stage the texts of the figures
- * @property {import('../../www/texts/languages.js').Language['glossary']} terms
+ * @property {typeof import('../../www/teaching/course/texts/en/book.js').texts} texts
+ * @property {import('../../www/core/texts/languages.js').Language['texts']} stage the texts of the figures
+ * @property {import('../../www/core/texts/languages.js').Language['glossary']} terms
  * @property {string[]} englishTerms their English names
  * @property {(sentence: string) => string} translate the sentences of the stories
  */
@@ -65,8 +65,8 @@ const markdown = new Marked({
  */
 async function loadEdition(tag) {
   const isEnglish = tag === 'en';
-  const { texts } = await import(`../../www/course/texts/${tag}/book.js`);
-  const { terms } = await import(`../../www/course/texts/${tag}/terms.js`);
+  const { texts } = await import(`../../www/teaching/course/texts/${tag}/book.js`);
+  const { terms } = await import(`../../www/teaching/course/texts/${tag}/terms.js`);
   const folder = isEnglish ? 'learn' : `learn/${tag}`;
   const englishTerms = isEnglish ? [] : Object.keys(terms);
   return { tag, folder, texts, terms: Object.values(terms), englishTerms };
@@ -78,7 +78,7 @@ export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
 export const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
 
 /**
- * The first use of each term becomes a link, which www/course/ opens within the page.
+ * The first use of each term becomes a link, which www/teaching/course/ opens within the page.
  *
  * @param {Edition} edition
  * @param {string} html
@@ -150,7 +150,7 @@ const linksToLanguages = ({ folder }, name) =>
     .join('');
 
 /**
- * What www/course/learn.js says. It is part of the page, so no other language loads.
+ * What www/teaching/course/learn.js says. It is part of the page, so no other language loads.
  *
  * @param {Edition['texts']} texts
  */
@@ -162,7 +162,7 @@ const scriptTexts = ({ right, wrong, practice, print, newerProgress, closeFigure
 });
 
 /**
- * What www/course/results.js says, with `{name}` in the place of a number.
+ * What www/teaching/course/results.js says, with `{name}` in the place of a number.
  *
  * @param {Edition['texts']} texts
  */
@@ -341,14 +341,14 @@ function glossaryPage(edition, lessons) {
 }
 
 /**
- * The name of the built www/course/practice.js.
+ * The name of the built www/teaching/course/practice.js.
  *
  * @param {string} tag
  */
 export const practiceScript = (tag) => (tag === 'en' ? 'practice' : `practice-${tag}`);
 
 /**
- * www/course/practice.js shows the exercises.
+ * www/teaching/course/practice.js shows the exercises.
  *
  * @param {Edition} edition
  */

@@ -2,14 +2,14 @@
 // simulation.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { texts } from '../../www/course/texts/en/book.js';
-import { translatePhrases } from '../../www/texts/phrases.js';
+import { texts } from '../../www/teaching/course/texts/en/book.js';
+import { translatePhrases } from '../../www/core/texts/phrases.js';
 import { cached } from '../shared/cache.mjs';
 import { callInWorker } from '../shared/in-worker.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 
-/** @typedef {import('../../www/model/types.js').ExerciseQuestion} ExerciseQuestion */
+/** @typedef {import('../../www/core/model/types.js').ExerciseQuestion} ExerciseQuestion */
 /**
  * In English, by kind and level, from seed 1 on: `exercises['coexist-2'][0]`.
  *
@@ -27,7 +27,7 @@ const CACHE = 'target/exercises.json';
 const phrases = new Map(
   await Promise.all(
     COURSE_LANGUAGES.filter((tag) => tag !== 'en').map(async (tag) => {
-      const { exercises } = await import(`../../www/course/texts/${tag}/exercises.js`);
+      const { exercises } = await import(`../../www/teaching/course/texts/${tag}/exercises.js`);
       return /** @type {const} */ ([tag, exercises]);
     }),
   ),

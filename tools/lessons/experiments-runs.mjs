@@ -1,6 +1,6 @@
 // Runs the experiments of the lessons in the simulation. The seeds are fixed, so every build has the same results.
 import { readFile } from 'node:fs/promises';
-import * as setups from '../../www/course/experiments/setups.js';
+import * as setups from '../../www/teaching/course/experiments/setups.js';
 import { cached } from '../shared/cache.mjs';
 import { callInWorker } from '../shared/in-worker.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
@@ -13,7 +13,7 @@ import { loadSimulation } from '../shared/simulation.mjs';
  */
 
 const CACHE = 'target/experiments';
-const SOURCES = [new URL(import.meta.url), new URL('../../www/course/experiments/setups.js', import.meta.url)];
+const SOURCES = [new URL(import.meta.url), new URL('../../www/teaching/course/experiments/setups.js', import.meta.url)];
 
 const seeds = (/** @type {number} */ count) => Array.from({ length: count }, (_, at) => at + 1);
 /**
@@ -26,7 +26,7 @@ const toMs = (micros) => Math.round(micros / 100) / 10;
 /**
  * @param {Play} play
  * @param {setups.TimeoutSetup} setup
- * @returns {import('../../www/course/experiments/timeouts.js').Elections[]}
+ * @returns {import('../../www/teaching/course/experiments/timeouts.js').Elections[]}
  */
 function measureElections(play, { ranges, axis }) {
   const limit = axis[axis.length - 1];
@@ -84,7 +84,7 @@ function roundTrips(run) {
 
 /**
  * @param {Play} play
- * @returns {import('../../www/course/experiments/latency.js').Writes[][]}
+ * @returns {import('../../www/teaching/course/experiments/latency.js').Writes[][]}
  */
 const measureWrites = (play) =>
   setups.SLOW_COUNTS.map((count) =>

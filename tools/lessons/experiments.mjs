@@ -2,10 +2,16 @@
 // which also serves on paper and without JavaScript. The other results go into a script next to the lesson.
 import { build } from 'esbuild';
 import { join } from 'node:path';
-import { encodeLink } from '../../www/app/share-link.js';
-import { DOWN_SHARES } from '../../www/course/experiments/cluster-size.js';
-import { experiments } from '../../www/course/experiments/list.js';
-import { SHORT_TIMEOUTS, SIZES, SLOW_COUNTS, SLOW_LATENCIES, TIMEOUTS } from '../../www/course/experiments/setups.js';
+import { encodeLink } from '../../www/core/session/share-link.js';
+import { DOWN_SHARES } from '../../www/teaching/course/experiments/cluster-size.js';
+import { experiments } from '../../www/teaching/course/experiments/list.js';
+import {
+  SHORT_TIMEOUTS,
+  SIZES,
+  SLOW_COUNTS,
+  SLOW_LATENCIES,
+  TIMEOUTS,
+} from '../../www/teaching/course/experiments/setups.js';
 import { loadResults } from './experiments-runs.mjs';
 import { TARGET } from '../shared/styles.mjs';
 
@@ -39,7 +45,7 @@ export const LAYOUTS = {
 function writeScript(outfile, results, texts) {
   const contents = `import { connectSliders } from './figure.js';
 connectSliders(document.currentScript.parentElement, ${JSON.stringify(results)}, ${JSON.stringify(texts)});`;
-  const stdin = { contents, resolveDir: 'www/course/experiments' };
+  const stdin = { contents, resolveDir: 'www/teaching/course/experiments' };
   return build({ stdin, outfile, bundle: true, minify: true, target: TARGET });
 }
 
@@ -52,8 +58,8 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
     throw new Error(`Unknown experiment "${name}": expected one of ${Object.keys(LAYOUTS).join(', ')}.`);
   }
   const { height, legend, stops, start } = LAYOUTS[name];
-  /** @type {typeof import('../../www/course/texts/en/experiments.js')} */
-  const { texts } = await import(`../../www/course/texts/${tag}/experiments.js`);
+  /** @type {typeof import('../../www/teaching/course/texts/en/experiments.js')} */
+  const { texts } = await import(`../../www/teaching/course/texts/${tag}/experiments.js`);
   const words = texts.figures[name];
   const results = await loadResults(name, wasm);
   await writeScript(join(folder, `experiment-${name}.js`), results, words.shown);

@@ -1,7 +1,7 @@
 // A line `<p data-question="4"></p>` in a lesson stands for the question after scene 4 of its figure. It becomes a card
-// with that question, whose button www/course/cards.js brings to life.
-import { findScene, sceneIds } from '../../www/model/scene-ids.js';
-import { escapeXml } from '../../www/stage/to-svg.js';
+// with that question, whose button www/teaching/course/cards.js brings to life.
+import { findScene, sceneIds } from '../../www/core/model/scene-ids.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 
 /** @typedef {Pick<import('./book.mjs').Edition, 'texts' | 'translate'>} Wording */
 /**
@@ -10,7 +10,7 @@ import { escapeXml } from '../../www/stage/to-svg.js';
  * @typedef {object} Figure
  * @property {string} id of its element
  * @property {string} scenario
- * @property {import('../../www/story/recording.js').Recording['scenes']} scenes
+ * @property {import('../../www/views/story/recording.js').Recording['scenes']} scenes
  * @property {number} start the position of the scene that it opens with, from 1
  * @property {boolean} hasQuestions whether it has the attribute `questions`
  */

@@ -1,7 +1,7 @@
 // What follows the text of a lesson: its exercises, the switches for its rules, and the result of the exam.
-import { RULES } from '../../www/break/rules.js';
-import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../../www/course/exercise-html.js';
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { RULES } from '../../www/views/break-it/rules.js';
+import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../../www/teaching/course/exercise-html.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { COUNT, KINDS, translateExercise } from './exercises.mjs';
 
 /** @param {string} [practice] `who-can-win 1 7, who-can-win 2 3` */
@@ -80,7 +80,7 @@ export function switchesHtml(bugs, root, { breaking }) {
 }
 
 /**
- * The place for the result, with the rule that each question is about. www/course/exam.js shows it.
+ * The place for the result, with the rule that each question is about. www/teaching/course/exam.js shows it.
  *
  * @param {import('./lesson-files.mjs').Lesson} lesson
  * @param {import('./book.mjs').Edition['texts']} texts

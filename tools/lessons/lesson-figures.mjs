@@ -1,14 +1,14 @@
-// Joins the text of a lesson to its figures. www/course/figures.js brings the result to life.
+// Joins the text of a lesson to its figures. www/teaching/course/figures.js brings the result to life.
 //
 // A passage is a figure with the text that belongs to it: its section, up to the next figure. There the servers and
 // entries of the story get their color, and `[words](#scene=5a)` becomes a link that moves the figure.
-import { epochClass } from '../../www/model/epoch-colors.js';
-import { findScene, isNumbered, sceneIds } from '../../www/model/scene-ids.js';
+import { epochClass } from '../../www/core/model/epoch-colors.js';
+import { findScene, isNumbered, sceneIds } from '../../www/core/model/scene-ids.js';
 import { addCards, cardLinesOf, findCardMistakes } from './lesson-cards.mjs';
 import { figuresOf } from './lesson-files.mjs';
 import { readRecording } from '../shared/picture.mjs';
 
-/** @typedef {import('../../www/story/recording.js').Recording} Recording */
+/** @typedef {import('../../www/views/story/recording.js').Recording} Recording */
 /** @typedef {import('./lesson-cards.mjs').Wording} Wording */
 
 const FIGURE = /<p><raft-playground ([^>]*)><\/raft-playground><\/p>/;
@@ -84,7 +84,7 @@ async function linkPassage(from, html, id, wording, problems) {
 }
 
 /**
- * The figure beside a lesson's title. www/course/opener.js plays it up to its first question. It asks that question if
+ * The figure beside a lesson's title. www/teaching/course/opener.js plays it up to its first question. It asks that question if
  * the lesson's own figure does, because only then does it hide the verdicts that would give the answer away.
  *
  * @param {string} from the page's sources

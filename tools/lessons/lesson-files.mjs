@@ -2,10 +2,10 @@
 // what a lesson contains.
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findScene } from '../../www/model/scene-ids.js';
+import { findScene } from '../../www/core/model/scene-ids.js';
 import { openWasm } from '../shared/simulation.mjs';
 
-const FOLDER = 'www/course/lessons';
+const FOLDER = 'www/teaching/course/lessons';
 
 /**
  * @typedef {object} Lesson

@@ -1,6 +1,6 @@
 // The questions in the text of a lesson, as buttons for its page and as plain text for lectures.
 import { Marked } from 'marked';
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 
 /** A question: a quotation with a list of choices. */
 const QUESTION = /<blockquote>\s*<p>((?:(?!<\/blockquote>).)*?)<\/p>\s*<ul>(\s*<li><input.*?)<\/ul>\s*<\/blockquote>/gs;

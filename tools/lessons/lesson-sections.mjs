@@ -4,7 +4,7 @@ import { linesOf, plainText } from '../manual/manual-text.mjs';
 import { figuresOf } from './lesson-files.mjs';
 
 /** @typedef {import('./lesson-files.mjs').Lesson} Lesson */
-/** @typedef {import('../../www/texts/languages.js').Language['glossary'][number]} Term */
+/** @typedef {import('../../www/core/texts/languages.js').Language['glossary'][number]} Term */
 /**
  * Questions and their choices are in no section.
  *

@@ -1,14 +1,14 @@
 // What a printed lesson shows in place of its figures: pictures with their sentences, and the questions of the stories.
-import { findScene, sceneIds } from '../../www/model/scene-ids.js';
-import { becauseOf, choiceLabel, reasonFor } from '../../www/story/quiz.js';
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { findScene, sceneIds } from '../../www/core/model/scene-ids.js';
+import { becauseOf, choiceLabel, reasonFor } from '../../www/views/story/quiz.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { readRecording, sceneNames } from '../shared/picture.mjs';
 import { CARD } from './lesson-cards.mjs';
 import { figuresOf } from './lesson-files.mjs';
 
-/** @typedef {import('../../www/model/types.js').GradedQuestion} GradedQuestion */
+/** @typedef {import('../../www/core/model/types.js').GradedQuestion} GradedQuestion */
 /** @typedef {import('./book.mjs').Edition} Edition */
-/** @typedef {import('../../www/story/recording.js').Recording} Recording */
+/** @typedef {import('../../www/views/story/recording.js').Recording} Recording */
 /**
  * A story with its name, the IDs of its scenes, and the way to their pictures.
  *
@@ -117,7 +117,7 @@ function withQuestions(printed, text, edition) {
 }
 
 /**
- * Adds all this to each passage. course/styles/print.css shows it only on paper.
+ * Adds all this to each passage. teaching/course/styles/print.css shows it only on paper.
  *
  * @param {string} from the page's sources
  * @param {string} html of a lesson

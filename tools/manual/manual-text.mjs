@@ -1,6 +1,6 @@
 // One Markdown file of the manual as HTML, and as the sections that the search and "On this page" need.
 import { Marked } from 'marked';
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 
 /** @typedef {{ depth: number, anchor: string, heading: string, lines: string[] }} Section */
 

@@ -1,8 +1,8 @@
 // Makes the pages of the documentation, `docs/`, from the Markdown files of the repository. So the page can link to
-// them wherever it is served, also without a network. www/manual/ has their script and their styles.
+// them wherever it is served, also without a network. www/site/manual/ has their script and their styles.
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { parentOf, readGroups } from './manual-contents.mjs';
 import { htmlOf, sectionsOf } from './manual-text.mjs';
 import { findRepository } from '../shared/repository.mjs';
@@ -20,8 +20,8 @@ import { listSourceFiles } from '../shared/source-files.mjs';
 /** The source of the first page. */
 const README = 'README.md';
 /** Sources of the course. A link to one opens the file on GitHub, and the course's page in the built manual. */
-const GLOSSARY = 'www/course/texts/en/terms.js';
-const LESSON = /^www\/course\/lessons\/\d+-([\w-]+)\.md$/;
+const GLOSSARY = 'www/teaching/course/texts/en/terms.js';
+const LESSON = /^www\/teaching\/course\/lessons\/\d+-([\w-]+)\.md$/;
 
 /**
  * @param {string} source a Markdown file in the repository

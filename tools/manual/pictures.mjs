@@ -1,13 +1,13 @@
 // Draws the manual's pictures from runs. www/test/manual-pictures.test.js compares them with the files in docs/.
-import { Session } from '../../www/app/session.js';
-import { RUN, playRound } from '../../www/door/run.js';
-import { findScene } from '../../www/model/scene-ids.js';
-import { pictureFile } from '../../www/stage/picture-file.js';
-import { Scenes } from '../../www/story/scenes.js';
+import { Session } from '../../www/core/session/session.js';
+import { RUN, playRound } from '../../www/shell/front-page/run.js';
+import { findScene } from '../../www/core/model/scene-ids.js';
+import { pictureFile } from '../../www/views/stage/picture-file.js';
+import { Scenes } from '../../www/views/story/scenes.js';
 import { readPictureStyles, readRecording, sceneNames } from '../shared/picture.mjs';
 import { openWasm } from '../shared/simulation.mjs';
 
-/** @typedef {import('../../www/story/recording.js').Recording} Recording */
+/** @typedef {import('../../www/views/story/recording.js').Recording} Recording */
 
 /** The README's animation, which plays a whole story. Every other picture is a still of one scene. */
 export const ANIMATION = 'docs/election.svg';
@@ -33,7 +33,7 @@ async function recordTutorial() {
     if (error !== undefined) throw new Error(`cannot play the tutorial: ${error}`);
   };
   const capture = (/** @type {string} */ name) => {
-    const { sentence, frames } = /** @type {import('../../www/story/scenes.js').StoryScene} */ (live.current);
+    const { sentence, frames } = /** @type {import('../../www/views/story/scenes.js').StoryScene} */ (live.current);
     return { name, sentence, frames };
   };
   check(await session.open(RUN));

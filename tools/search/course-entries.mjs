@@ -1,9 +1,9 @@
 // What the search finds in the course: the terms of the glossary, and the sections of the lessons.
-import { searchTexts } from '../../www/search/texts.js';
+import { searchTexts } from '../../www/site/search/texts.js';
 import { editions, idOf } from '../lessons/book.mjs';
 import { locateTerms, sectionsOfLesson } from '../lessons/lesson-sections.mjs';
 
-/** @typedef {import('../../www/search/engine.js').Entry} Entry */
+/** @typedef {import('../../www/site/search/engine.js').Entry} Entry */
 /** @typedef {import('../lessons/book.mjs').Edition} Edition */
 /** @typedef {import('../lessons/lesson-sections.mjs').Section} Section */
 

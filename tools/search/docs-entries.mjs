@@ -1,5 +1,5 @@
 // What the search finds in the docs: a section for each heading.
-import { wordsOf } from '../../www/search/words.js';
+import { wordsOf } from '../../www/site/search/words.js';
 import { pageOf } from '../manual/manual.mjs';
 
 /** These pages mention nearly everything, but explain it to few readers. */
@@ -20,7 +20,7 @@ function weightOf(source, isIntroduction) {
 
 /**
  * @param {import('../manual/manual.mjs').Manual} manual
- * @returns {import('../../www/search/engine.js').Entry[]}
+ * @returns {import('../../www/site/search/engine.js').Entry[]}
  */
 export const docsEntries = ({ pages }) =>
   pages.flatMap(({ source, sections }) =>

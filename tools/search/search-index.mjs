@@ -1,7 +1,7 @@
-// Writes what www/search/ searches: a file for each language, and one with the docs, which all languages share.
+// Writes what www/site/search/ searches: a file for each language, and one with the docs, which all languages share.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { searchTexts } from '../../www/search/texts.js';
+import { searchTexts } from '../../www/site/search/texts.js';
 import { editions } from '../lessons/book.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { readManual } from '../manual/manual.mjs';

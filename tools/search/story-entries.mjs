@@ -1,7 +1,7 @@
 // What the search finds among the stories.
 import { figuresOf } from '../lessons/lesson-files.mjs';
 
-/** @typedef {import('../../www/search/engine.js').Entry} Entry */
+/** @typedef {import('../../www/site/search/engine.js').Entry} Entry */
 /** @typedef {import('../site/overview-parts.mjs').Edition} Edition */
 
 /** A story lists its most important keywords first. */

@@ -3,7 +3,7 @@
 // The server of the tests sends it, the pages contain it for hosts that send no headers, and the hosted site has it in
 // the file _headers. Everyone may show the page in a frame, so there is no `frame-ancestors`.
 import { createHash } from 'node:crypto';
-import { STYLE_TEXT } from '../../www/element/shadow-styles.js';
+import { STYLE_TEXT } from '../../www/shell/embed/shadow-styles.js';
 
 /** @param {string} text */
 const hashOf = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;

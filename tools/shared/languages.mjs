@@ -1,4 +1,4 @@
-// The languages are the folders of www/texts/. Node reads them here, as `#languages` (see package.json). A browser
+// The languages are the folders of www/core/texts/. Node reads them here, as `#languages` (see package.json). A browser
 // cannot, so for the page that name leads to a list that tools/bundle/language-files.mjs writes.
 import { readdirSync } from 'node:fs';
 import { isHidden } from './source-files.mjs';
@@ -13,7 +13,7 @@ function languagesIn(texts) {
   return ['en', ...tags.filter((tag) => tag !== 'en').sort()];
 }
 
-export const LANGUAGES = languagesIn('texts');
+export const LANGUAGES = languagesIn('core/texts');
 export const TRANSLATIONS = LANGUAGES.slice(1);
 /** A language can have the stage without the course. */
-export const COURSE_LANGUAGES = languagesIn('course/texts');
+export const COURSE_LANGUAGES = languagesIn('teaching/course/texts');

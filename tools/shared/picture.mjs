@@ -1,10 +1,10 @@
 // Reads the recordings of the built-in stories, and draws their scenes as SVG files.
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { unpackRecording } from '../../www/story/recording.js';
-import { findScene, sceneIds } from '../../www/model/scene-ids.js';
-import { pictureFile } from '../../www/stage/picture-file.js';
-import { hiddenFor } from '../../www/stage/verdicts.js';
+import { unpackRecording } from '../../www/views/story/recording.js';
+import { findScene, sceneIds } from '../../www/core/model/scene-ids.js';
+import { pictureFile } from '../../www/views/stage/picture-file.js';
+import { hiddenFor } from '../../www/views/stage/verdicts.js';
 import { readStyles } from './styles.mjs';
 
 /**
@@ -14,11 +14,11 @@ import { readStyles } from './styles.mjs';
 export const readRecording = async (folder, story) =>
   unpackRecording(JSON.parse(await readFile(join(folder, 'pkg/recordings', `${story}.json`), 'utf8')));
 
-/** @param {import('../../www/story/recording.js').Recording} recording */
+/** @param {import('../../www/views/story/recording.js').Recording} recording */
 export const sceneNames = ({ scenes }) => scenes.map(({ name }) => name);
 
 /** @param {string} folder of the page's sources */
-export const readPictureStyles = (folder) => readStyles(join(folder, 'styles/picture-file.css'));
+export const readPictureStyles = (folder) => readStyles(join(folder, 'core/styles/picture-file.css'));
 
 /**
  * Draws a still of each scene. An element that the reader has not reached prints it. A scene with a question gets a

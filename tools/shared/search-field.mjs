@@ -1,7 +1,7 @@
-// The search field in the header of a static page. www/search/ has its script and its styles.
-import { searchTexts } from '../../www/search/texts.js';
-import { escapeXml } from '../../www/stage/to-svg.js';
-import { useTranslation } from '../../www/texts/languages.js';
+// The search field in the header of a static page. www/site/search/ has its script and its styles.
+import { searchTexts } from '../../www/site/search/texts.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { useTranslation } from '../../www/core/texts/languages.js';
 import { TRANSLATIONS } from './languages.mjs';
 
 /** @typedef {Parameters<typeof import('./site-page.mjs').sitePage>[0]} Page */
@@ -12,7 +12,7 @@ const CROSS = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M7 7L17 17M1
 /**
  * The kind of result that ranks higher in each part of the site.
  *
- * @type {Record<string, import('../../www/search/engine.js').Kind>}
+ * @type {Record<string, import('../../www/site/search/engine.js').Kind>}
  */
 const FAVORED = { learn: 'lesson', stories: 'story', docs: 'docs' };
 

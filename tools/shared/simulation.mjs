@@ -32,7 +32,7 @@ export async function loadSimulation(wasm) {
  * The simulation, as the page has it.
  *
  * @param {string} from the page's sources
- * @returns {Promise<import('../../www/app/wasm.js').Wasm>}
+ * @returns {Promise<import('../../www/core/session/wasm.js').Wasm>}
  */
 export const openWasm = (from) => loadSimulation(join(from, 'pkg/raft/raft_bg.wasm'));
 

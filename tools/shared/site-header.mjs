@@ -1,8 +1,8 @@
-// The header of every page of the site, as HTML. It needs no script; www/styles/header.css has its styles.
+// The header of every page of the site, as HTML. It needs no script; www/core/styles/header.css has its styles.
 //
 // Its first link skips it, so each page needs a `<main id="content">`.
-import { pageTexts } from '../../www/texts/page.js';
-import { useTranslation } from '../../www/texts/languages.js';
+import { pageTexts } from '../../www/core/texts/page.js';
+import { useTranslation } from '../../www/core/texts/languages.js';
 import { COURSE_LANGUAGES, TRANSLATIONS } from './languages.mjs';
 
 /** @typedef {'home' | 'learn' | 'stories' | 'teach' | 'lab' | 'break' | 'docs'} Place */

@@ -1,5 +1,5 @@
 // The skeleton of every static page of the site: policy, icon, title and header.
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { addPolicy } from './csp.mjs';
 import { siteHeader } from './site-header.mjs';
 

@@ -2,7 +2,7 @@
 import { build } from 'esbuild';
 import { transform } from 'lightningcss';
 import { readFile } from 'node:fs/promises';
-import { OLDEST } from '../../www/model/oldest-browsers.js';
+import { OLDEST } from '../../www/core/model/oldest-browsers.js';
 
 /** The oldest browsers, for esbuild. */
 export const TARGET = Object.entries(OLDEST).map(([name, version]) => `${name}${version}`);

@@ -2,6 +2,8 @@
 # Defines the stages of `./build.sh test`. tools/shell/test.sh runs each in a shell of its own, often beside another one, and
 # gives them the directory $TEST_RUN to share.
 
+readonly UNIT_TESTS=(www/test/*.test.js tests/addons/*/unit/*.test.js)
+
 # ---------------------------------------------------------------------------------------------- shared steps
 
 # need_page published|local: builds the page, unless another stage of this run has done so. Waits if one is doing so now.
@@ -233,7 +235,7 @@ stage_prettier() {
 }
 stage_unit() {
   need_page "$TEST_PAGE"
-  node --test --test-concurrency="$(nproc)" --test-reporter=spec www/test/*.test.js
+  node --test --test-concurrency="$(nproc)" --test-reporter=spec "${UNIT_TESTS[@]}"
 }
 stage_tour() {
   need_browsers firefox
@@ -250,7 +252,7 @@ stage_e2e() {
 stage_webkit() {
   need_browsers webkit
   need_program
-  browser_tests 300 --test-concurrency=1 tests/webkit/*.test.js
+  browser_tests 300 --test-concurrency=1 tests/webkit/*.test.js tests/addons/*/webkit/*.test.js
 }
 stage_crates() {
   need_browsers chromium firefox
@@ -267,7 +269,7 @@ stage_released() {
   local unit_tests
   need_npm_package
   need_program
-  unit_tests=$(grep -lE 'released-files|tests/released' www/test/*.test.js)
+  unit_tests=$(grep -lE 'released-files|tests/released' "${UNIT_TESTS[@]}")
   # shellcheck disable=SC2086 # one word for each file
   guard 700 node --test --test-reporter=spec --test-concurrency=2 tests/crates/released.test.js $unit_tests
 }

@@ -1,12 +1,12 @@
 // The front page below the cluster. index.html is all that the first motion waits for, so it gets only the heading that
-// the first screen shows. The rest is a file for each language, which www/site/front-rest.js puts in.
+// the first screen shows. The rest is a file for each language, which www/site/pages/front-rest.js puts in.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { EXAMPLE } from '../../www/diagram/example-history.js';
-import { WINDOW_SIZE, layoutWindow } from '../../www/diagram/history-window.js';
-import { LECTURES } from '../../www/model/lectures.js';
-import { BAR } from '../../www/model/request-chart.js';
-import { element, escapeXml } from '../../www/stage/to-svg.js';
+import { EXAMPLE } from '../../www/addons/history/example-history.js';
+import { WINDOW_SIZE, layoutWindow } from '../../www/addons/history/history-window.js';
+import { LECTURES } from '../../www/core/model/lectures.js';
+import { BAR } from '../../www/core/model/request-chart.js';
+import { element, escapeXml } from '../../www/views/stage/to-svg.js';
 import { COURSE_LANGUAGES, LANGUAGES } from '../shared/languages.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { writeOffers } from './offers.mjs';
@@ -52,7 +52,7 @@ async function teach(edition) {
   });
 }
 
-/** @param {import('../../www/model/request-chart.js').RequestChart} chart */
+/** @param {import('../../www/core/model/request-chart.js').RequestChart} chart */
 function drawHistory({ width, height, lanes, bars }) {
   const names = lanes.map(({ label, y }) =>
     element('text', { x: -LANE_NAMES, y: y + BAR.top + 18 }, escapeXml(label.replace('process ', 'p'))),
@@ -70,7 +70,7 @@ function drawHistory({ width, height, lanes, bars }) {
 function test({ wasm, link, place, words: { front: words } }) {
   const history = new wasm.JudgedHistory(EXAMPLE.name, EXAMPLE.text, undefined, 1);
   history.find_conflict();
-  /** @type {import('../../www/diagram/history-window.js').FileReport} */
+  /** @type {import('../../www/addons/history/history-window.js').FileReport} */
   const report = history.report(undefined, undefined, WINDOW_SIZE, false);
   if (!report.isConflict) throw new Error(`The checker finds no contradiction in ${EXAMPLE.name}.`);
   return entrance({

@@ -1,9 +1,9 @@
 // The page Stories: some as cards, and the others by theme.
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { CARDS, storyCards } from './story-cards.mjs';
 
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
-/** @typedef {import('../../www/model/types.js').ListedScenario} Story */
+/** @typedef {import('../../www/core/model/types.js').ListedScenario} Story */
 
 /** A theme shows so many rows, of which the last may unfold the rest. */
 const ROWS = 5;

@@ -1,7 +1,7 @@
-// What the page offers when a story has ended, and on the front page after an election; see www/page/offers.js.
+// What the page offers when a story has ended, and on the front page after an election; see www/shell/startup/offers.js.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { FIRST_STORY } from '../../www/story/recording.js';
+import { FIRST_STORY } from '../../www/views/story/recording.js';
 import { figuresOf, readLessons } from '../lessons/lesson-files.mjs';
 import { measureLesson } from '../lessons/lesson-length.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
@@ -9,7 +9,7 @@ import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
 /** @typedef {Edition['stories'][number]} Story */
 /** @typedef {import('../lessons/lesson-files.mjs').Lesson} Lesson */
-/** @typedef {import('../../www/page/offers.js').Offer} Offer */
+/** @typedef {import('../../www/shell/startup/offers.js').Offer} Offer */
 
 /**
  * The first lesson that shows a story in a figure, or else the first that links to it.
@@ -80,7 +80,7 @@ export async function writeOffers(edition, to) {
     return lesson ? [onward[0], lessonOffers[lessons.indexOf(lesson)]] : onward;
   };
   const first = /** @type {Story} */ (stories.find(({ name }) => name === FIRST_STORY));
-  /** @type {import('../../www/page/offers.js').Catalog} */
+  /** @type {import('../../www/shell/startup/offers.js').Catalog} */
   const catalog = {
     label: words.label,
     door: [storyOffer(edition, first), lessonOffers[0]],

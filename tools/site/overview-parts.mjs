@@ -1,12 +1,12 @@
-// What the pages Stories and Teach and the front page are made of. www/styles/overview.css has the styles.
+// What the pages Stories and Teach and the front page are made of. www/core/styles/overview.css has the styles.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'smol-toml';
-import { sceneCount } from '../../www/model/scene-ids.js';
-import { siteTexts } from '../../www/site/texts.js';
-import { escapeXml } from '../../www/stage/to-svg.js';
-import { loadLanguage } from '../../www/texts/languages.js';
-import { pageTexts } from '../../www/texts/page.js';
+import { sceneCount } from '../../www/core/model/scene-ids.js';
+import { siteTexts } from '../../www/site/pages/texts.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { loadLanguage } from '../../www/core/texts/languages.js';
+import { pageTexts } from '../../www/core/texts/page.js';
 import { LANGUAGES } from '../shared/languages.mjs';
 import { readRecording } from '../shared/picture.mjs';
 import { findRepository } from '../shared/repository.mjs';
@@ -16,7 +16,7 @@ import { sceneOf, thumbnail } from './thumbnail.mjs';
 /**
  * @typedef {object} Sources
  * @property {string} from the page's sources
- * @property {import('../../www/model/types.js').ListedScenario[]} scenarios all that are shipped
+ * @property {import('../../www/core/model/types.js').ListedScenario[]} scenarios all that are shipped
  * @property {any} wasm the package of the workers
  */
 /** @typedef {Awaited<ReturnType<typeof openEdition>>} Edition */
@@ -32,7 +32,7 @@ function listStories({ from, scenarios, wasm }) {
   return Promise.all(
     stories.map(async (story) => {
       const text = await readFile(join(from, `scenarios/${story.name}.toml`), 'utf8');
-      /** @type {import('../../www/model/types.js').Outline} */
+      /** @type {import('../../www/core/model/types.js').Outline} */
       const { scenes } = wasm.read_outline(text);
       return { ...story, scenes: sceneCount(scenes.map(({ name }) => name)) };
     }),

@@ -90,7 +90,7 @@ async function addZip(folder, level) {
   const zip = zipSync(
     {
       'raft-playground/HOW-TO-START.txt': text,
-      'raft-playground/start.py': await readFile('www/site/start.py'),
+      'raft-playground/start.py': await readFile('www/site/pages/start.py'),
       ...Object.fromEntries(files),
     },
     { level: /** @type {9} */ (level) },
@@ -104,7 +104,7 @@ async function addZip(folder, level) {
  * @param {string} folder
  */
 export async function registerServiceWorker(folder) {
-  await cp('www/site/register-worker.js', join(folder, 'register-worker.js'));
+  await cp('www/site/pages/register-worker.js', join(folder, 'register-worker.js'));
   const index = await readFile(join(folder, 'index.html'), 'utf8');
   const script = '  <script async src="./register-worker.js"></script>\n  </body>';
   await writeFile(join(folder, 'index.html'), index.replace('</body>', script));
@@ -121,7 +121,7 @@ export async function addServiceWorker(folder, patience = { answer: 3000, files:
   const files = (await readOffline(folder))
     .filter(({ name }) => !UNCACHED.test(name))
     .map(({ name, bytes }) => [name, checksum(bytes)]);
-  const code = await readFile('www/site/service-worker.js', 'utf8');
+  const code = await readFile('www/site/pages/service-worker.js', 'utf8');
   const list = JSON.stringify(Object.fromEntries(files), undefined, 1);
   await writeFile(
     join(folder, 'service-worker.js'),
@@ -200,7 +200,7 @@ export async function makeSite(from, to, { url, stories, level = 9 } = {}) {
   await rm(to, { recursive: true, force: true });
   await mkdir(dirname(to), { recursive: true });
   await cp(from, to, { recursive: true });
-  await cp('www/site/open-story.js', join(to, 'open-story.js'));
+  await cp('www/site/pages/open-story.js', join(to, 'open-story.js'));
   await addStoryPages(to, address, stories);
   // The zip has no service worker: at the address of a local server, it would also answer for the user's other pages.
   await addZip(to, level);

@@ -1,5 +1,5 @@
-// The stories that have a card with a picture. Their words are in www/site/texts/.
-import { escapeXml } from '../../www/stage/to-svg.js';
+// The stories that have a card with a picture. Their words are in www/site/pages/texts/.
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { picture } from './overview-parts.mjs';
 
 /** @typedef {keyof import('./overview-parts.mjs').Edition['words']['cards']} CardName */

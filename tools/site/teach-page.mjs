@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'smol-toml';
-import { epochClass } from '../../www/model/epoch-colors.js';
-import { LECTURES } from '../../www/model/lectures.js';
-import { escapeXml } from '../../www/stage/to-svg.js';
+import { epochClass } from '../../www/core/model/epoch-colors.js';
+import { LECTURES } from '../../www/core/model/lectures.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { editions } from '../lessons/book.mjs';
 import { KINDS, LEVELS, translateExercise } from '../lessons/exercises.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
@@ -27,7 +27,9 @@ const listOf = (lines) => `<ol>${lines.map((line) => `<li>${escapeXml(line)}</li
  * @param {string} name
  */
 async function readLecture(from, name) {
-  const lecture = /** @type {Lecture} */ (parse(await readFile(join(from, `lecture/lectures/${name}.toml`), 'utf8')));
+  const lecture = /** @type {Lecture} */ (
+    parse(await readFile(join(from, `teaching/lecture/lectures/${name}.toml`), 'utf8'))
+  );
   return { ...lecture, part: lecture.part.filter((part) => !('slide' in part)) };
 }
 

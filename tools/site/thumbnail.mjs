@@ -2,13 +2,13 @@
 //
 // It is a part of its page, because an image file would follow the theme of the system in Safari, whatever the reader
 // has chosen.
-import { findScene } from '../../www/model/scene-ids.js';
-import { animate } from '../../www/stage/animation.js';
-import { layoutScene } from '../../www/stage/layout.js';
-import { drawPicture } from '../../www/stage/picture.js';
-import { drawMarks, element } from '../../www/stage/to-svg.js';
+import { findScene } from '../../www/core/model/scene-ids.js';
+import { animate } from '../../www/views/stage/animation.js';
+import { layoutScene } from '../../www/views/stage/layout.js';
+import { drawPicture } from '../../www/views/stage/picture.js';
+import { drawMarks, element } from '../../www/views/stage/to-svg.js';
 
-/** @typedef {import('../../www/stage/frame.js').Frame} Frame */
+/** @typedef {import('../../www/views/stage/frame.js').Frame} Frame */
 
 /**
  * @typedef {object} Moment
@@ -21,7 +21,7 @@ const ROOM = { width: 400, height: 256, top: 2, bottom: -10 };
 const LEFT_OUT = /\b(role|needs|row-number|label-word|ground-word)\b/;
 
 /**
- * @param {import('../../www/story/recording.js').Recording} recording
+ * @param {import('../../www/views/story/recording.js').Recording} recording
  * @param {string} id
  */
 export function sceneOf({ title, scenes }, id) {
@@ -43,7 +43,7 @@ const withUnnamedEpochs = (frames) =>
 /**
  * The stage leaves room for three rows and for words below the heads. Here the rows that there are get it.
  *
- * @param {import('../../www/stage/layout.js').Layout} layout
+ * @param {import('../../www/views/stage/layout.js').Layout} layout
  * @param {number} lastEntry
  */
 function withHighRows(layout, lastEntry) {
@@ -53,10 +53,10 @@ function withHighRows(layout, lastEntry) {
 }
 
 /**
- * @param {import('../../www/story/recording.js').Recording} recording
+ * @param {import('../../www/views/story/recording.js').Recording} recording
  * @param {Moment} moment
  * @param {(text: string) => string} translate
- * @returns {string} an SVG element, which needs www/styles/picture.css
+ * @returns {string} an SVG element, which needs www/core/styles/picture.css
  */
 export function thumbnail(recording, { scene, isAsked }, translate) {
   const frames = withUnnamedEpochs(sceneOf(recording, scene).frames);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withoutMarks } from '../ui/address.js';
+import { withoutMarks } from '../core/widgets/address.js';
 
 test('a mark after a link in a text is no part of it', () => {
   const addresses = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AutosaveStore } from '../app/autosave-store.js';
-import { KEY } from '../app/saved-run.js';
+import { AutosaveStore } from '../core/session/autosave-store.js';
+import { KEY } from '../core/session/saved-run.js';
 import { fakeStorage } from './fake-storage.js';
 
 /** @param {Storage} storage */

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { App } from '../app/app.js';
-import { AutosaveStore } from '../app/autosave-store.js';
-import { KEY } from '../app/saved-run.js';
-import { Autosave } from '../app/autosave.js';
-import { Player } from '../app/player.js';
-import { Scenes } from '../story/scenes.js';
-import { Session } from '../app/session.js';
+import { App } from '../core/session/app.js';
+import { AutosaveStore } from '../core/session/autosave-store.js';
+import { KEY } from '../core/session/saved-run.js';
+import { Autosave } from '../core/session/autosave.js';
+import { Player } from '../core/session/player.js';
+import { Scenes } from '../views/story/scenes.js';
+import { Session } from '../core/session/session.js';
 import { fakeStorage } from './fake-storage.js';
 import { wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';

@@ -6,10 +6,10 @@ import {
   describeBranch,
   describeSharedEvents,
   firstDifferentSteps,
-} from '../dialogs/branch-tree.js';
+} from '../core/dialogs/branch-tree.js';
 
-/** @typedef {import('../dialogs/branch-tree.js').BranchNode} BranchNode */
-/** @typedef {import('../model/types.js').Difference} Difference */
+/** @typedef {import('../core/dialogs/branch-tree.js').BranchNode} BranchNode */
+/** @typedef {import('../core/model/types.js').Difference} Difference */
 
 /**
  * @param {number} id
@@ -37,7 +37,7 @@ test('branches with the same name get a number', () => {
 });
 
 test('a branch is described by its start, its length and its changes', () => {
-  const describe = (/** @type {import('../model/types.js').BranchCard} */ each) =>
+  const describe = (/** @type {import('../core/model/types.js').BranchCard} */ each) =>
     describeBranch(each).replaceAll('\u00a0·', ' ·');
   assert.equal(describe(branch(1)), 'from the start · 3.400 s long · 2 changes');
   const fork = { fork: 1_200_000, fork_steps: 312, manual_steps: 0 };

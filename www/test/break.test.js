@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { clusterWithout } from '../break/bug-runs.js';
-import { scenarioOf, seekVerdict, verdictFinder } from '../break/counterexample.js';
-import { RULES, listRules } from '../break/rules.js';
-import { smallCluster } from '../break/search.js';
-import { asSentence, brokenTitle } from '../break/words.js';
+import { Session } from '../core/session/session.js';
+import { clusterWithout } from '../views/break-it/bug-runs.js';
+import { scenarioOf, seekVerdict, verdictFinder } from '../views/break-it/counterexample.js';
+import { RULES, listRules } from '../views/break-it/rules.js';
+import { smallCluster } from '../views/break-it/search.js';
+import { asSentence, brokenTitle } from '../views/break-it/words.js';
 import * as fast from '../pkg/fast/fast.js';
-import { Scenes } from '../story/scenes.js';
+import { Scenes } from '../views/story/scenes.js';
 import { openText, wasm } from './packages.js';
 
 fast.initSync({ module: readFileSync(new URL('../pkg/fast/fast_bg.wasm', import.meta.url)) });
@@ -54,7 +54,7 @@ test('each bug of each protocol has a rule, and each rule a bug', () => {
   for (const { protocol } of wasm.protocols()) {
     const worded = Object.values(RULES[protocol] ?? {}).flatMap(Object.keys);
     const bugs = wasm.bugs(protocol).map(({ name }) => name);
-    assert.deepEqual(worded.sort(), bugs.sort(), 'word the rule in www/break/rules.js');
+    assert.deepEqual(worded.sort(), bugs.sort(), 'word the rule in www/views/break-it/rules.js');
   }
   assert.equal(new Set(rules.map(({ rule }) => rule)).size, rules.length);
 });

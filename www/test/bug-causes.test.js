@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { wordSaying } from '../story/words.js';
-import { narration } from '../texts/en/narration.js';
+import { wordSaying } from '../views/story/words.js';
+import { narration } from '../core/texts/en/narration.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { contradictions } from './stories.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { STAYS, eventSentence, eventsToAnnounce, nextCaption } from '../model/captions.js';
-import { paperUrl } from '../rules/citation.js';
+import { STAYS, eventSentence, eventsToAnnounce, nextCaption } from '../core/model/captions.js';
+import { paperUrl } from '../views/why/citation.js';
 
 /**
  * Events by their weights: d is detail, s is story, k is key.
@@ -22,7 +22,7 @@ const eventsOf = (weights) =>
  * @param {[wall: number, weights: string][]} frames
  */
 function captionAfter(frames, isPlaying = true) {
-  /** @type {import('../model/captions.js').Caption | undefined} */
+  /** @type {import('../core/model/captions.js').Caption | undefined} */
   let caption;
   for (const [wall, weights] of frames) caption = nextCaption(caption, eventsOf(weights), wall, isPlaying);
   return caption?.event.number;

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { explain } from '../app/explain.js';
-import { wordAnswer } from '../rules/answer.js';
-import { Inquiry } from '../rules/inquiry.js';
-import { questionsAt } from '../rules/questions.js';
-import { lastReport } from '../rules/stage-rules.js';
-import { ENGLISH, loadLanguage } from '../texts/languages.js';
-import { pageNames } from '../texts/names.js';
+import { explain } from '../core/session/explain.js';
+import { wordAnswer } from '../views/why/answer.js';
+import { Inquiry } from '../views/why/inquiry.js';
+import { questionsAt } from '../views/why/questions.js';
+import { lastReport } from '../views/why/stage-rules.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
+import { pageNames } from '../core/texts/names.js';
 import { openStage, textOf } from './stories.js';
 
 async function openAt(story, scene) {

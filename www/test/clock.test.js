@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Clock, DEFAULT_SPEED, MAX_SPEED, MIN_SPEED, isDue, nextSpeed, speedText } from '../app/clock.js';
+import { Clock, DEFAULT_SPEED, MAX_SPEED, MIN_SPEED, isDue, nextSpeed, speedText } from '../core/session/clock.js';
 
 /**
  * A clock that plays from wall time 0 on.

@@ -1,12 +1,12 @@
-// Measures the colors in styles/tokens.css: text is readable, lines are visible, and color-blind people can distinguish
+// Measures the colors in core/styles/tokens.css: text is readable, lines are visible, and color-blind people can distinguish
 // epochs that follow each other.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { COLOR_COUNT, epochClass } from '../model/epoch-colors.js';
+import { COLOR_COUNT, epochClass } from '../core/model/epoch-colors.js';
 
-const css = readFileSync(new URL('../styles/tokens.css', import.meta.url), 'utf8');
+const css = readFileSync(new URL('../core/styles/tokens.css', import.meta.url), 'utf8');
 
 /**
  * The light and the dark variant of a color.

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { playOut } from '../record/play-out.js';
-import { knownTotal } from '../story/buttons.js';
-import { wordsBefore } from '../story/display.js';
-import { unpackRecording } from '../story/recording.js';
-import { loadLanguage } from '../texts/languages.js';
+import { playOut } from '../teaching/recorder/play-out.js';
+import { knownTotal } from '../views/story/buttons.js';
+import { wordsBefore } from '../views/story/display.js';
+import { unpackRecording } from '../views/story/recording.js';
+import { loadLanguage } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { contradictions, openStage, textOf } from './stories.js';
 

@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readStyles } from '../../tools/shared/styles.mjs';
-import { Session } from '../app/session.js';
-import { Camera } from '../diagram/camera.js';
-import { describeStep } from '../diagram/describe.js';
-import { diagramFile } from '../diagram/diagram-file.js';
-import { drawDiagram } from '../diagram/picture.js';
-import { MAX_STEPS, StepWindow } from '../diagram/step-window.js';
-import { diagramTexts } from '../diagram/texts.js';
-import { ENGLISH } from '../texts/languages.js';
+import { Session } from '../core/session/session.js';
+import { Camera } from '../views/diagram/camera.js';
+import { describeStep } from '../views/diagram/describe.js';
+import { diagramFile } from '../views/diagram/diagram-file.js';
+import { drawDiagram } from '../views/diagram/picture.js';
+import { MAX_STEPS, StepWindow } from '../views/diagram/step-window.js';
+import { diagramTexts } from '../views/diagram/texts.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
@@ -211,7 +211,7 @@ test('the diagram follows a step at the end, a change in the past, and undo', as
 
 test('a saved diagram has its colors in attributes, and text stays text', async () => {
   const session = await play(createSession(), 'timeout n1', 100, 'put c1 <b> & to n1', 100);
-  const css = await readStyles(new URL('../diagram/styles/diagram-file.css', import.meta.url).pathname);
+  const css = await readStyles(new URL('../views/diagram/styles/diagram-file.css', import.meta.url).pathname);
   const file = diagramFile(draw(session, readAll(session)), SIZE, { title: 'A', caption: '<i>', css });
   assert.match(file, /<rect class="bar"[^>]* fill="#1f70ea"/);
   assert.match(file, /&lt;b&gt;=&amp;/);

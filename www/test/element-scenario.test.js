@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fetchText } from '../element/fetch-text.js';
-import { isCutOff } from '../element/inline-scenario.js';
+import { fetchText } from '../shell/embed/fetch-text.js';
+import { isCutOff } from '../shell/embed/inline-scenario.js';
 
 const FILE = new URL('https://docs.example/guide/failover/ours.toml');
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eventSentence } from '../model/captions.js';
-import { filterEvents } from '../model/event-list.js';
+import { eventSentence } from '../core/model/captions.js';
+import { filterEvents } from '../core/model/event-list.js';
 
-const events = /** @type {import('../model/types.js').EventLine[]} */ ([
+const events = /** @type {import('../core/model/types.js').EventLine[]} */ ([
   { number: 1, at: 1, who: 'n4', text: 'Phase 2 for slot 8', section: 'Paxos Made Simple §3', weight: 'story' },
   { number: 2, at: 2, who: 'c1', text: 'sends get a to n4', section: '', weight: 'detail' },
   { number: 3, at: 3, text: 'All links are healed', section: '', weight: 'key' },

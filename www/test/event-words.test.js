@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { describeStep } from '../diagram/describe.js';
-import { mainEventOf, wordEvent, wordViolation } from '../diagram/event-words.js';
-import { StepWindow } from '../diagram/step-window.js';
-import { nextCaption } from '../model/captions.js';
-import { Scenes } from '../story/scenes.js';
-import { ENGLISH } from '../texts/languages.js';
+import { Session } from '../core/session/session.js';
+import { describeStep } from '../views/diagram/describe.js';
+import { mainEventOf, wordEvent, wordViolation } from '../views/diagram/event-words.js';
+import { StepWindow } from '../views/diagram/step-window.js';
+import { nextCaption } from '../core/model/captions.js';
+import { Scenes } from '../views/story/scenes.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { openNarrated } from './narrated.js';
 import { wasm } from './packages.js';
 

@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { listQuestions, resultTexts } from '../../tools/lessons/book.mjs';
 import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { parsePractice, parseRules } from '../../tools/lessons/lesson-end.mjs';
-import { parseResult, resultHash, summaryHtml } from '../course/exam.js';
-import { FirstAnswers } from '../course/first-answers.js';
-import { currentName, resultOf, saveProgress } from '../course/progress.js';
-import { texts } from '../course/texts/en/book.js';
+import { parseResult, resultHash, summaryHtml } from '../teaching/course/exam.js';
+import { FirstAnswers } from '../teaching/course/first-answers.js';
+import { currentName, resultOf, saveProgress } from '../teaching/course/progress.js';
+import { texts } from '../teaching/course/texts/en/book.js';
 import { useStorage } from './fake-storage.js';
 import { releasedFiles } from './released-files.js';
 

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadResults } from '../../tools/lessons/experiments-runs.mjs';
 import { LAYOUTS, addExperiments } from '../../tools/lessons/experiments.mjs';
-import { decodeLink } from '../app/share-link.js';
-import { DOWN_SHARES, availability } from '../course/experiments/cluster-size.js';
-import { experiments } from '../course/experiments/list.js';
-import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../course/experiments/setups.js';
+import { decodeLink } from '../core/session/share-link.js';
+import { DOWN_SHARES, availability } from '../teaching/course/experiments/cluster-size.js';
+import { experiments } from '../teaching/course/experiments/list.js';
+import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../teaching/course/experiments/setups.js';
 import { COURSE_LANGUAGES } from '../../tools/shared/languages.mjs';
 import { Playground } from './packages.js';
 
@@ -97,7 +97,7 @@ test('a commit takes one round trip to the nearest majority', () => {
 
 test('each position of the sliders has a complete picture and sentence in each language', async () => {
   for (const tag of COURSE_LANGUAGES) {
-    const { texts } = await import(`../course/texts/${tag}/experiments.js`);
+    const { texts } = await import(`../teaching/course/texts/${tag}/experiments.js`);
     for (const [name, { stops }] of Object.entries(LAYOUTS)) {
       const [first, second = [0]] = stops;
       for (const positions of first.flatMap((_, a) => second.map((_, b) => [a, b]))) {

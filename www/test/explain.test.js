@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { explain } from '../app/explain.js';
-import { Session } from '../app/session.js';
-import { findCauses, momentLabels } from '../rules/answer.js';
-import { questionsAbout } from '../rules/questions.js';
-import { texts } from '../rules/texts/en.js';
-import { withCode } from '../ui/code.js';
+import { explain } from '../core/session/explain.js';
+import { Session } from '../core/session/session.js';
+import { findCauses, momentLabels } from '../views/why/answer.js';
+import { questionsAbout } from '../views/why/questions.js';
+import { texts } from '../views/why/texts/en.js';
+import { withCode } from '../core/widgets/code.js';
 import { wasm } from './packages.js';
 
 const createSession = () => new Session(wasm, { seed: 1 });

@@ -7,11 +7,11 @@ import {
   describeProgress,
   describeResult,
   formatMemory,
-} from '../break/explore-text.js';
+} from '../views/break-it/explore-text.js';
 
-/** @typedef {import('../break/explore-text.js').JobStatus} JobStatus */
+/** @typedef {import('../views/break-it/explore-text.js').JobStatus} JobStatus */
 
-/** @type {import('../model/types.js').Limit[]} */
+/** @type {import('../core/model/types.js').Limit[]} */
 const LIMITS = [
   { name: 'epochs', label: 'more terms', sentence: '', max: 9, value: 1 },
   { name: 'crashes', label: 'crashes', sentence: '', max: 9, value: 0 },

@@ -4,7 +4,7 @@
 import { samples, vocabulary } from './sample-views.js';
 
 /**
- * @returns {{ wasm: import('../app/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is
+ * @returns {{ wasm: import('../core/session/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is
  *   not freed
  */
 export function createFakeWasm() {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeLink } from '../app/share-link.js';
-import { fileName, readDropped, readScenarioFile } from '../dialogs/files.js';
+import { encodeLink } from '../core/session/share-link.js';
+import { fileName, readDropped, readScenarioFile } from '../core/dialogs/files.js';
 import { wasm } from './packages.js';
 
 const MAX_BYTES = 10 * 2 ** 20;

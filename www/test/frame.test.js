@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lacksMajority } from '../model/selectors.js';
-import { frameOf } from '../stage/frame.js';
+import { lacksMajority } from '../core/model/selectors.js';
+import { frameOf } from '../views/stage/frame.js';
 import { openText } from './packages.js';
 
 /** The view at the end of a script. */

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { App } from '../app/app.js';
-import { explain } from '../app/explain.js';
-import { Future } from '../rules/future.js';
-import { Player } from '../app/player.js';
-import { Session } from '../app/session.js';
-import { MAX_LETTERS, electionLines, entryLines } from '../lecture/answers.js';
-import { loadLanguage } from '../texts/languages.js';
+import { App } from '../core/session/app.js';
+import { explain } from '../core/session/explain.js';
+import { Future } from '../views/why/future.js';
+import { Player } from '../core/session/player.js';
+import { Session } from '../core/session/session.js';
+import { MAX_LETTERS, electionLines, entryLines } from '../teaching/lecture/answers.js';
+import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { crownHeight, drawNode } from '../lab/ring/figures.js';
+import { crownHeight, drawNode } from '../views/lab/ring/figures.js';
 import {
   MAX_LARGE_TEXT_NODES,
   RIM_WIDTH,
@@ -14,7 +14,7 @@ import {
   outlinePath,
   pointOnRoute,
   routeBetween,
-} from '../lab/ring/geometry.js';
+} from '../views/lab/ring/geometry.js';
 
 const createIds = (count, letter) => Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 const sameKind = (count) => createIds(count, 'n').map((id) => ({ id, kind: 'n' }));

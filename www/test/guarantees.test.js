@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { guaranteeRows, guaranteeSummary } from '../lab/model/guarantees.js';
+import { guaranteeRows, guaranteeSummary } from '../views/lab/model/guarantees.js';
 
 const check = (invariant, steps) => ({ invariant, violation: steps && { steps } });
 const gap = (invariant, cause) => ({ invariant, cause, text: cause });

@@ -6,8 +6,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MAX_BYTES } from '../app/share-link.js';
-import { runSlice } from '../app/time-slice.js';
+import { MAX_BYTES } from '../core/session/share-link.js';
+import { runSlice } from '../core/session/time-slice.js';
 import { hostileText } from './hostile.js';
 import { Playground, memory } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { sendTold } from '../app/compat.js';
-import { RUN } from '../door/run.js';
-import { frameOf } from '../stage/frame.js';
+import { sendTold } from '../core/session/compat.js';
+import { RUN } from '../shell/front-page/run.js';
+import { frameOf } from '../views/stage/frame.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { openStage, textOf } from './stories.js';
 

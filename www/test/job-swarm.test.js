@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { JobRunner } from '../app/job-runner.js';
-import { SwarmJob } from '../break/job-swarm.js';
+import { JobRunner } from '../core/session/job-runner.js';
+import { SwarmJob } from '../views/break-it/job-swarm.js';
 
 /**
  * Stands for the fuzzer in wasm. Each step runs one seed, or shrinks a failure by one.

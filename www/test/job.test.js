@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { WorkerJob } from '../app/job.js';
-import { JobRunner } from '../app/job-runner.js';
+import { WorkerJob } from '../core/session/job.js';
+import { JobRunner } from '../core/session/job-runner.js';
 
 /**
  * A job that is done after some slices; with -1 it fails.

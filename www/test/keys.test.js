@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { COMMANDS } from '../app/commands.js';
-import { DESCRIPTIONS } from '../page/dialogs/help.js';
-import { KEYS, commandFor, keyLabel, shortcutKey } from '../ui/keys.js';
+import { COMMANDS } from '../core/session/commands.js';
+import { DESCRIPTIONS } from '../shell/startup/dialogs/help.js';
+import { KEYS, commandFor, keyLabel, shortcutKey } from '../core/widgets/keys.js';
 
 const noFocus = { isText: false, isControl: false, usesArrows: false, usesPages: false, isModal: false };
 /**

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { sizesBeside, spareLeaders } from '../lab/model/compared-sizes.js';
-import { counterpartStep } from '../lab/model/counterparts.js';
-import { pictureOf } from '../lab/model/picture.js';
-import * as summaries from '../lab/model/summaries.js';
-import { findLeader } from '../model/selectors.js';
+import { Session } from '../core/session/session.js';
+import { sizesBeside, spareLeaders } from '../views/lab/model/compared-sizes.js';
+import { counterpartStep } from '../views/lab/model/counterparts.js';
+import { pictureOf } from '../views/lab/model/picture.js';
+import * as summaries from '../views/lab/model/summaries.js';
+import { findLeader } from '../core/model/selectors.js';
 import { wasm } from './packages.js';
 
 /** A cluster after half a second. n5 leads in Raft, and n4 in Multi-Paxos. */

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
 import { readStoryTexts } from '../../tools/bundle/story-texts.mjs';
-import { Session } from '../app/session.js';
+import { Session } from '../core/session/session.js';
 import { recordings } from '../pkg/recordings/index.js';
-import { Scenes } from '../story/scenes.js';
-import { textsOf } from '../story/recorded-texts.js';
-import { reasonFor } from '../story/quiz.js';
-import { ENGLISH, loadLanguage } from '../texts/languages.js';
-import { claims, faults, kinds } from '../texts/de/live.js';
+import { Scenes } from '../views/story/scenes.js';
+import { textsOf } from '../views/story/recorded-texts.js';
+import { reasonFor } from '../views/story/quiz.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
+import { claims, faults, kinds } from '../core/texts/de/live.js';
 import { wasm } from './packages.js';
 
 const readRecorded = async (path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
@@ -25,13 +25,13 @@ test('every sentence of a shipped story or lecture has a translation', async () 
   const reasons = /^ask .* because "(.*)"$/gm;
   const german = await readStoryTexts('www', 'de');
   const problems = [];
-  for (const folder of ['scenarios', 'lecture/lectures']) {
+  for (const folder of ['scenarios', 'teaching/lecture/lectures']) {
     for (const file of await readdir(`www/${folder}`)) {
       const text = await readFile(`www/${folder}/${file}`, 'utf8');
       if (folder === 'scenarios' && !/^say (?:[\w-]+ )?"/m.test(text)) continue;
       const name = file.replace('.toml', '');
       const sentences = [...text.matchAll(said), ...text.matchAll(reasons)].map(([, sentence]) => sentence);
-      if (folder === 'lecture/lectures') sentences.push(...textsOfSlides(text));
+      if (folder === 'teaching/lecture/lectures') sentences.push(...textsOfSlides(text));
       const translated = german[name] ?? {};
       delete german[name];
       for (const sentence of sentences) if (!translated[sentence]) problems.push(`${name}.json lacks: ${sentence}`);

@@ -7,16 +7,25 @@ import { readSources, sources } from './sources.js';
 
 /** Files, and folders with a slash at the end. */
 const LAYERS = [
-  ['sim.js', 'site/', 'page/', 'room/', 'cluster/', 'course/', 'manual/', 'search/'],
-  ['element/', 'referee/'],
-  ['record/', 'lecture/'],
-  ['door/'],
-  ['lab/'],
-  ['break/'],
-  ['rules/', 'diagram/'],
-  ['dialogs/', 'story/'],
-  ['app/', 'stage/', 'ui/', 'texts/'],
-  ['model/'],
+  [
+    'sim.js',
+    'site/pages/',
+    'shell/startup/',
+    'addons/room/',
+    'addons/server/',
+    'teaching/course/',
+    'site/manual/',
+    'site/search/',
+  ],
+  ['shell/embed/', 'addons/tester/', 'addons/history/'],
+  ['teaching/recorder/', 'teaching/lecture/'],
+  ['shell/front-page/'],
+  ['views/lab/'],
+  ['views/break-it/'],
+  ['views/why/', 'views/diagram/'],
+  ['core/dialogs/', 'views/story/'],
+  ['core/session/', 'views/stage/', 'core/widgets/', 'core/texts/'],
+  ['core/model/'],
 ];
 
 const layerOf = (path) =>
@@ -65,8 +74,8 @@ test('no imports go in a circle, between files or between folders', () => {
   const imports = [...page, ...tools].flatMap(({ path, text }) =>
     importsOf({ path, text: text.replace(/^\s*\/\*\*.*?\*\//gms, '') }).map((target) => [path, target]),
   );
-  // Files, then folders such as www/lab/ring, then those such as www/lab and tools/site.
-  for (const unit of [/^.*/, /^www\/.+\/|^.*/, /^(www|tools)\/.+?\/|^.*/]) {
+  // Files, then folders such as www/views/lab/ring, then those such as www/views/lab and tools/site.
+  for (const unit of [/^.*/, /^www\/.+\/|^.*/, /^(www\/.+?|tools)\/.+?\/|^.*/]) {
     assert.deepEqual(
       findCircles(imports, (path) => unit.exec(path)[0]),
       [],
@@ -81,7 +90,7 @@ test('only the loaders import the simulation, and one names its types', () => {
     importing(/^pkg\/(raft|fast|all)/)
       .filter((path) => path !== 'sim.js')
       .sort(),
-    ['app/wasm.js', 'app/worker.js'],
+    ['core/session/wasm.js', 'shell/startup/worker.js'],
   );
-  assert.deepEqual(importing(/^src\//), ['model/types.js']);
+  assert.deepEqual(importing(/^src\//), ['core/model/types.js']);
 });

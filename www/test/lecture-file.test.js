@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { LECTURES } from '../model/lectures.js';
-import { writeLecture } from '../lecture/lecture-file.js';
-import { isNewerLecture, loadLecture } from '../lecture/load-lecture.js';
-import { copyQuestion } from '../lecture/question-editor.js';
+import { LECTURES } from '../core/model/lectures.js';
+import { writeLecture } from '../teaching/lecture/lecture-file.js';
+import { isNewerLecture, loadLecture } from '../teaching/lecture/load-lecture.js';
+import { copyQuestion } from '../teaching/lecture/question-editor.js';
 import { applyPart, wasm } from './packages.js';
 
 /** @param {string} path */
@@ -14,9 +14,9 @@ const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf
 
 test('the shipped lectures consist of slides, and of scenarios that are told in scenes', () => {
   const files = Object.keys(LECTURES).map((name) => `${name}.toml`);
-  assert.deepEqual(readdirSync(new URL('../lecture/lectures', import.meta.url)).sort(), files.sort());
+  assert.deepEqual(readdirSync(new URL('../teaching/lecture/lectures', import.meta.url)).sort(), files.sort());
   for (const [name, title] of Object.entries(LECTURES)) {
-    const text = read(`lecture/lectures/${name}.toml`);
+    const text = read(`teaching/lecture/lectures/${name}.toml`);
     assert.equal(wasm.read_lecture(text).title, title);
     assert.ok(wasm.is_lecture(text), name);
     const stories = wasm.read_lecture(text).part.filter(({ slide }) => !slide);
@@ -28,7 +28,9 @@ test('the shipped lectures consist of slides, and of scenarios that are told in 
 });
 
 test('the first lecture teaches the election restriction before Figure 8, which relies on it', () => {
-  const parts = wasm.read_lecture(read('lecture/lectures/ten_minutes.toml')).part.map(({ scenario }) => scenario);
+  const parts = wasm
+    .read_lecture(read('teaching/lecture/lectures/ten_minutes.toml'))
+    .part.map(({ scenario }) => scenario);
   assert.deepEqual(
     parts.filter((name) => /restriction|figure_8/.test(name)),
     ['election_restriction', 'figure_8_overwritten', 'figure_8_committed'],
@@ -37,7 +39,7 @@ test('the first lecture teaches the election restriction before Figure 8, which 
 
 test('a shipped lecture fits into about ten minutes, at seven seconds for a scene or a line of a slide', async () => {
   for (const name of Object.keys(LECTURES)) {
-    const { parts } = await load(read(`lecture/lectures/${name}.toml`));
+    const { parts } = await load(read(`teaching/lecture/lectures/${name}.toml`));
     const minutes = (parts.flatMap(({ text, slide }) => slide ?? wasm.read_outline(text).scenes).length * 7) / 60;
     assert.ok(minutes <= 11, `${name} takes ${minutes} minutes: leave out scenes with \`skip\``);
   }
@@ -156,7 +158,7 @@ test('a lecture is known as one, and as a newer one, even if it cannot be read',
 });
 
 test('a shipped or a stored lecture gets no warning', async () => {
-  const shipped = Object.keys(LECTURES).map((name) => `lecture/lectures/${name}.toml`);
+  const shipped = Object.keys(LECTURES).map((name) => `teaching/lecture/lectures/${name}.toml`);
   for (const path of [...shipped, '../tests/released/ceef027/page/lecture.toml']) {
     assert.deepEqual((await load(read(path))).warnings, [], path);
   }

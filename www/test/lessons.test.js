@@ -12,10 +12,10 @@ import { measureLesson } from '../../tools/lessons/lesson-length.mjs';
 import { figuresOf, readLessons, readStory } from '../../tools/lessons/lesson-files.mjs';
 import { plainQuestions } from '../../tools/lessons/lesson-questions.mjs';
 import { readRecording } from '../../tools/shared/picture.mjs';
-import { sceneIds } from '../model/scene-ids.js';
-import { escapeXml } from '../stage/to-svg.js';
-import { meaningOf } from '../story/controls.js';
-import { ENGLISH, loadLanguage } from '../texts/languages.js';
+import { sceneIds } from '../core/model/scene-ids.js';
+import { escapeXml } from '../views/stage/to-svg.js';
+import { meaningOf } from '../views/story/controls.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 
 const lessons = await readLessons();

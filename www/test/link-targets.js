@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { listQuestions } from '../../tools/lessons/book.mjs';
 import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
-import { unpackRecording } from '../story/recording.js';
-import { currentName } from '../course/progress.js';
-import { RENAMED_QUESTIONS } from '../course/renamed-questions.js';
-import { sceneIds } from '../model/scene-ids.js';
+import { unpackRecording } from '../views/story/recording.js';
+import { currentName } from '../teaching/course/progress.js';
+import { RENAMED_QUESTIONS } from '../teaching/course/renamed-questions.js';
+import { sceneIds } from '../core/model/scene-ids.js';
 
 /** `name` begins with its kind: `scene election 3`. `note` is for readers. */
 
@@ -25,7 +25,7 @@ const ADVICE = {
   lecture: 'Keep the file under this name.',
   exercises: 'Keep the generator of this kind and level, and its count. Make other exercises as a new kind.',
   lesson: 'Keep the name of the file after its number. The number may change.',
-  question: "Add its name to www/course/renamed-questions.js, with its new words, or with '' if it is gone.",
+  question: "Add its name to www/teaching/course/renamed-questions.js, with its new words, or with '' if it is gone.",
   exam: 'Keep this list in the first lines of the exam in each language, as rules_N with this number, next to the new rules.',
 };
 
@@ -66,7 +66,7 @@ export async function storyTargets(from) {
 }
 
 export const lectureTargets = async (from) =>
-  (await namesIn(join(from, 'lecture/lectures'), '.toml')).map((name) => [`lecture ${name}`]);
+  (await namesIn(join(from, 'teaching/lecture/lectures'), '.toml')).map((name) => [`lecture ${name}`]);
 
 /** A sheet has the same link as its first exercise. */
 export function exerciseTargets(exercises) {

@@ -10,9 +10,9 @@ import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { loadExercises } from '../../tools/lessons/exercises.mjs';
 import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
 import { recordStories } from '../../tools/bundle/recordings.mjs';
-import { parseResult } from '../course/exam.js';
-import { rightAnswers } from '../course/progress.js';
-import { findScene } from '../model/scene-ids.js';
+import { parseResult } from '../teaching/course/exam.js';
+import { rightAnswers } from '../teaching/course/progress.js';
+import { findScene } from '../core/model/scene-ids.js';
 import { useStorage } from './fake-storage.js';
 import * as targets from './link-targets.js';
 import { releasedFiles } from './released-files.js';
@@ -23,7 +23,7 @@ const GOLDEN = 'tests/golden/link-targets.txt';
 
 const exercises = await loadExercises('www/pkg/fast/fast_bg.wasm');
 const stories = await targets.storyTargets('www');
-const lessons = await targets.lessonTargets('www', 'www/course/lessons');
+const lessons = await targets.lessonTargets('www', 'www/teaching/course/lessons');
 
 const folders = [];
 after(() => Promise.all(folders.map((folder) => rm(folder, { recursive: true }))));
@@ -94,7 +94,7 @@ test('lessons can be added, moved and rewritten, and progress and results still 
   const [first, ...rest] = await readLessons();
   const exam = rest.find(({ rules }) => rules);
   const pathOf = ({ number, name }) => join(folder, `${String(number).padStart(2, '0')}-${name}.md`);
-  await cp('www/course/lessons', folder, { recursive: true });
+  await cp('www/teaching/course/lessons', folder, { recursive: true });
   const edit = async (old, text) => writeFile(pathOf(exam), (await readFile(pathOf(exam), 'utf8')).replace(old, text));
   const changes = async (renamed = {}) =>
     targets.findChanges(lessons, await targets.lessonTargets('www', folder), renamed).join('\n');
@@ -107,7 +107,7 @@ test('lessons can be added, moved and rewritten, and progress and results still 
 
   const [question, dropped] = exam.questions;
   await edit(`> ${question.slice(0, 20)}`, `> Now: ${question.slice(0, 20)}`);
-  assert.match(await changes(), /is gone. Add its name to www\/course\/renamed-questions.js/);
+  assert.match(await changes(), /is gone. Add its name to www\/teaching\/course\/renamed-questions.js/);
   const renamed = { [exam.name]: { 'question-1': question, [question]: `Now: ${question}`, [dropped]: '' } };
   assert.equal(await changes(renamed), '');
   useStorage({ 'raft-playground.lessons': JSON.stringify({ [exam.name]: { right: ['question-1', dropped] } }) });

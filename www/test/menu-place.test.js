@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { popupPlace, sheetPlace } from '../ui/menu-place.js';
+import { popupPlace, sheetPlace } from '../core/widgets/menu-place.js';
 
 const box = (left, top, size) => ({ left, top, right: left + size, bottom: top + size });
 

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { App } from '../app/app.js';
-import { headingOf, stageMenuOf } from '../app/menus.js';
-import { Player } from '../app/player.js';
-import { Session } from '../app/session.js';
-import { thingLabel } from '../model/labels.js';
-import { WORDINGS } from '../model/message-words.js';
-import { translateAction } from '../model/thing-actions.js';
-import { messages } from '../texts/de/messages.js';
-import { loadLanguage } from '../texts/languages.js';
+import { App } from '../core/session/app.js';
+import { headingOf, stageMenuOf } from '../core/session/menus.js';
+import { Player } from '../core/session/player.js';
+import { Session } from '../core/session/session.js';
+import { thingLabel } from '../core/model/labels.js';
+import { WORDINGS } from '../core/model/message-words.js';
+import { translateAction } from '../core/model/thing-actions.js';
+import { messages } from '../core/texts/de/messages.js';
+import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 
 const german = await loadLanguage('de');

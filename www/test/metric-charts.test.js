@@ -7,7 +7,7 @@ import {
   describePoint,
   layoutLeaderships,
   roundNumber,
-} from '../lab/model/metric-charts.js';
+} from '../views/lab/model/metric-charts.js';
 import { view, vocabulary } from './sample-views.js';
 
 const INTERVAL = 250_000;

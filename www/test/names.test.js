@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { menuHeading } from '../model/labels.js';
-import { reword, rewordValue } from '../model/names.js';
-import { phrases } from '../texts/de/phrases.js';
-import { translatePhrase } from '../texts/phrases.js';
+import { Session } from '../core/session/session.js';
+import { menuHeading } from '../core/model/labels.js';
+import { reword, rewordValue } from '../core/model/names.js';
+import { phrases } from '../core/texts/de/phrases.js';
+import { translatePhrase } from '../core/texts/phrases.js';
 import { wasm } from './packages.js';
 
 /** @param {Session} session */

@@ -1,9 +1,9 @@
 // A run whose scenes the simulation cuts and words, without a stage.
 
 import assert from 'node:assert/strict';
-import { Session } from '../app/session.js';
-import { Scenes } from '../story/scenes.js';
-import { loadLanguage } from '../texts/languages.js';
+import { Session } from '../core/session/session.js';
+import { Scenes } from '../views/story/scenes.js';
+import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 
 const german = await loadLanguage('de');

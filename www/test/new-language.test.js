@@ -44,13 +44,13 @@ test('the stage and every product find the files of a made-up language', async (
   assert.ok((await load('www/pkg/languages.js')).LANGUAGES.includes('xx'));
   assert.ok((await load('tools/shared/languages.mjs')).COURSE_LANGUAGES.includes('xx'));
 
-  const { ENGLISH, loadLanguage, withTexts } = await load('www/texts/languages.js');
+  const { ENGLISH, loadLanguage, withTexts } = await load('www/core/texts/languages.js');
   const language = await loadLanguage('xx-YY');
   assert.equal(language.tag, 'xx');
   assert.notEqual(language.texts.wait, ENGLISH.texts.wait);
 
   const products = FILES.filter((path) => readFileSync(path, 'utf8').includes(' = translated('));
-  assert.ok(products.includes('www/record/texts.js'));
+  assert.ok(products.includes('www/teaching/recorder/texts.js'));
   for (const path of products) {
     const [textsIn] = Object.values(await load(path).then(withTexts));
     assert.notDeepEqual(textsIn('xx'), textsIn('en'), path);

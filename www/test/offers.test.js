@@ -8,11 +8,11 @@ import { recordFrontDoor } from '../../tools/bundle/recordings.mjs';
 import { LANGUAGES } from '../../tools/shared/languages.mjs';
 import { readRecording } from '../../tools/shared/picture.mjs';
 import { openWasm } from '../../tools/shared/simulation.mjs';
-import { goToUntoldScene } from '../app/compat.js';
-import { Session } from '../app/session.js';
-import { hasStoryEnded, isCalmAfterElection } from '../page/story-end.js';
-import { LiveScenes } from '../story/live-scenes.js';
-import { RecordedScenes } from '../story/recorded-scenes.js';
+import { goToUntoldScene } from '../core/session/compat.js';
+import { Session } from '../core/session/session.js';
+import { hasStoryEnded, isCalmAfterElection } from '../shell/startup/story-end.js';
+import { LiveScenes } from '../views/story/live-scenes.js';
+import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const wasm = await openWasm('www');

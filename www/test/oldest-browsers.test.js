@@ -5,23 +5,23 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { readStyles } from '../../tools/shared/styles.mjs';
-import { OLDEST } from '../model/oldest-browsers.js';
+import { OLDEST } from '../core/model/oldest-browsers.js';
 
 const { api, css, javascript, webassembly } = createRequire(import.meta.url)('@mdn/browser-compat-data');
 
 const NEWER_IN_SCRIPTS = {
-  '.exitFullscreen': 'ui/projector.js also knows the names of Safari',
+  '.exitFullscreen': 'core/widgets/projector.js also knows the names of Safari',
   '.fullscreenElement': 'the same',
   '.fullscreenEnabled': 'the same',
   '.requestFullscreen': 'the same',
   '.showPopover': 'without it, a menu or an overlay is a fixed element',
   '.hidePopover': 'the same',
-  '.adoptedStyleSheets': 'element/shadow-styles.js uses <style> instead',
+  '.adoptedStyleSheets': 'shell/embed/shadow-styles.js uses <style> instead',
   'new CSSStyleSheet': 'the same',
   '.replaceSync': 'the same',
   '.captureStackTrace': 'fflate calls it only if it exists',
   '.wakeLock': 'without it, a lecture does not keep the screen awake',
-  CompressionStream: 'app/share-link.js says that it is missing',
+  CompressionStream: 'core/session/share-link.js says that it is missing',
   DecompressionStream: 'the same',
 };
 
@@ -82,17 +82,17 @@ test('built scripts, with their libraries, use no newer interface', () => {
 
 test('built styles use no newer feature', async () => {
   const sheets = [
-    'styles/style',
-    'styles/site',
-    'course/styles/learn',
-    'manual/styles/manual',
-    'element/styles/element',
-    'element/styles/element-lab',
-    'styles/picture-file',
-    'room/styles/room-phone',
-    'room/styles/room-screen',
-    'room/styles/room-steer',
-    'cluster/styles/cluster',
+    'shell/startup/styles/style',
+    'core/styles/site',
+    'teaching/course/styles/learn',
+    'site/manual/styles/manual',
+    'shell/embed/styles/element',
+    'shell/embed/styles/element-lab',
+    'core/styles/picture-file',
+    'addons/room/styles/room-phone',
+    'addons/room/styles/room-screen',
+    'addons/room/styles/room-steer',
+    'addons/server/styles/cluster',
   ];
   const text = (await Promise.all(sheets.map((name) => readStyles(`www/${name}.css`)))).join('');
   const types = [css.types, ...Object.values(css.types)];

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeLink } from '../app/share-link.js';
+import { encodeLink } from '../core/session/share-link.js';
 import { Playground, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

@@ -11,10 +11,10 @@ import {
   markJoiningNodes,
   membershipsOf,
   nextSlotToCommit,
-} from '../model/membership.js';
-import { FULL_MEMBER, NON_MEMBER, PASSIVE_MEMBER } from '../model/membership.js';
-import { nextNodeId } from '../model/operator-actions.js';
-import { actionsFor } from '../model/thing-actions.js';
+} from '../core/model/membership.js';
+import { FULL_MEMBER, NON_MEMBER, PASSIVE_MEMBER } from '../core/model/membership.js';
+import { nextNodeId } from '../core/model/operator-actions.js';
+import { actionsFor } from '../core/model/thing-actions.js';
 import { node, paxosVocabulary, peer, samples, view, vocabulary } from './sample-views.js';
 
 /**

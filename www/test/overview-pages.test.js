@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LANGUAGES, TRANSLATIONS } from '../../tools/shared/languages.mjs';
 import { OVERVIEW_PAGES } from '../../tools/site/overview-pages.mjs';
-import { LECTURES } from '../model/lectures.js';
+import { LECTURES } from '../core/model/lectures.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const SITE = 'https://site.example/raft/';
@@ -100,7 +100,7 @@ test('a translation keeps its language in links, has all themes, and marks title
       for (const { searchParams, href } of opening) assert.equal(searchParams.get('lang'), tag, href);
       assert.match(page.html, /hreflang="en">English</);
     }
-    const { texts } = await import(`../site/texts/${tag}.js`);
+    const { texts } = await import(`../site/pages/texts/${tag}.js`);
     assert.deepEqual(new Set(Object.keys(texts.themes)), new Set(stories.map(({ theme }) => theme)));
     const { html } = pagesOf('stories').find((page) => page.tag === tag);
     const english = new Set([...html.matchAll(/story=(\w+)[^>]*><span lang="en">/g)].map(([, name]) => name));

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseOptions, writeSettings } from '../app/url-options.js';
-import { keptSettings, suggestWrite } from '../model/selectors.js';
+import { parseOptions, writeSettings } from '../core/session/url-options.js';
+import { keptSettings, suggestWrite } from '../core/model/selectors.js';
 import { wasm } from './packages.js';
 
 /** @param {string} query */

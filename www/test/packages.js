@@ -1,7 +1,7 @@
 // The wasm package of the page, for tests in Node.
 
 import { readFileSync } from 'node:fs';
-import { writeLecture } from '../lecture/lecture-file.js';
+import { writeLecture } from '../teaching/lecture/lecture-file.js';
 import * as exported from '../pkg/raft/raft.js';
 
 export const { memory } = exported.initSync({
@@ -9,7 +9,7 @@ export const { memory } = exported.initSync({
 });
 
 export const { Playground } = exported;
-/** What `loadWasm` gives to the page. @type {import('../app/wasm.js').Wasm} */
+/** What `loadWasm` gives to the page. @type {import('../core/session/wasm.js').Wasm} */
 export const wasm = { ...exported, memory };
 
 /**

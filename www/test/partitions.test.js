@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { cutDirections, findPartitions, listCuts } from '../model/partitions.js';
+import { cutDirections, findPartitions, listCuts } from '../core/model/partitions.js';
 import { cuts } from './sample-views.js';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

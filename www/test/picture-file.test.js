@@ -5,12 +5,12 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { readPictureStyles } from '../../tools/shared/picture.mjs';
-import { unpackRecording } from '../story/recording.js';
-import { animate } from '../stage/animation.js';
-import { findPieces } from '../stage/keyframes.js';
-import { layoutScene } from '../stage/layout.js';
-import { drawPicture } from '../stage/picture.js';
-import { pictureFile } from '../stage/picture-file.js';
+import { unpackRecording } from '../views/story/recording.js';
+import { animate } from '../views/stage/animation.js';
+import { findPieces } from '../views/stage/keyframes.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { pictureFile } from '../views/stage/picture-file.js';
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const recording = unpackRecording(JSON.parse(read('../pkg/recordings/partition.json')));

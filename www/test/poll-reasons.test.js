@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { reasonsOf } from '../lecture/poll-reasons.js';
-import { Quiz } from '../story/quiz.js';
-import { ENGLISH } from '../texts/languages.js';
+import { reasonsOf } from '../teaching/lecture/poll-reasons.js';
+import { Quiz } from '../views/story/quiz.js';
+import { ENGLISH } from '../core/texts/languages.js';
 
 /** The reasons as lines, with a star before that for the most common mistake. */
 const linesOf = (question, votes = [], maxLetters = undefined) =>

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { Draft } from '../record/draft.js';
-import { offerActions, offerWrite, writeStep } from '../record/offers.js';
-import { loadStory, otherStories, saveStory } from '../record/storage.js';
-import { MAX_SCENES, newStory } from '../record/story-file.js';
-import { Scenes } from '../story/scenes.js';
-import { recorderTexts } from '../record/texts.js';
-import { useTranslation } from '../texts/languages.js';
+import { Session } from '../core/session/session.js';
+import { Draft } from '../teaching/recorder/draft.js';
+import { offerActions, offerWrite, writeStep } from '../teaching/recorder/offers.js';
+import { loadStory, otherStories, saveStory } from '../teaching/recorder/storage.js';
+import { MAX_SCENES, newStory } from '../teaching/recorder/story-file.js';
+import { Scenes } from '../views/story/scenes.js';
+import { recorderTexts } from '../teaching/recorder/texts.js';
+import { useTranslation } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 
 await useTranslation('de');

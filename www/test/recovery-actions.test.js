@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { recoveryActions } from '../lab/model/recovery-actions.js';
+import { recoveryActions } from '../views/lab/model/recovery-actions.js';
 import { paxosVocabulary, samples, vocabulary } from './sample-views.js';
 
 /**

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { AutosaveStore } from '../app/autosave-store.js';
-import { Session } from '../app/session.js';
-import { encodeLink, readPastedText } from '../app/share-link.js';
+import { AutosaveStore } from '../core/session/autosave-store.js';
+import { Session } from '../core/session/session.js';
+import { encodeLink, readPastedText } from '../core/session/share-link.js';
 import { useStorage } from './fake-storage.js';
 import { Playground, openText, wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';

@@ -6,15 +6,15 @@ import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { COUNT, KINDS, LEVELS } from '../../tools/lessons/exercises.mjs';
 import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
 import { loadSimulation } from '../../tools/shared/simulation.mjs';
-import { decodeLink } from '../app/share-link.js';
-import { parseOptions } from '../app/url-options.js';
-import { parseResult } from '../course/exam.js';
-import { addressOf, parseAddress } from '../course/exercise-html.js';
-import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../course/progress.js';
-import { NEWER } from '../model/formats.js';
-import { PANEL_NAMES } from '../lab/panels/index.js';
-import { loadLanguage } from '../texts/languages.js';
-import { isNewerPreference, readPreference, savePreference } from '../ui/preferences.js';
+import { decodeLink } from '../core/session/share-link.js';
+import { parseOptions } from '../core/session/url-options.js';
+import { parseResult } from '../teaching/course/exam.js';
+import { addressOf, parseAddress } from '../teaching/course/exercise-html.js';
+import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../teaching/course/progress.js';
+import { NEWER } from '../core/model/formats.js';
+import { PANEL_NAMES } from '../views/lab/panels/index.js';
+import { loadLanguage } from '../core/texts/languages.js';
+import { isNewerPreference, readPreference, savePreference } from '../core/widgets/preferences.js';
 import { useStorage } from './fake-storage.js';
 import { wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
@@ -71,7 +71,7 @@ for (const { release, text } of releasedFiles('links.json')) {
     if (exercise) {
       const { kind, level, seed, answer } = exercise;
       assert.deepEqual(parseAddress(urlOf(exercise).search, offered), { kind, level, seed });
-      /** @type {import('../model/types.js').ExerciseQuestion} */
+      /** @type {import('../core/model/types.js').ExerciseQuestion} */
       const { choices } = fast.exercise(kind, seed, level).question;
       assert.deepEqual(
         choices.filter(({ is_right }) => is_right).map(({ id }) => id),

@@ -15,8 +15,8 @@ import {
   loadPackages,
   loadSim,
 } from '../../tools/compat/public-names.mjs';
-import { Session } from '../app/session.js';
-import { sendTold } from '../app/compat.js';
+import { Session } from '../core/session/session.js';
+import { sendTold } from '../core/session/compat.js';
 import * as fast from '../pkg/fast/fast.js';
 import { createFakeWasm } from './fake-wasm.js';
 import { releasedFiles } from './released-files.js';

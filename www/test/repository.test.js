@@ -10,7 +10,7 @@ import { htmlOf } from '../../tools/manual/manual-text.mjs';
 import { findRepository } from '../../tools/shared/repository.mjs';
 import { runItYourself } from '../../tools/site/front-page.mjs';
 import { footer } from '../../tools/site/overview-parts.mjs';
-import { siteTexts } from '../site/texts.js';
+import { siteTexts } from '../site/pages/texts.js';
 
 const PUBLIC = 'https://git.example.org/ada/raft';
 

@@ -9,10 +9,10 @@ import {
   layoutRequests,
   nowPosition,
   shortAnswer,
-} from '../model/request-chart.js';
+} from '../core/model/request-chart.js';
 
-/** @typedef {import('../model/types.js').ClientRequest} ClientRequest */
-/** @typedef {import('../model/types.js').KeyReport} KeyReport */
+/** @typedef {import('../core/model/types.js').ClientRequest} ClientRequest */
+/** @typedef {import('../core/model/types.js').KeyReport} KeyReport */
 
 /** @param {number} number */
 const momentOf = (number) => ({ steps: number * 10, at: number * 1000 });

@@ -3,10 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { SECTIONS, light } from '../rules/figure-2.js';
-import { BEYOND, nodesOf, readReport } from '../rules/report.js';
-import { texts as german } from '../rules/texts/de.js';
-import { texts } from '../rules/texts/en.js';
+import { SECTIONS, light } from '../views/why/figure-2.js';
+import { BEYOND, nodesOf, readReport } from '../views/why/report.js';
+import { texts as german } from '../views/why/texts/de.js';
+import { texts } from '../views/why/texts/en.js';
 import { Playground } from './packages.js';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];

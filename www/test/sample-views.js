@@ -1,7 +1,7 @@
 // Handmade views for tests, one for each situation that the ring can show, with a vocabulary. Each sample lists only
 // what is special about it.
 
-/** @typedef {import('../model/types.js').View} View */
+/** @typedef {import('../core/model/types.js').View} View */
 
 const MS = 1000;
 

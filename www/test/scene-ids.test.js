@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findLinkedScene, findScene, isPastEnd, sceneCount, sceneIds, shownPosition } from '../model/scene-ids.js';
+import { findLinkedScene, findScene, isPastEnd, sceneCount, sceneIds, shownPosition } from '../core/model/scene-ids.js';
 
 const GROWN = ['', '1a', 'votes', '2a', '2b'];
 const TOLD_LATER = ['0a', '0b', '0c', '0d'];

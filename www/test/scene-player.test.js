@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
-import { ScenePlayer } from '../stage/scene-player.js';
-import { ENGLISH } from '../texts/languages.js';
+import { ScenePlayer } from '../views/stage/scene-player.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { advance, fakeHost, media, send } from './fake-figure.js';
 import { ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';

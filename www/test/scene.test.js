@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { findLastKey } from '../model/selectors.js';
-import { VIEWPORTS, overlaps } from '../lab/ring/geometry.js';
-import { findNeighbor } from '../lab/ring/ring.js';
-import { FADE_TIME, buildScene, computePoses } from '../lab/ring/scene.js';
+import { findLastKey } from '../core/model/selectors.js';
+import { VIEWPORTS, overlaps } from '../views/lab/ring/geometry.js';
+import { findNeighbor } from '../views/lab/ring/ring.js';
+import { FADE_TIME, buildScene, computePoses } from '../views/lab/ring/scene.js';
 import { client, message, node, paxosVocabulary, samples, view, vocabulary } from './sample-views.js';
 
-/** @typedef {import('../lab/ring/scene.js').RingScene} RingScene */
-/** @typedef {import('../lab/ring/scene.js').Figure} Figure */
+/** @typedef {import('../views/lab/ring/scene.js').RingScene} RingScene */
+/** @typedef {import('../views/lab/ring/scene.js').Figure} Figure */
 
 /**
  * @param {any} shown

@@ -7,8 +7,8 @@ import { editions } from '../../tools/lessons/book.mjs';
 import { figuresOf, readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { plainQuestions } from '../../tools/lessons/lesson-questions.mjs';
 import { LANGUAGES } from '../../tools/shared/languages.mjs';
-import { createSearch } from '../search/engine.js';
-import { searchTexts } from '../search/texts.js';
+import { createSearch } from '../site/search/engine.js';
+import { searchTexts } from '../site/search/texts.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const readIndex = (name) => JSON.parse(readFileSync(`dist/search/${name}.json`, 'utf8'));

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { stepOfEvent } from '../lab/model/event-step.js';
-import { isInPast, seenEnd, watchSeenEnd } from '../lab/model/seen-end.js';
-import { stripUpTo } from '../lab/model/timeline-track.js';
-import { Scenes } from '../story/scenes.js';
+import { Session } from '../core/session/session.js';
+import { stepOfEvent } from '../views/lab/model/event-step.js';
+import { isInPast, seenEnd, watchSeenEnd } from '../views/lab/model/seen-end.js';
+import { stripUpTo } from '../views/lab/model/timeline-track.js';
+import { Scenes } from '../views/story/scenes.js';
 import { wasm } from './packages.js';
 
 /** A stage that has simulated the first election, and shows whichever frame of it the test chooses. */

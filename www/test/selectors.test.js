@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formatCount, formatDuration, formatMoment } from '../model/format.js';
+import { formatCount, formatDuration, formatMoment } from '../core/model/format.js';
 import {
   contradictionOf,
   findLeader,
@@ -9,7 +9,7 @@ import {
   firstVisibleSlot,
   lacksMajority,
   partitionStep,
-} from '../model/selectors.js';
+} from '../core/model/selectors.js';
 import * as samples from './sample-views.js';
 
 const { epoch } = samples;

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { App } from '../app/app.js';
-import { actionWithKey } from '../app/menus.js';
-import { Player } from '../app/player.js';
-import { Session } from '../app/session.js';
-import { parseOptions } from '../app/url-options.js';
-import { formatReport } from '../dialogs/failure.js';
-import { findLeader } from '../model/selectors.js';
+import { App } from '../core/session/app.js';
+import { actionWithKey } from '../core/session/menus.js';
+import { Player } from '../core/session/player.js';
+import { Session } from '../core/session/session.js';
+import { parseOptions } from '../core/session/url-options.js';
+import { formatReport } from '../core/dialogs/failure.js';
+import { findLeader } from '../core/model/selectors.js';
 import { createFakeWasm } from './fake-wasm.js';
 import { wasm } from './packages.js';
 

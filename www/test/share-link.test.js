@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { constants, deflateRawSync, deflateSync } from 'node:zlib';
-import { MAX_BYTES, decodeLink, encodeLink, readPastedText } from '../app/share-link.js';
+import { MAX_BYTES, decodeLink, encodeLink, readPastedText } from '../core/session/share-link.js';
 import { createRandom } from './hostile.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

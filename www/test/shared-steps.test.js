@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { SharedSteps } from '../lecture/shared-steps.js';
+import { SharedSteps } from '../teaching/lecture/shared-steps.js';
 
 /** Passes messages to all other windows, one after the other, as a BroadcastChannel does. */
 class Network {

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { withInlineCode } from '../lecture/inline-code.js';
-import { writeLecture } from '../lecture/lecture-file.js';
-import { loadLecture } from '../lecture/load-lecture.js';
-import { isTooLong, newSlide } from '../lecture/slide-editor.js';
-import { storyQuestions } from '../lecture/story-question-editor.js';
+import { withInlineCode } from '../teaching/lecture/inline-code.js';
+import { writeLecture } from '../teaching/lecture/lecture-file.js';
+import { loadLecture } from '../teaching/lecture/load-lecture.js';
+import { isTooLong, newSlide } from '../teaching/lecture/slide-editor.js';
+import { storyQuestions } from '../teaching/lecture/story-question-editor.js';
 import { wasm } from './packages.js';
 
 const readStory = (name) => readFileSync(new URL(`../scenarios/${name}.toml`, import.meta.url), 'utf8');

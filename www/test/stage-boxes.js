@@ -1,8 +1,8 @@
 // Sizes of the stage, and the room that its shapes take, for the tests of the stage.
 
-import { textWidth } from '../stage/text.js';
+import { textWidth } from '../views/stage/text.js';
 
-/** With the room that styles/stage.css and element.css give to the sentence and the buttons. */
+/** With the room that core/styles/stage.css and element.css give to the sentence and the buttons. */
 export const ROOMS = {
   projector: { width: 1920, height: 1080, top: 119, bottom: 97 },
   laptop: { width: 1280, height: 664, top: 73, bottom: 76 },

@@ -3,11 +3,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate, changeAt } from '../stage/animation.js';
-import { layoutScene } from '../stage/layout.js';
-import { drawPicture } from '../stage/picture.js';
-import { describeScene } from '../stage/scene-table.js';
-import { ENGLISH } from '../texts/languages.js';
+import { animate, changeAt } from '../views/stage/animation.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { describeScene } from '../views/stage/scene-table.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { ROOMS, outlineOf, overlaps } from './stage-boxes.js';
 import { record } from './stage-runs.js';
 

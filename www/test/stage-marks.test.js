@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate } from '../stage/animation.js';
-import { groundLevel } from '../stage/ground.js';
-import { layoutScene } from '../stage/layout.js';
-import { paintHints } from '../stage/paint-hints.js';
-import { drawPicture } from '../stage/picture.js';
-import { describeScene } from '../stage/scene-table.js';
-import { drawCounts, drawRole } from '../stage/shapes.js';
-import { timerAt } from '../stage/timers.js';
-import { ENGLISH, loadLanguage } from '../texts/languages.js';
+import { animate } from '../views/stage/animation.js';
+import { groundLevel } from '../views/stage/ground.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { paintHints } from '../views/stage/paint-hints.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { describeScene } from '../views/stage/scene-table.js';
+import { drawCounts, drawRole } from '../views/stage/shapes.js';
+import { timerAt } from '../views/stage/timers.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { record } from './stage-runs.js';
 

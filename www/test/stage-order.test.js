@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate, changeAt, clockAt } from '../stage/animation.js';
-import { layoutScene } from '../stage/layout.js';
-import { drawPicture } from '../stage/picture.js';
-import { FULL_COUNT_MS, LANDING_MS } from '../stage/timing.js';
+import { animate, changeAt, clockAt } from '../views/stage/animation.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { FULL_COUNT_MS, LANDING_MS } from '../views/stage/timing.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';

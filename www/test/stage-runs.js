@@ -1,16 +1,16 @@
 // Frames of real runs, for the tests of the stage.
 
-import { frameOf } from '../stage/frame.js';
+import { frameOf } from '../views/stage/frame.js';
 import { openText } from './packages.js';
 
-/** As in story/scenes.js. */
+/** As in views/story/scenes.js. */
 const MAX_STEPS = 160;
 
 /**
  * The frames of a script, one list for each scene. A scenario without a script runs by itself.
  *
  * @param {string} text
- * @returns {import('../stage/frame.js').Frame[][]}
+ * @returns {import('../views/stage/frame.js').Frame[][]}
  */
 export function record(text) {
   const core = openText(text);

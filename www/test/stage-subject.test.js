@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate } from '../stage/animation.js';
-import { keptAnswers } from '../stage/kept-answers.js';
-import { layoutScene } from '../stage/layout.js';
-import { drawPicture } from '../stage/picture.js';
-import { describeScene } from '../stage/scene-table.js';
-import { ENGLISH } from '../texts/languages.js';
+import { animate } from '../views/stage/animation.js';
+import { keptAnswers } from '../views/stage/kept-answers.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { describeScene } from '../views/stage/scene-table.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { LESSON_ROOMS, ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';

@@ -2,15 +2,15 @@
 // 12 px. Only nine columns in the smallest figure make do with 11 px.
 //
 // It looks at the pictures that stand still: the start and the end of a scene. In between, it looks at the marks that
-// rest. Widths are those that stage/text.js estimates, which are larger than the real ones.
+// rest. Widths are those that views/stage/text.js estimates, which are larger than the real ones.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MAX_DURATION, animate } from '../stage/animation.js';
-import { layoutScene } from '../stage/layout.js';
-import { LAYERS, drawPicture } from '../stage/picture.js';
-import { animationEvidence } from '../stage/verdicts.js';
-import { ENGLISH, loadLanguage } from '../texts/languages.js';
+import { MAX_DURATION, animate } from '../views/stage/animation.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { LAYERS, drawPicture } from '../views/stage/picture.js';
+import { animationEvidence } from '../views/stage/verdicts.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { ROOMS, boxOf, contains, outlineOf, overlaps } from './stage-boxes.js';
 import { record } from './stage-runs.js';
@@ -25,7 +25,7 @@ const isSmall = ({ width }) => width < 1000;
 /**
  * What is wrong with the texts of a picture.
  *
- * @param {import('../stage/picture.js').Picture} picture
+ * @param {import('../views/stage/picture.js').Picture} picture
  */
 function findFaults({ marks }, { width, height, top, bottom, minSize = 12 }) {
   const faults = [];

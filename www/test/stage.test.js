@@ -3,14 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate } from '../stage/animation.js';
-import { groupsAfterDrop } from '../stage/drag.js';
-import { groundLevel } from '../stage/ground.js';
-import { columnCenters, layoutStage } from '../stage/layout.js';
-import { drawPicture } from '../stage/picture.js';
+import { animate } from '../views/stage/animation.js';
+import { groupsAfterDrop } from '../views/stage/drag.js';
+import { groundLevel } from '../views/stage/ground.js';
+import { columnCenters, layoutStage } from '../views/stage/layout.js';
+import { drawPicture } from '../views/stage/picture.js';
 import { record } from './stage-runs.js';
 
-/** @typedef {import('../stage/frame.js').Frame} Frame */
+/** @typedef {import('../views/stage/frame.js').Frame} Frame */
 
 /**
  * @param {Frame[]} frames

@@ -12,8 +12,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { basename, sep } from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'smol-toml';
-import { isNumbered, sceneIds } from '../model/scene-ids.js';
-import { loadLecture } from '../lecture/load-lecture.js';
+import { isNumbered, sceneIds } from '../core/model/scene-ids.js';
+import { loadLecture } from '../teaching/lecture/load-lecture.js';
 import { wasm } from './packages.js';
 
 /** @typedef {{ scene: string, say?: string, note?: string }} ShownScene */

@@ -1,12 +1,12 @@
 // A live story for tests in Node, and a check of what a sentence says against the picture.
 
 import assert from 'node:assert/strict';
-import { App } from '../app/app.js';
-import { Player } from '../app/player.js';
-import { Session } from '../app/session.js';
-import { Autoplay } from '../story/autoplay.js';
-import { LiveScenes } from '../story/live-scenes.js';
-import { SceneSource } from '../story/source.js';
+import { App } from '../core/session/app.js';
+import { Player } from '../core/session/player.js';
+import { Session } from '../core/session/session.js';
+import { Autoplay } from '../views/story/autoplay.js';
+import { LiveScenes } from '../views/story/live-scenes.js';
+import { SceneSource } from '../views/story/source.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

@@ -3,17 +3,17 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { App } from '../app/app.js';
-import { Player } from '../app/player.js';
-import { Session } from '../app/session.js';
-import { LiveScenes } from '../story/live-scenes.js';
-import { Quiz, reasonFor } from '../story/quiz.js';
-import { RecordedScenes } from '../story/recorded-scenes.js';
-import { unpackRecording } from '../story/recording.js';
-import { SceneSource } from '../story/source.js';
-import { suggestChanges } from '../story/suggestions.js';
-import { reasonsOf } from '../lecture/poll-reasons.js';
-import { ENGLISH } from '../texts/languages.js';
+import { App } from '../core/session/app.js';
+import { Player } from '../core/session/player.js';
+import { Session } from '../core/session/session.js';
+import { LiveScenes } from '../views/story/live-scenes.js';
+import { Quiz, reasonFor } from '../views/story/quiz.js';
+import { RecordedScenes } from '../views/story/recorded-scenes.js';
+import { unpackRecording } from '../views/story/recording.js';
+import { SceneSource } from '../views/story/source.js';
+import { suggestChanges } from '../views/story/suggestions.js';
+import { reasonsOf } from '../teaching/lecture/poll-reasons.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { applyPart, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

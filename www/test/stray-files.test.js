@@ -53,16 +53,23 @@ test('the error about a broken scenario names its file', async (t) => {
 });
 
 test('translations, lessons and the manual are read without strays', async (t) => {
-  const root = copyOf(t, 'www/texts/de/stories', 'www/course/lessons', 'docs', 'README.md', 'CHANGELOG.md');
+  const root = copyOf(
+    t,
+    'www/core/texts/de/stories',
+    'www/teaching/course/lessons',
+    'docs',
+    'README.md',
+    'CHANGELOG.md',
+  );
   const readAll = async () => ({
     translations: await readStoryTexts(join(root, 'www'), 'de'),
-    lessons: await readLessons('en', join(root, 'www/course/lessons')),
+    lessons: await readLessons('en', join(root, 'www/teaching/course/lessons')),
     manual: await readManual(root),
   });
   const clean = await readAll();
 
-  addStrays(join(root, 'www/texts/de/stories'), 'election.json');
-  addStrays(join(root, 'www/course/lessons'), '01-one-server.md');
+  addStrays(join(root, 'www/core/texts/de/stories'), 'election.json');
+  addStrays(join(root, 'www/teaching/course/lessons'), '01-one-server.md');
   addStrays(join(root, 'docs'), 'install.md');
   addStrays(join(root, 'docs/pictures'), 'election.3.svg');
   assert.deepEqual(await readAll(), clean);

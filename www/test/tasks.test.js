@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { stageMenuOf } from '../app/menus.js';
-import { suggestChanges } from '../story/suggestions.js';
-import { Task } from '../story/task.js';
-import { ENGLISH } from '../texts/languages.js';
+import { stageMenuOf } from '../core/session/menus.js';
+import { suggestChanges } from '../views/story/suggestions.js';
+import { Task } from '../views/story/task.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { contradictions, openStage, textOf } from './stories.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { actionsFor } from '../model/thing-actions.js';
-import { KEYS } from '../ui/keys.js';
+import { actionsFor } from '../core/model/thing-actions.js';
+import { KEYS } from '../core/widgets/keys.js';
 import { cuts, message, node, samples, view, vocabulary } from './sample-views.js';
 
 const { quiet, faulty, partitioned } = samples;
@@ -11,7 +11,7 @@ const { quiet, faulty, partitioned } = samples;
  * @param {any} shown
  */
 const menuOf = (thing, shown) => actionsFor(thing, shown, /** @type {any} */ (vocabulary));
-/** @param {import('../model/thing-actions.js').Action[]} actions */
+/** @param {import('../core/model/thing-actions.js').Action[]} actions */
 const possibleSteps = (actions) => actions.flatMap(({ step, disabledReason }) => (step && !disabledReason ? step : []));
 /**
  * @param {any} thing

@@ -13,7 +13,7 @@ import {
   timeAt,
   timeForKey,
   trackLength,
-} from '../lab/model/timeline-track.js';
+} from '../views/lab/model/timeline-track.js';
 import { epoch } from './sample-views.js';
 
 const MS = 1000;
@@ -22,7 +22,7 @@ const SIZE = { width: 500, digitWidth: 9 };
 
 /**
  * @param {number} ms
- * @param {import('../model/types.js').Landmark} kind
+ * @param {import('../core/model/types.js').Landmark} kind
  * @param {number} [count]
  */
 const keyEvent = (ms, kind, count = 1) => ({ at: ms * MS, steps: ms, kind, count });

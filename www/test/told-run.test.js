@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { decodeLink } from '../app/share-link.js';
-import { MAX_LENGTH, shortLink } from '../page/dialogs/qr-code.js';
-import { Scenes } from '../story/scenes.js';
-import { tellRun } from '../lecture/told-run.js';
+import { Session } from '../core/session/session.js';
+import { decodeLink } from '../core/session/share-link.js';
+import { MAX_LENGTH, shortLink } from '../shell/startup/dialogs/qr-code.js';
+import { Scenes } from '../views/story/scenes.js';
+import { tellRun } from '../teaching/lecture/told-run.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Session } from '../app/session.js';
-import { readScenarioFile } from '../dialogs/files.js';
-import { decodeText } from '../model/decode-text.js';
+import { Session } from '../core/session/session.js';
+import { readScenarioFile } from '../core/dialogs/files.js';
+import { decodeText } from '../core/model/decode-text.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseOptions } from '../app/url-options.js';
-import { commandText } from '../model/commands.js';
-import { formatDuration, formatMoment } from '../model/format.js';
-import { parsePlainMoment, readMoment } from '../model/moment.js';
+import { parseOptions } from '../core/session/url-options.js';
+import { commandText } from '../core/model/commands.js';
+import { formatDuration, formatMoment } from '../core/model/format.js';
+import { parsePlainMoment, readMoment } from '../core/model/moment.js';
 import { wasm } from './packages.js';
 
 test('a request is read as it is written', () => {

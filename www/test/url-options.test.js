@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseOptions } from '../app/url-options.js';
+import { parseOptions } from '../core/session/url-options.js';
 import { createFakeWasm } from './fake-wasm.js';
 import { wasm } from './packages.js';
 

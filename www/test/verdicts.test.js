@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate } from '../stage/animation.js';
-import { layoutScene } from '../stage/layout.js';
-import { drawPicture } from '../stage/picture.js';
-import { ScenePlayer } from '../stage/scene-player.js';
-import { describeScene } from '../stage/scene-table.js';
-import { animationEvidence, hiddenFor } from '../stage/verdicts.js';
-import { ENGLISH, loadLanguage } from '../texts/languages.js';
+import { animate } from '../views/stage/animation.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { ScenePlayer } from '../views/stage/scene-player.js';
+import { describeScene } from '../views/stage/scene-table.js';
+import { animationEvidence, hiddenFor } from '../views/stage/verdicts.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { fakeHost } from './fake-figure.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { LESSON_ROOMS, ROOMS } from './stage-boxes.js';

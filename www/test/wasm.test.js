@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { App } from '../app/app.js';
-import { AutosaveStore } from '../app/autosave-store.js';
-import { Autosave } from '../app/autosave.js';
-import { openAsBranch } from '../app/open-as-branch.js';
-import { Player } from '../app/player.js';
-import { Session } from '../app/session.js';
+import { App } from '../core/session/app.js';
+import { AutosaveStore } from '../core/session/autosave-store.js';
+import { Autosave } from '../core/session/autosave.js';
+import { openAsBranch } from '../core/session/open-as-branch.js';
+import { Player } from '../core/session/player.js';
+import { Session } from '../core/session/session.js';
 import { play, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { RUN } from '../door/run.js';
+import { RUN } from '../shell/front-page/run.js';
 import { openNarrated } from './narrated.js';
 
 const WITH_NOOP = RUN.replace('noop = false', '');

@@ -25,8 +25,8 @@ use crate::types::{did_you_mean, excerpt};
 const MB: usize = 1 << 20;
 /// The lectures that come with the program, by their names.
 const SHIPPED_LECTURES: [(&str, &str); 2] = [
-    ("ten_minutes", include_str!("../../../www/lecture/lectures/ten_minutes.toml")),
-    ("in_practice", include_str!("../../../www/lecture/lectures/in_practice.toml")),
+    ("ten_minutes", include_str!("../../../www/teaching/lecture/lectures/ten_minutes.toml")),
+    ("in_practice", include_str!("../../../www/teaching/lecture/lectures/in_practice.toml")),
 ];
 /// Of a file, and of a lecture with its scenarios. A room saves its program with each step.
 const MAX_BYTES: usize = MB;

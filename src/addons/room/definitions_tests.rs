@@ -336,7 +336,7 @@ fn each_shipped_file_has_an_id_that_only_its_meaning_changes() {
         json!({ "name": "ten_minutes", "kind": "lecture", "title": "Raft in ten minutes" })
     );
     assert_eq!(shipped.program("election", None).unwrap().parts[0].story.as_deref(), Some("election"));
-    let in_folder = fs::read_dir(project_file("www/lecture/lectures")).unwrap().count();
+    let in_folder = fs::read_dir(project_file("www/teaching/lecture/lectures")).unwrap().count();
     assert_eq!(SHIPPED_LECTURES.len(), in_folder);
 }
 

@@ -14,7 +14,7 @@ impl Room {
         }
         let about_figure = self.unanswered_about_figure();
         // The marks of a scene explain the prediction that it answers, and only a question about the present needs them
-        // hidden even then. `www/stage/verdicts.js` has the same rule.
+        // hidden even then. `www/views/stage/verdicts.js` has the same rule.
         let explains = self.saved.polls.is_answered_by(self.saved.shown.id);
         let verdicts = about_figure.iter().any(|question| !explains || question["is_now"] != false);
         let is_voting = matches!(self.saved.polls.phase(), Some(Phase::Open | Phase::Closed));

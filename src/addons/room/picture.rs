@@ -1,7 +1,7 @@
 //! What the screens get of a scene: a view after each step, and what to say about them.
 //!
 //! Two views differ in little. So each node, entry, message and client is sent once, in a table, and a view has their
-//! places in the tables. `www/room/unpack-scene.js` puts the views together again.
+//! places in the tables. `www/addons/room/unpack-scene.js` puts the views together again.
 
 use std::time::Duration;
 
@@ -23,8 +23,8 @@ const MAX_KEYS: usize = 24;
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
-/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most. `www/stage/animation.js`
-/// has the motion, and `tests/e2e/room-scenes.spec.js` checks that it fits.
+/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most. `www/views/stage/animation.js`
+/// has the motion, and `tests/addons/room/e2e/room-scenes.spec.js` checks that it fits.
 const MIN_LENGTH: u64 = 2_400;
 const STEP_LENGTH: u64 = 700;
 const MAX_LENGTH: u64 = 5_600;

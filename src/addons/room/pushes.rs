@@ -23,7 +23,7 @@ impl Room {
         self.picture.as_ref().map(|_| self.saved.shown.id)
     }
 
-    /// The message `Scene`, packed for `www/room/unpack-scene.js`. Empty without a scene.
+    /// The message `Scene`, packed for `www/addons/room/unpack-scene.js`. Empty without a scene.
     pub(crate) fn scene_json(&self) -> Vec<u8> {
         let Some(picture) = &self.picture else { return Vec::new() };
         let scene = wire::RoomScene {

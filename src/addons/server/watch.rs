@@ -1,5 +1,5 @@
 //! Records the steps of a node while a page asks for them. The page fetches, and the record has a fixed size, so a node
-//! never waits for a page. `www/cluster/report.d.ts` has the types.
+//! never waits for a page. `www/addons/server/report.d.ts` has the types.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

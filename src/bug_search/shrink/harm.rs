@@ -1,4 +1,4 @@
-//! Whether a violation harms a client's write. `www/break/harm.js` names that write in the verdict.
+//! Whether a violation harms a client's write. `www/views/break-it/harm.js` names that write in the verdict.
 
 use crate::bug_search::FailingRun;
 use crate::bug_search::shrink::failing_run::ConfirmedFailure;

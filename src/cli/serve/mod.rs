@@ -55,7 +55,7 @@ const SERVED_INPUT: input::Kind = input::Kind {
 const OWN_FILE: &str = "your_file";
 /// The page that plays a run of the command `test`.
 const TEST_PAGE: &str = "test.html";
-/// The lectures in `www/lecture/lectures/`.
+/// The lectures in `www/teaching/lecture/lectures/`.
 const SHIPPED_LECTURES: [&str; 2] = ["ten_minutes", "in_practice"];
 /// How many ports to try.
 const PORTS: usize = 20;

@@ -20,7 +20,7 @@ use crate::host::site::responses::{
     content, file_name, host_name, is_loopback_name, not_found, redirect, shipped_content,
 };
 
-const LIVE_RELOAD: &str = include_str!("../../../www/site/live-reload.js");
+const LIVE_RELOAD: &str = include_str!("../../../www/site/pages/live-reload.js");
 const LIVE_RELOAD_TAG: &str = "<script type=\"module\" src=\"./live-reload.js\"></script>\n";
 
 pub(super) struct Site {

@@ -63,7 +63,7 @@ pub(crate) use story_questions::{last_asking_scene, remove_questions};
 use crate::scenario::{ScenarioError, tidy_toml};
 
 /// The newest format that this version reads, which adds slides. The page writes it only for a lecture that has one, so
-/// that older releases still open all others; see `www/model/formats.js`.
+/// that older releases still open all others; see `www/core/model/formats.js`.
 const FORMAT: u8 = 2;
 
 /// A sentence about some bytes of the file.

@@ -10,7 +10,7 @@ use crate::scenario::tidy_toml;
 
 const BULLET: &str = "- ";
 /// The pages make the letters smaller until a slide fits. Up to these limits, a hall can still read them.
-/// `www/lecture/slide-editor.js` has them, too.
+/// `www/teaching/lecture/slide-editor.js` has them, too.
 const MAX_LINES: usize = 12;
 const MAX_CHARACTERS: usize = 800;
 

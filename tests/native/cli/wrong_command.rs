@@ -44,7 +44,7 @@ fn every_command_names_the_kind_of_a_foreign_file() {
         (released("node-1/snapshot"), "a real node's data file", "node --data"),
         (released("state-1/definitions.json"), "a classroom server's state file", "master --state"),
         (released("57d85ec4/stored/link-paxos.txt"), "a link", "browser"),
-        (fs::read("www/lecture/lectures/ten_minutes.toml").unwrap(), "a lecture", "raft-playground serve "),
+        (fs::read("www/teaching/lecture/lectures/ten_minutes.toml").unwrap(), "a lecture", "raft-playground serve "),
     ] {
         for command in COMMANDS {
             assert_contains(&refusal(&folder, command, &bytes), &[&format!("this is {kind}"), advice]);

@@ -11,7 +11,7 @@ use serde_json::value::RawValue;
 pub(crate) struct RoomScene {
     /// Grows with every new picture, also across restarts.
     pub id: u64,
-    /// The views, as `picture.rs` packs them for `www/room/unpack-scene.js`.
+    /// The views, as `picture.rs` packs them for `www/addons/room/unpack-scene.js`.
     #[cfg_attr(test, ts(skip))]
     pub tables: Box<RawValue>,
     /// What the protocol calls an epoch.

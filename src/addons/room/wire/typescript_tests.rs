@@ -1,4 +1,4 @@
-//! Writes `www/room/protocol.d.ts` from the types of this folder, in the way of `src/wasm/wasm.d.ts`.
+//! Writes `www/addons/room/protocol.d.ts` from the types of this folder, in the way of `src/wasm/wasm.d.ts`.
 
 use ts_rs::TS;
 
@@ -35,5 +35,5 @@ export type Switches = Pick<Room, 'plays' | 'writes' | 'teams' | 'admits' | 'fre
 fn the_declarations_are_those_of_the_rust_types() {
     let mut declarations = Declarations::default();
     Messages::visit_generics(&mut declarations);
-    check_or_accept("www/room/protocol.d.ts", &format!("{HEADER}\n{}\n{ADDED}", declarations.text()));
+    check_or_accept("www/addons/room/protocol.d.ts", &format!("{HEADER}\n{}\n{ADDED}", declarations.text()));
 }

@@ -177,7 +177,7 @@ impl TestRun {
         }
     }
 
-    /// The part of Figure 2 that a finding violates, by its name in `www/rules/figure-2.js`. There, `state` is the list
+    /// The part of Figure 2 that a finding violates, by its name in `www/views/why/figure-2.js`. There, `state` is the list
     /// of what must be persisted.
     fn figure_2_rule(&self, finding: &Finding) -> Option<&'static str> {
         let offending = self.message_at(self.step_of(finding)).map(|message| message.meaning).unwrap_or_default();

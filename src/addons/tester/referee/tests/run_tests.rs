@@ -193,7 +193,7 @@ fn a_saved_run_is_read_back_whole() {
 
 #[test]
 fn each_rule_has_its_lesson_its_bug_and_one_name() {
-    let lessons = std::fs::read_dir("www/course/lessons").expect("the lessons").flatten();
+    let lessons = std::fs::read_dir("www/teaching/course/lessons").expect("the lessons").flatten();
     let lessons: Vec<String> = lessons.map(|file| file.file_name().to_string_lossy().into_owned()).collect();
     for rule in Rule::ALL {
         let description = rule.description();

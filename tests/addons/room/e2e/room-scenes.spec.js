@@ -1,0 +1,100 @@
+// What a real master sends is enough for the code of the stage, without wasm and without a browser: the packed views give the
+// frames of the page's recordings, each saying has its words, and each motion fits into the time until the next scene.
+
+import { expect, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { parse } from 'smol-toml';
+import { tellScene } from '../../../../www/addons/room/tell-scene.js';
+import { unpackScene } from '../../../../www/addons/room/unpack-scene.js';
+import { animate } from '../../../../www/views/stage/animation.js';
+import { frameOf } from '../../../../www/views/stage/frame.js';
+import { unpackRecording } from '../../../../www/views/story/recording.js';
+import { Client, Master } from './master.js';
+
+const master = new Master();
+test.beforeAll(() => master.start());
+test.afterAll(() => master.remove());
+
+/** The presenter of a new room. @param {string} [definition] */
+async function start(definition) {
+  const { code } = await (await master.presenter()).send({ do: 'start', definition });
+  return master.presenter(code);
+}
+
+/** The frames of a scene, which must leave time for its motion. @param {import('../../../../www/addons/room/protocol.js').Scene} scene */
+function framesOf({ views, rest = Infinity }) {
+  const frames = views.map(frameOf);
+  expect(animate(frames).duration + 300).toBeLessThan(rest);
+  return JSON.parse(JSON.stringify(frames));
+}
+
+/** The shipped stories that a lecture names. A room plays each of them whole here, as its recording does. */
+function storiesOf(lecture) {
+  const file = new URL(`../../../../www/teaching/lecture/lectures/${lecture}.toml`, import.meta.url);
+  return parse(readFileSync(file, 'utf8')).part.flatMap(({ scenario }) => scenario ?? []);
+}
+
+for (const lecture of ['ten_minutes', 'in_practice']) {
+  test(`a room shows the frames, sentences and questions of the page in the stories of ${lecture}`, async () => {
+    for (const story of storiesOf(lecture)) {
+      const presenter = await start(story);
+      const file = new URL(`../../../../www/pkg/recordings/${story}.json`, import.meta.url);
+      const { scenes, epoch } = unpackRecording(JSON.parse(readFileSync(file, 'utf8')));
+      for (const [at, { sentence, frames, question }] of scenes.entries()) {
+        await presenter.send({ do: 'next' });
+        const { room, notes } = presenter.latest;
+        const scene = unpackScene(presenter.latest.scene);
+        expect([room.number, room.total]).toEqual([at + 1, scenes.length]);
+        expect([scene.sentence, scene.epoch, notes.question]).toEqual([sentence, epoch, question]);
+        // `toEqual` is slow, but shows the difference.
+        if (!isDeepStrictEqual(framesOf(scene), frames)) expect(framesOf(scene), sentence).toEqual(frames);
+      }
+      await presenter.send({ do: 'stop' });
+    }
+  });
+}
+
+test('the master says something about each consequence of a step', async () => {
+  const presenter = await start();
+  /** @param {string} step */
+  async function tell(step) {
+    const kinds = new Set();
+    await presenter.send({ do: 'step', step });
+    for (;;) {
+      const scene = unpackScene(presenter.latest.scene);
+      framesOf(scene);
+      const { sentence, event } = tellScene(scene);
+      expect(sentence).toMatch(/^[^{}]{8,}\.$/);
+      expect(sentence).not.toMatch(/undefined|false/);
+      kinds.add(event?.kind);
+      if (scene.rest === undefined) return [...kinds];
+      await presenter.send({ do: 'next' });
+    }
+  }
+  expect(await tell('put c1 x 7 to leader')).toEqual([
+    'client-asks',
+    'appended',
+    'committed',
+    'answered',
+    'leads-equal',
+  ]);
+  expect(await tell('crash leader')).toEqual(
+    expect.arrayContaining(['leader-crashed', 'election-started', 'won', 'leads-enough']),
+  );
+  expect(await tell('resume')).toEqual(expect.arrayContaining(['restarted', 'caught-up', 'leads-equal']));
+  expect((await tell('partition n1 n2 | n3 n4 | n5')).at(-1)).toBe('no-majority');
+});
+
+test('the scene of a write begins with the request, and not with its answer', async () => {
+  const presenter = await start();
+  await presenter.send({ do: 'set', writes: true, freeText: true });
+  const student = await Client.open(master.port, 'participant.ann', presenter.latest.room.code);
+  await student.send({ do: 'write', key: 'x', value: '1' });
+  await expect.poll(() => student.latest.you.write.answer, { timeout: 60_000 }).toBeDefined();
+  const { meanwhile, sentence } = tellScene(unpackScene(student.latest.scene));
+  expect([meanwhile.sentence, sentence]).toEqual([
+    'Client 1 asks n1 to store x=1.',
+    'Client 1 hears that x=1 is stored.',
+  ]);
+});

@@ -1,0 +1,75 @@
+// What index.html shows before its modules have loaded, once for each language: the header, and the front door around
+// its figure.
+import { nothing } from 'lit-html';
+import { doorTexts } from '../../www/shell/front-page/texts.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { speedChoices } from '../../www/views/story/buttons.js';
+import { actionBar } from '../../www/core/widgets/action-bar.js';
+import { loadLanguage } from '../../www/core/texts/languages.js';
+import { pageTexts } from '../../www/core/texts/page.js';
+import { LANGUAGES } from '../shared/languages.mjs';
+import { siteHeader } from '../shared/site-header.mjs';
+
+const SHARE = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 15V4M8 8L12 4L16 8M5 13V20H19V13"/></svg>';
+/** The end of a template's text before a binding, such as ` ?disabled=`. */
+const BINDING = /\s+([?@.]?)([\w-]+)=$/;
+
+/**
+ * A template of lit-html as HTML, without its listeners. So the first bar is the one that takes its place.
+ *
+ * @param {any} value
+ * @returns {string}
+ */
+function toHtml(value) {
+  if (Array.isArray(value)) return value.map(toHtml).join('');
+  if (!value?.strings) return value === nothing ? '' : escapeXml(value ?? '');
+  const parts = value.strings.map((/** @type {string} */ text, /** @type {number} */ at) => {
+    const [binding, kind, name] = BINDING.exec(text) ?? [];
+    // A directive, such as `live`, has its argument in `values`.
+    const bound = value.values[at];
+    if (!binding) return text + toHtml(bound);
+    const isSet = kind === '' ? bound !== nothing : kind !== '@' && (bound?.values?.[0] ?? bound);
+    return text.replace(BINDING, () => (!isSet ? '' : kind ? ` ${name}` : ` ${name}="${escapeXml(bound)}"`));
+  });
+  return parts
+    .join('')
+    .replace(/\s*\n\s*(?=[<>]|$)|(?<=>)\s*\n\s*/g, '')
+    .replace(/\s*\n\s*/g, ' ');
+}
+
+/** @param {string} tag of a language */
+async function doorIn(tag) {
+  const { texts } = await loadLanguage(tag);
+  const words = doorTexts(tag);
+  const run = () => {};
+  const actions = /** @type {const} */ (['crash', 'write', 'split']).map((name) => {
+    const [label, short] = texts.things[name];
+    return { name, label, short, run };
+  });
+  const speed = { value: 1, choices: speedChoices(tag), choose: run };
+  const tools = [{ name: 'why', label: pageTexts(tag).why, run }];
+  const bar = (/** @type {boolean} */ isPlaying) => {
+    const time = { position: '', isPlaying, back: undefined, togglePlay: run, next: run, speed };
+    const content = toHtml(actionBar({ actions, time, tools, openMenu: run }, texts));
+    return `<div class="stage-controls door-bar if-${isPlaying ? 'running' : 'paused'}">${content}</div>`;
+  };
+  return [
+    `<div class="door" lang="${tag}"><h1>${words.line}</h1><p class="door-wait">${texts.wait}</p>`,
+    `<p class="door-hint"><a href="?show=sessions">${words.resume}</a><span>${words.drag}</span></p>`,
+    `${bar(true)}${bar(false)}</div>`,
+  ].join('');
+}
+
+/** @param {string} tag of a language */
+function headerIn(tag) {
+  const share = `<button type="button" data-do="share" aria-haspopup="menu">${SHARE}<span>${pageTexts(tag).share}</span></button>`;
+  return siteHeader({ root: './', tag, content: `<h1></h1>${share}<p aria-live="polite"></p>` });
+}
+
+/** @param {string} page the source of index.html */
+export async function withDoor(page) {
+  const doors = await Promise.all(LANGUAGES.map(doorIn));
+  return page
+    .replace('<!-- header -->', () => LANGUAGES.map(headerIn).join(''))
+    .replace('<!-- door -->', () => doors.join(''));
+}

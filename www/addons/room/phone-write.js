@@ -1,0 +1,187 @@
+// The form with which a participant writes a key, and what becomes of that write.
+
+import { html } from 'lit-html';
+import { errorMessage } from '../../core/model/format.js';
+import { textAt } from '../../views/stage/text.js';
+import { phoneTexts } from './texts/phone.js';
+import { onSubmit } from './on-submit.js';
+
+/** @import { Language } from '../../core/texts/languages.js' */
+
+/** The rules of src/addons/room/writes.rs, so that a phone can say in its own language what is wrong. */
+const MAX_BYTES = 64;
+const HIDDEN = /[\p{Cc}\p{Cs}\p{Bidi_Control}]/u;
+
+/** @param {string} word a key or a value */
+export function problemOf(word) {
+  if (word === '') return 'empty';
+  if (/\s/.test(word)) return 'spaces';
+  if (HIDDEN.test(word)) return 'hidden';
+  return new TextEncoder().encode(word).length > MAX_BYTES ? 'long' : undefined;
+}
+
+export class PhoneWrite {
+  #master;
+  #onChange;
+  #isSending = false;
+  /**
+   * @type {{ field?: 'key' | 'value', isOffline?: boolean, text: (texts: ReturnType<typeof phoneTexts>['write']) =>
+   *   string } | undefined}
+   */
+  #error;
+  /** The last scene that came before the answer, which is the one that shows it. @type {number | undefined} */
+  #scene;
+  /** @type {{ name: string, look: import('../../views/stage/animation.js').Look } | undefined} */
+  #marked;
+  /** Where in each list the choice begins, from 0 to 1. Otherwise most of a class would write the same. */
+  #start = { key: Math.random(), value: Math.random() };
+
+  /**
+   * @param {Pick<import('./connection.js').Connection, 'room' | 'scene' | 'you' | 'isOnline' | 'send'>} master
+   * @param {() => void} onChange
+   */
+  constructor(master, onChange) {
+    this.#master = master;
+    this.#onChange = onChange;
+  }
+
+  get #isWaiting() {
+    const write = this.#master.you?.write;
+    return this.#isSending || (write !== undefined && write.answer === undefined);
+  }
+
+  /** @param {HTMLFormElement} form */
+  async submit(form) {
+    if (this.#isWaiting) return;
+    const input = (/** @type {string} */ name) => /** @type {HTMLInputElement} */ (form.elements.namedItem(name));
+    // Keyboards add a space after a suggested word.
+    const words = { key: input('key').value.trim(), value: input('value').value.trim() };
+    const field = /** @type {const} */ (['key', 'value']).find((name) => problemOf(words[name]));
+    const problem = field && problemOf(words[field]);
+    this.#error = field && problem && { field, text: (texts) => texts.problems[problem](texts.the[field]) };
+    this.#isSending = !field;
+    this.#onChange();
+    if (field) return input(field).focus();
+    try {
+      await this.#master.send({ do: 'write', ...words });
+      if (this.#master.room?.freeText && input('value').value.trim() === words.value) input('value').value = '';
+      // The keyboard of a phone would hide the picture, in which the write now travels.
+      if (matchMedia('(pointer: coarse)').matches) form.querySelector('button')?.focus();
+    } catch (error) {
+      this.#error = { text: () => errorMessage(error), isOffline: !this.#master.isOnline };
+    }
+    this.#isSending = false;
+    this.#onChange();
+  }
+
+  /**
+   * The master knows the answer before the picture has shown it, so it waits for the end of that motion.
+   *
+   * @param {Language} language
+   * @param {{ isMoving: boolean }} picture
+   * @returns {import('./phone-poll.js').Status}
+   */
+  status(language, { isMoving }) {
+    const texts = phoneTexts(language.tag).write;
+    const write = this.#master.you?.write;
+    // The master then tells whether the write has arrived.
+    if (this.#error?.isOffline && this.#master.isOnline) this.#error = undefined;
+    // The field that was wrong has gone.
+    if (this.#error?.field && !this.#master.room?.freeText) this.#error = undefined;
+    if (this.#error) return { text: this.#error.text(texts), tone: 'failed' };
+    if (this.#isSending) return { text: texts.sending };
+    if (!write) return { text: this.#master.room?.freeText ? texts.invitation : texts.choose };
+    const what = `${write.key}=${write.value}`;
+    const clientNumber = write.client?.slice(1);
+    const isAnswerStillPlaying = clientNumber && isMoving && this.#master.scene?.id === this.#scene;
+    if (write.answer === undefined || isAnswerStillPlaying) {
+      return { text: clientNumber ? texts.sent(what, clientNumber) : texts.queued(what, write.place ?? 1) };
+    }
+    if (write.isOk) return { text: texts.done(what), tone: 'ok' };
+    if (!clientNumber) return { text: texts.notSent(what), tone: 'failed' };
+    const text = write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer);
+    return { text, tone: 'failed' };
+  }
+
+  /**
+   * Names the client in the picture that carries the write, up to the scene with its answer.
+   *
+   * @param {Language} language
+   */
+  look(language) {
+    const { client, answer } = this.#master.you?.write ?? {};
+    const { scene } = this.#master;
+    if (answer === undefined) this.#scene = scene?.id;
+    if (!client || scene?.id !== this.#scene || (answer !== undefined && scene?.isFinished)) return undefined;
+    const word = phoneTexts(language.tag).write.you;
+    const name = `${client} ${word}`;
+    if (this.#marked?.name !== name)
+      this.#marked = { name, look: { paintMore: (canvas) => paintName(canvas, client, word) } };
+    return this.#marked.look;
+  }
+
+  /**
+   * The form is only hidden, so that it keeps what the user has typed.
+   *
+   * @param {Language} language
+   * @param {{ isOpen: boolean, isMoving: boolean }} state
+   */
+  template(language, { isOpen, isMoving }) {
+    const texts = phoneTexts(language.tag).write;
+    const status = this.status(language, { isMoving });
+    const { freeText, keys = [], values = [] } = this.#master.room ?? {};
+    const input = (/** @type {'key' | 'value'} */ name) =>
+      html`<input
+        id="write-${name}"
+        name=${name}
+        aria-invalid=${this.#error?.field === name}
+        aria-describedby="write-status"
+        autocomplete="off"
+        autocapitalize="none"
+        autocorrect="off"
+        spellcheck="false"
+      />`;
+    /**
+     * @param {'key' | 'value'} name
+     * @param {string[]} words
+     */
+    const list = (name, words) => {
+      const first = words[Math.floor(this.#start[name] * words.length)];
+      return html`<select id="write-${name}" name=${name} aria-describedby="write-status">
+        ${words.map((word) => html`<option value=${word} ?selected=${word === first}>${word}</option>`)}
+      </select>`;
+    };
+    /**
+     * @param {'key' | 'value'} name
+     * @param {string[]} words
+     */
+    const field = (name, words) =>
+      html`<div><label for="write-${name}">${texts[name]}</label>${freeText ? input(name) : list(name, words)}</div>`;
+    const submit = onSubmit((_, form) => this.submit(form));
+    return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
+      ${field('key', keys)} ${field('value', values)}
+      <button class="primary" aria-disabled=${this.#isWaiting}>${texts.submit}</button>
+      <p id="write-status" role="status" class=${status.tone ?? ''}>${status.text}</p>
+    </form>`;
+  }
+}
+
+/**
+ * A disc over the figure of a client.
+ *
+ * @param {import('../../views/stage/canvas.js').Canvas} canvas
+ * @param {string} client
+ * @param {string} word
+ */
+function paintName(canvas, client, word) {
+  const { transform } = canvas.marks.find(({ key }) => key === `client ${client}`) ?? {};
+  if (!transform) return;
+  canvas.add({
+    key: 'mine',
+    layer: 'hints',
+    classes: 'mine',
+    transform,
+    content: word,
+    draw: () => [['circle', { r: 4.2 }], textAt('mine-text', word, 0, 1.1, 3.6)],
+  });
+}

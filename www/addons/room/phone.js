@@ -1,0 +1,217 @@
+// The page of a participant: it asks for a code, follows the room, and lets its user answer, write and play a node.
+//
+// A phone has no simulation, because a whole class loads this page at once over one network. It gets finished scenes
+// from the master and draws them with the stage (room-stage.js). The page of a team and the translations load only
+// where they are needed.
+//
+// Every change, from the master or from the user, ends in `update`, which draws the whole page from the connection's
+// state. phone-poll.js and phone-write.js keep only what the master does not know yet, such as an answer that is on its
+// way.
+
+import { html, nothing, render } from 'lit-html';
+import { LANGUAGES } from '#languages';
+import { slideTemplate } from '../../teaching/lecture/slide.js';
+import { chooseLanguage } from '../../core/texts/choose-language.js';
+import { ENGLISH, withTexts } from '../../core/texts/languages.js';
+import { phoneTexts } from './texts/phone.js';
+import { roomTexts } from './texts/room.js';
+import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
+import { applyTheme } from '../../core/widgets/theme.js';
+import { Connection, showBanner } from './connection.js';
+import { onSubmit } from './on-submit.js';
+import { loadPhoneLanguage } from './phone-language.js';
+import { PhonePoll } from './phone-poll.js';
+import { PhoneWrite } from './phone-write.js';
+import { RoomStage } from './room-stage.js';
+import { takeHome } from './take-home.js';
+
+/** @import { Room } from './protocol.js' */
+
+const parameters = new URLSearchParams(location.search);
+/** @param {unknown} text */
+const codeIn = (text) =>
+  `${text ?? ''}`
+    .replace(/[^\p{L}\p{N}]/gu, '')
+    .toUpperCase()
+    .slice(0, 16);
+const code = codeIn(parameters.get('code'));
+const page = /** @type {HTMLElement} */ (document.querySelector('.phone'));
+/** Lit never renders into it, so the picture goes on moving. */
+const figure = Object.assign(document.createElement('div'), { className: 'phone-figure' });
+
+/** @type {import('./phone-language.js').PhoneLanguage} */
+let language = ENGLISH;
+/** @type {RoomStage | undefined} */
+let stage;
+/** @type {typeof import('./team.js').teamTemplate | 'loading' | 'failed' | undefined} */
+let teamTemplate;
+
+const master = code ? new Connection({ code, as: 'participant', onChange: update }) : undefined;
+const poll = master && new PhonePoll(master, update);
+const write = master && new PhoneWrite(master, update);
+
+/** @param {string} tag */
+async function useLanguage(tag) {
+  language = (await loadPhoneLanguage(tag, update).catch(() => showLoadError('translation'))) ?? language;
+  document.documentElement.lang = language.tag;
+  showBanner(master?.problem);
+  const isSwitch = stage !== undefined;
+  stage?.remove();
+  stage = new RoomStage(figure, { language, onChange: update, handlers: { onSelect: (thing) => poll?.select(thing) } });
+  if (isSwitch) stage.show(master?.scene, master?.room, { isFinished: true });
+  update();
+}
+
+/** @param {string} tag */
+function switchLanguage(tag) {
+  parameters.set('lang', tag);
+  history.replaceState(null, '', `?${parameters}`);
+  return useLanguage(tag);
+}
+
+function codeForm() {
+  const texts = phoneTexts(language.tag);
+  const join = onSubmit((field) => {
+    parameters.set('code', codeIn(field.value));
+    location.search = `${parameters}`;
+  });
+  return html`<form class="phone-cover" @submit=${join}>
+    <h2><label for="code">${texts.enterCode}</label></h2>
+    <input
+      id="code"
+      name="code"
+      value=${code}
+      required
+      autofocus
+      autocomplete="off"
+      autocapitalize="characters"
+      autocorrect="off"
+      spellcheck="false"
+      enterkeyhint="go"
+    />
+    <button class="primary">${texts.join}</button>
+  </form>`;
+}
+
+/**
+ * @param {string} title
+ * @param {unknown} [more]
+ */
+const cover = (title, more) =>
+  html`<div class="phone-cover">
+    <h2>${title}</h2>
+    ${more}
+  </div>`;
+
+const reloadButton = () =>
+  html`<button type="button" class="primary" @click=${() => location.reload()}>
+    ${phoneTexts(language.tag).reload}
+  </button>`;
+
+/** What takes the place of the picture, if anything does. */
+function coverTemplate() {
+  const texts = phoneTexts(language.tag);
+  const { translate } = language;
+  const room = master?.room;
+  if (master && room?.state === 'stopped')
+    return cover(
+      roomTexts().stopped,
+      html`<h3>${texts.takeHome}</h3>
+        ${takeHome(master, translate)}`,
+    );
+  if (!master || master.bye?.reason === 'no-room') return codeForm();
+  if (master.hasGivenUp) return cover(texts.room(code), reloadButton());
+  if (!room) return cover(texts.room(code), html`<p role="status">${master.problem ? '' : texts.joining}</p>`);
+  if (room.place === 'title')
+    return cover(
+      translate(room.title),
+      html`<p>${translate(room.subtitle)}</p>
+        <p class="ok">${texts.joined}</p>`,
+    );
+  if (room.place === 'end') return cover(translate(room.end || room.title), html`<p>${texts.stay}</p>`);
+  if (room.slide && !room.poll) return slideTemplate(room.parts[room.part].title, room.slide, language);
+  if (!master.you?.team || room.poll) return undefined;
+  if (teamTemplate === 'failed') return cover(texts.notLoaded, reloadButton());
+  return typeof teamTemplate === 'function' ? teamTemplate(master, language) : cover(language.texts.wait);
+}
+
+/** @param {Room | undefined} room */
+function titleOf(room) {
+  if (room?.state === 'stopped' || !room || ['title', 'end'].includes(room.place)) return 'Raft Playground';
+  // A slide shows its title itself.
+  if (room.hidden.title || room.slide) return 'Raft Playground';
+  return room.place === 'class' ? roomTexts().class : language.translate(room.parts[room.part].title);
+}
+
+/** Starts to load the page of a team, and updates again once that has ended. */
+function loadTeamPage() {
+  teamTemplate = 'loading';
+  import('./team.js')
+    .then(withTexts)
+    .then(
+      (team) => (teamTemplate = team.teamTemplate),
+      () => (teamTemplate = 'failed'),
+    )
+    .then(update);
+}
+
+function update() {
+  // `useLanguage` creates the stage, and then updates.
+  if (!stage) return;
+  const room = master?.room;
+  if (room?.teams && !teamTemplate) loadTeamPage();
+  if (room) language.loadStories?.(room);
+  poll?.update();
+  const covering = coverTemplate();
+  updateFigure(stage, { isCovered: covering !== undefined });
+  document.title = code ? `${phoneTexts(language.tag).room(code)} · Raft Playground` : 'Raft Playground';
+  render(html`${headerTemplate(room)} ${mainTemplate(covering, stage)}`, page);
+}
+
+/**
+ * @param {RoomStage} stage
+ * @param {{ isCovered: boolean }} state whether something else takes the place of the picture
+ */
+function updateFigure(stage, { isCovered }) {
+  const room = master?.room;
+  const roomPoll = room?.poll;
+  figure.hidden = isCovered || !master?.scene || Boolean(roomPoll?.coversFigure);
+  // Only a lecturer's own question has labels. The class `asks` hides the sentence of the scene.
+  const hidesSentence = roomPoll !== undefined && (!roomPoll.graded || 'labels' in roomPoll);
+  figure.classList.toggle('asks', hidesSentence);
+  stage.show(master?.scene, room, { look: write?.look(language) });
+  stage.setTicks(poll?.ticks);
+}
+
+/** @param {Room | undefined} room */
+function headerTemplate(room) {
+  const nextLanguage = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
+  return html`<header>
+    <h1>${titleOf(room)}</h1>
+    <span>${room ? phoneTexts(language.tag).room(code) : nothing}</span>
+    <button type="button" lang=${nextLanguage} @click=${() => switchLanguage(nextLanguage)}>
+      ${new Intl.DisplayNames(nextLanguage, { type: 'language' }).of(nextLanguage)}
+    </button>
+  </header>`;
+}
+
+/**
+ * @param {unknown} covering what takes the place of the picture, if anything does
+ * @param {RoomStage} stage
+ */
+function mainTemplate(covering, stage) {
+  const room = master?.room;
+  const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
+  const hasToAnswer = Boolean(room?.poll) || Boolean(master?.you?.team?.question);
+  const canWrite = isActive && room.writes && !hasToAnswer;
+  return html`<main>
+    ${covering} ${figure}
+    <div aria-live="polite" class="visually-hidden">${room?.poll && language.translate(room.poll.text)}</div>
+    ${isActive ? poll?.template(language) : nothing}
+    ${write?.template(language, { isOpen: canWrite, isMoving: stage.isMoving })}
+  </main>`;
+}
+
+applyTheme(undefined);
+watchLoadErrors();
+useLanguage(chooseLanguage([parameters.get('lang') ?? '', ...navigator.languages]));

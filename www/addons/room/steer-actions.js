@@ -1,0 +1,45 @@
+// What the buttons and fields of the start page have in common: an outcome appears next to the control that caused it.
+
+import { html } from 'lit-html';
+import { errorMessage } from '../../core/model/format.js';
+
+export class Actions {
+  /** @type {{ place: string, text: string, isError: boolean } | undefined} */
+  #outcome;
+  /** The places that wait for the master. There, a double click acts once. @type {Set<string>} */
+  #busy = new Set();
+
+  /**
+   * @param {import('./connection.js').Connection} master
+   * @param {() => void} draw
+   */
+  constructor(master, draw) {
+    this.master = master;
+    this.draw = draw;
+  }
+
+  /**
+   * @param {string} place
+   * @param {() => Promise<unknown>} action its result is shown if it is a text
+   */
+  async run(place, action) {
+    if (this.#busy.has(place)) return;
+    this.#busy.add(place);
+    try {
+      const result = await action();
+      this.#outcome = typeof result === 'string' ? { place, text: result, isError: false } : undefined;
+    } catch (error) {
+      this.#outcome = { place, text: errorMessage(error), isError: true };
+    }
+    this.#busy.delete(place);
+    this.draw();
+    document.querySelector('.outcome:not(:empty)')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** @param {string} place */
+  outcome(place) {
+    const { text = '', isError = false } = this.#outcome?.place === place ? this.#outcome : {};
+    const classes = `outcome ${isError ? 'error' : 'ok'} ${text.includes('\n') ? 'has-lines' : ''}`;
+    return html`<p role="status" class=${classes} .textContent=${text}></p>`;
+  }
+}

@@ -1,0 +1,187 @@
+// What a room can run: the shipped lectures and stories, and the definitions that were applied.
+
+import { html, nothing, render } from 'lit-html';
+import { repeat } from 'lit-html/directives/repeat.js';
+import { decodeText } from '../../core/model/decode-text.js';
+import { formatCount } from '../../core/model/format.js';
+import { openDialog } from '../../core/widgets/dialog.js';
+
+/** @typedef {import('./protocol.d.ts').Overview} Overview */
+/** @typedef {import('./steer-actions.js').Actions} Actions */
+
+/** The master's limit. Much larger files would end the connection. */
+const MAX_BYTES = 2 * 2 ** 20;
+
+/**
+ * Applies all files or none.
+ *
+ * @param {Actions} actions
+ * @param {File[]} chosen
+ */
+export const applyFiles = (actions, chosen) =>
+  actions.run('apply', async () => {
+    if (chosen.length === 0) throw new Error('Only files can be applied. Save the text as a .toml file first.');
+    if (chosen.reduce((sum, file) => sum + file.size, 0) > MAX_BYTES) {
+      throw new Error('These files exceed 2 MB in total. Apply fewer at a time.');
+    }
+    /** @type {string[]} */
+    const guesses = [];
+    const read = async (/** @type {File} */ file) => {
+      const bytes = await file.arrayBuffer().catch(() => undefined);
+      const text = bytes && decodeText(bytes, (warning) => guesses.push(`“${file.name}”: ${warning}`));
+      if (text === undefined) throw new Error(`“${file.name}” is not a text file, so nothing was applied.`);
+      return { name: file.name, text };
+    };
+    const files = await Promise.all(chosen.map(read));
+    const applied = /** @type {import('./protocol.d.ts').Applied} */ (
+      await actions.master.send({ do: 'apply', files })
+    );
+    const { created, updated, unchanged, warnings } = applied;
+    return [`${created} created, ${updated} updated, ${unchanged} unchanged`, ...guesses, ...warnings].join('\n');
+  });
+
+/**
+ * The section from which a lecturer starts rooms and manages definitions.
+ *
+ * @param {Actions} actions
+ * @param {Overview} overview
+ * @param {(code: string) => void} onStart called with the code of the new room
+ */
+export function programsTemplate(actions, { definitions, shipped }, onStart) {
+  const row = (/** @type {ProgramRow} */ program) => programRow(actions, program, onStart);
+  // An applied definition hides a shipped one with its name.
+  const visible = shipped.filter(({ name }) => !definitions.some((other) => other.name === name));
+  const lectures = visible.filter(({ kind }) => kind === 'lecture');
+  const stories = visible.filter(({ kind }) => kind === 'scenario');
+  const classCluster = {
+    title: 'The cluster of the class',
+    about: 'no script: students write keys or play the servers',
+    source: {},
+    isPrimary: true,
+  };
+  return html`<section class="programs" aria-labelledby="start-title">
+    <h2 id="start-title">Start a room</h2>
+    <p class="muted">Each room gets a code, with which your students join on their phones.</p>
+    ${actions.outcome('start')}
+    ${lectures.map(({ name, title }) => row({ title, about: 'a lecture', source: { definition: name }, isPrimary: true }))}
+    ${row(classCluster)}
+    <details>
+      <summary>${stories.length} shipped stories</summary>
+      <div class="scroll">
+        ${stories.map(({ name, title }) => row({ title, about: name, source: { definition: name } }))}
+      </div>
+    </details>
+    <h2>Your definitions</h2>
+    ${definitions.length > 0 ? nothing : html`<p class="muted">Apply your own lectures and stories to start them here.</p>`}
+    ${filePicker(actions)} ${actions.outcome('apply')}
+    <ul>
+      ${repeat(
+        definitions,
+        ({ name }) => name,
+        (definition) => definitionItem(actions, definition, row),
+      )}
+    </ul>
+  </section>`;
+}
+
+/**
+ * Something that a room can run.
+ *
+ * @typedef {object} ProgramRow
+ * @property {string} title
+ * @property {unknown} about a text or a template
+ * @property {{ definition?: string, revision?: number }} source empty for a cluster without a script
+ * @property {boolean} [isPrimary] whether its button is highlighted
+ */
+
+/**
+ * @param {Actions} actions
+ * @param {ProgramRow} program
+ * @param {(code: string) => void} onStart
+ */
+function programRow(actions, { title, about, source, isPrimary = false }, onStart) {
+  const start = async () => {
+    const { code } = /** @type {{ code: string }} */ (await actions.master.send({ do: 'start', ...source }));
+    return onStart(code);
+  };
+  return html`<div class="program">
+    <span>${title}<small>${about}</small></span>
+    <button class=${isPrimary ? 'primary' : ''} aria-label="Start ${title}" @click=${() => actions.run('start', start)}>
+      Start
+    </button>
+  </div>`;
+}
+
+/**
+ * An applied definition, with all its revisions folded away below it.
+ *
+ * @param {Actions} actions
+ * @param {Overview['definitions'][number]} definition
+ * @param {(program: ProgramRow) => unknown} row draws a program with its Start button
+ */
+function definitionItem(actions, { name, kind, state, revisions }, row) {
+  const newestFirst = [...revisions].sort((a, b) => b.revision - a.revision);
+  const newest = {
+    title: newestFirst[0].title || name,
+    about: `${name} · ${kind === 'scenario' ? 'story' : kind} · ${state}`,
+    source: { definition: name },
+    isPrimary: true,
+  };
+  const revisionRow = (/** @type {(typeof revisions)[number]} */ { revision, id }) =>
+    row({
+      title: `${name}, revision ${revision}`,
+      about: html`<code>${id}</code>
+        <button class="link" @click=${() => showDefinition(actions, name, revision)}>Show the text</button>`,
+      source: { definition: name, revision },
+    });
+  return html`<li>
+    ${row(newest)}
+    <details>
+      <summary class="muted">${formatCount(revisions.length, 'revision')}</summary>
+      ${repeat(newestFirst, ({ revision }) => revision, revisionRow)}
+    </details>
+    <button class="link" aria-label="Remove ${name}…" @click=${() => removeDefinition(actions, name)}>Remove…</button>
+  </li>`;
+}
+
+/**
+ * @param {Actions} actions
+ * @param {string} name
+ * @param {number} revision
+ */
+const showDefinition = (actions, name, revision) =>
+  actions.run('apply', async () => {
+    const text = await actions.master.send({ do: 'definition', name, revision });
+    const body = openDialog(document.body, `${name}, revision ${revision}`, 'definition');
+    body.tabIndex = 0;
+    render(html`<pre>${text}</pre>`, body);
+  });
+
+/**
+ * @param {Actions} actions
+ * @param {string} name
+ */
+const removeDefinition = (actions, name) =>
+  actions.run('apply', async () => {
+    if (!confirm(`Remove ${name} and all its revisions? Rooms that use it keep their own copy and stay open.`))
+      return undefined;
+    await actions.master.send({ do: 'delete', name });
+    // The button that had the focus has gone.
+    document.getElementById('apply')?.focus();
+    return `${name} is removed.`;
+  });
+
+/** @param {Actions} actions */
+function filePicker(actions) {
+  const choose = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
+    const files = [...(target.files ?? [])];
+    // Otherwise the same file could not be chosen again after an edit.
+    target.value = '';
+    if (files.length > 0) applyFiles(actions, files);
+  };
+  return html`<p class="row">
+    <button id="apply" @click=${() => document.getElementById('files')?.click()}>Apply files…</button>
+    <span class="muted">or drop them on this page</span>
+    <input id="files" type="file" multiple hidden @change=${choose} />
+  </p>`;
+}

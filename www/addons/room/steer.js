@@ -1,0 +1,85 @@
+// The presenter's start page: it lists, starts, steers and stops rooms, as `raft-playground steer` does in a terminal.
+
+import { html, nothing, render } from 'lit-html';
+import { listenToDrops } from '../../core/widgets/drop.js';
+import { applyTheme } from '../../core/widgets/theme.js';
+import { Connection } from './connection.js';
+import { onSubmit } from './on-submit.js';
+import { Actions } from './steer-actions.js';
+import { Detail } from './steer-detail.js';
+import { applyFiles, programsTemplate } from './steer-programs.js';
+import { Tree } from './steer-tree.js';
+
+const host = /** @type {HTMLElement} */ (document.querySelector('main'));
+const master = new Connection({ as: 'presenter', onChange: draw });
+const actions = new Actions(master, draw);
+const tree = new Tree();
+const detail = new Detail(actions);
+/** A room that was started here. Its reply can come before the overview that has it. */
+let started = '';
+
+function draw() {
+  const { overview } = master;
+  tree.update(overview?.rooms ?? []);
+  const needsKey = master.bye?.reason === 'wrong-key' || (!overview && host.querySelector('.entrance'));
+  if (needsKey) render(entranceTemplate(), host);
+  else render(overview ? overviewTemplate(overview) : nothing, host);
+  if (tree.selected?.id === started) {
+    started = '';
+    document.getElementById('projector')?.focus();
+  }
+}
+
+function entranceTemplate() {
+  return html`<form class="entrance" @submit=${onSubmit((field) => master.useKey(field.value))}>
+    <h2>This page is for the presenter</h2>
+    <p>
+      On the computer of the master, run <code>raft-playground steer --link</code>, and open the link that it prints.
+    </p>
+    <p class="row">
+      <label for="key">Or enter the presenter’s key</label>
+      <input id="key" type="password" required autocomplete="off" />
+      <button class="primary">Use the key</button>
+    </p>
+    <p>Are you a student? <a href="./">Join a room with its code.</a></p>
+  </form>`;
+}
+
+/** @param {string} text */
+function search(text) {
+  /** @type {HTMLInputElement} */ (host.querySelector('[type=search]')).value = text;
+  tree.find(text);
+}
+
+/** @param {import('./protocol.d.ts').Overview} overview */
+function overviewTemplate(overview) {
+  const onStart = (/** @type {string} */ code) => {
+    search('');
+    started = code;
+    tree.select(code);
+  };
+  const onSearch = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
+    tree.find(target.value);
+    draw();
+  };
+  return html`${overview.warnings.map((text) => html`<p class="warning" role="alert">${text}</p>`)}
+    <div class="columns">
+      <section class="rooms" aria-labelledby="rooms-title" ?hidden=${overview.rooms.length === 0}>
+        <h2 id="rooms-title">Rooms</h2>
+        <div class="browser">
+          <div class="outline">
+            <p class="row">
+              <input type="search" aria-label="Search" placeholder="Search" @input=${onSearch} />
+            </p>
+            ${tree.template(draw)}
+            <p class="muted" role="status">${tree.selected ? nothing : 'Nothing matches.'}</p>
+          </div>
+          ${tree.selected ? detail.template(tree.selected) : nothing}
+        </div>
+      </section>
+      ${programsTemplate(actions, overview, onStart)}
+    </div>`;
+}
+
+applyTheme(undefined);
+listenToDrops(({ files }) => master.overview && applyFiles(actions, files), 'Drop lectures and stories to apply them');

@@ -1,0 +1,156 @@
+// The dialog "Embed": this moment as an element, as a frame, and as a picture.
+
+import { html, nothing, render } from 'lit-html';
+import { oneLine } from '../model/control-characters.js';
+import { errorMessage } from '../model/format.js';
+import { FORMATS } from '../model/formats.js';
+import { exportSvg, toPng } from '../../views/stage/export.js';
+import { pictureFile } from '../../views/stage/picture-file.js';
+import { escapeXml } from '../../views/stage/to-svg.js';
+import css from '../styles/picture-file.css?text';
+import { copyText } from '../widgets/clipboard.js';
+import { openDialog } from '../widgets/dialog.js';
+import { saveFile } from '../widgets/save-file.js';
+
+/**
+ * The scene on screen.
+ *
+ * @typedef {object} Moment
+ * @property {string} [story] the name of a shipped scenario, if the user has changed nothing
+ * @property {string} scene its ID
+ * @property {string} text the run as a scenario file
+ * @property {boolean} hasQuestions whether its script asks any
+ * @property {import('../../views/stage/picture-file.js').Story} recording that ends with this scene
+ * @property {import('../../views/stage/verdicts.js').Hidden} hidden
+ */
+
+/**
+ * The address of a file next to this page.
+ *
+ * @param {string} name
+ */
+const fileUrl = (name) => new URL(name, location.href.replace(/[?#].*/, '')).href;
+
+/** @param {Partial<Moment> & { text: string }} moment */
+export function elementSnippet({ story, scene, text, hasQuestions }) {
+  const script = `<script type="module" src="${fileUrl('raft-playground.js')}"></script>`;
+  const element = story
+    ? `<raft-playground scenario="${story}" scene="${scene}"></raft-playground>`
+    : `<raft-playground${hasQuestions ? ' questions' : ''}>\n${escapeXml(text.trim())}\n</raft-playground>`;
+  return `${script}\n${element}`;
+}
+
+/** @param {Moment} moment */
+function frameSnippet({ story, scene }) {
+  const url = `${fileUrl('frame.html')}?format=${FORMATS.link}&amp;scenario=${story}&amp;scene=${scene}`;
+  return `<iframe src="${url}" title="Raft Playground" width="800" height="450" style="border: 0"></iframe>`;
+}
+
+/**
+ * @param {string} sentence
+ * @param {string} file
+ */
+const markdown = (sentence, file) => `![${oneLine(sentence).replace(/[[\]\\<`]/g, '\\$&')}](${file})`;
+
+/**
+ * One way to show the moment elsewhere.
+ *
+ * @typedef {object} Way
+ * @property {string} name
+ * @property {string} use where it fits
+ * @property {string} text what the author writes
+ * @property {string} [file]
+ * @property {() => string | Promise<Blob>} [draw] the content of the file
+ */
+
+/**
+ * @param {HTMLElement | undefined} stage
+ * @param {Moment} moment
+ * @returns {Way[]}
+ */
+function listWays(stage, moment) {
+  const { story = 'raft', scene, recording, hidden } = moment;
+  const picture = (/** @type {string} */ file) => ({
+    file,
+    text: markdown(recording.scenes.at(-1)?.sentence ?? '', file),
+  });
+  const root = /** @type {HTMLElement} */ (stage);
+  /** @type {Way[]} */
+  const ways = [
+    { name: 'Element', use: 'For web pages. Readers can go through the story.', text: elementSnippet(moment) },
+  ];
+  if (moment.story) {
+    ways.push({ name: 'Frame', use: 'For sites that allow frames but no scripts.', text: frameSnippet(moment) });
+  }
+  if (!stage) return ways;
+  return [
+    ...ways,
+    {
+      ...{ name: 'Animated SVG', use: 'For a README on GitHub, and for slides in a browser. It plays this scene.' },
+      ...picture(`${story}-${scene}-animated.svg`),
+      draw: () => pictureFile(recording, recording.scenes.length, { css, isAnimated: true, hidden }),
+    },
+    {
+      ...{ name: 'SVG', use: 'For slides, handouts and print. It is sharp at any size.' },
+      ...picture(`${story}-${scene}.svg`),
+      draw: () => exportSvg(root).text,
+    },
+    {
+      ...{ name: 'PNG', use: 'For chats, and for programs that cannot show SVG.' },
+      ...picture(`${story}-${scene}.png`),
+      draw: () => toPng(exportSvg(root)),
+    },
+  ];
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {HTMLElement | undefined} stage the visible stage
+ * @param {Moment} moment
+ */
+export function openEmbed(host, stage, moment) {
+  const body = openDialog(host, 'Embed this scene', 'embed');
+  const ways = listWays(stage, moment);
+  /** What the last button has done. @type {{ way?: Way, result?: string }} */
+  let done = {};
+  const run = (/** @type {Way} */ way, /** @type {() => Promise<string>} */ action) => async () => {
+    done = { way, result: await action().catch(errorMessage) };
+    draw();
+  };
+  const save = async (/** @type {Way} */ { file = '', draw: drawFile }) => {
+    saveFile(file, (await drawFile?.()) ?? '');
+    return `Saved as ${file}.`;
+  };
+  const section = (/** @type {Way} */ way) => {
+    const { name, use, text, file } = way;
+    const copy = () => copyText(text, body.querySelector(`[aria-label="${name}"]`));
+    return html`<section>
+      <h3>${name}</h3>
+      <p>${use}</p>
+      <textarea
+        rows=${Math.min(text.split('\n').length, 4)}
+        readonly
+        wrap="off"
+        spellcheck="false"
+        aria-label=${name}
+        .value=${text}
+      ></textarea>
+      <button type="button" aria-label="Copy ${name}" @click=${run(way, copy)}>Copy</button>
+      ${
+        file
+          ? html`<button type="button" aria-label="Save ${name}" title=${file} @click=${run(way, () => save(way))}>
+              Save
+            </button>`
+          : nothing
+      }
+      <p role="status">${done.way === way ? done.result : ''}</p>
+    </section>`;
+  };
+  const draw = () =>
+    render(
+      html`${ways.map(section)}
+      ${stage ? nothing : html`<p>Pictures are available only on the stage. Press W, then open this dialog again.</p>`}`,
+      body,
+    );
+  draw();
+}

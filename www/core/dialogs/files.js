@@ -1,0 +1,98 @@
+// Files on the user's computer: their names, and reading one that was chosen or dropped.
+
+import { sizeError } from '../session/open-scenario.js';
+import { readPastedText } from '../session/share-link.js';
+import { decodeText } from '../model/decode-text.js';
+
+/** @typedef {import('../session/share-link.js').TextOrError} TextOrError */
+/** @typedef {import('../session/wasm.js').Wasm} Wasm */
+
+/** In characters, without the time. */
+const MAX_NAME = 40;
+
+/**
+ * A title in the name of a file: `figure-8-e`.
+ *
+ * @param {string} title
+ */
+export function titleAsName(title) {
+  const plain = title.normalize('NFKD').replace(/\p{M}/gu, '').normalize('NFC').toLowerCase();
+  const words = plain.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '');
+  const end = words.length > MAX_NAME ? words.lastIndexOf('-', MAX_NAME) : words.length;
+  const name = words.slice(0, end > 0 ? end : MAX_NAME);
+  return name || 'raft-playground';
+}
+
+/**
+ * The name of a file for a moment: `figure-8-e-1.234s.toml`.
+ *
+ * @param {string} title
+ * @param {number} now in virtual microseconds
+ */
+export const fileName = (title, now) => `${titleAsName(title)}-${(now / 1e6).toFixed(3)}s.toml`;
+
+/**
+ * The text of a file that the user chose.
+ *
+ * @param {Wasm} wasm
+ * @param {File} file
+ * @returns {Promise<TextOrError>}
+ */
+export async function readScenarioFile(wasm, file) {
+  const name = `“${file.name}”`;
+  const error = sizeError(wasm, name, file);
+  if (error) return { error };
+  /** @type {ArrayBuffer} */
+  let bytes;
+  try {
+    bytes = await file.arrayBuffer();
+  } catch {
+    return { error: `Cannot read ${name}. It may be a directory, or it may have been deleted.` };
+  }
+  /** @type {string | undefined} */
+  let warning;
+  const text = decodeText(bytes, (sentence) => (warning = sentence));
+  if (text === undefined) return { error: `${name} is not a text file.` };
+  // The file may contain a link.
+  const result = await readPastedText(text);
+  return warning ? { ...result, warning } : result;
+}
+
+/** A log of Jepsen can have this many bytes before its first request. */
+const HISTORY_SAMPLE = 2 ** 18;
+
+/**
+ * What was dropped, if it is a history and no scenario. The content decides, and else the name.
+ *
+ * @param {import('../widgets/drop.js').Dropped} dropped
+ * @returns {Promise<File | undefined>}
+ */
+export async function findHistory({ files, text }) {
+  if (files.length > 1) return undefined;
+  const file = files[0] ?? new File([text], 'dropped text');
+  const sample = await file
+    .slice(0, HISTORY_SAMPLE)
+    .text()
+    .catch(() => '');
+  // This is enough to read ASCII in UTF-16.
+  const start = sample.replaceAll('\0', '').replaceAll('\ufffd', '').trimStart();
+  const hasData = /^(;|([[(]\s*)?(\{|;|#jepsen\.\S+\{))/.test(start);
+  const hasSetting = /^[ \t]*[\w.]+ *=/m.test(start);
+  const isLikely = /\s:invoke\s/.test(start) || /\.(edn|jsonl?|ndjson|log)$/i.test(file.name);
+  return hasData || (isLikely && !hasSetting) ? file : undefined;
+}
+
+/**
+ * The text that was dropped, as a file or directly.
+ *
+ * @param {Wasm} wasm
+ * @param {import('../widgets/drop.js').Dropped} dropped
+ * @returns {Promise<TextOrError>}
+ */
+export async function readDropped(wasm, { files, text }) {
+  if (files.length > 1) return { error: `Drop one file, not ${files.length}.` };
+  if (files.length === 1) return readScenarioFile(wasm, files[0]);
+  if (text.trim() === '') return { error: 'Drop a scenario file or its text.' };
+  const error = sizeError(wasm, 'This text', text);
+  return error ? { error } : readPastedText(text);
+}

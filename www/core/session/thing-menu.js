@@ -1,0 +1,25 @@
+// The menu of a server, message, client or link.
+
+import { translateAction } from '../model/thing-actions.js';
+import { ENGLISH } from '../texts/languages.js';
+import { openMenu } from '../widgets/menu.js';
+import { headingOf, stageMenuOf } from './menus.js';
+
+/** @typedef {import('./app.js').App} App */
+
+/**
+ * Opens the menu of a thing on the stage, and does what the user chooses. Time must rest meanwhile, or the thing may
+ * disappear.
+ *
+ * @param {App} app
+ * @param {HTMLElement} host
+ * @param {import('./panels.js').ThingMenuRequest} request
+ * @param {import('../texts/languages.js').Language} [language]
+ */
+export async function openThingMenu(app, host, { thing, at, heading }, { tag, translate } = ENGLISH) {
+  host.lang = tag;
+  const actions = stageMenuOf(app, thing).map((action) => translateAction(action, translate));
+  const { title, facts } = heading ? { title: heading, facts: '' } : headingOf(app.session, thing, translate);
+  const action = await openMenu(host, at, title, actions, facts);
+  if (action) app.runAction(thing, action);
+}

@@ -1,0 +1,9 @@
+// All that a story or a live cluster can say in German. The build joins the sentences of the files in stories/.
+
+export { sentences } from '../../../pkg/sentences-de.js';
+export { claims } from './claims.js';
+export { faults } from './experiments.js';
+export { kinds } from './kinds.js';
+export { actions, messages } from './messages.js';
+export { narration } from './narration.js';
+export { phrases } from './phrases.js';

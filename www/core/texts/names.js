@@ -1,0 +1,21 @@
+// The names of the page, which core/model/names.js has, in the reader's language.
+
+import { reword } from '../model/names.js';
+import { plainText } from './languages.js';
+
+/**
+ * A sentence of the simulation with the names of the page. What stands in backticks can be the user's words, and keeps
+ * them.
+ *
+ * @param {string} text
+ * @param {Pick<import('./languages.js').Language, 'translate' | 'texts'>} language of the text
+ */
+export const pageNames = (text, language) => plainText(pageNamesWithCode(text, language), language.texts.quotes);
+
+/**
+ * The same with backticks, for `withCode`.
+ *
+ * @param {string} text
+ * @param {Pick<import('./languages.js').Language, 'translate'>} language
+ */
+export const pageNamesWithCode = (text, { translate }) => reword(text).replace(/\bclient(?= \d)/g, translate('client'));

@@ -1,0 +1,145 @@
+// Handles key presses: first the keys in the menu of the selected thing, then the table in keys.js.
+//
+// A control that was clicked gives the focus back, so that the next key is a shortcut again. A control that was reached
+// with the Tab key keeps the focus until Esc or Tab.
+
+import { focusedElement, leaveControl, leaveControlByKey } from './focus.js';
+import { commandFor, shortcutKey } from './keys.js';
+import { readPreference } from './preferences.js';
+
+/** @typedef {import('../session/app.js').App} App */
+/** @typedef {import('./keys.js').FocusContext} FocusContext */
+/** @typedef {typeof import('../session/menus.js').actionWithKey} ActionFinder */
+
+/** These commands repeat while their key is held. */
+const REPEATING = new Set([
+  'next-event',
+  'previous-event',
+  'event-forward',
+  'event-back',
+  'next-key-event',
+  'previous-key-event',
+  'skip-details',
+  'slower',
+  'faster',
+]);
+
+const INPUTS_WITHOUT_TEXT = new Set([
+  'checkbox',
+  'radio',
+  'range',
+  'button',
+  'submit',
+  'reset',
+  'color',
+  'file',
+  'image',
+]);
+
+/**
+ * @param {EventTarget | null} target
+ * @returns {FocusContext}
+ */
+export function focusContextOf(target) {
+  // A closed dialog keeps the focus until the browser draws again. A key pressed before that is meant for the page.
+  const isGone = target instanceof Element && target.closest('dialog:not([open])') !== null;
+  const element = target instanceof Element && !isGone ? target : document.body;
+  const isInside = (/** @type {string} */ selector) => element.closest(selector) !== null;
+  const field = element.closest('input, textarea, select, [contenteditable]');
+  const isText = field !== null && !(field instanceof HTMLInputElement && INPUTS_WITHOUT_TEXT.has(field.type));
+  const scrolls = isInside('input, [role="slider"], .scroll, .panel');
+  const { scrollHeight, clientHeight } = document.documentElement;
+  const root = element.getRootNode();
+  const scope = root instanceof ShadowRoot ? root : document;
+  return {
+    isText,
+    // Things in the ring are buttons for screen readers, but shortcuts work there.
+    isControl: field !== null || isInside('button, summary, a, [role="slider"], [role="button"]:not(.ring *)'),
+    // After a click in the ring, arrow keys go to the next event: so a presenter works.
+    usesArrows: isText || scrolls || isInside('[role="tab"], .ring:not(.clicked)'),
+    usesPages: isText || scrolls || scrollHeight > clientHeight,
+    isModal: isInside('[role="menu"], dialog[open]') || scope.querySelector('dialog[open]') !== null,
+  };
+}
+
+/**
+ * @param {Document | HTMLElement} target the page, or an element in another page
+ * @param {App} app
+ * @param {AbortSignal} signal removes the listeners
+ * @param {ActionFinder} [actionWithKey] missing if the module with the menus could not be loaded
+ */
+export function listenToKeys(target, app, signal, actionWithKey) {
+  // Only a pointer makes a control give up the focus. Enter and Space cause `click` events too, so track the input.
+  let lastInputWasPointer = false;
+  const capturing = { signal, capture: true };
+  target.addEventListener('pointerdown', () => (lastInputWasPointer = true), capturing);
+  target.addEventListener('keydown', () => (lastInputWasPointer = false), capturing);
+
+  const onControlUsed = (/** @type {Event} */ event) => {
+    if (lastInputWasPointer) releaseFocus(event);
+  };
+  target.addEventListener('click', onControlUsed, { signal });
+  target.addEventListener('change', onControlUsed, { signal });
+
+  const onKey = (/** @type {Event} */ event) => {
+    if (!(event instanceof KeyboardEvent) || event.defaultPrevented) return;
+    const isUsed = handleKey(event, app, actionWithKey);
+    if (isUsed) event.preventDefault();
+  };
+  target.addEventListener('keydown', onKey, { signal });
+}
+
+/**
+ * @param {KeyboardEvent} event
+ * @param {App} app
+ * @param {ActionFinder} [actionWithKey]
+ * @returns {boolean} whether the app has used the key
+ */
+function handleKey(event, app, actionWithKey) {
+  const focus = focusContextOf(event.target);
+  const allowsCharacters = readPreference('keys') !== 'off';
+
+  const key = shortcutKey(event, focus, allowsCharacters);
+  const action = key === undefined ? undefined : actionWithKey?.(app, key);
+  if (app.selection && action) {
+    // Keys such as X toggle, so holding one would crash and restart a node over and over.
+    if (!event.repeat) app.runAction(app.selection, action, 'caption');
+    return true;
+  }
+
+  const found = commandFor(event, focus, allowsCharacters);
+  if (!found) return false;
+  if (event.repeat && !REPEATING.has(found.command)) return false;
+  return found.command === 'close' ? closeEverything(app) : app.run(found.command, found.key);
+}
+
+/**
+ * Handles Esc: deselects, closes what the view has open, and takes the focus away from a control.
+ *
+ * @param {App} app
+ * @returns {boolean} false if there was nothing to do, so that the page around an element may use the key
+ */
+function closeEverything(app) {
+  const hadSelection = app.clearSelection();
+  const hadOpenPart = app.onClose?.() === true;
+  const isInControl = focusContextOf(focusedElement()).isControl;
+  if (!hadSelection && !hadOpenPart && !isInControl) return false;
+  leaveControlByKey();
+  return true;
+}
+
+/**
+ * Takes the focus away from the control or the scrolling area that was clicked, once the user is done with it.
+ *
+ * @param {Event} event a `click` or a `change`
+ */
+function releaseFocus({ type, target }) {
+  const active = focusedElement();
+  const isOnActive = active && target instanceof Node && active.contains(target);
+  if (!isOnActive) return;
+  const { isText, isControl, isModal } = focusContextOf(active);
+  // A select element is open after a click, and done after a change.
+  const isDone = active instanceof HTMLSelectElement ? type === 'change' : !isText;
+  const takesKeys = isControl || active.matches('.scroll, .panel');
+  if (isDone && takesKeys && !isModal) leaveControl();
+}

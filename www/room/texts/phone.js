@@ -1,6 +1,0 @@
-// The words of a participant's page, by the tag of a language.
-
-import { translated } from '../../texts/languages.js';
-import { texts } from './en/phone.js';
-
-export const phoneTexts = translated(texts, (tag) => import(`./${tag}/phone.js`));

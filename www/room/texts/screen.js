@@ -1,6 +1,0 @@
-// The words of a room's projector and of its presenter's window, by the tag of a language.
-
-import { translated } from '../../texts/languages.js';
-import { texts } from './en/screen.js';
-
-export const screenTexts = translated(texts, (tag) => import(`./${tag}/screen.js`));

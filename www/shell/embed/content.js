@@ -1,0 +1,54 @@
+// One thing that the element shows, until another one is ready: a story on the stage, or the Lab.
+
+/** @typedef {import('../../views/story/player.js').StoryPlayer} StoryPlayer */
+/**
+ * What the stage and the Lab have in common.
+ *
+ * @typedef {Pick<StoryPlayer, 'setVisible' | 'showScene' | 'play' | 'pause' | 'setError' | 'step'>} Story
+ */
+
+export class Content {
+  page = document.createElement('div');
+  #controller = new AbortController();
+  /** @type {Story | undefined} */
+  story;
+  /** A recording has none. @type {import('./live-run.js').LiveRun | undefined} */
+  run;
+  /** Whether it already shows the moment that was asked for, so that no scene has to be chosen. */
+  isAtMoment = false;
+
+  /** @param {'stage' | 'lab'} mode */
+  constructor(mode) {
+    this.page.dataset.mode = mode;
+    this.page.part.add('page');
+    this.page.className = mode === 'lab' ? 'playground' : 'playground stage-page';
+    if (mode === 'stage') this.#createParts();
+  }
+
+  /** Aborts when something else replaces it. */
+  get signal() {
+    return this.#controller.signal;
+  }
+
+  #createParts() {
+    const create = (/** @type {string} */ tag, /** @type {string} */ name) => {
+      const element = document.createElement(tag);
+      element.className = name;
+      element.part.add(name);
+      return element;
+    };
+    const sentence = create('p', 'sentence');
+    sentence.setAttribute('aria-live', 'polite');
+    this.page.replaceChildren(sentence, create('div', 'stage'), create('div', 'stage-controls'));
+    // These keys press a button. Slides around the figure would turn.
+    this.page.addEventListener('keydown', (event) => {
+      const isButton = event.target instanceof Element && event.target.closest('button') !== null;
+      if (isButton && [' ', 'Enter'].includes(event.key)) event.stopPropagation();
+    });
+  }
+
+  destroy() {
+    this.#controller.abort();
+    this.page.remove();
+  }
+}

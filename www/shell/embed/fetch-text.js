@@ -1,0 +1,21 @@
+// Loads the file of a scenario. A figure that only plays a recording never needs this.
+
+import { decodeText } from '../../core/model/decode-text.js';
+import { texts } from './texts/en.js';
+
+/**
+ * @param {URL} url
+ * @param {string} advice what to try if the server has no such file
+ */
+export async function fetchText(url, advice) {
+  const response = await fetch(url).catch((error) => {
+    throw new Error(texts.noResponse(url.href), { cause: error });
+  });
+  if (!response.ok) {
+    const failure = texts.errorStatus(url.href, response.status);
+    throw new Error(response.status === 404 ? `${failure} ${advice}` : failure);
+  }
+  const text = decodeText(await response.arrayBuffer());
+  if (text === undefined) throw new Error(texts.noText(url.href));
+  return text;
+}

@@ -1,0 +1,47 @@
+// The figure in a frame, for pages that allow no scripts of others: frame.html?scenario=partition&scene=3
+//
+// The query has the attributes of <raft-playground>. The page around the frame can send it a message, such as
+// { raftPlayground: 'goTo', arguments: [3] }. The frame sends the events of the element in the same form, and the
+// height that fits its width: { raftPlayground: 'height', detail: 450 }.
+
+import { NEWER, isNewer } from '../../core/model/formats.js';
+import './raft-playground.js';
+
+/** What the page around the frame may call. */
+const METHODS = ['play', 'pause', 'step', 'goTo', 'ask', 'open'];
+
+const figure = /** @type {import('./raft-playground.js').RaftPlayground} */ (document.createElement('raft-playground'));
+const query = new URLSearchParams(location.search);
+for (const [name, value] of query) {
+  if (/^[a-z][\w-]*$/i.test(name)) figure.setAttribute(name, value);
+}
+Object.assign(document.body.style, { margin: '0' });
+Object.assign(figure.style, { height: '100vh', aspectRatio: 'auto', margin: '0' });
+if (!isNewer('link', query.get('format'))) document.body.append(figure);
+else document.body.append(NEWER.link);
+
+/**
+ * @param {string} event
+ * @param {unknown} [detail]
+ */
+const send = (event, detail) => parent.postMessage({ raftPlayground: event, detail }, '*');
+
+for (const type of ['ready', 'scene', 'answered', 'refused']) {
+  figure.addEventListener(type, (event) => send(type, /** @type {CustomEvent} */ (event).detail));
+}
+/** As in shell/embed/host-styles.js. */
+const [narrow, wide] = query.has('rules') ? [2, 2 / 3] : [5 / 4, 9 / 16];
+const sendHeight = () => send('height', Math.round(innerWidth * (innerWidth < 500 ? narrow : wide)));
+let width = 0;
+addEventListener('resize', () => {
+  // The page around the frame may change its height as an answer.
+  if (innerWidth !== width) sendHeight();
+  width = innerWidth;
+});
+sendHeight();
+
+addEventListener('message', ({ data, source }) => {
+  const method = data?.raftPlayground;
+  if (source !== parent || !METHODS.includes(method)) return;
+  /** @type {any} */ (figure)[method](...(Array.isArray(data.arguments) ? data.arguments : []));
+});

@@ -1,0 +1,139 @@
+// The live cluster of an element: it starts from the attributes, from a scenario, or from a run that was visible
+// before.
+
+import { App } from '../../core/session/app.js';
+import { actionWithKey } from '../../core/session/menus.js';
+import { Player } from '../../core/session/player.js';
+import { isAccepted } from '../../core/session/result.js';
+import { Session } from '../../core/session/session.js';
+import { loadWasm } from '../../core/session/wasm.js';
+import { sendTold } from '../../core/session/compat.js';
+import { listenToKeys } from '../../core/widgets/keyboard.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
+import { keepUsedKeys } from './used-keys.js';
+
+/**
+ * @typedef {object} RunSource
+ * @property {string} [text] a scenario; without it, the settings of the attributes start a cluster
+ * @property {import('../../core/model/moment.js').Moment} [moment] where it opens
+ * @property {Session} [session] a cluster that has started already
+ */
+
+/**
+ * What the element gives to everything that it shows.
+ *
+ * @typedef {object} ElementContext
+ * @property {import('./attributes.js').ClusterAttributes} attributes
+ * @property {HTMLElement} root gets the content
+ * @property {(type: string, detail?: unknown) => void} send sends an event of the element
+ * @property {AbortSignal} signal aborts when the content is no longer wanted
+ */
+
+/** In microseconds. An event can be at any time, so the search for it doubles the time again and again. */
+const FIRST_SEARCH = 1e6;
+
+/**
+ * Goes to a moment. If the run has not come that far, its script and then the cluster go on until there.
+ *
+ * @param {Session} session
+ * @param {import('../../core/model/moment.js').Moment} moment
+ * @returns {Promise<import('../../core/session/result.js').Result>}
+ */
+async function simulateUntil(session, moment) {
+  const actions = Session.withResults(session);
+  const hasCome = (/** @type {import('../../core/model/types.js').View} */ { now, steps }) =>
+    'time' in moment ? now >= moment.time : steps >= moment.step;
+  while (!hasCome(session.view)) {
+    const { now } = session.view;
+    const isScripted = session.scriptPosition.next < session.scenario.lines.length;
+    const result = await (isScripted ? actions.travel('scene') : actions.seekTime(2 * now + FIRST_SEARCH));
+    if (!isAccepted(result)) return result;
+  }
+  return 'time' in moment ? actions.seekTime(moment.time) : actions.seekStep(moment.step);
+}
+
+export class LiveRun {
+  #context;
+  #panelNames;
+  /** The last settings in the attributes, as text. */
+  #settings = '';
+  app;
+
+  /**
+   * @param {ElementContext} context
+   * @param {readonly string[]} panelNames what the attribute `panels` can contain
+   * @param {App} app
+   */
+  constructor(context, panelNames, app) {
+    this.#context = context;
+    this.#panelNames = panelNames;
+    this.app = app;
+  }
+
+  /**
+   * @param {ElementContext} context
+   * @param {RunSource} source
+   * @param {readonly string[]} [panelNames]
+   * @throws {Error} if the run cannot be opened
+   */
+  static async open(context, { text, moment, session: started }, panelNames = []) {
+    const { attributes, signal, root } = context;
+    const wasm = await loadWasm();
+    const { settings, speed, errors } = attributes.read(wasm, panelNames);
+    const session = started ?? new Session(wasm, settings);
+    const app = new App(session, new Player(session, !prefersStillness()));
+    const run = new LiveRun(context, panelNames, app);
+    run.#settings = JSON.stringify(settings);
+    app.player.clock.speed = speed;
+    const close = () => {
+      app.destroy();
+      session.close();
+    };
+    /** @param {import('../../core/session/app.js').FeedbackPlace} place where the app has put the error */
+    const closeAndThrow = (place) => {
+      const error = app.feedback(place);
+      close();
+      throw new Error(error);
+    };
+    if (text !== undefined) {
+      const isOpen = await app.open('open', text, { isPaused: true });
+      if (!isOpen) closeAndThrow('open');
+    }
+    if (moment) {
+      const result = await app.player.travel(() => simulateUntil(session, moment));
+      if (!app.finish('caption', result)) closeAndThrow('caption');
+    }
+    if (signal.aborted) close();
+    else signal.addEventListener('abort', close);
+    listenToKeys(root, app, signal, actionWithKey);
+    keepUsedKeys(root, signal);
+    sendTold(app, context.send, root.dataset.mode === 'stage');
+    run.refuse(errors);
+    return run;
+  }
+
+  /** After a change of the attributes: other settings start another cluster. */
+  async applyAttributes() {
+    const { app } = this;
+    const { settings, speed, errors } = this.#context.attributes.read(app.session.wasm, this.#panelNames);
+    this.refuse(errors);
+    app.player.clock.speed = speed;
+    app.update();
+    const text = JSON.stringify(settings);
+    if (text === this.#settings) return;
+    this.#settings = text;
+    if (!(await app.start(settings)) && app.feedback('header') !== '') this.refuse([app.feedback('header')]);
+  }
+
+  /** @param {string[]} errors of the attributes */
+  refuse(errors) {
+    if (errors.length === 0) return;
+    this.setError(errors.join(' '));
+    this.#context.send('refused', errors.join(' '));
+  }
+
+  /** @param {string} error */
+  setError(error) {
+    this.app.setFeedback('caption', error || undefined);
+  }
+}

@@ -1,0 +1,471 @@
+// What the element <raft-playground> shows in its shadow root: the recording of a story, a live cluster, or the Lab.
+
+import { errorMessage } from '../../core/model/format.js';
+import { parsePlainMoment, readMoment } from '../../core/model/moment.js';
+import { isNumbered } from '../../core/model/scene-ids.js';
+import { settingNames } from '../../pkg/recordings/index.js';
+import { StoryPlayer } from '../../views/story/player.js';
+import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
+import { FIRST_STORY } from '../../views/story/recording.js';
+import elementStyles from './styles/element.css?text';
+import { texts } from './texts/en.js';
+import { recordedLanguages } from '../../pkg/recorded-languages.js';
+import { chooseLanguage } from '../../core/texts/choose-language.js';
+import {
+  ENGLISH,
+  languageOf,
+  loadLanguage,
+  onMissingTranslation,
+  useTranslation,
+  withTexts,
+} from '../../core/texts/languages.js';
+import { Content } from './content.js';
+import { hostTheme } from './host-theme.js';
+import { inlineScenario, isCutOff } from './inline-scenario.js';
+import { addStyles, setContent } from './shadow-styles.js';
+
+/** @typedef {import('../../core/model/moment.js').Moment} Moment */
+/** @typedef {import('../../core/session/session.js').Session} Session */
+
+/**
+ * How to open the run of the attributes. By default, its recording plays from the scene in the attributes.
+ *
+ * @typedef {object} Opening
+ * @property {string} [text] the same run as it was before, as a scenario that opens at its moment
+ * @property {string} [scene] another scene
+ * @property {{ position: StoryPlayer['position'], isPaused: boolean }} [picture] where in that scene to go on
+ * @property {boolean} [isLive] whether the reader wants to change the cluster
+ * @property {Session} [session] a cluster that a script has got, to show in place of the story
+ */
+
+/** @typedef {Opening & { source: string }} KeptRun `source` are the attributes that led to it */
+
+/** Attributes with a fixed choice. An empty value is the default. */
+const CHOICES = { controls: ['none', 'step', 'full'], theme: ['light', 'dark', 'auto'], view: ['stage', 'lab'] };
+/** Attributes that say that a story is wanted, and not a cluster. */
+const STORY_ATTRIBUTES = ['scenario', 'scene', 'moment', 'controls', 'questions', 'rules'];
+/** The stage of the page follows the shape of the window, and that of the element its own shape. */
+const stageStyles = globalThis.CSS?.supports('container-type: size')
+  ? elementStyles.replace(/@media ?(?:screen and )?(\((?:max|min)-aspect-ratio:[^)]*\)) ?\{/g, '@container $1{')
+  : elementStyles;
+
+export class ElementView {
+  #element;
+  #root;
+  /** @type {Content | undefined} */
+  #content;
+  /** What loads at the moment. @type {Content | undefined} */
+  #next;
+  /** The attributes that choose the run, and those that choose between stage and Lab. */
+  #shown = { source: '', form: '' };
+  /** The last call of `#open`. @type {Opening | undefined} */
+  #opening;
+  /** Resolves when what the attributes name is on screen, or has failed. */
+  #opened = Promise.resolve();
+  /** @type {import('./attributes.js').ClusterAttributes | undefined} */
+  #attributes;
+  /** An error from before there was anything to show it in. */
+  #firstError = '';
+  /** The cluster of an element without attributes, until it is on screen. @type {Session | undefined} */
+  #spareSession;
+  /** Each call of `step` waits for the one before. @type {Promise<unknown>} */
+  #steps = Promise.resolve();
+  #isVisible = true;
+  #theme = 'light';
+  #themeObserver;
+  #stopWatchingTranslations = onMissingTranslation(() => this.#refuse(texts.noTranslation));
+  #observer = new MutationObserver((changes) => this.#update(changes.map(({ attributeName }) => attributeName ?? '')));
+
+  /**
+   * @param {HTMLElement} element with a shadow root
+   * @param {KeptRun} [kept] what it showed before it left the document
+   */
+  constructor(element, kept) {
+    this.#element = element;
+    this.#root = /** @type {ShadowRoot} */ (element.shadowRoot);
+    addStyles(this.#root, stageStyles);
+    this.#themeObserver = hostTheme(element, (theme) => {
+      this.#theme = theme;
+      if (this.#content) this.#content.page.dataset.theme = theme;
+    });
+    this.#observer.observe(element, { attributes: true });
+    this.#update(Object.keys(CHOICES), kept);
+  }
+
+  /** The live run, if there is one. */
+  get run() {
+    return this.#content?.run;
+  }
+
+  /** Undefined in the Lab. */
+  get #player() {
+    const story = this.#content?.story;
+    return story instanceof StoryPlayer ? story : undefined;
+  }
+
+  /**
+   * Scripts for the release e15841b expect an element without attributes to show a cluster. It does so as soon as a
+   * script asks for it.
+   */
+  get session() {
+    if (this.#spareSession && !this.#opening?.session) this.#open({ session: this.#spareSession });
+    return this.#spareSession ?? this.run?.app.session;
+  }
+
+  /**
+   * Starts the cluster for `session`, which must be there at `ready`.
+   *
+   * @param {Opening} opening
+   */
+  async #prepareSession(opening) {
+    if (STORY_ATTRIBUTES.some((name) => this.#element.hasAttribute(name))) return;
+    // The story plays without the simulation, too.
+    const session = await import('../../core/session/compat.js')
+      .then((compat) => compat.startDefaultSession())
+      .catch(() => undefined);
+    if (opening === this.#opening) this.#spareSession = session;
+  }
+
+  /** @param {string} name */
+  #get(name) {
+    return this.#element.getAttribute(name);
+  }
+
+  /** @param {boolean} isVisible */
+  setVisible(isVisible) {
+    this.#isVisible = isVisible;
+    this.#content?.story?.setVisible(isVisible);
+  }
+
+  /** The attributes that describe a cluster. */
+  get #settings() {
+    return settingNames.filter((name) => this.#element.hasAttribute(name));
+  }
+
+  get #showsLab() {
+    const panels = this.#get('panels');
+    return (panels !== null && panels !== 'none') || this.#get('view') === 'lab';
+  }
+
+  /**
+   * @param {string[]} changed names of attributes
+   * @param {KeptRun} [kept]
+   */
+  #update(changed, kept) {
+    for (const [name, values] of Object.entries(CHOICES)) {
+      const value = this.#get(name);
+      if (value && changed.includes(name) && !values.includes(value))
+        this.#refuse(texts.wrongChoice(name, values, value));
+    }
+    const names = ['scenario', 'src', 'moment', 'lang'];
+    const source = JSON.stringify([...names.map((name) => this.#get(name)), this.#settings.length > 0]);
+    const form = this.#showsLab ? `lab ${this.#get('panels')}` : 'stage';
+    const before = this.#shown;
+    this.#shown = { source, form };
+    if (source !== before.source) this.#opened = this.#open(kept?.source === source ? kept : {});
+    // Other panels show the same run.
+    else if (form !== before.form) this.#opened = this.#open(this.#keep());
+    else {
+      this.run?.applyAttributes();
+      this.#applyControls();
+      if (changed.includes('rules')) this.#showRules(this.#content, this.#element.hasAttribute('rules'));
+      // Otherwise the reader stays at the scene that they have reached.
+      if (changed.includes('scene')) this.#followScene();
+    }
+  }
+
+  /**
+   * How to open the current run again.
+   *
+   * @returns {Opening}
+   */
+  #keep() {
+    return this.run ? { text: this.run.app.session.script() } : { scene: this.#player?.scenes.id };
+  }
+
+  #applyControls() {
+    this.#player?.setControls(this.#get('controls') ?? 'step', this.#element.hasAttribute('questions'));
+  }
+
+  /**
+   * @param {Content | undefined} content
+   * @param {boolean} isWanted
+   */
+  async #showRules(content, isWanted) {
+    const player = content?.story;
+    if (!content || !(player instanceof StoryPlayer) || (!isWanted && !content.page.dataset.panel)) return;
+    try {
+      const { toggleRules, styles } = await import('./rules.js').then(withTexts);
+      addStyles(this.#root, styles);
+      if (isWanted !== Boolean(content.page.dataset.panel)) toggleRules(content.page, player);
+    } catch (error) {
+      this.#refuse(errorMessage(error));
+    }
+  }
+
+  /**
+   * Lets the reader open the rules again.
+   *
+   * @param {Content} content
+   * @param {string} label
+   */
+  #rulesButton(content, label) {
+    if (!this.#element.hasAttribute('rules')) return [];
+    const toggle = () => this.#showRules(content, !content.page.dataset.panel);
+    return [{ name: 'rules', label, isExpanded: Boolean(content.page.dataset.panel), run: toggle }];
+  }
+
+  async #followScene() {
+    const scene = this.#get('scene') ?? undefined;
+    if ((await this.#content?.story?.showScene(scene)) === false) this.#refuse(texts.noScene(scene ?? '1'));
+  }
+
+  /**
+   * Shows something else when it is ready. After an error, the old content stays.
+   *
+   * @param {Opening} opening
+   */
+  async #open(opening) {
+    this.#cancel();
+    this.#opening = opening;
+    this.#spareSession = opening.session;
+    try {
+      const content = await (this.#showsLab || opening.session ? this.#openLab(opening) : this.#openStory(opening));
+      const { story, page } = content;
+      const attribute = this.#get('scene');
+      const scene = opening.scene ?? attribute;
+      const isThere = scene === null || content.isAtMoment || (await story?.showScene(scene));
+      // A story waits for the reader, while a cluster without one shows how it starts.
+      if (story instanceof StoryPlayer && story.scenes.total) story.finishMotion();
+      if (story instanceof StoryPlayer && opening.picture) {
+        if (opening.picture.isPaused) story.freeze();
+        story.playhead.showPosition(opening.picture.position);
+      }
+      const hasRules = this.#element.hasAttribute('rules');
+      await this.#showRules(content, hasRules);
+      if (opening !== this.#opening || content.signal.aborted) return content.destroy();
+      this.#content?.destroy();
+      this.#content = content;
+      this.#next = undefined;
+      this.#spareSession = undefined;
+      page.dataset.theme = this.#theme;
+      setContent(this.#root, page);
+      this.setVisible(this.#isVisible);
+      this.#applyControls();
+      if (this.#player && !opening.isLive) this.#send('scene', this.#player.scene);
+      if (!isThere) this.#refuse(texts.noScene(String(scene)));
+      if (this.#get('scene') !== attribute) await this.#followScene();
+      if (this.#element.hasAttribute('rules') !== hasRules) await this.#showRules(content, !hasRules);
+      if (this.#firstError !== '') content.story?.setError(this.#firstError);
+      this.#firstError = '';
+      if (!content.run) await this.#prepareSession(opening);
+      // A script that has got the session has had its `ready`.
+      if (!opening.session && opening === this.#opening) this.#send('ready');
+    } catch (error) {
+      if (opening !== this.#opening) return;
+      this.#cancel();
+      this.#refuse(errorMessage(error));
+      if (!this.#content) this.#showError(errorMessage(error));
+    }
+  }
+
+  /** Ends what still loads. */
+  #cancel() {
+    this.#next?.destroy();
+    this.#next = undefined;
+  }
+
+  /** @param {'stage' | 'lab'} mode */
+  #createContent(mode) {
+    return (this.#next = new Content(mode));
+  }
+
+  /**
+   * What a live run needs.
+   *
+   * @param {Content} content
+   * @returns {Promise<import('./live-run.js').ElementContext>}
+   */
+  async #createContext({ page, signal }) {
+    const [{ ClusterAttributes }, { default: styles }] = await Promise.all([
+      import('./attributes.js'),
+      import('./lab-styles.js'),
+    ]);
+    addStyles(this.#root, styles);
+    this.#attributes ??= new ClusterAttributes(this.#element);
+    const send = (/** @type {string} */ type, /** @type {unknown} */ detail) => this.#send(type, detail);
+    return { attributes: this.#attributes, root: page, send, signal };
+  }
+
+  /**
+   * @param {string | null} name of a shipped scenario
+   * @returns {Promise<string | undefined>} undefined if the attributes describe a cluster
+   */
+  async #fetchText(name) {
+    const src = this.#get('src');
+    const { fetchText } = await import('./fetch-text.js');
+    if (name) {
+      const url = new URL(`./scenarios/${encodeURIComponent(name)}.toml`, import.meta.url);
+      return fetchText(url, texts.checkName(name));
+    }
+    if (src) return fetchText(new URL(src, document.baseURI), texts.checkPath(document.baseURI));
+    if (isCutOff(this.#element)) throw new Error(texts.cutOff);
+    return inlineScenario(this.#element);
+  }
+
+  /** The moment in the attributes. */
+  async #readMoment() {
+    const text = this.#get('moment');
+    if (!text) return undefined;
+    const plain = parsePlainMoment(text);
+    if (plain) return plain;
+    const { loadWasm } = await import('../../core/session/wasm.js');
+    const wasm = await loadWasm();
+    try {
+      return readMoment(text, wasm);
+    } catch {
+      this.#refuse(texts.wrongMoment(text));
+      return undefined;
+    }
+  }
+
+  /**
+   * @param {Opening} opening
+   * @returns {Promise<Content>}
+   */
+  async #openLab(opening) {
+    const { text, session } = opening;
+    const content = this.#createContent('lab');
+    const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
+    const moment = text === undefined ? await this.#readMoment() : undefined;
+    const scenario = text ?? (await this.#fetchText(this.#get('scenario')));
+    const lab = await LabElement.open(context, { text: scenario, moment, session });
+    content.story = lab;
+    content.run = lab.run;
+    content.isAtMoment = text !== undefined || moment !== undefined;
+    return content;
+  }
+
+  /**
+   * @param {Opening} opening
+   * @returns {Promise<Content>}
+   */
+  async #openStory(opening) {
+    const { text, isLive } = opening;
+    const hasInline = inlineScenario(this.#element) !== undefined || isCutOff(this.#element);
+    const hasOther = this.#get('src') || hasInline || this.#settings.length > 0;
+    const name = this.#get('scenario') || (hasOther ? null : FIRST_STORY);
+    const moment = text === undefined ? await this.#readMoment() : undefined;
+    // Other shipped scenarios have no scenes of their own, and run live.
+    const recording = name && isRecorded(name) && text === undefined && !isLive ? await loadRecording(name) : undefined;
+    // So do those that were released without scenes, unless one is named: scripts expect their `session`.
+    const names = recording?.names ?? [];
+    const isStory = isNumbered(names) || names.includes(opening.scene ?? this.#get('scene') ?? '');
+    /** @type {StoryPlayer['scenes'] | undefined} */
+    let scenes = isStory && (!moment || recording?.goToMoment(moment)) ? recording : undefined;
+    const tag = chooseLanguage([languageOf(this.#element)]);
+    const language = await (name && scenes && tag !== 'en' ? loadRecordedLanguage(tag, name) : loadLanguage(tag));
+    const content = this.#createContent('stage');
+    content.page.lang = language.tag;
+    content.isAtMoment = text !== undefined || moment !== undefined;
+    if (!scenes) {
+      const [{ openLive }, context] = await Promise.all([import('./live.js'), this.#createContext(content)]);
+      const live = await openLive(context, { text: text ?? (await this.#fetchText(name)), moment }, language);
+      content.run = live.run;
+      scenes = live.scenes;
+    }
+    const player = new StoryPlayer(content.page, {
+      language,
+      signal: content.signal,
+      isInteractive: content.run !== undefined,
+      goLive: () => this.#goLive(),
+      tools: () => this.#rulesButton(content, language.texts.rules),
+      send: (type, detail) => content === this.#content && this.#send(type, detail),
+    });
+    content.story = player;
+    await player.open(scenes);
+    return content;
+  }
+
+  /** From here on the reader changes a live cluster, from the moment on screen. */
+  async #goLive() {
+    const recorded = this.#player;
+    const picture = recorded && { position: recorded.position, isPaused: recorded.isPaused };
+    if (!this.run) await this.#open({ ...this.#keep(), picture, isLive: true });
+    const scenes = this.#player?.scenes;
+    if (!scenes || !('app' in scenes)) return undefined;
+    // The button with the focus has gone.
+    /** @type {SVGElement | null | undefined} */ (this.#content?.page.querySelector('.stage-figure'))?.focus();
+    return scenes;
+  }
+
+  /** @param {string} text */
+  #showError(text) {
+    const paragraph = document.createElement('p');
+    paragraph.className = 'error-text';
+    paragraph.setAttribute('role', 'alert');
+    paragraph.textContent = text;
+    setContent(this.#root, paragraph);
+  }
+
+  /**
+   * Shows why something was refused, and tells the page around the element.
+   *
+   * @param {string} error
+   */
+  #refuse(error) {
+    if (this.#content?.story) this.#content.story.setError(error);
+    else this.#firstError = error;
+    this.#send('refused', error);
+  }
+
+  /**
+   * @param {string} type
+   * @param {unknown} [detail]
+   */
+  #send(type, detail) {
+    this.#element.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
+  }
+
+  /** @returns {KeptRun} so that a later view can go on with the same run */
+  destroy() {
+    const kept = { ...this.#keep(), source: this.#shown.source };
+    this.#observer.disconnect();
+    this.#opening = undefined;
+    this.#cancel();
+    this.#content?.destroy();
+    this.#themeObserver.abort();
+    this.#stopWatchingTranslations();
+    return kept;
+  }
+
+  play() {
+    this.#content?.story?.play();
+  }
+
+  pause() {
+    this.#content?.story?.pause();
+  }
+
+  /** @param {number} count of scenes */
+  step(count) {
+    return (this.#steps = this.#steps.then(() => this.#content?.story?.step(count)));
+  }
+
+  /** @param {string} scene its ID or its name */
+  async ask(scene) {
+    await this.#opened;
+    if (!this.#element.hasAttribute('questions')) return this.#refuse(texts.asksNothing);
+    if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
+    /** @type {HTMLElement | null} */ (this.#root.querySelector('.quiz button'))?.focus({ preventScroll: true });
+  }
+}
+
+/**
+ * @param {string} tag of a translation
+ * @param {string} story that is recorded
+ */
+async function loadRecordedLanguage(tag, story) {
+  const [{ load }] = await Promise.all([recordedLanguages[tag](), useTranslation(tag)]);
+  return load(await importRecording(story), ENGLISH);
+}

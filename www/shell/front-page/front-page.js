@@ -1,0 +1,303 @@
+// The front door: the stage with a cluster that keeps running, where a callout invites a click that crashes the leader
+// or restarts a node.
+//
+// On a slow phone the simulation arrives seconds after the page, so the door shows the same run from three sources in
+// turn:
+//
+// 1. index.html alone plays a round of heartbeats, and keeps the visitor's clicks (recording.js).
+// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and the crash of the
+//    leader with the election after it. So the click that the door invites needs no simulation. Every other action
+//    waits for it.
+// 3. The live run plays the same steps up to the scene on screen, and takes over.
+//
+// The door ends when another run opens. styles/door.css reads its state from `data-door` of the root: `loading` or
+// `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
+
+import { recording } from '../../pkg/recordings/front-door.js';
+import { paintHints } from '../../views/stage/paint-hints.js';
+import { RecordedScenes } from '../../views/story/recorded-scenes.js';
+import { unpackRecording } from '../../views/story/recording.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
+import { RUN, playCrashScene, playRound } from './run.js';
+import { doorTexts } from './texts.js';
+
+/** @typedef {import('../../views/story/live-scenes.js').LiveScenes} LiveScenes */
+
+const root = document.documentElement;
+
+/** Whether the cluster stands still: because the visitor has paused it, or prefers reduced motion. */
+const isPaused = () => root.hasAttribute('data-paused');
+
+export class Door {
+  #stage;
+  /** Set once the live run is on the stage. @type {LiveScenes | undefined} */
+  #live;
+  #controller = new AbortController();
+  /** Undefined while the door opens its run. @type {number | undefined} */
+  #runId;
+  /** @type {import('../../views/stage/animation.js').Look} */
+  #look = {};
+  /** Whether the cluster ran when the Lab or the recorder hid the stage. */
+  #wasInterrupted = false;
+  /** Whether the visitor has found out how to cut the network. */
+  #hasSplit = false;
+  /** Whether the last click in the figure has accepted the callout's invitation. */
+  #hasAccepted = false;
+
+  /** @param {import('../../views/story/player.js').StoryPlayer} stage still empty */
+  constructor(stage) {
+    this.#stage = stage;
+  }
+
+  /**
+   * Takes over from the picture in index.html, at the moment that it shows. A page of `./build.sh dev` has no
+   * recordings.
+   */
+  async playRecording() {
+    if (!recording) return;
+    const scenes = new RecordedScenes(unpackRecording(/** @type {any} */ (recording)));
+    const picture = /** @type {HTMLElement | null} */ (document.querySelector('.door-recording'));
+    this.#stage.look = { ...this.#lookOf(scenes), startsAt: Number(picture?.dataset.time ?? 0) };
+    // Reduced motion needs no pause, which would also keep the consequences of a click from playing.
+    if (isPaused() && !prefersStillness()) this.#stage.freeze();
+    await this.#stage.open(scenes);
+    picture?.remove();
+    await this.#takeClicks();
+  }
+
+  /**
+   * Puts the live run on the stage, in place of the recording if that plays.
+   *
+   * @param {LiveScenes} live
+   * @param {{ isRestored: boolean }} run whether a reload has restored it
+   */
+  async goLive(live, { isRestored }) {
+    const stage = this.#stage;
+    const { session } = live.app;
+    if (!isRestored) {
+      await this.#openRun(live);
+      await playRound(live);
+    }
+    this.#runId = session.runId;
+    const isRecorded = stage.scenes !== live;
+    if (isRecorded) {
+      // The recording plays on meanwhile.
+      let error;
+      while (error === undefined && live.number < stage.scenes.number) error = await playCrashScene(session, live);
+      await stage.continueWith(live);
+    } else {
+      stage.look = this.#lookOf(live);
+      stage.setVisible(true);
+      await stage.whenReady();
+    }
+    this.#live = live;
+    const end = session.subscribe(() => this.isOpen || this.close());
+    this.#controller.signal.addEventListener('abort', end);
+    if (isRecorded) this.#keepRunning();
+    else await this.#takeClicks();
+  }
+
+  /** @param {LiveScenes} live */
+  async #openRun({ app }) {
+    this.#runId = undefined;
+    await app.open('caption', RUN, { isPaused: true });
+    this.#runId = app.session.runId;
+  }
+
+  /** Lets time pass, unless the visitor has stopped it. */
+  #keepRunning() {
+    const stage = this.#stage;
+    const wasPaused = isPaused();
+    stage.keepsRunning = true;
+    if (wasPaused || stage.isPaused) stage.pause();
+    // For reduced motion the cluster does not start by itself, but an action or Play has started it.
+    else if (!stage.isPlaying) stage.play();
+    this.#update();
+  }
+
+  /** Handles the clicks that recording.js has kept, and all later ones. */
+  async #takeClicks() {
+    const kept = root.dataset.kept?.split(' ') ?? [];
+    delete root.dataset.kept;
+    this.#replaceBar();
+    this.#keepRunning();
+    const { signal } = this.#controller;
+    signal.addEventListener(
+      'abort',
+      this.#stage.subscribe(() => this.#update()),
+    );
+    this.#bar.addEventListener('click', (event) => this.#pressButton(event), { signal, capture: true });
+    // These come before the stage's own listeners, which would select the node or open its menu.
+    const figure = /** @type {HTMLElement} */ (document.querySelector('.stage'));
+    const options = { signal, capture: true };
+    figure.addEventListener('click', (event) => this.#press(event), options);
+    figure.addEventListener('keydown', (event) => ['Enter', ' '].includes(event.key) && this.#press(event), options);
+    for (const action of kept) {
+      this.#button(action)?.click();
+      await this.#stage.whenReady();
+    }
+  }
+
+  get #bar() {
+    return /** @type {HTMLElement} */ (document.querySelector('.stage-page > .stage-controls'));
+  }
+
+  /** @param {string | null | undefined} action */
+  #button(action) {
+    return /** @type {HTMLElement | null} */ (this.#bar.querySelector(`[data-do="${action}"]`));
+  }
+
+  /** The stage's own bar takes over the speed and the focus from that of index.html. */
+  #replaceBar() {
+    const focused = document.activeElement?.closest('.door-bar [data-do]')?.getAttribute('data-do');
+    for (const bar of document.querySelectorAll('.door-bar')) {
+      const speed = Number(bar.querySelector('select')?.value);
+      if (speed !== 1) this.#stage.speed = speed;
+      bar.remove();
+    }
+    this.#button(focused)?.focus();
+  }
+
+  /**
+   * Does what the callout invites, if the event is meant for it or for its node. All other clicks open menus.
+   *
+   * @param {MouseEvent | KeyboardEvent} event
+   */
+  #press(event) {
+    const target = /** @type {Element} */ (event.target);
+    // The callout is gone by the second click of a double click, which must not open a menu.
+    const isRepeated = event.detail > 1 && this.#hasAccepted;
+    const step = this.#invitedStep(target);
+    this.#hasAccepted = isRepeated || step !== undefined;
+    // A long press has opened the menu.
+    if (!this.#hasAccepted || document.querySelector('[role="menu"]')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (isRepeated || !step) return;
+    if (this.#canPlayCrash) this.#playCrash();
+    else this.#stage.whenLive(({ app }) => app.apply('caption', step), true, step);
+  }
+
+  /**
+   * @param {Element} target of a click or a key
+   * @returns {string | undefined} the step that the callout invites, if the target is the callout or its node
+   */
+  #invitedStep(target) {
+    const { callout, calloutNode } = this.#look;
+    const invited = calloutNode ? `[data-key="node ${calloutNode}"]` : '.head.crown';
+    const head = document.querySelector(`.stage-figure ${invited}`);
+    if (!callout || !head) return undefined;
+    if (!target.closest('.callout') && !head.contains(target)) return undefined;
+    const id = head.getAttribute('data-key')?.split(' ')[1];
+    return `${calloutNode ? 'restart' : 'crash'} ${id}`;
+  }
+
+  /**
+   * Whether the recording has what a crash of the leader leads to: nothing else has changed the run, or is about to.
+   * Its crash comes at the end of the round of heartbeats, so a visitor who has paused inside that needs the live run.
+   */
+  get #canPlayCrash() {
+    const stage = this.#stage;
+    const isUnchanged = stage.scenes.number === 1 && !stage.hasWaitingChange;
+    return stage.scenes instanceof RecordedScenes && isUnchanged && !stage.isPaused;
+  }
+
+  #playCrash() {
+    root.removeAttribute('data-paused');
+    return this.#stage.nextScene();
+  }
+
+  /**
+   * Until the run is live, some buttons of the bar mean more than in a story.
+   *
+   * @param {Event} event
+   */
+  #pressButton(event) {
+    const stage = this.#stage;
+    const action = /** @type {Element} */ (event.target).closest('[data-do]')?.getAttribute('data-do');
+    if (this.#live) return;
+    if (action === 'play' || action === 'back') {
+      root.toggleAttribute('data-paused', action === 'back' || stage.isRunning);
+    } else if (action === 'next' && stage.scenes.number === 1) {
+      event.stopPropagation();
+      // The next scene of the recording is the crash, which only the visitor may cause. A step waits until all
+      // that `whenLive` has is done, so that must not wait for the step in turn.
+      stage.whenLive(() => void stage.next(), true, action);
+    } else if (action === 'crash' && this.#canPlayCrash) {
+      event.stopPropagation();
+      this.#playCrash();
+    }
+  }
+
+  /** Whether the run on screen is that of the door. */
+  get isOpen() {
+    const { runId } = this.#live?.app.session ?? {};
+    return !this.#controller.signal.aborted && (runId === undefined || (this.#runId ?? runId) === runId);
+  }
+
+  /** Whether the visitor has done anything to the run. */
+  get isChanged() {
+    return this.#live?.app.session.view.timeline.undo !== undefined || this.#stage.scenes.number > 1;
+  }
+
+  /** For the header, once the run is the visitor's own. */
+  get title() {
+    return this.isChanged || root.dataset.view !== 'stage' ? doorTexts(root.lang).title : '';
+  }
+
+  /** @param {LiveScenes} live */
+  async startOver(live) {
+    await this.#openRun(live);
+    await this.#stage.whenReady();
+    this.#stage.keepsRunning = true;
+  }
+
+  /**
+   * While nothing else happens, the cluster offers one thing: to restart a node, or else to crash the leader.
+   *
+   * @param {RecordedScenes | LiveScenes} scenes
+   * @returns {import('../../views/stage/animation.js').Look}
+   */
+  #lookOf({ current, number, isSettled }) {
+    // The Lab and Break it show the same run, but invite nothing.
+    if (root.dataset.view !== 'stage') return { showsClient: true };
+    const words = doorTexts(root.lang).callouts;
+    const isTouch = matchMedia('(pointer: coarse)').matches;
+    const calloutNode = this.#stage.frameForActions?.nodes.find(({ isUp }) => !isUp)?.id;
+    const callout = calloutNode ? words.restart(isTouch, calloutNode) : words.crash(isTouch);
+    // The last scene only sums up, unless it is the action itself.
+    const isCalm = isSettled && (current?.isIdle || (current?.place ?? 0) > 1 || !this.#stage.isMoving);
+    return {
+      paintMore: paintHints,
+      showsClient: true,
+      hasLabels: number <= 1,
+      ...(isCalm && { callout, calloutNode }),
+    };
+  }
+
+  #update() {
+    const stage = this.#stage;
+    const look = this.#lookOf(stage.scenes);
+    if (JSON.stringify(look) !== JSON.stringify(this.#look)) {
+      this.#look = look;
+      stage.look = look;
+    }
+    root.dataset.door = stage.scenes.number > 1 ? 'told' : 'running';
+    this.#hasSplit ||= Boolean(stage.scenes.current?.frames.at(-1)?.cuts.length);
+    root.toggleAttribute('data-hint', look.calloutNode !== undefined && !this.#hasSplit);
+    if (!this.#live) return;
+    if (!stage.isVisible) this.#wasInterrupted ||= !isPaused();
+    else if (this.#wasInterrupted) {
+      this.#wasInterrupted = false;
+      if (!stage.isPaused) stage.play();
+    }
+    root.toggleAttribute('data-paused', !stage.isPlaying);
+  }
+
+  close() {
+    if (this.#controller.signal.aborted) return;
+    this.#controller.abort();
+    Object.assign(this.#stage, { keepsRunning: false, look: {} }).pause();
+    delete root.dataset.door;
+  }
+}

@@ -1,0 +1,42 @@
+// The run of the front door. The build records its scenes, and the page makes the same ones live, with the same
+// functions.
+
+/** The heartbeat is half of the shortest election timeout, as in Raft §9.3, so that the timers drain visibly. */
+export const RUN = `title = "A running cluster"
+num_nodes = 5
+num_clients = 1
+noop = false
+script = '''
+set heartbeat 75ms
+timeout n3
+settle
+put c1 x 1 to n3
+settle
+put c1 y 4 to n3
+settle
+put c1 z 7 to n3
+settle
+timeout n3 heartbeat
+settle
+at 110ms settle
+say "n3 leads, and all five servers hold the same log."
+'''
+`;
+
+/** @typedef {import('../../views/story/scenes.js').Scenes} Scenes */
+
+/**
+ * Makes the first scene: the script, and then a round of heartbeats.
+ *
+ * @param {Scenes} scenes of a session that has opened `RUN`
+ */
+export const playRound = async (scenes) => (await scenes.next()) ?? scenes.idle();
+
+/**
+ * Makes the next scene after that: the crash of the leader, and then one consequence.
+ *
+ * @param {import('../../core/session/session.js').Session} session
+ * @param {Scenes} scenes
+ */
+export const playCrashScene = async (session, scenes) =>
+  scenes.number === 1 ? (session.apply('crash n3') ?? scenes.catchUp()) : scenes.next();

@@ -1,0 +1,53 @@
+// The dialog "Go to": a time such as `1.25` or `850 ms`, or an event such as `#312`.
+
+import { html, render } from 'lit-html';
+import { errorMessage } from '../../../core/model/format.js';
+import { readMoment } from '../../../core/model/moment.js';
+import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ */
+export function openSeek(host, app) {
+  const body = openDialog(host, 'Go to', 'seek');
+  const { now, timeline, steps } = app.session.view;
+  const seconds = (/** @type {number} */ micros) => `${(micros / 1e6).toFixed(3)} s`;
+  const submit = async (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const text = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('moment') ?? '');
+    if (!/\d/.test(text)) return draw('Enter a time, such as 1.25 s or 850 ms, or an event, such as #312.');
+    let moment;
+    try {
+      moment = readMoment(text, app.session.wasm);
+    } catch (error) {
+      return draw(`${errorMessage(error).replaceAll('`', '')}.`);
+    }
+    const isDone = await ('time' in moment ? app.seekTime(moment.time) : app.seekStep(moment.step));
+    if (isDone) closeDialog(body);
+    else draw(app.feedback('caption'));
+  };
+  const draw = (/** @type {string} */ error) =>
+    render(
+      html`<form @submit=${submit}>
+        <label
+          >Time or event
+          <input
+            name="moment"
+            autocomplete="off"
+            placeholder="1.25 s, 850 ms, #312"
+            aria-describedby="seek-error"
+            autofocus
+        /></label>
+        <button type="submit" class="primary">Go</button>
+        <p id="seek-error" class="error" role="alert">${error}</p>
+        <p class="muted">You are at ${seconds(now)}, event #${steps}.</p>
+        <p class="muted">The run so far ends at ${seconds(timeline.end)}, event #${timeline.end_steps}.</p>
+      </form>`,
+      body,
+    );
+  draw('');
+  body.querySelector('input')?.focus();
+}

@@ -1,0 +1,252 @@
+// The dialog "Share and open": the current moment as a link and a file, and a field to open one.
+
+import { html, nothing, render } from 'lit-html';
+import { encodeLink, readPastedText } from '../../../core/session/share-link.js';
+import { errorMessage, formatCount, formatMoment } from '../../../core/model/format.js';
+import { copyText } from '../../../core/widgets/clipboard.js';
+import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { saveFile } from '../../../core/widgets/save-file.js';
+import { fileName, findHistory, readScenarioFile } from '../../../core/dialogs/files.js';
+import { runPage } from './links.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/session/share-link.js').TextOrError} TextOrError */
+
+/** Some programs cut longer links. */
+const MAX_SAFE_LENGTH = 2000;
+
+/** In characters. */
+const LONG_DRAFT = 10_000;
+/** What the user wants to open. It stays after the dialog closes. */
+let draft = '';
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {string} [refusedText] a scenario that could not be opened; the error is at the place `open`
+ * @param {boolean} [wantsToOpen] whether the user has come for that, and not to share
+ */
+export function openShare(host, app, refusedText = '', wantsToOpen = false) {
+  // What the user has typed is more important: they still have the file or the link.
+  if (draft.trim() === '') draft = refusedText;
+  const body = openDialog(host, 'Share and open', 'share', () => app.feedback('open') && app.setFeedback('open'));
+  const shared = app.session.failure ? undefined : new SharedMoment(app);
+  // A long text takes a browser as long as the whole dialog. So it comes a little later.
+  let showsDraft = draft.length < LONG_DRAFT;
+  const draw = () =>
+    render(
+      html`${shared ? shared.template(body, draw) : html`<p>The simulation has stopped: there is nothing to share.</p>`}
+      ${openForm(app, body, draw, showsDraft)}`,
+      body,
+    );
+  draw();
+  const isOpening = wantsToOpen || app.feedback('open') !== '' || !shared;
+  /** @type {HTMLElement | null} */ (body.querySelector(isOpening ? '[name="open"]' : '.copy-link'))?.focus();
+  if (!showsDraft) {
+    setTimeout(() => {
+      showsDraft = true;
+      draw();
+    }, 50);
+  }
+  shared?.makeLink().then(draw);
+}
+
+/** The moment at which the dialog was opened. The cluster may continue meanwhile. */
+class SharedMoment {
+  #app;
+  #script;
+  #fileName;
+  #time;
+  #link = '';
+  #linkError = '';
+  /** What the last button has done. @type {{ part?: 'link' | 'text', result?: string }} */
+  #done = {};
+
+  /** @param {App} app */
+  constructor(app) {
+    const { session, player } = app;
+    this.#app = app;
+    this.#script = player.readNow((current) => current.script());
+    const { now } = session.view;
+    this.#fileName = fileName(session.scenario.title || session.vocabulary.protocol, now);
+    this.#time = formatMoment(now);
+  }
+
+  async makeLink() {
+    try {
+      this.#link = runPage() + (await encodeLink(this.#script));
+    } catch (error) {
+      this.#linkError = errorMessage(error);
+    }
+  }
+
+  /**
+   * @param {HTMLElement} body
+   * @param {() => void} draw
+   */
+  template(body, draw) {
+    const { part, result } = this.#done;
+    const finish = (/** @type {'link' | 'text'} */ donePart, /** @type {string} */ doneResult) => {
+      this.#done = { part: donePart, result: doneResult };
+      draw();
+    };
+    const copyLink = async () => {
+      if (this.#link !== '') finish('link', await copyText(this.#link, body.querySelector('[name="link"]')));
+    };
+    const copyScript = async () => finish('text', await copyText(this.#script, body.querySelector('[name="script"]')));
+    const save = () => {
+      saveFile(this.#fileName, this.#script);
+      finish('text', `Saved as ${this.#fileName}.`);
+    };
+    const selectAll = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select();
+    return html`<section aria-labelledby="share-link-title">
+        <h3 id="share-link-title">Link to this moment (${this.#time})</h3>
+        <div class="row">
+          <input
+            class="link-field"
+            name="link"
+            readonly
+            aria-label="Link"
+            aria-describedby="share-link-note"
+            .value=${this.#link}
+            @focus=${selectAll}
+          />
+          <button type="button" class="primary copy-link" aria-label="Copy link" @click=${copyLink}>Copy</button>
+        </div>
+        <p class="note">
+          <span id="share-link-note">${this.#linkNote()}</span>
+          <span role="status">${part === 'link' ? result : ''}</span>
+        </p>
+      </section>
+      <section aria-labelledby="share-text-title">
+        <h3 id="share-text-title">Scenario file</h3>
+        <textarea
+          class="scenario-text"
+          name="script"
+          rows="7"
+          readonly
+          wrap="off"
+          spellcheck="false"
+          aria-label="The scenario’s text"
+          .value=${this.#script}
+        ></textarea>
+        <div class="row">
+          <button type="button" aria-label="Copy text" @click=${copyScript}>Copy</button>
+          <button type="button" title=${this.#fileName} @click=${save}>Save as file</button>
+          ${
+            this.#app.canShow('embed')
+              ? html`<button
+                  type="button"
+                  @click=${() => {
+                    closeDialog(body);
+                    this.#app.show('embed');
+                  }}
+                >
+                  Embed…
+                </button>`
+              : nothing
+          }
+          <span class="note" role="status">${part === 'text' ? result : ''}</span>
+        </div>
+      </section>`;
+  }
+
+  #linkNote() {
+    if (this.#linkError) return html`<span class="error">${this.#linkError}</span>`;
+    if (this.#link === '') return 'Making the link…';
+    const length = `${formatCount(this.#link.length, 'character')}.`;
+    return this.#link.length > MAX_SAFE_LENGTH
+      ? `${length} Some apps truncate links this long. Save a file instead.`
+      : length;
+  }
+}
+
+/**
+ * @param {App} app
+ * @param {HTMLElement} body
+ * @param {() => void} draw
+ * @param {boolean} showsDraft
+ */
+function openForm(app, body, draw, showsDraft) {
+  const fail = (/** @type {string} */ error) => {
+    app.setFeedback('open', error);
+    draw();
+    /** @type {HTMLElement | null} */ (body.querySelector('[name="open"]'))?.focus();
+    body.querySelector('#share-open-error')?.scrollIntoView({ block: 'nearest' });
+  };
+  const open = async (/** @type {TextOrError} */ { text, error, warning }, /** @type {string} */ source = '') => {
+    if (text === undefined) return fail(error);
+    if (!(await app.open('open', text, { isPaused: true, warning }))) {
+      const reason = app.feedback('open');
+      return fail(reason && source + reason);
+    }
+    draft = '';
+    closeDialog(body);
+  };
+  const submit = async (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    if (draft.trim() === '') fail('Paste a scenario or a link first.');
+    else open(await readPastedText(draft));
+  };
+  const check = (/** @type {import('../../../core/session/panels.js').CheckRequest} */ request) => {
+    closeDialog(body);
+    return app.show('check', request);
+  };
+  const readChosenFile = async (/** @type {Event} */ event) => {
+    const input = /** @type {HTMLInputElement} */ (event.currentTarget);
+    const file = input.files?.[0];
+    if (!file) return;
+    if (await findHistory({ files: [file], text: '' })) return check({ file });
+    const result = await readScenarioFile(app.session.wasm, file);
+    // Otherwise the browser ignores the same file after a correction.
+    input.value = '';
+    // The text appears above the error, unless the user has typed something else. Then the error names the file.
+    const isEmpty = draft.trim() === '';
+    if (isEmpty && result.text !== undefined) draft = result.text;
+    open(result, isEmpty ? '' : `“${file.name}”, `);
+  };
+  const browse = () => /** @type {HTMLElement | null} */ (body.querySelector('input[type="file"]'))?.click();
+  const [error, ...errorLines] = app.feedback('open').split('\n');
+  return html`<section aria-labelledby="share-open-title">
+    <h3 id="share-open-title">Open</h3>
+    <form novalidate @submit=${submit}>
+      <textarea
+        class="scenario-text"
+        name="open"
+        rows="4"
+        wrap="off"
+        spellcheck="false"
+        autocomplete="off"
+        aria-label="A scenario, or a link to a moment"
+        placeholder="Paste a scenario or a link"
+        aria-invalid=${error ? 'true' : nothing}
+        aria-describedby=${error ? 'share-open-error' : nothing}
+        .value=${showsDraft ? draft : ''}
+        @input=${(/** @type {Event} */ event) => {
+          draft = /** @type {HTMLTextAreaElement} */ (event.target).value;
+        }}
+      ></textarea>
+      <div class="row">
+        <button type="submit">Open</button>
+        <button type="button" @click=${browse}>Open a file…</button>
+        <input
+          type="file"
+          hidden
+          accept=".toml,.txt,text/plain"
+          aria-label="A scenario file"
+          @change=${readChosenFile}
+        />
+        <span class="note">This replaces the current run.</span>
+        <button type="button" @click=${() => check({})}>Check a history…</button>
+      </div>
+      <div id="share-open-error" role="alert">
+        <p class="error">${error}</p>
+        ${
+          errorLines.length > 0
+            ? html`<pre tabindex="0" class="scroll" aria-label="The line with the error">${errorLines.join('\n')}</pre>`
+            : nothing
+        }
+      </div>
+    </form>
+  </section>`;
+}

@@ -1,0 +1,200 @@
+// Starts a cluster with the options in the URL, and connects views, dialogs, links and autosave to it.
+//
+// The Lab and all dialogs load when the user opens them first.
+
+import { App } from '../../core/session/app.js';
+import { Player } from '../../core/session/player.js';
+import { Session } from '../../core/session/session.js';
+import { parseOptions } from '../../core/session/url-options.js';
+import { loadWasm } from '../../core/session/wasm.js';
+import { SharedRuns } from './shared-runs.js';
+import { storageOfEntry } from './tab-storage.js';
+import { replaceOptions } from '../../core/widgets/address.js';
+import { listenToKeys } from '../../core/widgets/keyboard.js';
+import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
+import { loadLateStyles } from '../../core/widgets/styles.js';
+import { toggleDark, toggleLargeText } from '../../core/widgets/theme.js';
+import { Views } from './views.js';
+
+/** @typedef {import('../../core/session/panels.js').DialogRequests} DialogRequests */
+/** @typedef {import('../../core/session/panels.js').PanelRequests} PanelRequests */
+/** @typedef {import('../../core/session/panels.js').PlainPanelName} PlainPanelName */
+/** @typedef {import('../../core/session/wasm.js').Wasm} Wasm */
+
+/** The dialogs to which other pages link, with `?show=`. @type {Map<string | null, PlainPanelName>} */
+const DIALOG_LINKS = new Map([
+  ['sessions', 'sessions'],
+  ['open', 'open-file'],
+  ['lecture-editor', 'edit-lecture'],
+]);
+
+/**
+ * @param {string} className
+ * @returns {HTMLElement}
+ */
+const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
+
+/**
+ * Loads the simulation, and meanwhile the modules that `start` waits for: afterwards, each would cost a request's time.
+ */
+export function load() {
+  watchLoadErrors();
+  const modules = [
+    import('../../core/session/autosave.js'),
+    import('../../core/session/menus.js'),
+    location.hash && import('../../core/session/share-link.js'),
+  ];
+  // `start` imports them again, and handles their errors.
+  Promise.allSettled(modules);
+  return loadWasm();
+}
+
+/**
+ * @param {Wasm} wasm
+ * @param {object} page what main.js has started
+ * @param {import('../../views/story/player.js').StoryPlayer} page.stage
+ * @param {import('../front-page/front-page.js').Door} [page.door]
+ * @param {boolean} page.resumes whether the tab's own run opens again
+ * @param {AbortController} page.earlyKeys ends when the app takes the keys
+ */
+export async function start(wasm, { stage, door, resumes, earlyKeys }) {
+  const query = new URLSearchParams(location.search);
+  // Break it opens the run of its bug by itself.
+  if (document.documentElement.dataset.view === 'break') query.delete('bug');
+  const options = parseOptions((name) => query.get(name), wasm, []);
+  const session = new Session(wasm, options.settings);
+  const player = new Player(session, !prefersStillness());
+  player.clock.speed = options.speed;
+  const app = new App(session, player);
+  // Only scripts use the old names, and the browser's console tells their authors of a failed request.
+  const oldNames = import('../../core/session/compat.js')
+    .catch(() => undefined)
+    .then((compat) => {
+      const engine = compat?.engineOf(session);
+      // For tests, and for experiments in the browser's console.
+      Object.assign(window, { raftPlayground: { session, player, wasm: engine, engine, stage } });
+    });
+  const menus = import('../../core/session/menus.js').catch(() => showLoadError('menus'));
+  showFailures(app);
+  addThemeCommands(app);
+
+  const views = new Views(app, stage, door, () => sharedRuns.hasUnreadLink);
+  const { place } = views;
+  const dialogs = new Dialogs(app, place);
+  /** @type {SharedRuns} */
+  const sharedRuns = new SharedRuns(app, place);
+  const openAddress = async () => {
+    // The front door restores nothing, so it does not wait for the autosave.
+    const opening = door && !resumes ? views.start({ isFresh: true }) : undefined;
+    const autosave = await (dialogs.autosave = Promise.resolve(opening).then(() => loadAutosave(app, place)));
+    const { runId } = session;
+    const error = await autosave.restore(resumes, place.id === undefined);
+    // The user's own changes are more important than the link with which they began.
+    const isFresh = session.runId === runId && !(await sharedRuns.openLink());
+    await (opening ?? views.start({ isFresh }));
+    if (error) app.setFeedback(app.defaultPlace, error);
+    autosave.start((reason) => app.setFeedback(app.defaultPlace, reason));
+    place.save = () => autosave.save();
+  };
+  await app.load(() => place.follow(openAddress));
+  const { actionWithKey } = (await menus) ?? {};
+  listenToKeys(document, app, app.signal, actionWithKey);
+  // Keys that have waited are pressed again now, so the app must be listening already.
+  earlyKeys.abort();
+  oldNames.then(() => (document.documentElement.dataset.ready = 'true'));
+  dialogs.preload();
+  if (query.has('check')) app.show('check', { isExample: query.get('check') === 'example' });
+  if (query.has('record')) app.show('record');
+  const dialog = DIALOG_LINKS.get(query.get('show'));
+  if (dialog) {
+    replaceOptions({ show: undefined });
+    app.show(dialog);
+  }
+  return views.scenes;
+}
+
+/**
+ * @param {App} app
+ * @param {import('./place.js').Place} place
+ */
+async function loadAutosave(app, place) {
+  const { Autosave, AutosaveStore } = await import('../../core/session/autosave.js');
+  return new Autosave(app, new AutosaveStore(), new AutosaveStore(() => storageOfEntry(place.id)));
+}
+
+/** @param {App} app */
+function showFailures(app) {
+  const host = find('failures');
+  app.subscribe(() => {
+    if (!app.session.failure && host.childElementCount === 0) return;
+    app.load(async () => (await import('../../core/dialogs/failure.js')).renderFailure(host, app));
+  });
+}
+
+/** @param {App} app */
+function addThemeCommands(app) {
+  app.addPanel('large-text', () => {
+    toggleLargeText();
+    app.update();
+  });
+  app.addPanel('dark', () => {
+    toggleDark();
+    // The user's choice wins over the URL, also after a reload.
+    replaceOptions({ theme: undefined });
+    app.update();
+  });
+}
+
+/** The dialogs of the page. */
+class Dialogs {
+  #host = find('dialogs');
+  /** @type {Promise<import('../../core/session/autosave.js').Autosave> | undefined} */
+  autosave;
+
+  /**
+   * @param {App} app
+   * @param {import('./place.js').Place} place
+   */
+  constructor(app, place) {
+    const host = this.#host;
+    /**
+     * @template {keyof DialogRequests} Name
+     * @param {Name} name
+     * @param {(request: PanelRequests[Name]) => Promise<unknown>} open
+     */
+    const add = (name, open) =>
+      app.addPanel(name, (request) =>
+        app.load(async () => {
+          await loadLateStyles();
+          return open(request);
+        }),
+      );
+    add('sessions', async () => {
+      const autosave = await this.autosave;
+      if (!autosave) return;
+      const { sessions } = autosave;
+      if (sessions.length === 1) app.finish(app.defaultPlace, await autosave.open(sessions[0]));
+      else (await import('./dialogs/sessions.js')).openSessions(host, app, autosave);
+    });
+    add('seek', async () => (await import('./dialogs/seek.js')).openSeek(host, app));
+    add('branches', async () => (await import('../../core/dialogs/branches.js')).openBranches(host, app));
+    add('share', async (request) => (await import('./dialogs/share.js')).openShare(host, app, request?.text));
+    add('open-file', async () => (await import('./dialogs/share.js')).openShare(host, app, '', true));
+    add('check', async (request) => {
+      const { isTestRun, keepRun } = await import('../../addons/tester/dropped-run.js');
+      if (request?.file && (await isTestRun(request.file))) return location.assign(await keepRun(request.file));
+      (await import('../../addons/history/check-dialog.js')).openCheck(host, request);
+      place.addDialog('check', host.querySelector('.check-dialog'));
+    });
+    add('help', async () => (await import('./dialogs/help.js')).openHelp(host, app));
+  }
+
+  /** Loads dialogs that take keys: a slow load would take the user's next keys for shortcuts. */
+  preload() {
+    loadLateStyles();
+    const dialogs = [() => import('./dialogs/seek.js'), () => import('../../teaching/lecture/questions.js')];
+    // Opening a dialog imports it again, and reports the error.
+    for (const load of dialogs) load().catch(() => {});
+  }
+}

@@ -1,0 +1,94 @@
+// The two menus of every view: "More" in the bar, and Share in the header.
+
+import { LANGUAGES } from '../../pkg/languages.js';
+import { pageTexts } from '../../core/texts/page.js';
+import { withOptions } from '../../core/widgets/address.js';
+import { keyLabel } from '../../core/widgets/keys.js';
+import { isDark, isLargeText } from '../../core/widgets/theme.js';
+
+/** @typedef {import('../../core/session/app.js').App} App */
+/** @typedef {import('../../core/widgets/menu.js').Command} Command */
+
+const root = document.documentElement;
+
+/**
+ * @param {App} app
+ * @param {string} label
+ * @param {import('../../core/session/commands.js').CommandName} name
+ * @param {boolean} [startsGroup]
+ * @returns {Command}
+ */
+const command = (app, label, name, startsGroup) => ({
+  label,
+  key: keyLabel(name),
+  startsGroup,
+  run: () => app.run(name),
+});
+
+/**
+ * The same place in another language.
+ *
+ * @param {string} tag
+ * @returns {Command}
+ */
+const inLanguage = (tag) => ({
+  label: new Intl.DisplayNames(tag, { type: 'language' }).of(tag) ?? tag,
+  run() {
+    // A reload keeps the run.
+    history.replaceState(history.state, '', withOptions(location.href, { lang: tag }));
+    location.reload();
+  },
+});
+
+/**
+ * @param {App} app
+ * @returns {Command[]}
+ */
+export function moreMenu(app) {
+  const { view, lecture } = root.dataset;
+  const words = pageTexts(view === 'stage' ? root.lang : 'en');
+  const ofStage = [
+    command(app, words.diagram, 'stage-diagram'),
+    // An answer would give a task away.
+    ...(app.session.goal() ? [] : [command(app, words.questions, 'questions')]),
+  ];
+  const ofLecture = [command(app, words.presenter, 'presenter'), command(app, words.editLecture, 'edit-lecture')];
+  return [
+    ...(lecture ? ofLecture : [command(app, words.again, 'start-over')]),
+    command(app, words.present, 'full-screen'),
+    command(app, words.recover, 'recover-all'),
+    ...(view === 'lab' ? [] : ofStage),
+    command(app, view === 'lab' ? words.onStage : words.inLab, 'switch-view'),
+    command(app, words.record, 'record'),
+    command(app, isLargeText() ? words.ordinaryText : words.largeText, 'large-text', true),
+    command(app, isDark() ? words.light : words.dark, 'dark'),
+    ...LANGUAGES.filter((tag) => tag !== root.lang).map(inLanguage),
+    command(app, words.help, 'help'),
+  ];
+}
+
+/**
+ * @param {App} app
+ * @param {string | undefined} link to what is on screen; undefined if the browser cannot make it
+ * @param {Element} status tells that it was copied
+ * @returns {Command[]}
+ */
+export function shareMenu(app, link, status) {
+  const words = pageTexts(root.lang);
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(String(link));
+    } catch {
+      // The dialog has the link in a field, or says why there is none.
+      return app.show('share');
+    }
+    status.textContent = words.copied;
+    return setTimeout(() => (status.textContent = ''), 3000);
+  };
+  return [
+    { label: words.copyLink, run: link ? copy : () => app.show('share') },
+    command(app, words.qrCode, 'qr-code'),
+    command(app, words.embed, 'embed'),
+    command(app, words.file, 'share'),
+  ];
+}

@@ -1,0 +1,117 @@
+// Offers the next story and a lesson when a story has ended, and on the front page after an election.
+//
+// tools/site/offers.mjs chooses and words the offers when the site is built.
+
+import { html, nothing, render } from 'lit-html';
+import { FIRST_STORY } from '../../views/story/recording.js';
+import { withOptions } from '../../core/widgets/address.js';
+import { loadLateStyles } from '../../core/widgets/styles.js';
+import { hasStoryEnded, isCalmAfterElection } from './story-end.js';
+
+/**
+ * @typedef {object} Offer
+ * @property {string} label what it is: `Next story`
+ * @property {string} title
+ * @property {string} lang of the title
+ * @property {string} href from the root of the site
+ */
+
+/**
+ * @typedef {object} Catalog all offers in one language
+ * @property {string} label names them for screen readers
+ * @property {Offer[]} door those of the front page
+ * @property {{ name: string, title: string, offers: Offer[] }[]} stories with their English titles
+ */
+
+const root = document.documentElement;
+
+/** @returns {Promise<Catalog>} */
+async function loadCatalog() {
+  const address = new URL(`./offers-${root.lang}.json`, import.meta.url);
+  const [response] = await Promise.all([fetch(address), loadLateStyles()]);
+  return response.json();
+}
+
+/**
+ * A link to this page keeps the language and the theme that the address has chosen.
+ *
+ * @param {Offer} offer
+ */
+function addressOf({ href }) {
+  if (!href.startsWith('?')) return href;
+  const query = new URLSearchParams(location.search);
+  const appearance = { lang: query.get('lang') ?? undefined, theme: query.get('theme') ?? undefined };
+  return withOptions(new URL(href, location.href), appearance).search;
+}
+
+/** @param {Offer} offer */
+const link = (offer) =>
+  html`<a href=${addressOf(offer)}><small>${offer.label}</small> <b lang=${offer.lang}>${offer.title}</b></a>`;
+
+export class Offers {
+  #stage;
+  #page;
+  /** It is there before the offers are, or screen readers would not announce them. */
+  #region = Object.assign(document.createElement('div'), { className: 'offers' });
+  /** The front page and a story never turn into each other without a reload. */
+  #isDoor = root.dataset.door !== undefined;
+  /** @type {Catalog | undefined} */
+  #catalog;
+  #isRequested = false;
+
+  /**
+   * @param {import('../../views/story/player.js').StoryPlayer} stage
+   * @param {HTMLElement} page the element around it
+   */
+  constructor(stage, page) {
+    this.#stage = stage;
+    this.#page = page;
+    this.#region.setAttribute('aria-live', 'polite');
+    // In both places, Tab reaches the offers right after the bar.
+    if (this.#isDoor) document.querySelector('.front')?.prepend(this.#region);
+    else page.append(this.#region);
+    // The stage tells that an action has to wait just before it notes that action.
+    stage.subscribe(() => queueMicrotask(() => this.#update()));
+    this.#update();
+  }
+
+  get #isDue() {
+    const stage = this.#stage;
+    const isOnStage = root.dataset.view === 'stage' && stage.isVisible && !root.dataset.lecture;
+    const isOccupied = stage.hasWaitingChange || stage.answer !== undefined;
+    if (!isOnStage || isOccupied) return false;
+    if (!this.#isDoor) return hasStoryEnded(stage);
+    return root.dataset.door !== undefined && isCalmAfterElection(stage);
+  }
+
+  /** @param {Catalog} catalog */
+  #offersIn({ door, stories }) {
+    if (this.#isDoor) return door;
+    const { scenes } = this.#stage;
+    const name = new URLSearchParams(location.search).get('story') ?? FIRST_STORY;
+    // The address alone is not enough: it stays while Break it opens other runs.
+    const { title } = 'app' in scenes ? scenes.app.session.scenario : scenes;
+    return stories.find((story) => story.name === name && story.title === title)?.offers;
+  }
+
+  async #load() {
+    this.#isRequested = true;
+    // After an error, the next end tries again.
+    this.#catalog = await loadCatalog().catch(() => undefined);
+    if (this.#catalog) this.#update();
+  }
+
+  #update() {
+    const catalog = this.#catalog;
+    const isDue = this.#isDue;
+    if (!isDue) this.#isRequested = false;
+    else if (!catalog && !this.#isRequested) this.#load();
+    if (!catalog) return;
+
+    const offers = isDue ? this.#offersIn(catalog) : undefined;
+    const losesFocus = !offers && this.#region.contains(document.activeElement);
+    render(offers ? html`<nav aria-label=${catalog.label}>${offers.map(link)}</nav>` : nothing, this.#region);
+    this.#region.parentElement?.toggleAttribute('data-offers', offers !== undefined);
+    if (losesFocus) /** @type {HTMLElement | null} */ (this.#page.querySelector('[data-do="play"]'))?.focus();
+  }
+}

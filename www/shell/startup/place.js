@@ -1,0 +1,134 @@
+// Keeps the address up to date with the run and its view.
+//
+// Opening a view or a run adds an entry to the browser's history, and a change of the scene replaces it. Back loads the
+// page again, which opens the run that the tab has kept for that entry. So there is one way to reach a place, and not
+// two.
+
+import { writeSettings } from '../../core/session/url-options.js';
+import {
+  currentEntry,
+  newEntry,
+  pageUrl,
+  replaceAddress,
+  replaceOptions,
+  withOptions,
+} from '../../core/widgets/address.js';
+
+/**
+ * What the page shows.
+ *
+ * @typedef {{ view: string, isDoor: boolean, story?: { name: string, scene?: string }, isFresh: boolean }} Shown
+ */
+
+const root = document.documentElement;
+/** These say how the page looks, and so stay when another run opens. */
+const LASTING = ['theme', 'panels', 'picture', 'tab', 'questions'];
+
+export class Place {
+  #app;
+  #describe;
+  /** The entry of the run on screen. After Back, the browser is at another one until the page has loaded again. */
+  #id = currentEntry()?.id;
+  /** The run that the address names. Undefined while the page opens one from the address. @type {number | undefined} */
+  #runId;
+  #view = root.dataset.view;
+  #isLeaving = false;
+  /** Saves the run under its entry. */
+  save = () => {};
+
+  /**
+   * @param {import('../../core/session/app.js').App} app
+   * @param {() => Shown} describe
+   */
+  constructor(app, describe) {
+    this.#app = app;
+    this.#describe = describe;
+    // The session tells at once, before the autosave could put another run under the old entry.
+    for (const source of [app.session, app]) source.subscribe(() => this.update());
+    addEventListener('popstate', () => {
+      // An entry without an ID is a new fragment, which `hashchange` opens.
+      if (!currentEntry() || currentEntry()?.id === this.#id) return;
+      this.#isLeaving = true;
+      location.reload();
+    });
+  }
+
+  get id() {
+    return this.#id;
+  }
+
+  /**
+   * Lets the page open what its address names, which is no reason to change the address.
+   *
+   * @param {() => Promise<unknown>} open
+   */
+  async follow(open) {
+    this.#runId = undefined;
+    if (this.#id) this.#adoptEntry();
+    try {
+      await open();
+    } finally {
+      this.#adoptEntry();
+      this.#runId = this.#app.session.runId;
+      this.#view = root.dataset.view;
+      this.update();
+    }
+  }
+
+  #adoptEntry() {
+    if (currentEntry()) return;
+    if (this.#id) this.save();
+    history.replaceState(newEntry(), '');
+    this.#id = currentEntry()?.id;
+  }
+
+  /**
+   * Gives a dialog that is a place of its own an address, for as long as it is open.
+   *
+   * @param {string} option
+   * @param {Element | null} dialog
+   */
+  addDialog(option, dialog) {
+    if (!new URLSearchParams(location.search).has(option)) {
+      this.save();
+      this.#push(withOptions(location.href, { [option]: '1' }));
+    }
+    dialog?.addEventListener('close', () => {
+      replaceOptions({ [option]: undefined });
+      this.#app.update();
+    });
+    this.#app.update();
+  }
+
+  /** @param {URL} url */
+  #push(url) {
+    const entry = newEntry();
+    this.#id = entry.id;
+    history.pushState(entry, '', url);
+  }
+
+  update() {
+    if (this.#runId === undefined || this.#isLeaving || !this.#id || currentEntry()?.id !== this.#id) return;
+    const { runId, settings, scenario } = this.#app.session;
+    const { view, isDoor, story, isFresh } = this.#describe();
+    let url = new URL(location.href);
+    if (view !== this.#view) {
+      this.save();
+      this.#push((url = withOptions(url, { view: isDoor && view === 'stage' ? undefined : view, bug: undefined })));
+    }
+    // A lecture and Break it open one run after the other, and their address stays.
+    const isOtherRun = runId !== this.#runId && !isDoor && !root.dataset.lecture && view !== 'break';
+    if (isOtherRun) {
+      const lasting = LASTING.map((name) => [name, url.searchParams.get(name) ?? undefined]);
+      url = withOptions(pageUrl(), { ...Object.fromEntries(lasting), view });
+      if (scenario.lines.length > 0) this.#push(url);
+      else writeSettings(url, settings);
+    } else if (runId !== this.#runId) url.hash = '';
+    // A changed story keeps the last scene that its address can name. Only links from Share name an event.
+    if (story)
+      url = withOptions(url, { story: story.name, event: undefined, ...(story.scene && { scene: story.scene }) });
+    this.#runId = runId;
+    this.#view = view;
+    replaceAddress(url, { id: this.#id, isFresh });
+  }
+}

@@ -1,0 +1,43 @@
+// Recognizes the moments at which the page offers something else: the end of a story, and the calm after an election
+// on the front page.
+
+/** @typedef {Pick<import('../../views/story/player.js').StoryPlayer, 'scenes' | 'isMoving' | 'isSettled'>} Stage */
+
+/** The term in which the cluster of the front page starts; see shell/front-page/run.js. */
+const FIRST_TERM = 1;
+
+/**
+ * Whether the stage has shown all of a story that the reader has not changed, with or without narration.
+ *
+ * @param {Stage} stage
+ */
+export function hasStoryEnded({ scenes, isMoving }) {
+  if (!('app' in scenes)) return scenes.isOver && !isMoving;
+  const { current, earlier } = scenes;
+  const { outline, view } = scenes.app.session;
+  // A scene that a link or the Lab has jumped to is not scripted either, although nobody has changed the run.
+  const isUnchanged = scenes.isScripted || view.timeline.undo === undefined;
+  // After a reload, the reader's steps are the last lines of the script, in this form.
+  const lastLine = outline.lines.at(-1);
+  const hasSavedSteps = lastLine?.wait === 'at' && lastLine.kind === 'step';
+  if (!current || !isUnchanged || hasSavedSteps) return false;
+  // Play lets the cluster run on after the end, and that motion does not take the end back.
+  const hasRested = !isMoving || current.isIdle === true;
+  if (lastLine) return scenes.isOver && (hasRested || !current.hasLines);
+  // Without a script, the clients send their requests until the cluster is calm.
+  const wasCalm = earlier.some(({ ending }) => ending === 'calm');
+  return wasCalm || (current.ending === 'calm' && hasRested);
+}
+
+/**
+ * Whether the cluster of the front page has a new leader, and nothing but heartbeats is left to show.
+ *
+ * @param {Stage} stage
+ */
+export function isCalmAfterElection({ scenes, isMoving, isSettled }) {
+  const { current } = scenes;
+  const hasRested = !isMoving || current?.isIdle === true;
+  const nodes = current?.frames.at(-1)?.nodes ?? [];
+  const leaders = nodes.filter(({ isUp, mark }) => isUp && mark === 'crown');
+  return isSettled && hasRested && leaders.some(({ epoch }) => (epoch?.number ?? 0) > FIRST_TERM);
+}

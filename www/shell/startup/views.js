@@ -1,0 +1,422 @@
+// The three views of a run: the stage for everybody, the Lab with all instruments, and Break it.
+
+import { fetchScenario } from '../../core/session/shipped-scenarios.js';
+import { NEWER, isNewer } from '../../core/model/formats.js';
+import { withTexts } from '../../core/texts/languages.js';
+import { findHeader, showTitle } from './header.js';
+import { introduceScenarios } from './introduction.js';
+import { moreMenu, shareMenu } from './menus.js';
+import { Place } from './place.js';
+import { LECTURE_OPTIONS, openScene } from './stage-page.js';
+import { LiveScenes } from '../../views/story/live-scenes.js';
+import { FIRST_STORY } from '../../views/story/recording.js';
+import { pageTexts } from '../../core/texts/page.js';
+import { isNewerPreference } from '../../core/widgets/preferences.js';
+import { loadLabStyles, loadLateStyles } from '../../core/widgets/styles.js';
+import { toggleBlackScreen, toggleFullScreen } from '../../core/widgets/projector.js';
+
+/** @typedef {import('../../core/session/app.js').App} App */
+/** @typedef {'stage' | 'lab' | 'break'} ViewName */
+
+/** @type {import('../../core/widgets/preferences.js').Preference[]} */
+const SETTINGS = ['theme', 'text', 'keys', 'hint'];
+const VIEWS = ['stage', 'lab', 'break'];
+
+/**
+ * @param {string} className
+ * @returns {HTMLElement}
+ */
+const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
+
+export class Views {
+  #app;
+  #stage;
+  #scenes;
+  /** Those that have been open. @type {Map<ViewName, Promise<{ setVisible(isVisible: boolean): unknown } | void>>} */
+  #views = new Map();
+  #query = new URLSearchParams(location.search);
+  #hasRunLink = location.hash.startsWith('#v');
+  /** @type {import('../../teaching/lecture/lecture.js').Lecture | undefined} */
+  #lecture;
+  /** The file of that lecture. @type {string | undefined} */
+  #lectureFile;
+  /** @type {import('../../teaching/lecture/questions.js').Questions | undefined} */
+  #questions;
+  #door;
+  #page = find('stage-page');
+  /**
+   * The shipped story that runs, unless the user has changed it.
+   *
+   * @type {{ name: string, runId: number } | undefined}
+   */
+  #story;
+
+  /**
+   * @param {App} app
+   * @param {import('../../views/story/player.js').StoryPlayer} stage with a recording, or still empty
+   * @param {import('../front-page/front-page.js').Door | undefined} door
+   * @param {() => boolean} hasUnreadLink
+   */
+  constructor(app, stage, door, hasUnreadLink) {
+    this.#door = door;
+    this.#app = app;
+    this.#stage = stage;
+    this.#scenes = new LiveScenes(app);
+    if (!stage.scenes) {
+      stage.setVisible(false);
+      stage.open(this.#scenes);
+    }
+    this.place = new Place(app, () => this.#describe(hasUnreadLink()));
+    stage.subscribe(() => this.place.update());
+    for (const source of [app, stage]) source.subscribe(() => showTitle(this.#title));
+    introduceScenarios(app.session, stage);
+    this.#addViewPanels();
+    this.#addMenus();
+    this.#addPresentingPanels();
+  }
+
+  /** Lets keys, menus and other views switch the view, and open what belongs to one. */
+  #addViewPanels() {
+    const app = this.#app;
+    app.addPanel('stage', () => app.load(() => this.#show('stage')));
+    app.addPanel('lab', () => app.load(() => this.#show('lab')));
+    // Unless the Lab has this panel itself, Break it searches from its moment.
+    app.addPanel('find', (request) => app.load(() => this.#show('break').then(() => app.show('search', request))));
+    // The Lab has this panel itself while it is visible.
+    app.addPanel('compare', () =>
+      app.load(() => this.#show('lab').then(() => app.show('header', { field: 'beside' }))),
+    );
+    app.addPanel('future', (request) => app.load(() => this.#show('lab').then(() => app.show('causes', request))));
+    app.addPanel('switch-view', () => app.show(this.#current === 'lab' ? 'stage' : 'lab'));
+    app.addPanel('scenarios', () =>
+      /** @type {HTMLElement} */ (findHeader().querySelector('[data-place="stories"]')).click(),
+    );
+    app.addPanel('start-over', () => app.load(() => this.#startOver()));
+    app.addPanel('stage-rules', () => app.load(() => this.#toggleRules()));
+    app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
+  }
+
+  #addMenus() {
+    const app = this.#app;
+    app.addPanel('more', ({ button }) => app.load(() => this.#openMenu(button, moreMenu(app))));
+    app.addPanel('share-menu', ({ button }) => app.load(() => this.#openShareMenu(button)));
+    app.addPanel('stage-menu', (request) => app.load(() => this.#openThingMenu(request)));
+  }
+
+  /** Adds what shows a run to other people: lectures, recordings, figures and links. */
+  #addPresentingPanels() {
+    const app = this.#app;
+    app.addPanel('lecture', (source) => app.load(() => this.#openLecture(source)));
+    app.addPanel('embed', () => app.load(() => this.#embed()));
+    app.addPanel('edit-lecture', (request) => app.load(() => this.#editLecture(request?.text)));
+    app.addPanel('record', () => app.load(() => this.#record()));
+    app.addPanel('questions', () => app.load(async () => (await this.#loadQuestions()).open(this.#stage.entry)));
+    app.addPanel('ask-audience', () => app.load(() => this.#askAudience()));
+    app.addPanel('black-screen', () => toggleBlackScreen());
+    app.addPanel('full-screen', () =>
+      toggleFullScreen().catch(() => app.setFeedback(app.defaultPlace, 'Full screen is not available here.')),
+    );
+    app.addPanel('qr-code', () => app.load(() => this.#showQrCode()));
+  }
+
+  /**
+   * Opens the view that first-paint.js has chosen.
+   *
+   * @param {{ isFresh: boolean }} page whether no run is open yet
+   */
+  async start({ isFresh }) {
+    const isNewerLink = isNewer('link', this.#query.get('format'));
+    if (isNewerLink) this.#query = new URLSearchParams();
+    if (this.#query.has('questions')) this.#stage.setControls('step', true);
+    const view = this.#query.get('view');
+    await this.#openAddress(isFresh);
+    if (this.#hasRunLink) await this.#pauseSharedRun();
+    if (isNewerLink) this.#refuse(NEWER.link);
+    else if (SETTINGS.some(isNewerPreference)) this.#refuse(NEWER.preference);
+    else if (view && !VIEWS.includes(view)) this.#refuse(`Unknown view “${view}”. Choose one of ${VIEWS.join(', ')}.`);
+  }
+
+  /** Whoever gets a link to a moment can step through it and act, as if they had paused there themselves. */
+  async #pauseSharedRun() {
+    const stage = this.#stage;
+    await stage.whenReady();
+    const isMoment = this.#current === 'stage' && this.#app.session.view.steps > 0;
+    if (isMoment && !stage.isMoving && !stage.hasTask && !stage.sequence) stage.freeze();
+  }
+
+  /** @param {string} sentence */
+  #refuse(sentence) {
+    this.#app.setFeedback(this.#current === 'stage' ? 'caption' : this.#app.defaultPlace, sentence);
+  }
+
+  /** @param {boolean} isFresh */
+  async #openAddress(isFresh) {
+    if (this.#door) return this.#door.goLive(this.#scenes, { isRestored: !isFresh });
+    const story = this.#query.get('story');
+    if (this.#stage.scenes !== this.#scenes) return this.#continueRecording(story ?? FIRST_STORY);
+    const view = this.#current;
+    if (view === 'break' || (view === 'lab' && !(isFresh && story))) return this.#show(view);
+    const [lecture, presenter, projector] = LECTURE_OPTIONS.map((name) => this.#query.get(name));
+    if (lecture ?? presenter ?? projector) return this.#openLecture({ name: lecture, presenter, projector });
+    // After a reload the run is at its own moment.
+    const scene = isFresh || this.#app.session.view.steps === 0 ? this.#query.get('scene') : null;
+    if (isFresh) await this.#app.load(() => this.#openStory(story ?? FIRST_STORY));
+    // The stage finds the moment of a scene, also for the Lab.
+    if (view === 'stage' || scene) await this.#goToScene(scene);
+    if (view === 'lab' && scene && !this.#stage.isPaused) this.#stage.finishMotion();
+    return this.#show(view);
+  }
+
+  /** @param {string | null} scene as an address names it */
+  async #goToScene(scene) {
+    this.#showStage(true);
+    if (this.#scenes.total || !(Number(scene) >= 1)) return openScene(this.#stage, scene, this.#query.get('event'));
+    const { goToUntoldScene } = await import('../../core/session/compat.js');
+    await this.#stage.whenReady();
+    goToUntoldScene(this.#app.session, Number(scene));
+    await this.#stage.whenReady();
+    this.#stage.finishMotion();
+  }
+
+  /** @param {string} name of the story whose recording plays */
+  async #continueRecording(name) {
+    await this.#app.load(() => this.#openStory(name));
+    // After an error the stage shows it, with the cluster that the page has started.
+    await (this.#story ? this.#stage.continueWith(this.#scenes) : this.#stage.open(this.#scenes));
+  }
+
+  get scenes() {
+    return this.#scenes;
+  }
+
+  /** @returns {ViewName} */
+  get #current() {
+    return /** @type {ViewName} */ (document.documentElement.dataset.view);
+  }
+
+  /** @param {string} name */
+  async #openStory(name) {
+    const text = await fetchScenario(name);
+    if (!(await this.#app.open('open', text, { isPaused: true }))) {
+      if (this.#app.feedback('open')) this.#refuse(this.#app.feedback('open'));
+      return;
+    }
+    this.#story = { name, runId: this.#app.session.runId };
+  }
+
+  /**
+   * Opens a shipped lecture, a lecture file, or the lecture of another window.
+   *
+   * @param {import('../../teaching/lecture/present.js').LectureSource} source
+   */
+  async #openLecture({ name, text, warning, presenter, projector } = { name: 'ten_minutes' }) {
+    const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
+      import('../../teaching/lecture/present.js').then(withTexts),
+      loadLateStyles(),
+    ]);
+    await this.#show('stage');
+    const file = text ?? (name ? await fetchLecture(name) : undefined);
+    if (isNewerLecture(file, this.#app.session.wasm)) return this.#refuse(NEWER.lecture);
+    this.#door?.close();
+    const source = { name, text: file, warning, presenter, projector };
+    this.#lecture = await openLecture(this.#app, this.#stage, this.#page, source);
+    this.#lectureFile = file;
+    // The title page changes no run, but the header must name the lecture.
+    this.#app.update();
+    // Lecture halls have bad networks.
+    (await this.#loadQuestions()).preload().catch(() => {});
+  }
+
+  async #record() {
+    const [{ openRecorder }] = await Promise.all([
+      import('../../teaching/recorder/recorder.js').then(withTexts),
+      loadLateStyles(),
+    ]);
+    await openRecorder(find('dialogs'), this.#app, this.#stage);
+    this.place.addDialog('record', document.querySelector('.recorder'));
+  }
+
+  /** @param {string} [text] of a story, which becomes a new part */
+  async #editLecture(text) {
+    const [{ openLectureEditor }] = await Promise.all([import('../../teaching/lecture/editor.js'), loadLateStyles()]);
+    await openLectureEditor(find('dialogs'), this.#app, { story: text, openFile: this.#lecture && this.#lectureFile });
+  }
+
+  async #loadQuestions() {
+    const [{ Questions }] = await Promise.all([
+      import('../../teaching/lecture/questions.js').then(withTexts),
+      loadLateStyles(),
+    ]);
+    const openStory = async (/** @type {string} */ text, /** @type {number} */ start) => {
+      if (this.#lecture) return this.#lecture.openStory(text, start);
+      await this.#app.open('open', text, { isPaused: true });
+      await this.#stage.whenReady();
+      await this.#stage.goTo(start);
+    };
+    const showAnswer = (/** @type {import('../../views/story/controls.js').StageAnswer} */ answer) =>
+      this.#lecture ? this.#lecture.showAnswer(answer) : this.#stage.showAnswer(answer);
+    const { language } = this.#stage;
+    return (this.#questions ??= new Questions(this.#app, find('dialogs'), openStory, showAnswer, language));
+  }
+
+  async #toggleRules() {
+    const [{ toggleRules }] = await Promise.all([
+      import('../../views/why/beside-stage.js').then(withTexts),
+      loadLateStyles(),
+    ]);
+    toggleRules(this.#page, this.#stage);
+  }
+
+  async #toggleDiagram() {
+    const [{ toggleDiagram }] = await Promise.all([
+      import('../../views/diagram/beside-stage.js').then(withTexts),
+      loadLateStyles(),
+    ]);
+    toggleDiagram(this.#page, this.#stage, this.#app);
+  }
+
+  async #askAudience() {
+    const [{ askAudience }] = await Promise.all([
+      import('../../teaching/lecture/ask-audience.js').then(withTexts),
+      loadLateStyles(),
+    ]);
+    // A lecture takes this key itself.
+    const question = this.#current === 'stage' && (await this.#stage.question());
+    if (question) await askAudience(this.#stage, question);
+    else this.#app.setFeedback(this.#app.defaultPlace, pageTexts(this.#stage.language.tag).noQuestion);
+  }
+
+  /** The name of the shipped story that is visible, if the user has changed nothing. */
+  get #visibleStory() {
+    const { runId, view } = this.#app.session;
+    const isUnchanged = this.#story?.runId === runId && view.timeline.branches === 1 && this.#scenes.isScripted;
+    // Only `say` lines give scenes numbers that last.
+    return isUnchanged && this.#scenes.total && this.#stage.isVisible ? this.#story?.name : undefined;
+  }
+
+  async #embed() {
+    const [{ openEmbed }] = await Promise.all([import('../../core/dialogs/embed.js'), loadLateStyles()]);
+    const { session } = this.#app;
+    const { id, current, earlier } = this.#scenes;
+    const recording = { epoch: session.vocabulary.epoch, scenes: current ? [...earlier, current] : [] };
+    const hasQuestions = session.outline.questions.length > 0;
+    // The attribute `scene` names the end of a scene, so a moment inside one needs the text of the run.
+    const story = this.#pausedEvent === undefined ? this.#visibleStory : undefined;
+    const moment = { story, scene: id, text: session.script(), hasQuestions, recording, hidden: this.#stage.hidden };
+    openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment);
+  }
+
+  /** The scene on screen, if a link to a shipped story shows the same. */
+  get #shippedScene() {
+    if (this.#current !== 'stage') return undefined;
+    const story = this.#visibleStory;
+    const ofStory = story ? { story, scene: this.#scenes.id } : undefined;
+    const shipped = this.#lecture ? this.#lecture.shippedScene : ofStory;
+    return shipped && { ...shipped, event: this.#pausedEvent };
+  }
+
+  /** The number of the event at which the reader has paused inside a scene. */
+  get #pausedEvent() {
+    const { isPaused, isMoving, frame } = this.#stage;
+    return isPaused && isMoving ? frame?.step : undefined;
+  }
+
+  async #showQrCode() {
+    const [{ showQrCode }] = await Promise.all([import('./dialogs/qr-code.js'), loadLateStyles()]);
+    await showQrCode(find('dialogs'), this.#app.session, this.#shippedScene);
+  }
+
+  /**
+   * @param {HTMLElement} button
+   * @param {import('../../core/widgets/menu.js').Command[]} commands
+   */
+  async #openMenu(button, commands) {
+    const [{ openButtonMenu }] = await Promise.all([import('../../core/widgets/menu.js'), loadLateStyles()]);
+    await openButtonMenu(button, commands);
+  }
+
+  /** @param {import('../../core/session/panels.js').ThingMenuRequest} request */
+  async #openThingMenu(request) {
+    const [{ openThingMenu }] = await Promise.all([import('../../core/session/thing-menu.js'), loadLateStyles()]);
+    await openThingMenu(this.#app, find('menus'), request, this.#stage.language);
+  }
+
+  /**
+   * Safari copies only right after a click, so the link is made before the menu opens.
+   *
+   * @param {HTMLElement} button
+   */
+  async #openShareMenu(button) {
+    const { linkTo } = await import('./dialogs/links.js');
+    const link = await linkTo(this.#app, this.#shippedScene).catch(() => undefined);
+    const status = /** @type {Element} */ (findHeader().querySelector('[aria-live]'));
+    await this.#openMenu(button, shareMenu(this.#app, link, status));
+  }
+
+  async #startOver() {
+    const { session } = this.#app;
+    if (this.#door?.isOpen) await this.#door.startOver(this.#scenes);
+    else if (this.#story?.runId === session.runId) await this.#openStory(this.#story.name);
+    else if (session.scenario.lines.length === 0) await this.#app.start(session.settings);
+    else if (this.#stage.isVisible) await this.#stage.showScene();
+    else await this.#app.seekStep(0);
+  }
+
+  get #title() {
+    const { translate } = this.#stage.language;
+    const { scenes } = this.#stage;
+    if (this.#door?.isOpen) return this.#door.title;
+    if (this.#lecture?.lecture) return translate(this.#lecture.lecture.title);
+    const { scenario, vocabulary } = this.#app.session;
+    // A title can give away the answer to a question.
+    if (this.#stage.isVisible && this.#stage.hidden !== 'nothing') return vocabulary.title;
+    return translate(scenes && 'title' in scenes ? scenes.title : scenario.title) || vocabulary.title;
+  }
+
+  /**
+   * @param {boolean} hasUnreadLink
+   * @returns {import('./place.js').Shown}
+   */
+  #describe(hasUnreadLink) {
+    const view = this.#current;
+    const isDoor = this.#door?.isOpen ?? false;
+    const name = this.#story?.runId === this.#app.session.runId ? this.#story.name : undefined;
+    const scene = this.#visibleStory && this.#scenes.current?.hasLines ? this.#scenes.id : undefined;
+    const isUnchanged = isDoor ? !this.#door?.isChanged : scene !== undefined;
+    const isFresh = hasUnreadLink || (view === 'stage' && isUnchanged);
+    return { view, isDoor, story: name ? { name, scene } : undefined, isFresh };
+  }
+
+  /** @param {boolean} isVisible */
+  #showStage(isVisible) {
+    // The next picture goes on from the step on screen.
+    if (!isVisible) this.#app.playhead?.alignSession();
+    this.#page.hidden = !isVisible;
+    this.#stage.setVisible(isVisible);
+  }
+
+  /** @param {ViewName} view */
+  async #open(view) {
+    if (view === 'stage')
+      return { setVisible: (/** @type {boolean} */ isVisible) => isVisible && this.#showStage(true) };
+    const page = { stage: this.#stage, showStage: this.#showStage.bind(this), menu: () => moreMenu(this.#app) };
+    if (view === 'break') {
+      const [{ openBreak }] = await Promise.all([import('../../views/break-it/break.js'), loadLateStyles()]);
+      return openBreak(this.#app, page);
+    }
+    const [{ openLab }] = await Promise.all([import('../../views/lab/lab.js'), loadLabStyles(), loadLateStyles()]);
+    return openLab(this.#app, page);
+  }
+
+  /** @param {ViewName} view */
+  async #show(view) {
+    const before = this.#current;
+    document.documentElement.dataset.view = view;
+    this.place.update();
+    scrollTo(0, 0);
+    if (!this.#views.has(view)) this.#views.set(view, this.#open(view));
+    if (before !== view) (await this.#views.get(before))?.setVisible(false);
+    (await this.#views.get(view))?.setVisible(this.#current === view);
+    this.#app.update();
+  }
+}

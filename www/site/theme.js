@@ -1,6 +1,0 @@
-// A classic script in the head of each static page. It blocks the paint, so the page never shows the wrong theme or
-// size.
-
-import { applyTheme } from '../ui/theme.js';
-
-applyTheme(undefined);

@@ -1,0 +1,167 @@
+// The result of the exam, and a link that shows it to others. The link has a 1 for each right answer and a 0 for each
+// other one: `exam.html#result=110101&format=1`. Anyone can write such a link, so the page says that the result is not
+// verified.
+//
+// The format says which rules the digits stand for: the exam keeps each list of rules that it ever had.
+
+import { escapeXml } from '../../views/stage/to-svg.js';
+import { fill } from './fill.js';
+import { copyText } from '../../core/widgets/clipboard.js';
+import { FirstAnswers } from './first-answers.js';
+
+const START = '#result=';
+
+/** @typedef {typeof import('./texts/en/book.js').texts} Book */
+/**
+ * The texts are part of the page, so no other language loads: see `resultTexts` in tools/lessons/book.mjs.
+ *
+ * @typedef {Record<'done' | 'solved' | 'continueWith' | 'rightOf' | 'newerLink', string> & {
+ *   exam: Record<keyof Book['exam'], string>, copying: Record<'copy' | 'copied' | 'selected', string> }} Texts
+ */
+
+/**
+ * What a link says, or the name of the sentence that says why it is refused.
+ *
+ * @param {string} hash
+ * @param {string[][]} ruleLists of each format, from 1
+ * @returns {{ rules: string[], answers: boolean[] } | 'invalid' | 'newer'}
+ */
+export function parseResult(hash, ruleLists) {
+  const link = new URLSearchParams(hash.slice(1));
+  const format = Number(link.get('format') ?? 1);
+  if (format > ruleLists.length) return 'newer';
+  const rules = ruleLists[format - 1];
+  const digits = link.get('result') ?? '';
+  if (!/^[01]+$/.test(digits) || digits.length !== rules?.length) return 'invalid';
+  return { rules, answers: [...digits].map((digit) => digit === '1') };
+}
+
+/**
+ * @param {boolean[]} answers
+ * @param {number} format
+ */
+export const resultHash = (answers, format) => `${START}${answers.map(Number).join('')}&format=${format}`;
+
+/**
+ * @param {string[]} rules the rule of each question
+ * @param {(boolean | undefined)[]} answers the rule of an unanswered question is not listed: it would give a hint
+ * @param {Texts['exam']} texts
+ */
+export function summaryHtml(rules, answers, texts) {
+  const list = (/** @type {string} */ title, /** @type {{ isRight: boolean }} */ { isRight }) => {
+    const items = rules.filter((_, at) => answers[at] === isRight).map((rule) => `<li>${escapeXml(rule)}</li>`);
+    return items.length > 0 ? `<div><h3>${title}</h3><ul>${items.join('')}</ul></div>` : '';
+  };
+  const right = answers.filter(Boolean).length;
+  const open = answers.filter((answer) => answer === undefined).length;
+  const unanswered = open > 0 ? ` · ${fill(texts.unanswered, { count: open })}` : '';
+  return `<p><strong>${fill(texts.rightOf, { right, all: answers.length })}</strong>${unanswered}</p>
+<div class="rules">${list(texts.mastered, { isRight: true })}${list(texts.toPractice, { isRight: false })}</div>`;
+}
+
+/**
+ * Says below a question what counts, since a later answer can be right where the first one was wrong.
+ *
+ * @param {HTMLElement} question
+ * @param {boolean | undefined} isRight
+ * @param {Texts['exam']} texts
+ */
+function showGrade(question, isRight, texts) {
+  question.querySelector('.grade')?.remove();
+  if (isRight === undefined) return;
+  const grade = document.createElement('p');
+  grade.className = 'grade';
+  grade.textContent = isRight ? texts.countsRight : texts.countsWrong;
+  question.append(grade);
+}
+
+/**
+ * Undoes what questions.js and exercises.js show of an answer.
+ *
+ * @param {HTMLElement} question
+ */
+function resetQuestion(question) {
+  question.querySelector('form')?.reset();
+  question.querySelector('[role=status]')?.replaceChildren();
+  for (const choice of question.querySelectorAll('[aria-pressed]')) choice.removeAttribute('aria-pressed');
+  for (const reason of question.querySelectorAll('.reason')) reason.setAttribute('hidden', '');
+}
+
+/**
+ * Grades the questions and exercises of the exam, and shows the result.
+ *
+ * @param {string} lesson
+ * @param {Texts} book
+ */
+export function showExamResult(lesson, book) {
+  const { exam: texts, copying } = book;
+  const own = document.getElementById('result');
+  if (!own) return;
+  /** @type {string[][]} */
+  const ruleLists = JSON.parse(own.dataset.rules ?? '');
+  const rules = ruleLists[ruleLists.length - 1];
+  own.innerHTML = `<h2>${texts.title}</h2>
+<p>${texts.firstAnswers}</p>
+<div role="status"></div>
+<p class="fields"><label>${texts.address} <input readonly /></label><button type="button">${copying.copy}</button><span role="status"></span></p>
+<p class="fields"><button type="button" aria-describedby="again">${texts.again}</button><span id="again">${texts.againNote}</span></p>`;
+  const [summary, copied] = own.querySelectorAll('[role=status]');
+  const [copy, again] = own.querySelectorAll('button');
+  const link = /** @type {HTMLInputElement} */ (own.querySelector('input'));
+  const questions = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[data-question], .exercise')]);
+  for (const question of questions) question.toggleAttribute('data-graded', true);
+  const names = questions.map(({ dataset }) => dataset.exercise ?? dataset.question ?? '');
+  const firstAnswers = new FirstAnswers(lesson, names);
+
+  const update = () => {
+    const answers = firstAnswers.read();
+    for (const [at, question] of questions.entries()) showGrade(question, answers[at], texts);
+    summary.innerHTML = summaryHtml(rules, answers, texts);
+    link.value = new URL(resultHash(answers.map(Boolean), ruleLists.length), location.href).href;
+    copied.textContent = '';
+    again.disabled = answers.every((answer) => answer === undefined);
+  };
+  update();
+  addEventListener('storage', update);
+  for (const [at, question] of questions.entries()) {
+    question.addEventListener('answered', (event) => {
+      firstAnswers.record(at, /** @type {CustomEvent<{ isRight: boolean }>} */ (event).detail.isRight);
+      update();
+    });
+  }
+  copy.addEventListener('click', async () => {
+    copied.textContent = await copyText(link.value, link, copying);
+  });
+  again.addEventListener('click', () => {
+    firstAnswers.clear();
+    for (const question of questions) resetQuestion(question);
+    update();
+    // The first question is about a figure above it.
+    document.getElementById('content')?.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  });
+  showSharedResult(ruleLists, book);
+  addEventListener('hashchange', () => showSharedResult(ruleLists, book));
+}
+
+/**
+ * Shows the result of another person above the exam, if a link has one.
+ *
+ * @param {string[][]} ruleLists
+ * @param {Texts} book
+ */
+function showSharedResult(ruleLists, { exam: texts, newerLink }) {
+  if (!location.hash.startsWith(START.slice(0, -1))) return;
+  document.getElementById('shared-result')?.remove();
+  const result = parseResult(location.hash, ruleLists);
+  const place = document.createElement('section');
+  place.id = 'shared-result';
+  place.innerHTML =
+    typeof result === 'object'
+      ? `<h2>${texts.shared}</h2>
+<p>${texts.unverified}</p>
+${summaryHtml(result.rules, result.answers, texts)}
+<a class="button primary" href="exam.html">${texts.take}</a>`
+      : `<p role="alert">${result === 'newer' ? newerLink : texts.invalid}</p>`;
+  document.querySelector('main')?.prepend(place);
+}

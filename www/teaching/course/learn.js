@@ -1,0 +1,65 @@
+// The script of the lessons. Each page is complete without it.
+//
+// It is a classic script in the head, so that the text works before the figures have loaded.
+
+import { correctAddress } from '../../core/widgets/address.js';
+import { isNewerPreference } from '../../core/widgets/preferences.js';
+import { explainStartErrors } from '../../core/widgets/start-errors.js';
+import { markExercises } from './exercises.js';
+import { connectFigures, hidePictures } from './figures.js';
+import { playOpener } from './opener.js';
+import { addPrintButtons } from './print.js';
+import { saveProgress } from './progress.js';
+import { markAnswers } from './questions.js';
+import { explainTerms } from './terms.js';
+
+/**
+ * A lesson is done when the reader follows the link at its end, or gets there after an answer. Who only scrolls there
+ * may want to print it.
+ *
+ * @param {string} lesson
+ */
+function recordProgress(lesson) {
+  const end = document.querySelector('.end');
+  if (!end) return;
+  const finish = () => saveProgress(lesson, (progress) => ({ ...progress, isDone: true }));
+  const observer = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && finish());
+  end.querySelector('a')?.addEventListener('click', finish);
+  document.addEventListener('answered', (event) => {
+    observer.observe(end);
+    const { question, isRight } = /** @type {CustomEvent<{ question: string, isRight: boolean }>} */ (event).detail;
+    const { dataset } = /** @type {HTMLElement} */ (event.target);
+    // exam.js records the answers that it grades.
+    if (!isRight || 'graded' in dataset) return;
+    // The event names a question of the text by its position, which changes with the lesson.
+    const name = dataset.question ?? question;
+    saveProgress(lesson, (progress) => ({ ...progress, right: [...new Set([...progress.right, name])] }));
+  });
+}
+
+/** @param {string} sentence */
+function explainNewerProgress(sentence) {
+  if (!isNewerPreference('lessons')) return;
+  document.querySelector('main')?.insertAdjacentHTML('afterbegin', `<p role="alert">${sentence}</p>`);
+}
+
+// From a folder, a lesson shows pictures in place of its figures.
+if (location.protocol !== 'file:') {
+  explainStartErrors();
+  hidePictures();
+}
+correctAddress();
+// The text is ready before DOMContentLoaded, which waits for the script of the figures.
+document.addEventListener('readystatechange', () => {
+  if (document.readyState !== 'interactive') return;
+  /** tools/lessons/book.mjs has chosen them. @type {typeof import('./texts/en/book.js').texts} */
+  const texts = JSON.parse(document.body.dataset.texts ?? '');
+  document.addEventListener('DOMContentLoaded', () => connectFigures(texts));
+  playOpener();
+  explainTerms();
+  markAnswers(texts);
+  markExercises(texts.practice);
+  addPrintButtons(texts.print);
+  recordProgress(document.body.dataset.page ?? '');
+  explainNewerProgress(texts.newerProgress);
+});

@@ -1,0 +1,90 @@
+// Makes answers of "Why?" short enough for the audience to read.
+
+import { lectureTexts } from './texts/lecture.js';
+
+/** @typedef {import('../../core/model/types.js').AnswerClaim} AnswerClaim */
+/** @typedef {import('../../core/texts/languages.js').Language} Language */
+
+export const MAX_LETTERS = 300;
+
+/** The claims that say whether an entry is safe. */
+const VERDICTS = [
+  ...['committed', 'superseded', 'differs-from-committed', 'lost', 'replaced'],
+  ...['can-be-overwritten', 'no-overwrite-found', 'no-entry'],
+];
+/** These claims would take the room of the reason. */
+const ASIDES = ['can-be-committed', 'other-entry'];
+/**
+ * In an answer to `elections`, the part about each node begins with one of these. The value says whether it leads or
+ * wins.
+ *
+ * @type {Record<string, boolean>}
+ */
+const ELECTION_VERDICTS = { leads: true, 'would-win': true, 'would-lose': false };
+
+/**
+ * The verdict on an entry, and as many of its reasons as fit.
+ *
+ * @param {AnswerClaim[]} claims
+ * @param {Language} language
+ */
+export function entryLines(claims, { translate }) {
+  const lines = claims
+    .filter(({ kind }) => !ASIDES.includes(kind))
+    .map((claim) => ({ kind: claim.kind, text: translate(claim.text, [claim]) }));
+  const verdicts = lines.filter(({ kind }) => VERDICTS.includes(kind));
+  const notCommitted = lines.filter(({ kind }) => kind === 'not-committed');
+  const reasons = lines.filter((line) => !verdicts.includes(line) && !notCommitted.includes(line));
+  // The question says already that the entry is not committed, so the first reason counts for more.
+  const byPriority = [...verdicts, ...reasons.slice(0, 1), ...notCommitted, ...reasons.slice(1)];
+  // Verdicts are shown even if they exceed the limit.
+  const shown = new Set(verdicts);
+  let letters = 0;
+  for (const line of byPriority) {
+    letters += line.text.length;
+    if (letters > MAX_LETTERS) break;
+    shown.add(line);
+  }
+  return lines.filter((line) => shown.has(line)).map(({ text }) => text);
+}
+
+/**
+ * For each node: whether it would win an election, and the first reason. One refusal alone need not decide it, so the
+ * others are named, too, and so is a rival that would win first.
+ *
+ * @param {AnswerClaim[]} claims
+ * @param {Language} language
+ */
+export function electionLines(claims, { tag, translate }) {
+  const say = (/** @type {AnswerClaim} */ claim) => translate(claim.text, [claim]);
+  const texts = lectureTexts(tag);
+  const lines = [];
+  for (const [at, claim] of claims.entries()) {
+    if (!(claim.kind in ELECTION_VERDICTS)) continue;
+    const { node, slow } = claim.values;
+    const wins = ELECTION_VERDICTS[claim.kind] && !slow;
+    const reason = firstReason(claim, claims[at + 1]);
+    const otherRefusers = claims
+      .filter((other) => other !== reason && other.kind === 'would-refuse' && other.values.node === node)
+      .map(({ values }) => String(values.who));
+    const alsoRefuse = otherRefusers.length > 0 ? ` ${texts.alsoRefuse(otherRefusers)}` : '';
+    const rival = claims.find((other) => other.kind === 'would-be-beaten' && other.values.node === node);
+    const beaten = rival && rival !== reason ? ` ${say(rival)}` : '';
+    lines.push(`${node}: ${texts.questions[wins ? 'yes' : 'no']}. ${reason ? say(reason) : ''}${alsoRefuse}${beaten}`);
+  }
+  return [...lines, ...claims.filter(({ kind }) => kind === 'entries-under-way').map(say)];
+}
+
+/**
+ * The claim that explains the verdict on a node, if any does.
+ *
+ * @param {AnswerClaim} verdict
+ * @param {AnswerClaim | undefined} next the claim after it
+ */
+function firstReason(verdict, next) {
+  // A win that depends on a condition is told with that condition.
+  const isConditional = verdict.values.slow || verdict.values.lossy;
+  if (verdict.kind === 'leads' || isConditional) return verdict;
+  const isAboutNextNode = next !== undefined && next.kind in ELECTION_VERDICTS;
+  return isAboutNextNode ? undefined : next;
+}

@@ -1,0 +1,204 @@
+// The questions of one part in the dialog "Prepare a lecture": write one, or copy one from the lessons.
+//
+// The lecture is stored after each change, and its reader leaves out a question that is not whole. So a question begins
+// whole, and no control here can empty it.
+
+import { html, nothing } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { fetchShipped } from '../../core/session/shipped-scenarios.js';
+import { icon } from '../../core/widgets/icons.js';
+import { MAX_CHOICES, letterAt } from './lecture-file.js';
+import { texts as words } from './texts/en/editor.js';
+
+/** @typedef {import('../../core/model/types.js').LectureQuestion} LectureQuestion */
+/** @typedef {{ text: string, choices: { text: string, isRight: boolean, why: string }[] }} LessonQuestion */
+/** @typedef {{ title: string, questions: LessonQuestion[] }} Lesson */
+/**
+ * Makes a change to the lecture, and draws it again.
+ *
+ * @typedef {(change: () => unknown) => void} Change
+ */
+
+/**
+ * The questions of the lessons, in the language of the page. A site can lack the course.
+ *
+ * @returns {Promise<Lesson[]>}
+ */
+export function fetchLessons() {
+  const { lang } = document.documentElement;
+  const path = `../learn/${lang === 'en' ? '' : `${lang}/`}questions.json`;
+  return fetchShipped(path).then(
+    (response) => response.json(),
+    () => [],
+  );
+}
+
+/** @param {LessonQuestion['choices'][number]} choice */
+const copyChoice = ({ text, isRight, why }) => ({ id: '', label: text, is_right: isRight, reason: why });
+
+/**
+ * The reader of the file works out the letters, the kind and the place.
+ *
+ * @param {LessonQuestion} question
+ * @returns {LectureQuestion}
+ */
+export const copyQuestion = ({ text, choices }) => ({
+  text,
+  choices: choices.map(copyChoice),
+  scene: '',
+  kind: 'one',
+  after: 0,
+});
+
+/**
+ * @param {(value: string) => unknown} write
+ * @param {Change} change
+ */
+const onChange = (write, change) => (/** @type {Event} */ event) =>
+  change(() => write(/** @type {HTMLInputElement} */ (event.currentTarget).value.trim()));
+
+/**
+ * Makes a change that adds or removes controls, and gives the focus to the last field that matches.
+ *
+ * @param {Change} change
+ * @param {() => unknown} edit
+ * @param {string} around the fields
+ * @param {string} field
+ */
+const andFocus = (change, edit, around, field) => (/** @type {Event} */ event) => {
+  const group = /** @type {Element} */ (event.currentTarget).closest(around);
+  change(edit);
+  const found = /** @type {HTMLElement | undefined} */ ([...(group?.querySelectorAll(field) ?? [])].pop());
+  found?.focus();
+  if (found instanceof HTMLInputElement) found.select();
+};
+
+/**
+ * @param {string} label
+ * @param {(event: Event) => unknown} remove
+ * @param {boolean} [isPossible]
+ */
+const removeButton = (label, remove, isPossible = true) =>
+  html`<button
+    type="button"
+    class="icon-button"
+    aria-label=${label}
+    title=${label}
+    ?disabled=${!isPossible}
+    @click=${remove}
+  >
+    ${icon('close')}
+  </button>`;
+
+/**
+ * @param {LectureQuestion['choices']} choices
+ * @param {number} at
+ * @param {Change} change
+ */
+function choiceTemplate(choices, at, change) {
+  const choice = choices[at];
+  const letter = letterAt(at);
+  const isOnlyRight = choices.every((each) => each.is_right === (each === choice));
+  return html`<li>
+    <label title=${isOnlyRight ? words.onlyRight : words.isRight(letter)}>
+      <input
+        type="checkbox"
+        aria-label=${words.isRight(letter)}
+        .checked=${live(choice.is_right)}
+        ?disabled=${isOnlyRight}
+        @change=${() => change(() => (choice.is_right = !choice.is_right))}
+      />
+      ${letter}
+    </label>
+    <input
+      class="choice"
+      aria-label=${words.choice(letter)}
+      .value=${live(choice.label)}
+      @change=${onChange((value) => (choice.label = value || choice.label), change)}
+    />
+    <input
+      aria-label=${words.reason(letter)}
+      placeholder=${words.reason(letter)}
+      .value=${live(choice.reason)}
+      @change=${onChange((value) => (choice.reason = value), change)}
+    />
+    ${removeButton(
+      words.removeChoice(letter),
+      andFocus(change, () => choices.splice(at, 1), 'fieldset', '.choice'),
+      choices.length > 2 && !isOnlyRight,
+    )}
+  </li>`;
+}
+
+/**
+ * @param {LectureQuestion[]} questions
+ * @param {number} at
+ * @param {{ id: string, sentence: string }[]} scenes
+ * @param {Change} change
+ */
+function questionTemplate(questions, at, scenes, change) {
+  const question = questions[at];
+  const { choices } = question;
+  const places = [['', words.atEnd], ...scenes.map(({ id, sentence }) => [id, words.afterScene(id, sentence)])];
+  const addChoice = () => choices.push(copyChoice({ text: words.newChoice, isRight: false, why: '' }));
+  return html`<fieldset class="lecture-question">
+    <legend>${words.question(at + 1)}</legend>
+    <div class="row">
+      <input
+        class="question"
+        aria-label=${words.question(at + 1)}
+        .value=${live(question.text)}
+        @change=${onChange((value) => (question.text = value || question.text), change)}
+      />
+      ${removeButton(
+        words.removeQuestion,
+        andFocus(change, () => questions.splice(at, 1), 'details', 'select'),
+      )}
+    </div>
+    <ul>
+      ${choices.map((_, index) => choiceTemplate(choices, index, change))}
+    </ul>
+    <div class="row">
+      <button
+        type="button"
+        ?disabled=${choices.length >= MAX_CHOICES}
+        @click=${andFocus(change, addChoice, 'fieldset', '.choice')}
+      >
+        ${words.addChoice}
+      </button>
+      <select aria-label=${words.when} @change=${onChange((value) => (question.scene = value), change)}>
+        ${places.map(([id, label]) => html`<option value=${id} .selected=${live(id === question.scene)}>${label}</option>`)}
+      </select>
+    </div>
+  </fieldset>`;
+}
+
+/**
+ * @param {import('./lecture-file.js').Part} part
+ * @param {{ id: string, sentence: string }[]} scenes
+ * @param {Lesson[]} lessons
+ * @param {Change} change
+ */
+export function questionsTemplate(part, scenes, lessons, change) {
+  const questions = (part.question ??= []);
+  const offered = [words.example, ...lessons.flatMap((lesson) => lesson.questions)];
+  const add = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const chosen = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('question');
+    andFocus(change, () => questions.push(copyQuestion(offered[Number(chosen)])), 'details', '.question')(event);
+  };
+  const group = (/** @type {Lesson} */ { title, questions: own }) =>
+    own.length === 0
+      ? nothing
+      : html`<optgroup label=${title}>
+          ${own.map((question) => html`<option value=${offered.indexOf(question)}>${question.text}</option>`)}
+        </optgroup>`;
+  return html`${questions.map((_, at) => questionTemplate(questions, at, scenes, change))}
+    <form class="row lecture-question" @submit=${add}>
+      <select name="question" aria-label=${words.whichQuestion}>
+        <option value="0">${words.ownQuestion}</option>
+        ${lessons.map(group)}
+      </select>
+      <button type="submit">${words.addQuestion}</button>
+    </form>`;
+}

@@ -1,0 +1,237 @@
+// The prewritten caption of a recorded scene: the action, and what has come of it. Both are read from the views before
+// and after the scene, so the caption is true of the picture in which the scene ends.
+
+import { contentText } from '../../core/model/commands.js';
+import { findLeader } from '../../core/model/selectors.js';
+import { frameOf } from '../../views/stage/frame.js';
+
+/** @typedef {import('../../core/model/types.js').View} View */
+/** @typedef {import('../../core/model/types.js').NodeCard} NodeCard */
+/** @typedef {import('./texts.js').Words} Words */
+
+/**
+ * The text of a step, with its parts if it is a valid one.
+ *
+ * @typedef {{ text: string } & Partial<import('../../core/model/types.js').StepParts>} Step
+ */
+
+/** A second consequence is told only if the caption stays this short. */
+const MAX_LENGTH_WITH_TWO_CHANGES = 64;
+
+/** @param {NodeCard | undefined} card */
+const termOf = (card) => card?.node.epoch?.number ?? 0;
+
+/** @param {NodeCard} card */
+const isLeading = ({ up, node }) => up && node.mark === 'crown';
+
+/**
+ * Whether a node follows a leader, in that one's term.
+ *
+ * @param {View} view
+ * @param {string} id
+ * @param {string} leader
+ */
+function follows({ nodes }, id, leader) {
+  const card = nodes.find((each) => each.id === id);
+  const leaderCard = nodes.find((each) => each.id === leader);
+  return card?.node.role === 'follower' && termOf(card) === termOf(leaderCard) && card.node.leader === leader;
+}
+
+/**
+ * The sides of a partition, the smallest first. The nodes that the step does not name form one more side.
+ *
+ * @param {string[][]} groups
+ * @param {View} view
+ */
+function sidesOf(groups, { nodes }) {
+  const named = groups.flat();
+  const others = nodes.map(({ id }) => id).filter((id) => !named.includes(id));
+  const sides = others.length > 0 ? [...groups, others] : [...groups];
+  return sides.sort((a, b) => a.length - b.length);
+}
+
+/**
+ * What a step is called on its card, and its sentence. A step that has no words of its own appears as it was typed.
+ *
+ * @param {Step} step
+ * @param {View} before
+ * @param {Words} words
+ * @returns {string[]} the label and the sentence
+ */
+export function describeStep({ text, verb, arguments: args = [], link, groups }, before, { steps }) {
+  if (text === '') return steps.wait;
+  const asTyped = [text, `${text}.`];
+  // The first argument is the node or the client that the step is about.
+  const [subject = '', ...details] = args;
+  switch (verb) {
+    case 'crash': {
+      const isLeader = findLeader(before)?.id === subject && !before.overtaken?.includes(subject);
+      return steps.crash(subject, isLeader);
+    }
+    case 'restart':
+    case 'pause':
+    case 'isolate':
+      return steps[verb](subject);
+    case 'resume':
+      return subject ? steps.resume(subject) : steps.resumeAll;
+    case 'timeout': {
+      const [timer] = details;
+      return timer === undefined ? steps.timeout(subject) : steps.timer(subject, timer);
+    }
+    case 'partition': {
+      if (!groups) return asTyped;
+      const sides = sidesOf(groups, before);
+      return sides.length > 1 ? steps.partition(sides) : steps.healAll;
+    }
+    case 'heal':
+    case 'cut': {
+      const isForAllLinks = subject === '' || subject === 'all';
+      if (isForAllLinks) return steps[`${verb}All`];
+      if (!link) return asTyped;
+      const describe = link.is_one_way ? steps[`${verb}OneWay`] : steps[verb];
+      return describe(link.from, link.to);
+    }
+    case 'deliver':
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+      return link ? steps[verb](link.from, link.to) : asTyped;
+    case 'put': {
+      const [key, value] = details;
+      return steps.put(`${key}=${value}`);
+    }
+    case 'get':
+    case 'delete': {
+      const [key] = details;
+      return steps[verb](key);
+    }
+    default:
+      return asTyped;
+  }
+}
+
+/**
+ * What has become of the request that this step has sent.
+ *
+ * @param {Step} step
+ * @param {View} before
+ * @param {View} after
+ * @param {Words} words
+ */
+function describeClientOutcome({ verb, arguments: [id] = [] }, before, after, { outcomes }) {
+  const isClientStep = before.clients.some((each) => each.id === id);
+  const client = after.clients.find((each) => each.id === id);
+  if (!isClientStep || !client) return undefined;
+  const { last, running, queued } = client;
+  if (!last || running || queued > 0) return outcomes.noAnswer;
+  if (!last.ok) return outcomes.notFound;
+  if (verb === 'get') return outcomes.found(last.answer.replaceAll('"', ''));
+  // The client has tried a deposed leader first, whose copy is still in the picture.
+  const deposed = after.nodes.find(
+    (card) =>
+      isLeading(card) &&
+      card.id !== client.leader &&
+      card.node.slots.some(({ text, committed }) => !committed && text === last.text),
+  );
+  return deposed && client.leader ? outcomes.retried(deposed.id, client.leader) : outcomes.committed;
+}
+
+/**
+ * Whether a node has removed or replaced an entry that it had.
+ *
+ * @param {NodeCard} old
+ * @param {NodeCard} card the same node later
+ */
+function hasLostEntries(old, { node }) {
+  return old.node.slots.some(({ index, digest }) => {
+    if (index > node.last_slot) return true;
+    // A view has only the newest entries, so one that is missing here need not be gone.
+    const current = node.slots.find((slot) => slot.index === index);
+    return current !== undefined && current.digest !== digest;
+  });
+}
+
+/**
+ * What has changed in the cluster, as sentences, the most important first.
+ *
+ * @param {View} before
+ * @param {View} after with the same nodes
+ * @param {Words} words
+ */
+function describeChanges(before, after, { outcomes }) {
+  /** @param {(old: NodeCard, card: NodeCard) => boolean} test gets a node before and after the scene */
+  const idsWhere = (test) => after.nodes.filter((card, i) => test(before.nodes[i], card)).map(({ id }) => id);
+  const leader = findLeader(after);
+  const changes = [];
+
+  if (leader) {
+    const termHadLeader = before.nodes.some((old) => isLeading(old) && termOf(old) === termOf(leader));
+    if (!termHadLeader) changes.push(outcomes.wins(leader.id, termOf(leader)));
+  }
+  const [steppedDown] = idsWhere((old, card) => isLeading(old) && card.up && !isLeading(card));
+  if (steppedDown) changes.push(outcomes.stepsDown(steppedDown));
+  const lostEntries = idsWhere(hasLostEntries);
+  if (lostEntries.length > 0) changes.push(outcomes.loses(lostEntries));
+  if (!leader) return [...changes, outcomes.noLeader];
+
+  // Of several entries that are committed, the caption names only the last one, and only if it is a write.
+  if (after.committed > before.committed) {
+    const entry = leader.node.slots.find(({ index }) => index === after.committed);
+    if (entry?.content?.type === 'put') changes.push(outcomes.commits(contentText(entry)));
+  }
+  const caughtUp = idsWhere((old, card) => {
+    const lackedCommittedEntries = old.node.last_slot < before.committed;
+    return lackedCommittedEntries && card.node.last_slot === leader.node.last_slot;
+  });
+  if (caughtUp.length > 0 && lostEntries.length === 0) changes.push(outcomes.catchesUp(caughtUp));
+  return changes;
+}
+
+/**
+ * What to say about a leader if nothing has changed.
+ *
+ * @param {NodeCard} leader
+ * @param {View} view
+ * @param {Words} words
+ */
+function describeUnchangedLeader({ id, paused }, view, { outcomes }) {
+  // An overtaken leader has lost its majority, and another node is in a later term already.
+  if (paused || view.overtaken?.includes(id)) return outcomes.believes(id);
+  // This one has only lost its majority so far.
+  const lacksMajority = frameOf(view).nodes.some((node) => node.id === id && node.isDeposed);
+  return lacksMajority ? outcomes.leadsAlone(id) : outcomes.stillLeads(id);
+}
+
+/**
+ * The action of a scene, followed by its most important consequences.
+ *
+ * @param {{ step: Step, isHeld?: boolean }} scene a held scene ends right after its step, before any time passes
+ * @param {View} before the view before the step
+ * @param {View} after the view in which the scene ends
+ * @param {Words} words
+ */
+export function writeCaption({ step, isHeld }, before, after, words) {
+  const { outcomes } = words;
+  // The first element is the label of the scene's card.
+  const [, action] = describeStep(step, before, words);
+  // The cluster has had no time to react, so a consequence such as "no answer" or "no leader" would be premature.
+  if (isHeld) return action;
+  const clientOutcome = describeClientOutcome(step, before, after, words);
+  if (clientOutcome) return `${action} ${clientOutcome}`;
+
+  const [mainChange, secondChange] = describeChanges(before, after, words);
+  // If the consequence is about the node that comes back, one sentence says both.
+  const returning = step.verb === 'restart' || step.verb === 'resume' ? step.arguments?.[0] : undefined;
+  if (!mainChange) {
+    // `describeChanges` always reports a missing leader, so there is one.
+    const leader = /** @type {NodeCard} */ (findLeader(after));
+    if (returning && follows(after, returning, leader.id)) return outcomes.follows(action, leader.id);
+    return `${action} ${describeUnchangedLeader(leader, after, words)}`;
+  }
+  if (returning && mainChange === outcomes.catchesUp([returning])) return outcomes.rejoins(action);
+
+  const caption = `${action} ${mainChange}`;
+  if (!secondChange) return caption;
+  const longCaption = `${caption} ${secondChange}`;
+  return longCaption.length <= MAX_LENGTH_WITH_TWO_CHANGES ? longCaption : caption;
+}

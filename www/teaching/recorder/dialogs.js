@@ -1,0 +1,293 @@
+// The dialogs of the recorder: what becomes of later scenes, a question, another story, and the result.
+
+import { html, nothing, render } from 'lit-html';
+import { encodeLink } from '../../core/session/share-link.js';
+import { loadWasm } from '../../core/session/wasm.js';
+import { elementSnippet } from '../../core/dialogs/embed.js';
+import { readScenarioFile, titleAsName } from '../../core/dialogs/files.js';
+import { errorMessage } from '../../core/model/format.js';
+import { choiceLabel } from '../../views/story/quiz.js';
+import { copyText } from '../../core/widgets/clipboard.js';
+import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
+import { pageUrl } from '../../core/widgets/address.js';
+import { saveFile } from '../../core/widgets/save-file.js';
+import { findOffer } from './offers.js';
+import { MAX_TEXT, SERVER_COUNTS, newStory } from './story-file.js';
+
+/** @typedef {import('./draft.js').Draft} Draft */
+/** @typedef {import('./story-file.js').Question} Question */
+/** @typedef {import('./story-file.js').Story} Story */
+/** @typedef {import('./texts.js').Words} Words */
+
+/**
+ * @param {HTMLElement} body
+ * @param {string} selector
+ */
+const fieldOf = (body, selector) => /** @type {HTMLInputElement} */ (body.querySelector(selector));
+
+/**
+ * A dialog that ends with an answer, or with none if the user closes it.
+ *
+ * @template T
+ * @param {HTMLElement} host
+ * @param {string} title
+ * @param {(answer: (value: T) => void, body: HTMLElement) => unknown} template
+ * @returns {Promise<T | undefined>}
+ */
+function ask(host, title, template) {
+  return new Promise((done) => {
+    const body = openDialog(host, title, 'record', () => done(undefined));
+    const answer = (/** @type {T} */ value) => {
+      closeDialog(body);
+      done(value);
+    };
+    render(template(answer, body), body);
+    fieldOf(body, ':checked, .primary')?.focus();
+  });
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {Words} words
+ * @param {number} count of later scenes
+ * @returns {Promise<boolean | undefined>} whether they stay
+ */
+export const askAboutLater = (host, { later }, count) =>
+  ask(
+    host,
+    later.title(count),
+    (answer) =>
+      html`<p>${later.text}</p>
+        <div class="row">
+          <button type="button" class="primary" @click=${() => answer(true)}>${later.keep}</button>
+          <button type="button" @click=${() => answer(false)}>${later.replace(count)}</button>
+        </div>`,
+  );
+
+/**
+ * @param {HTMLElement} host
+ * @param {Words} words
+ * @param {{ yes: string, no: string }} choiceWords
+ * @param {Awaited<ReturnType<Draft['questions']>>} offers
+ * @param {Question} [own] the question that the scene has
+ * @returns {Promise<{ question?: Question } | undefined>}
+ */
+export function askForQuestion(host, { question: words }, choiceWords, offers, own) {
+  let chosen = findOffer(offers, own) ?? offers[0];
+  const wording = own && findOffer(offers, own) ? own.text : chosen.text;
+  const answerOf = (/** @type {typeof chosen} */ { answer }) => {
+    const right = answer?.choices.filter((choice) => choice.is_right).map(({ id }) => choiceLabel(id, choiceWords));
+    return right ? words.answer(right.join(', ') || words.none) : words.answerFollows;
+  };
+  return ask(host, words.title, (answer, body) => {
+    const choose = (/** @type {typeof chosen} */ offer) => {
+      chosen = offer;
+      fieldOf(body, '.wording').value = offer.text;
+    };
+    const submit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      answer({
+        question: { ...chosen, text: fieldOf(body, '.wording').value.trim() || chosen.text },
+      });
+    };
+    return html`<form @submit=${submit}>
+      <fieldset>
+        <legend>${words.legend}</legend>
+        ${offers.map(
+          (offer) =>
+            html`<label class="offer">
+              <input type="radio" name="offer" .checked=${offer === chosen} @change=${() => choose(offer)} />
+              <span>${offer.text} <small>${answerOf(offer)}</small></span>
+            </label>`,
+        )}
+      </fieldset>
+      <label class="field">${words.wording} <input class="wording" maxlength=${MAX_TEXT} .value=${wording} /></label>
+      <div class="row">
+        <button type="submit" class="primary">${own ? words.change : words.add}</button>
+        ${own ? html`<button type="button" @click=${() => answer({})}>${words.remove}</button>` : nothing}
+      </div>
+    </form>`;
+  });
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {Words} words
+ * @param {Story[]} others that the browser keeps
+ * @returns {Promise<{ story?: Story, text?: string, error?: string } | undefined>}
+ */
+export const askForStory = (host, { another, untitled }, others) =>
+  ask(host, another.title, (answer, body) => {
+    const start = (/** @type {number} */ servers) =>
+      html`<button
+        type="button"
+        class=${servers === 5 ? 'primary' : nothing}
+        @click=${() => answer({ story: newStory(servers) })}
+      >
+        ${another.servers(servers)}
+      </button>`;
+    const resume = (/** @type {Story} */ story) =>
+      html`<div class="row">
+        <button type="button" @click=${() => answer({ story })}>
+          ${another.resume(story.title || untitled, story.scenes.length)}
+        </button>
+      </div>`;
+    const read = async () => {
+      const file = fieldOf(body, 'input').files?.[0];
+      if (file) answer(await readScenarioFile(await loadWasm(), file));
+    };
+    return html`<p>${another.text}</p>
+      <div class="row">${SERVER_COUNTS.map(start)}</div>
+      ${others.map(resume)}
+      <div class="row">
+        <button type="button" @click=${() => fieldOf(body, 'input').click()}>${another.open}</button>
+        <input type="file" hidden accept=".toml,.txt,text/plain" aria-label=${another.open} @change=${read} />
+      </div>`;
+  });
+
+/**
+ * A sentence for each kind of problem that the story has, with the numbers of the scenes.
+ *
+ * @param {Draft} draft
+ * @param {Words['result']} words
+ */
+function listWarnings(draft, words) {
+  /** @type {{ warn: (numbers: string) => string, appliesTo: (at: number) => unknown }[]} */
+  const problems = [
+    { warn: words.leftOut, appliesTo: (at) => draft.played[at].refusal },
+    { warn: words.outdated, appliesTo: (at) => draft.isOutdated(at) },
+    { warn: words.unfit, appliesTo: (at) => draft.hasUnfitQuestion(at) },
+    { warn: words.unanswered, appliesTo: (at) => draft.lacksAnswer(at) },
+  ];
+  const warnings = [];
+  for (const { warn, appliesTo } of problems) {
+    const numbers = [...draft.played.keys()].filter(appliesTo).map((at) => at + 1);
+    if (numbers.length > 0) warnings.push(warn(numbers.join(', ')));
+  }
+  return warnings;
+}
+
+/** @typedef {{ onTitle: () => void, addToLecture: () => void }} ResultHandlers */
+
+/** The story as a link, a file, a figure and a part of a lecture. */
+class ResultDialog {
+  #body;
+  #words;
+  #draft;
+  #handlers;
+  #warnings;
+  /** The title when the dialog opened. The current one is cleaned, and would overwrite what is being typed. */
+  #firstTitle;
+  #pageUrl = pageUrl();
+  /** Empty until the first link is encoded. */
+  #link = '';
+  /** What the last button has done, by its section. @type {Record<string, string>} */
+  #status = {};
+
+  /**
+   * @param {HTMLElement} body
+   * @param {Words['result']} words
+   * @param {Draft} draft
+   * @param {ResultHandlers} handlers
+   */
+  constructor(body, words, draft, handlers) {
+    this.#body = body;
+    this.#words = words;
+    this.#draft = draft;
+    this.#handlers = handlers;
+    this.#warnings = listWarnings(draft, words);
+    this.#firstTitle = draft.title;
+    this.#pageUrl.searchParams.set('view', 'stage');
+  }
+
+  /** Encodes the link anew, and then renders the dialog. */
+  async update() {
+    const draft = this.#draft;
+    const { text } = draft;
+    try {
+      const fragment = await encodeLink(text);
+      // If the title has changed meanwhile, a later call has the right link.
+      if (text === draft.text) {
+        this.#link = this.#pageUrl.href + (draft.hasQuestions ? '&questions' : '') + fragment;
+        this.#status = {};
+      }
+    } catch (error) {
+      this.#status = { link: errorMessage(error) };
+    }
+    this.#render();
+  }
+
+  #rename() {
+    this.#draft.setTitle(fieldOf(this.#body, '.story-title').value);
+    this.#handlers.onTitle();
+    this.update();
+  }
+
+  #save() {
+    const name = `${titleAsName(this.#draft.title)}.toml`;
+    saveFile(name, this.#draft.text);
+    this.#status = { file: this.#words.saved(name) };
+    this.#render();
+  }
+
+  /**
+   * One form of the story, with a button that copies it.
+   *
+   * @param {'link' | 'file' | 'figure'} name
+   * @param {string} text
+   * @param {{ rows: number, moreButtons?: unknown }} options
+   */
+  #section(name, text, { rows, moreButtons }) {
+    const words = this.#words[name];
+    const copy = async () => {
+      this.#status = { [name]: await copyText(text, fieldOf(this.#body, `[name="${name}"]`), this.#words) };
+      this.#render();
+    };
+    return html`<section>
+      <h3>${words.name} <span class="muted">${words.use}</span></h3>
+      <textarea name=${name} rows=${rows} readonly wrap="off" aria-label=${words.name} .value=${text}></textarea>
+      <div class="row">
+        <button type="button" class=${name === 'link' ? 'primary' : nothing} ?disabled=${!text} @click=${copy}>
+          ${words.copy}
+        </button>
+        ${moreButtons} <span role="status">${this.#status[name]}</span>
+      </div>
+    </section>`;
+  }
+
+  #render() {
+    const words = this.#words;
+    const { text, hasQuestions } = this.#draft;
+    const watchLink = this.#link ? html`<a href=${this.#link} target="_blank">${words.watch}</a>` : nothing;
+    const saveButton = html`<button type="button" @click=${() => this.#save()}>${words.save}</button>`;
+    render(
+      html`${this.#warnings.map((warning) => html`<p class="error">${warning}</p>`)}
+        <label class="field">
+          ${words.name}
+          <input class="story-title" maxlength=${MAX_TEXT} .value=${this.#firstTitle} @input=${() => this.#rename()} />
+        </label>
+        ${this.#section('link', this.#link, { rows: 1, moreButtons: watchLink })}
+        ${this.#section('file', text, { rows: 6, moreButtons: saveButton })}
+        ${this.#section('figure', elementSnippet({ text, hasQuestions }), { rows: 2 })}
+        <section>
+          <h3>${words.lecture}</h3>
+          <button type="button" @click=${this.#handlers.addToLecture}>${words.addToLecture}</button>
+        </section>`,
+      this.#body,
+    );
+  }
+}
+
+/**
+ * Opens the dialog with the finished story. The promise resolves when it shows, not when it closes.
+ *
+ * @param {HTMLElement} host
+ * @param {Words} words
+ * @param {Draft} draft
+ * @param {ResultHandlers} handlers
+ */
+export async function showResult(host, { result: words }, draft, handlers) {
+  const body = openDialog(host, words.title, 'record');
+  await new ResultDialog(body, words, draft, handlers).update();
+  fieldOf(body, '.primary').focus();
+}

@@ -1,0 +1,280 @@
+// Break it: the visitor switches off a rule, and watches a run in which a guarantee fails without it.
+
+import { html, nothing, render } from 'lit-html';
+import { replaceOptions } from '../../core/widgets/address.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
+import { loadBreakStyles } from '../../core/widgets/styles.js';
+import { continueWithout, restartWithout } from './bug-runs.js';
+import { hasRecordedRun } from './counterexample.js';
+import { RuleList } from './rule-list.js';
+import { listRules, rulesOffIn } from './rules.js';
+import { RunChooser } from './run-chooser.js';
+import { METHODS, methodSelect, searchButton, searchOptions } from './search-form.js';
+import { backgroundProgress, searchProgress } from './search-progress.js';
+import { Search } from './search.js';
+
+/** @typedef {import('../../core/session/app.js').App} App */
+/** @typedef {import('../story/surroundings.js').Page} Page */
+/** @typedef {import('./rules.js').Rule} Rule */
+
+const MODES = { ...METHODS, hand: 'By hand' };
+
+/**
+ * @param {App} app
+ * @param {Page} page
+ */
+export async function openBreak(app, page) {
+  await loadBreakStyles();
+  return new BreakView(app, page);
+}
+
+class BreakView {
+  #app;
+  #page;
+  #root = Object.assign(document.createElement('div'), { className: 'break', lang: 'en' });
+  #rules;
+  #list = new RuleList(() => this.#render());
+  #search;
+  #runChooser;
+  /** @type {keyof typeof MODES} */
+  #mode = 'fuzz';
+  /** Whether a rule stays off when the next one is switched off. */
+  #allowsSeveral = false;
+
+  /**
+   * @param {App} app
+   * @param {Page} page
+   */
+  constructor(app, page) {
+    this.#app = app;
+    this.#page = page;
+    this.#rules = listRules(app.session.wasm);
+    this.#search = new Search(app, () => {
+      this.#runChooser.update();
+      this.#render();
+    });
+    this.#runChooser = new RunChooser(app, page.stage, this.#search, () => this.#render());
+    this.#root.hidden = true;
+    document.querySelector('.stage-page')?.before(this.#root);
+    app.subscribe(() => this.#follow());
+    app.addPanel('search', (request) => this.#takeRequest(request));
+    // The browser may keep the page for Forward, with its workers.
+    addEventListener('pagehide', () => this.#end());
+  }
+
+  /** @param {boolean} isVisible */
+  setVisible(isVisible) {
+    const wasVisible = !this.#root.hidden;
+    if (isVisible === wasVisible) return;
+    this.#root.hidden = !isVisible;
+    this.#page.stage.keepsRunning = false;
+    if (!isVisible) return this.#end();
+    this.#page.showStage(true);
+    this.#openAddress();
+    // The header's link loads the page anew, which leaves the focus nowhere.
+    if (document.activeElement === document.body) this.#focus('h2');
+  }
+
+  /** Searches without the rules that the address names, unless a link or a reload has brought a run. */
+  #openAddress() {
+    const { session } = this.#app;
+    // Once the page is ready, the visitor comes from another view, whose run stays.
+    const query = new URLSearchParams(document.documentElement.dataset.ready ? '' : location.search);
+    const names = (query.get('bug') ?? '').split(' ').filter(Boolean);
+    const named = this.#rules.filter(({ name }) => names.includes(name));
+    // A cluster runs one protocol, so bugs of other protocols than the first one's are left out.
+    const off = named.filter(({ protocol }) => protocol === named[0].protocol);
+    const hasRun = session.scenario.lines.length > 0 || session.view.timeline.undo !== undefined;
+    const isOfAddress = location.hash.startsWith('#v') || off.every(({ name }) => session.activeBugs.includes(name));
+    if (off.length > 0 && !(hasRun && isOfAddress)) this.#switchTo(off);
+    else this.#adoptRun();
+    const unknown = names.find((name) => name !== 'none' && !named.some((rule) => rule.name === name));
+    if (unknown) this.#app.setFeedback('bugs', `Unknown bug “${unknown}”. Choose a rule from the list.`);
+  }
+
+  /**
+   * Continues what the visitor has asked for in the Lab.
+   *
+   * @param {import('../../core/session/panels.js').SearchRequest} request
+   */
+  #takeRequest({ mode, bug, invariant }) {
+    const search = this.#search;
+    this.#choose(mode === 'explore' ? 'here' : 'fuzz');
+    if (invariant !== undefined) search.chooseBound('invariant', invariant);
+    if (!bug) /** @type {HTMLDetailsElement} */ (this.#root.querySelector('details')).open = true;
+    else if (mode === 'explore') this.#runChooser.playWhenFound(() => search.start());
+    else this.#switchTo(search.rules);
+    this.#focus('.search-button');
+  }
+
+  /** A file or a link can open another run, and a step can inject a bug or take it back. */
+  #follow() {
+    const { session } = this.#app;
+    if (this.#root.hidden || session.isTravelling) return;
+    if (this.#runChooser.isForeignRun) return this.#adoptRun();
+    if (this.#changesRun) this.#setOff(rulesOffIn(this.#rules, session));
+    this.#render();
+  }
+
+  #adoptRun() {
+    this.#search.end();
+    this.#setOff(rulesOffIn(this.#rules, this.#app.session));
+    this.#runChooser.adopt();
+  }
+
+  /** Whether the switches act on the run on the stage, which then stays. */
+  get #changesRun() {
+    return this.#mode === 'here' || this.#mode === 'hand';
+  }
+
+  /** @param {Rule[]} off */
+  #setOff(off) {
+    this.#search.rules = off;
+    const protocol = off[0]?.protocol ?? this.#app.session.vocabulary.protocol;
+    const bug = off.map(({ name }) => name).join(' ') || undefined;
+    replaceOptions({ bug, protocol: protocol === this.#app.session.protocols[0].protocol ? undefined : protocol });
+  }
+
+  /**
+   * @param {Rule} rule
+   * @param {boolean} isOff
+   */
+  #switch(rule, isOff) {
+    const others = this.#search.rules.filter((other) => other !== rule && other.protocol === rule.protocol);
+    if (!isOff) return this.#switchTo(others);
+    this.#switchTo(this.#allowsSeveral ? [...others, rule] : [rule]);
+    this.#showStage();
+  }
+
+  /** @param {Rule[]} off */
+  #switchTo(off) {
+    const search = this.#search;
+    this.#end();
+    this.#app.setFeedback('bugs');
+    this.#setOff(off);
+    if (off.length > 0) search.suggestBounds(off[off.length - 1]);
+    if (!this.#changesRun) return void this.#runChooser.begin();
+    const isExplored = this.#mode === 'here' && off.length > 0;
+    const isApplied = continueWithout(this.#app, off, { isExplored });
+    if (isApplied && isExplored) this.#runChooser.playWhenFound(() => search.start());
+  }
+
+  /** @param {keyof typeof MODES} mode */
+  #choose(mode) {
+    const search = this.#search;
+    this.#mode = mode;
+    if (mode !== 'hand') search.method = mode;
+    if (mode === 'here') this.#page.stage.freeze();
+    if (search.rules.length > 0) search.suggestBounds(search.rules[search.rules.length - 1]);
+    this.#end();
+  }
+
+  #end() {
+    this.#search.end();
+    this.#runChooser.cancel();
+    this.#render();
+  }
+
+  /** On a phone the rules lie below the stage. */
+  #showStage() {
+    scrollTo({ top: 0, behavior: prefersStillness() ? 'auto' : 'smooth' });
+  }
+
+  // ------------------------------------------------------------------------------------------------ drawing
+
+  #render() {
+    const search = this.#search;
+    const root = this.#root;
+    const isUnbroken = search.rules.length === 0 && !search.subject && !search.error && !this.#changesRun;
+    root.toggleAttribute('data-unbroken', isUnbroken);
+    root.toggleAttribute('data-waits', this.#runChooser.isWaiting);
+    const focused = document.activeElement;
+    const hadFocus = root.contains(focused);
+    render(
+      html`<section class="break-strip break-row search-progress" aria-label="Search" tabindex="-1">
+          ${this.#strip()}
+        </section>
+        <section class="break-side" aria-label="Rules">
+          <div class="break-panel">${this.#switches()}${this.#options()}</div>
+          <div class="break-row">${methodSelect(MODES, this.#mode, (mode) => this.#choose(mode))}${this.#button()}</div>
+        </section>`,
+      root,
+    );
+    // “Play it” and “Resume” go away when they are pressed.
+    if (hadFocus && !focused?.isConnected) this.#focus('.break-strip');
+  }
+
+  /** @param {string} selector */
+  #focus(selector) {
+    /** @type {HTMLElement} */ (this.#root.querySelector(selector)).focus({ preventScroll: true });
+  }
+
+  #strip() {
+    const search = this.#search;
+    const runChooser = this.#runChooser;
+    const error = this.#app.feedback('bugs');
+    if (error) return html`<span class="error" role="alert">${error}</span>`;
+    const hasSearch = search.subject || search.error;
+    const shown = this.#describeShownRun();
+    if (!shown) return hasSearch ? searchProgress(search) : html`<span>${this.#hint()}</span>`;
+    const offer = html`<button type="button" @click=${() => runChooser.playFound()}>Play it</button>`;
+    const aside = hasSearch ? backgroundProgress(search) : html`<span>${this.#hint()}</span>`;
+    return html`<strong role="status">${shown}</strong>
+      <span class="break-row strip-aside">${aside}${runChooser.hasOffer ? offer : nothing}</span>`;
+  }
+
+  /** Undefined unless the run on the stage could be mistaken for the one that the search works on. */
+  #describeShownRun() {
+    const { session } = this.#app;
+    const isChanged = session.view.timeline.undo !== undefined;
+    if (hasRecordedRun(session))
+      return isChanged ? 'You have changed a recorded run.' : 'You are watching a recorded run.';
+    return this.#runChooser.showsEarlierFind ? 'You are watching the run that was found before.' : undefined;
+  }
+
+  #hint() {
+    const { length } = this.#search.rules;
+    if (this.#mode === 'hand') return 'The switches change this run. Cause the faults yourself.';
+    if (this.#mode === 'here') return 'The search tries all schedules from the moment on the stage.';
+    if (length === 0) return 'All rules are on.';
+    return length === 1 ? 'One rule is off.' : `${length} rules are off.`;
+  }
+
+  #switches() {
+    const { protocol } = this.#app.session.vocabulary;
+    const rules = this.#rules.filter((rule) => !this.#changesRun || rule.protocol === protocol);
+    const onSwitch = this.#switch.bind(this);
+    const check = (/** @type {MouseEvent} */ event) => {
+      if (!event.ctrlKey && !event.metaKey && this.#app.show('check')) event.preventDefault();
+    };
+    return html`<h2 tabindex="-1">Switch off a rule</h2>
+      <p class="muted">
+        A search finds a run that fails without it.${this.#allowsSeveral ? '' : ' Only one rule is off at a time.'}
+      </p>
+      ${this.#list.template(
+        { rules, off: this.#search.rules, onSwitch },
+        html`<a href="?check" @click=${check}>Check your own history</a>`,
+      )}`;
+  }
+
+  #options() {
+    const toggle = () => {
+      this.#allowsSeveral = !this.#allowsSeveral;
+      this.#render();
+    };
+    return html`<details>
+      <summary>Search options and statistics</summary>
+      <label><input type="checkbox" @change=${toggle} /> Switch off several rules at once</label>
+      ${this.#mode === 'hand' ? nothing : searchOptions(this.#search, `${this.#app.id}-break`)}
+    </details>`;
+  }
+
+  #button() {
+    const restart = () => restartWithout(this.#app, this.#search.rules);
+    if (this.#mode === 'hand') return html`<button type="button" @click=${restart}>Restart</button>`;
+    return searchButton(this.#search, (startSearch) => {
+      this.#runChooser.playWhenFound(startSearch);
+      this.#showStage();
+    });
+  }
+}

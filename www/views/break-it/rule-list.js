@@ -1,0 +1,164 @@
+// The rules with their switches, in groups. A rule that is off says what the servers do now, and can show its code.
+
+import { html, nothing } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { repeat } from 'lit-html/directives/repeat.js';
+import { readableName } from '../../core/model/format.js';
+import { citation } from '../why/citation.js';
+import { factList } from './facts.js';
+import { asClause } from './words.js';
+
+/** @typedef {import('./rules.js').Rule} Rule */
+
+/**
+ * @typedef {object} Switches
+ * @property {Rule[]} rules
+ * @property {Rule[]} off
+ * @property {(rule: Rule, isOff: boolean) => void} onSwitch
+ * @property {(rule: Rule) => unknown} [buttons] below a rule that is off
+ */
+
+/** What a bug needs to do harm. @type {Record<string, string>} */
+const NEEDS = {
+  crash: 'a crash',
+  loss: 'lost messages',
+  reorder: 'late or reordered messages',
+  duplicate: 'duplicate messages',
+  skew: 'different clock speeds',
+  admin_command: 'an admin command',
+};
+
+/**
+ * A checkbox reacts only to Space, but people expect Enter to work on a switch, too.
+ *
+ * @param {KeyboardEvent} event
+ */
+function toggleOnEnter({ key, repeat: isHeld, currentTarget }) {
+  if (key === 'Enter' && !isHeld) /** @type {HTMLElement} */ (currentTarget).click();
+}
+
+export class RuleList {
+  #onChange;
+  #showsAll = false;
+  /** Shows only the rules that protect this guarantee; empty shows all. */
+  #guarantee = '';
+  #showsCode = false;
+  /** The rules that have been off since the list last changed. @type {Set<Rule>} */
+  #touched = new Set();
+
+  /** @param {() => void} onChange */
+  constructor(onChange) {
+    this.#onChange = onChange;
+  }
+
+  /**
+   * @param {Switches} switches
+   * @param {unknown} [link] stands next to the button that shows all rules
+   */
+  template(switches, link) {
+    const { rules, off } = switches;
+    const hasShortList = rules.some(({ isFirst }) => isFirst);
+    const showsAll = this.#showsAll || !hasShortList;
+    if (!rules.some(({ breaks }) => breaks === this.#guarantee)) this.#guarantee = '';
+    const isListed = (/** @type {Rule} */ { isFirst, breaks }) =>
+      showsAll ? [breaks, ''].includes(this.#guarantee) : isFirst;
+    // A rule that goes away when it is switched on would take the focus with it.
+    for (const rule of off) this.#touched.add(rule);
+    const shown = rules.filter((rule) => isListed(rule) || this.#touched.has(rule));
+    const toggleAll = () => this.#relist(() => (this.#showsAll = !showsAll));
+    const all = html`<button type="button" class="link" aria-expanded=${showsAll} @click=${toggleAll}>
+      ${showsAll ? 'Fewer rules' : `All ${rules.length} rules`}
+    </button>`;
+    const groups = [...new Set(shown.map(({ group }) => group))];
+    return html`${showsAll ? this.#filter(rules) : nothing}
+      ${repeat(groups, String, (name) => this.#group(name, shown, switches))}
+      <p class="switch-links">${hasShortList ? all : nothing}${link}</p>`;
+  }
+
+  /** @param {() => unknown} change of which rules are listed */
+  #relist(change) {
+    change();
+    this.#touched.clear();
+    this.#onChange();
+  }
+
+  /** @param {Rule[]} rules */
+  #filter(rules) {
+    const choose = (/** @type {Event} */ { currentTarget }) =>
+      this.#relist(() => (this.#guarantee = /** @type {HTMLSelectElement} */ (currentTarget).value));
+    return html`<label
+      >Guarantee to break
+      <select @change=${choose}>
+        ${['', ...new Set(rules.map(({ breaks }) => breaks))].map(
+          (name) =>
+            html`<option value=${name} .selected=${live(name === this.#guarantee)}>
+              ${readableName(name) || 'any'}
+            </option>`,
+        )}
+      </select></label
+    >`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {Rule[]} shown
+   * @param {Switches} switches
+   */
+  #group(name, shown, switches) {
+    return html`<fieldset class="switch-group">
+      <legend>${name}</legend>
+      ${repeat(
+        shown.filter(({ group }) => group === name),
+        (rule) => rule.name,
+        (rule) => this.#rule(rule, switches),
+      )}
+    </fieldset>`;
+  }
+
+  /**
+   * @param {Rule} rule
+   * @param {Switches} switches
+   */
+  #rule(rule, { off, onSwitch, buttons }) {
+    const isOff = off.includes(rule);
+    return html`<div class="switched-rule ${isOff ? 'off' : ''}" data-name=${rule.name}>
+      <label
+        >${rule.rule}
+        <input
+          type="checkbox"
+          role="switch"
+          .checked=${live(!isOff)}
+          @change=${() => onSwitch(rule, !isOff)}
+          @keydown=${toggleOnEnter}
+      /></label>
+      ${isOff ? html`${this.#explanation(rule)}${buttons?.(rule)}` : nothing}
+    </div>`;
+  }
+
+  /** @param {Rule} rule */
+  #explanation(rule) {
+    const toggle = () => {
+      this.#showsCode = !this.#showsCode;
+      this.#onChange();
+    };
+    return html`<p>Now ${asClause(rule.sentence)}</p>
+      <p>
+        ${citation(rule.section)} ·
+        <button type="button" class="link" aria-expanded=${this.#showsCode} @click=${toggle}>
+          ${this.#showsCode ? 'Hide' : 'Show'} the code
+        </button>
+      </p>
+      ${this.#showsCode ? codeOf(rule) : nothing}`;
+  }
+}
+
+/** @param {Rule} rule */
+const codeOf = ({ right, wrong, breaks, needs, with: settings, seen_in: seenIn }) =>
+  factList([
+    ['correct', html`<code>${right}</code>`],
+    ['now', html`<code class="failed">${wrong}</code>`],
+    ['breaks', readableName(breaks)],
+    ['needs', needs.map((need) => NEEDS[need] ?? need).join('; ') || 'only time'],
+    ['options', settings.map(([name, value]) => `${name} = ${value}`).join(', ')],
+    ['seen in', seenIn],
+  ]);

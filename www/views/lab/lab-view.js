@@ -1,0 +1,237 @@
+// The Lab, in the page or in the element: a picture of the cluster above the action bar, and tabs of sections beside
+// them.
+
+import { html, nothing, render } from 'lit-html';
+import { errorMessage } from '../../core/model/format.js';
+import { ClusterView } from './cluster-view.js';
+import { Comparison } from './compare.js';
+import { handOverToClock, handOverToStage } from './model/hand-over.js';
+import { PICTURES } from './model/picture.js';
+import { watchSeenEnd } from './model/seen-end.js';
+import { Bar } from './panels/bar.js';
+import { SECTIONS } from './panels/index.js';
+import { Section } from './panels/section.js';
+import { describeRefusal } from './panels/store.js';
+import { Tabs } from './panels/tabs.js';
+
+/** @typedef {import('../../core/session/app.js').App} App */
+/** @typedef {import('./model/picture.js').Picture} Picture */
+
+/** @typedef {import('../story/surroundings.js').Page} Page */
+
+/**
+ * @typedef {object} LabOptions
+ * @property {readonly string[]} panels names as in `PANEL_NAMES`
+ * @property {boolean} areNamed whether somebody has asked for these panels one by one: then all start unfolded
+ * @property {HTMLElement} menuHost
+ * @property {Page} [page] the element has none
+ */
+
+export class LabView {
+  #app;
+  #options;
+  #sections;
+  #bar;
+  #cluster;
+  #comparison;
+  /** @type {Promise<{ render(): void }> | undefined} */
+  #diagram;
+  #isVisible = false;
+  #hasBeenVisible = false;
+  /** Take the sections away from the keys. @type {(() => void)[]} */
+  #removers = [];
+  element = document.createElement('div');
+  tabs;
+  /** @type {Picture} */
+  picture = 'ring';
+
+  /**
+   * It stays hidden until `setVisible`.
+   *
+   * @param {Element} parent
+   * @param {App} app
+   * @param {LabOptions} options
+   */
+  constructor(parent, app, options) {
+    const { panels, areNamed, menuHost, page } = options;
+    this.#app = app;
+    this.#options = options;
+    Object.assign(this.element, { className: 'lab', lang: 'en', hidden: true });
+    render(skeleton(page === undefined), this.element);
+    parent.append(this.element);
+    this.#sections = SECTIONS.filter(({ id, panel = id }) => panels.includes(panel)).map(
+      (info) => new Section(info, app, areNamed || info.isOpen === true, page?.stage),
+    );
+    this.tabs = new Tabs(this.#find('side'), this.#sections, app.id, () => app.update());
+    this.#bar = new Bar(this.#find('lab-bar'), app, panels.includes('timeline'), page?.menu ?? (() => []));
+    this.#cluster = new ClusterView(app, this.#find('column'), menuHost, {
+      isStageMoving: () => page !== undefined && page.stage.isVisible && page.stage.isRunning,
+      tick: (now) => this.#isVisible && this.#bar.tick(now),
+      renderPanels: () => this.#isVisible && this.#renderPanels(),
+      renderBar: () => this.#isVisible && this.#bar.render(),
+    });
+    this.#comparison = new Comparison(this.#find('rings'), menuHost, app);
+    app.session.onLongRun = (run) => app.load(async () => (await import('./progress.js')).showProgress(menuHost, run));
+    // If one of these fails, its section reports it when it opens.
+    const preload = () => this.#sections.forEach(({ info }) => info.loadsEarly && info.load().catch(() => {}));
+    this.#cluster.firstFrame.then(preload);
+    if (page) watchSeenEnd(app.session, page.stage);
+  }
+
+  /** @param {string} className */
+  #find(className) {
+    return /** @type {HTMLElement} */ (this.element.querySelector(`.${className}`));
+  }
+
+  /** Resolves when the cluster and the first sections are drawn. */
+  async whenDrawn() {
+    const open = this.#sections.filter(({ info, element }) => element.open && info.tab === this.tabs.chosen);
+    await Promise.all([this.#cluster.firstFrame, ...open.map((section) => section.load())]);
+  }
+
+  /** @param {boolean} isVisible */
+  setVisible(isVisible) {
+    if (isVisible === this.#isVisible) return;
+    this.#isVisible = isVisible;
+    this.element.hidden = !isVisible;
+    for (const remove of this.#removers) remove();
+    this.#removers = isVisible ? this.#addPanels() : [];
+    this.#showPicture();
+    this.#hasBeenVisible = true;
+  }
+
+  /** Keys and menus lead to the sections. */
+  #addPanels() {
+    const app = this.#app;
+    const addSection = (/** @type {Section} */ section) =>
+      app.addPanel(section.info.id, (request) => {
+        this.tabs.choose(section.info.tab);
+        return section.focus(request);
+      });
+    return [
+      ...this.#sections.map(addSection),
+      // The columns tell whole scenes, and move the run to cut them.
+      app.addPanel('single-steps', () => this.picture === 'columns' && this.choosePicture('ring')),
+      app.addPanel('comparison', ({ protocols }) => this.compare(protocols)),
+      ...(app.canShow('header') ? [app.addPanel('compare', () => app.show('header', { field: 'beside' }))] : []),
+    ];
+  }
+
+  /** @param {string[]} protocols */
+  compare(protocols) {
+    if (protocols.length > 0) this.choosePicture('ring');
+    return this.#comparison.show(protocols);
+  }
+
+  /** @param {Picture} picture */
+  choosePicture(picture) {
+    if (picture === this.picture) return;
+    this.picture = picture;
+    if (this.#isVisible) this.#showPicture();
+  }
+
+  /**
+   * Unfolds a section without going there.
+   *
+   * @param {string} id
+   */
+  unfold(id) {
+    const section = this.#sections.find(({ info }) => info.id === id);
+    if (section) section.element.open = true;
+  }
+
+  #showPicture() {
+    const { page } = this.#options;
+    const hasStage = this.#isVisible && this.picture === 'columns';
+    this.element.dataset.picture = this.picture;
+    this.#cluster.hasClock = this.#isVisible && !hasStage;
+    if (page) this.#placeStage(page);
+    this.#bar.lendTo(hasStage ? page?.stage : undefined);
+    this.#renderTop();
+    this.#app.update();
+  }
+
+  /** @param {Page} page */
+  #placeStage(page) {
+    const app = this.#app;
+    const needsClock = this.#isVisible && this.picture !== 'columns';
+    page.stage.sessionFollows = this.#isVisible;
+    if (needsClock) handOverToClock(app, page);
+    // The other views of the page all have the stage.
+    else if (this.#hasBeenVisible) app.load(() => handOverToStage(app, page));
+    else page.showStage(true);
+  }
+
+  #renderPanels() {
+    this.#renderTop();
+    this.tabs.render();
+    if (this.picture !== 'diagram') return;
+    const host = this.#find('diagram-host');
+    this.#diagram ??= import('./panels/diagram.js').then(({ DiagramPanel }) => new DiagramPanel(host, this.#app));
+    this.#diagram.then(
+      (diagram) => diagram.render(),
+      (error) => (host.textContent = `The diagram could not be loaded: ${errorMessage(error)}.`),
+    );
+  }
+
+  /**
+   * The columns are the stage of the page. An element has none, and offers a choice only if it shows all panels.
+   *
+   * @returns {Picture[]}
+   */
+  get #offeredPictures() {
+    const { page, panels, areNamed } = this.#options;
+    if (page) return ['columns', 'ring', 'diagram'];
+    const showsAllPanels = !areNamed && panels.length > 0;
+    return showsAllPanels ? ['ring', 'diagram'] : [];
+  }
+
+  #renderTop() {
+    const app = this.#app;
+    const { page } = this.#options;
+    const isComparing = app.compared.length > 0;
+    this.element.classList.toggle('is-comparing', isComparing);
+    const pictures = this.#offeredPictures;
+    const button = (/** @type {Picture} */ picture) =>
+      html`<button
+        type="button"
+        aria-pressed=${picture === this.picture}
+        ?disabled=${isComparing && picture === 'columns'}
+        @click=${() => this.choosePicture(picture)}
+      >
+        ${PICTURES[picture]}
+      </button>`;
+    render(
+      html`<div class="pictures" role="group" aria-label="Picture" ?hidden=${pictures.length === 0}>
+          ${pictures.map(button)}
+        </div>
+        <p class="error" role="alert">${app.feedback('header')}</p>
+        <p class="refusal" aria-live="polite">${page && describeRefusal(app)}</p>`,
+      this.#find('lab-top'),
+    );
+  }
+
+  redraw() {
+    this.#cluster.redraw();
+  }
+
+  destroy() {
+    this.#cluster.destroy();
+  }
+}
+
+/**
+ * @param {boolean} keepsFocus whether the groups can take it, so that shortcuts reach an element after a click on empty
+ *   space
+ */
+function skeleton(keepsFocus) {
+  const tabIndex = keepsFocus ? -1 : nothing;
+  return html`<div class="cluster" role="group" tabindex=${tabIndex} aria-label="The cluster">
+      <div class="lab-top"></div>
+      <div class="rings">
+        <div class="column"><div class="diagram-host"></div></div>
+      </div>
+      <div class="lab-bar"></div>
+    </div>
+    <div class="side" role="group" tabindex=${tabIndex} aria-label="More about the cluster"></div>`;
+}

@@ -1,0 +1,60 @@
+// The stage plays scenes, whereas the ring and the diagram follow the player's clock. Whichever of them takes over goes
+// on from the same step, and plays if the other one did.
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../story/player.js').StoryPlayer} StoryPlayer */
+/** @typedef {import('../../story/surroundings.js').Page} Page */
+
+/**
+ * Hides the stage.
+ *
+ * @param {App} app
+ * @param {Page} page
+ */
+export function handOverToClock({ player }, { stage, showStage }) {
+  if (!stage.isVisible) return showStage(false);
+  const wasRunning = stage.isRunning;
+  showStage(false);
+  if (wasRunning !== player.isPlaying) player.toggle();
+}
+
+/**
+ * Shows the stage.
+ *
+ * @param {App} app
+ * @param {Page} page
+ */
+export async function handOverToStage({ player, session }, { stage, showStage }) {
+  if (stage.isVisible) return;
+  // Scenes cannot play backwards.
+  const wasRunning = player.isPlaying && !player.clock.isBackwards;
+  const { steps } = session.view;
+  showStage(true);
+  await pauseStageAt(stage, steps);
+  if (wasRunning && stage.isVisible) stage.resume();
+}
+
+/**
+ * Travels in time. A visible stage then stands still at that step.
+ *
+ * @param {App} app
+ * @param {StoryPlayer | undefined} stage
+ * @param {() => boolean | Promise<boolean>} travel returns whether it has arrived
+ */
+export async function travelAndShow(app, stage, travel) {
+  const hasArrived = await travel();
+  if (hasArrived && stage?.isVisible) await pauseStageAt(stage, app.session.view.steps);
+}
+
+/**
+ * Steps that the stage has not told yet become new scenes, the last of which would play from its start.
+ *
+ * @param {StoryPlayer} stage
+ * @param {number} step at which the session is
+ */
+async function pauseStageAt(stage, step) {
+  await stage.whenReady();
+  if (!stage.isVisible) return;
+  if (stage.frame?.step === step) stage.freeze();
+  else await stage.goToStep(step);
+}

@@ -1,0 +1,154 @@
+// The clients with their requests, and the form for a new request.
+
+import { html, nothing, render } from 'lit-html';
+import { commandText, contentText } from '../../../core/model/commands.js';
+import { clientName } from '../../../core/model/names.js';
+import { displayName, findLastKey, suggestWrite } from '../../../core/model/selectors.js';
+import { describeStore } from './store.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/types.js').ClientCard} ClientCard */
+
+export class ClientsPanel {
+  #host;
+  #app;
+  /** What the form has suggested last. What the user has typed instead stays. */
+  #suggestion = '';
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+  }
+
+  /**
+   * Prepares the form for a request.
+   *
+   * @param {import('../../../core/session/panels.js').ClientFormRequest} [request]
+   */
+  focus({ client, to, operation } = {}) {
+    const { elements } = /** @type {HTMLFormElement} */ (this.#host.querySelector('form'));
+    for (const [name, value] of Object.entries({ client, to })) {
+      const field = elements.namedItem(name);
+      if (value !== undefined && field instanceof HTMLSelectElement) field.value = value;
+    }
+    if (operation || this.#field?.value === this.#suggestion) this.#suggest(operation);
+    this.#field?.focus();
+    this.#field?.select();
+  }
+
+  get #field() {
+    return this.#host.querySelector('input');
+  }
+
+  /** Writes a request into the field that will succeed. */
+  #suggest(operation = 'put') {
+    const { view, settings } = this.#app.session;
+    const { key, value } = suggestWrite(view, settings);
+    const request = operation === 'put' ? `put ${key} ${value}` : `${operation} ${findLastKey(view) ?? key}`;
+    this.#suggestion = commandText(request);
+    if (this.#field) this.#field.value = this.#suggestion;
+    this.render();
+  }
+
+  render() {
+    const { view } = this.#app.session;
+    render(
+      html`${this.#form()}
+        <div class="scroll" tabindex="0" role="group" aria-label="Clients and their requests">
+          <table class="plain clients">
+            <thead>
+              <tr>
+                <th scope="col"><span class="visually-hidden">client</span></th>
+                <th scope="col">waits for</th>
+                <th scope="col">last answer</th>
+              </tr>
+            </thead>
+            <tbody>
+              ${view.clients.map((client) => this.#row(client))}
+            </tbody>
+          </table>
+        </div>
+        <p class="note">${describeStore(this.#app)}</p>`,
+      this.#host,
+    );
+    if (this.#suggestion === '') this.#suggest();
+  }
+
+  #form() {
+    const { view, vocabulary, wasm } = this.#app.session;
+    const isRead = wasm.read_request(this.#field?.value ?? '')?.operation === 'get';
+    const toggleTraffic = () => this.#app.apply('clients', `traffic ${view.traffic ? 'off' : 'on'}`);
+    const targets = view.nodes.filter((node) => node.accepts_clients);
+    return html`<form class="request" novalidate @submit=${this.#submit}>
+      <div class="row">
+        <input
+          name="request"
+          aria-label="Request"
+          aria-describedby="${this.#app.id}-request-forms"
+          size="6"
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck="false"
+          @input=${() => this.render()}
+        />
+        <select name="client" aria-label="Client">
+          ${view.clients.map(({ id }) => html`<option value=${id}>${clientName(id)}</option>`)}
+        </select>
+        <select name="to" aria-label="Server">
+          <option value="">to leader</option>
+          ${targets.map(({ id, name }) => html`<option value=${id}>to ${name}</option>`)}
+        </select>
+      </div>
+      <p class="note" id="${this.#app.id}-request-forms">x=5 writes, x=? reads, delete x deletes</p>
+      <div class="row">
+        <button type="submit" class="primary">Send</button>
+        <select name="by" aria-label="How the cluster reads" ?hidden=${!isRead || vocabulary.reads.length === 0}>
+          <option value="">by default</option>
+          ${vocabulary.reads.map((method) => html`<option value=${method}>by ${method}</option>`)}
+        </select>
+        <button type="button" role="switch" class="switch" aria-checked=${view.traffic} @click=${toggleTraffic}>
+          Random traffic
+        </button>
+      </div>
+      <p class="error" role="alert">${this.#app.feedback('clients')}</p>
+    </form>`;
+  }
+
+  /** @param {ClientCard} client */
+  #row({ id, running, last, queued }) {
+    const target = running?.to && `at ${displayName(this.#app.session.view, running.to)}`;
+    const notes = [
+      target ?? (running?.busy ? 'rejected: the server is overloaded' : 'not sent yet'),
+      running && running.attempts > 1 && `attempt ${running.attempts}`,
+      queued > 0 && `${queued} more queued`,
+    ];
+    const state = running ? notes.filter(Boolean).join(', ') : 'nothing';
+    return html`<tr>
+      <th scope="row">${clientName(id)}</th>
+      <td>${running && contentText(running)} <span class="muted">${state}</span></td>
+      <td>${last ? html`${contentText(last)} → <b>${last.answer}</b>` : nothing}</td>
+    </tr>`;
+  }
+
+  #submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    const text = (/** @type {string} */ name) => String(data.get(name) ?? '').trim();
+    const request = this.#app.session.wasm.read_request(text('request'));
+    if (!request) {
+      const advice = 'Try x=5, x=? or delete x. Keys and values must be single words.';
+      return this.#app.setFeedback('clients', `“${text('request')}” is not a valid request. ${advice}`);
+    }
+    // What is typed wins over what is chosen in the lists.
+    const client = request.client ?? text('client');
+    const target = request.to ?? text('to');
+    const to = ['', 'leader'].includes(target) ? undefined : target;
+    const chosenRead = request.operation === 'get' ? text('by') : '';
+    const isSent = this.#app.submit({ ...request, client, to, by: request.by ?? (chosenRead || undefined) });
+    if (isSent && request.operation === 'put' && text('request') === this.#suggestion) this.#suggest();
+  };
+}

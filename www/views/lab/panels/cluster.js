@@ -1,0 +1,186 @@
+// The form that starts a cluster: its protocol, sizes and seed, and the protocols that run beside it.
+//
+// Choosing a protocol starts it at once. Sizes and seed wait for the button, so that a half typed number restarts
+// nothing.
+
+import { html, nothing, render } from 'lit-html';
+import { repeat } from 'lit-html/directives/repeat.js';
+import { capitalize } from '../../../core/model/format.js';
+import { reword } from '../../../core/model/names.js';
+import { keptSettings } from '../../../core/model/selectors.js';
+import { focusedElement } from '../../../core/widgets/focus.js';
+import { sizesBeside } from '../model/compared-sizes.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/types.js').Settings} Settings */
+
+const COMPARISON_NOTE = 'The others get the same size, clients and seed, and each fault by role.';
+
+export class ClusterPanel {
+  #host;
+  #app;
+  /** @type {{ field: string, text: string, runId: number } | undefined} */
+  #error;
+  /** Whether the user moves through a list of protocols with arrow keys. */
+  #isBrowsing = false;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+  }
+
+  /** @param {{ field?: string }} [request] */
+  focus({ field = 'protocol' } = {}) {
+    /** @type {HTMLElement | null} */ (this.#host.querySelector(`[name="${field}"]`))?.focus();
+  }
+
+  render() {
+    const { session, compared } = this.#app;
+    const { protocols, vocabulary, runId } = session;
+    if (this.#error?.runId !== runId) this.#error = undefined;
+    const others = protocols.filter(({ protocol }) => protocol !== vocabulary.protocol);
+    const choices = (/** @type {string | undefined} */ taken) => [
+      { protocol: '', title: 'nothing' },
+      ...others.filter(({ protocol }) => protocol !== taken),
+    ];
+    render(
+      html`<form class="fields" novalidate @submit=${this.#submit}>
+        ${this.#protocolField('Protocol', 'protocol', protocols, vocabulary.protocol)} ${this.#numberFields()}
+        ${this.#protocolField('Compare with', 'beside', choices(compared[1]), compared[0])}
+        ${compared.length > 0 ? this.#protocolField('And with', 'beside', choices(compared[0]), compared[1]) : nothing}
+        <div class="row">
+          <button type="button" @click=${this.#chooseRandomSeed}>Random seed</button>
+          <button type="submit">Start over</button>
+        </div>
+        <p id="${this.#app.id}-settings-error" class="error" role="alert">${this.#error?.text}</p>
+        <p class="note">${reword(vocabulary.sentence)} ${compared.length > 0 ? COMPARISON_NOTE : nothing}</p>
+      </form>`,
+      this.#host,
+    );
+  }
+
+  /**
+   * @param {string} label
+   * @param {string} name
+   * @param {{ protocol: string, title: string }[]} choices
+   */
+  #protocolField(label, name, choices, chosen = '') {
+    return html`<label
+      >${label}
+      <select name=${name} @keydown=${this.#browse} @change=${this.#choose} @blur=${this.#finishBrowsing}>
+        ${repeat(
+          choices,
+          // An option that the user has touched no longer follows its attribute.
+          ({ protocol }) => `${protocol} ${chosen}`,
+          ({ protocol, title }) => html`<option value=${protocol} ?selected=${protocol === chosen}>${title}</option>`,
+        )}
+      </select></label
+    >`;
+  }
+
+  /** A new run gets new fields with its values. During a run the fields keep what the user types. */
+  #numberFields() {
+    const { vocabulary, settings, view, runId } = this.#app.session;
+    const counts = vocabulary.counts.map((count) => ({ ...count, value: settings[count.name] ?? count.value }));
+    // A seed can have more digits than a field for numbers keeps.
+    const seed = { name: 'seed', label: 'seed', min: undefined, max: undefined, value: view.seed };
+    return repeat(
+      [...counts, seed],
+      ({ name }) => `${runId} ${name}`,
+      ({ name, label, min, max, value }) =>
+        html`<label
+          >${capitalize(reword(label))}
+          <input
+            type=${name === 'seed' ? 'text' : 'number'}
+            inputmode="numeric"
+            autocomplete="off"
+            name=${name}
+            min=${min ?? nothing}
+            max=${max ?? nothing}
+            value=${value ?? ''}
+            aria-invalid=${this.#error?.field === name ? 'true' : nothing}
+            aria-describedby=${this.#error?.field === name ? `${this.#app.id}-settings-error` : nothing}
+        /></label>`,
+    );
+  }
+
+  #submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    this.#start(/** @type {HTMLFormElement} */ (event.currentTarget));
+  };
+
+  #chooseRandomSeed = (/** @type {Event} */ event) => {
+    const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
+    if (!form) return;
+    const seed = 1 + (crypto.getRandomValues(new Uint32Array(1))[0] % 9999);
+    /** @type {HTMLInputElement} */ (form.elements.namedItem('seed')).value = String(seed);
+    this.#start(form);
+  };
+
+  // An arrow key on a closed select element changes it at once. The protocol starts with Enter, or when the focus
+  // leaves.
+  #browse = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key === 'Enter') this.#finishBrowsing(event);
+    else if (event.key !== 'Tab' && event.key !== ' ') this.#isBrowsing = true;
+  };
+
+  #finishBrowsing = (/** @type {Event} */ event) => {
+    if (!this.#isBrowsing) return;
+    this.#isBrowsing = false;
+    this.#choose(event);
+  };
+
+  #choose = async (/** @type {Event} */ event) => {
+    const select = /** @type {HTMLSelectElement} */ (event.currentTarget);
+    if (this.#isBrowsing || !select.form) return;
+    const { session, compared } = this.#app;
+    if (select.name === 'beside') {
+      const protocols = new FormData(select.form).getAll('beside').filter(Boolean).map(String);
+      if (String(protocols) !== String(compared)) this.#app.show('comparison', { protocols });
+    } else if (select.value !== session.vocabulary.protocol) {
+      const card = session.protocols.find(({ protocol }) => protocol === select.value);
+      const sizes = card && compared.length > 0 ? sizesBeside(card, session) : {};
+      await this.#app.start({ protocol: select.value, seed: session.view.seed, ...keptSettings(session), ...sizes });
+      select.value = session.vocabulary.protocol;
+    }
+  };
+
+  /** @param {HTMLFormElement} form */
+  async #start(form) {
+    const { session } = this.#app;
+    const data = new FormData(form);
+    /** @type {Settings} */
+    const settings = { protocol: session.vocabulary.protocol, ...keptSettings(session) };
+    for (const { name, label, min, max } of session.vocabulary.counts) {
+      const text = String(data.get(name) ?? '').trim();
+      const number = text === '' ? NaN : Number(text);
+      if (!Number.isInteger(number) || number < min || number > max) {
+        return this.#fail(name, `Enter the number of ${reword(label)}: ${min === max ? min : `${min} to ${max}`}.`);
+      }
+      settings[name] = number;
+    }
+    const seed = String(data.get('seed') ?? '').trim();
+    if (!/^\d+$/.test(seed)) return this.#fail('seed', 'Seed must be a non-negative integer.');
+    const active = focusedElement();
+    const focused = active instanceof HTMLInputElement && active.name;
+    if (!(await this.#app.start({ ...settings, seed }))) return this.#fail('seed', this.#app.feedback('header'));
+    // The new run has new fields. The focus moves to the same one.
+    this.render();
+    if (focused) this.focus({ field: focused });
+  }
+
+  /**
+   * The error stands beside its field, and not above the picture.
+   *
+   * @param {string} field
+   * @param {string} text
+   */
+  #fail(field, text) {
+    this.#error = text ? { field, text, runId: this.#app.session.runId } : undefined;
+    this.#app.setFeedback('header');
+  }
+}

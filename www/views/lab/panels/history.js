@@ -1,0 +1,318 @@
+// The history of the clients: their requests as bars, and whether it is linearizable. Each key is checked by itself.
+//
+// A worker checks a copy of the run. Its report stays during time travel, and is renewed when the run is longer.
+
+import { html, nothing, render, svg } from 'lit-html';
+import { WorkerJob } from '../../../core/session/job.js';
+import { barClasses, barShapes, chartTemplate } from '../../diagram/request-bars.js';
+import { commandText } from '../../../core/model/commands.js';
+import { formatMoment } from '../../../core/model/format.js';
+import { clientName, reword } from '../../../core/model/names.js';
+import {
+  PAGE_SIZE,
+  describeVerdict,
+  firstOnPage,
+  layoutRequests,
+  nowPosition,
+} from '../../../core/model/request-chart.js';
+import { withCode } from '../../../core/widgets/code.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/request-chart.js').Bar} Bar */
+/** @typedef {import('../../../core/model/types.js').LinearizabilityReport} LinearizabilityReport */
+/** @typedef {import('../../../core/model/types.js').KeyReport} KeyReport */
+
+/** While time runs, checks start at most this often, in milliseconds. */
+const CHECK_EVERY = 1000;
+/** The pause between two checks is at least this many times as long as a check. */
+const PAUSE_FACTOR = 4;
+
+const VERDICTS = {
+  linearizable: { mark: '✓', name: 'linearizable' },
+  not_linearizable: { mark: '✗', name: 'not linearizable' },
+  undecided: { mark: '?', name: 'undecided' },
+};
+
+/**
+ * @param {LinearizabilityReport} report
+ * @returns {LinearizabilityReport}
+ */
+function withPageNames(report) {
+  const { requests, keys } = report;
+  /**
+   * A key and its values.
+   *
+   * @param {KeyReport} own
+   */
+  const wordsOf = (own) => own.requests.flatMap((index) => requests[index].text.split(' ').slice(1));
+  return {
+    ...report,
+    requests: requests.map((each) => ({ ...each, client: clientName(each.client), text: commandText(each.text) })),
+    keys: keys.map((each) => ({ ...each, why: each.why && reword(each.why, wordsOf(each)) })),
+  };
+}
+
+export class HistoryPanel {
+  #host;
+  #app;
+  /** @type {WorkerJob<LinearizabilityReport>} */
+  #job = new WorkerJob(() => this.#handleReport());
+  /**
+   * The last report and the branch that it is about.
+   *
+   * @type {{ report: LinearizabilityReport, branch: string } | undefined}
+   */
+  #result;
+  /** The branch that the job checks. */
+  #checkedBranch = '';
+  #startedAt = -Infinity;
+  #isWaiting = false;
+  /** @type {string | undefined} */
+  #chosenKey;
+  /** The first request on the page, if the user has turned it. @type {number | undefined} */
+  #pageStart;
+  /** The index of the chosen request. @type {number | undefined} */
+  #chosenRequest;
+  /** What was scrolled into view last. */
+  #scrolledTo = '';
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+    app.signal.addEventListener('abort', () => this.#job.terminate());
+  }
+
+  #handleReport() {
+    const { status: report, isRunning } = this.#job;
+    if (report && !isRunning) {
+      const before = this.#result && this.#shownKey(this.#result.report)?.key;
+      this.#result = { report: withPageNames(report), branch: this.#checkedBranch };
+      if (this.#shownKey(report)?.key !== before) this.#chooseKey(undefined);
+    }
+    this.render();
+  }
+
+  /** Checks the run, if the last report does not cover all of it. */
+  #check() {
+    const { session } = this.#app;
+    if (this.#job.isRunning) return;
+    const branch = `${session.runId} ${session.view.timeline.branch}`;
+    const result = this.#result?.branch === branch ? this.#result : undefined;
+    if (result && session.view.steps <= result.report.now.steps) return;
+    const hasFailed = this.#job.error && this.#checkedBranch === branch;
+    if (hasFailed) return;
+    const pause = result ? Math.max(CHECK_EVERY, this.#job.elapsed * PAUSE_FACTOR) : 0;
+    const wait = this.#startedAt + pause - performance.now();
+    if (wait > 0) return this.#renderAfter(wait);
+    if (!result) {
+      this.#result = undefined;
+      this.#chooseKey(undefined);
+    }
+    this.#checkedBranch = branch;
+    this.#startedAt = performance.now();
+    this.#job.start('checkHistory', { script: session.script() });
+  }
+
+  /** @param {number} delay in milliseconds */
+  #renderAfter(delay) {
+    if (this.#isWaiting) return;
+    this.#isWaiting = true;
+    setTimeout(() => {
+      this.#isWaiting = false;
+      if (!this.#host.closest('[hidden], details:not([open])') && !this.#app.signal.aborted) this.render();
+    }, delay);
+  }
+
+  /** @param {string | undefined} key undefined chooses one automatically */
+  #chooseKey(key) {
+    this.#chosenKey = key;
+    this.#pageStart = undefined;
+    this.#chosenRequest = undefined;
+    this.#scrolledTo = '';
+  }
+
+  render() {
+    this.#check();
+    const { error } = this.#job;
+    const report = this.#result?.report;
+    render(
+      html`${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
+      ${report ? this.#template(report) : html`<p class="muted">${error ? '' : 'Checking the history…'}</p>`}
+      ${this.#app.canShow('check') ? html`<p><button type="button" class="link" @click=${() => this.#app.show('check')}>Check the history of a real system…</button></p>` : nothing}`,
+      this.#host,
+    );
+    this.#scrollIntoView();
+  }
+
+  /**
+   * The chosen key, else one with a contradiction, else the one with the newest request.
+   *
+   * @param {LinearizabilityReport} report
+   */
+  #shownKey({ keys }) {
+    const newest = (/** @type {KeyReport} */ { requests }) => requests[requests.length - 1];
+    return (
+      keys.find(({ key }) => key === this.#chosenKey) ??
+      keys.find(({ verdict }) => verdict === 'not_linearizable') ??
+      [...keys].sort((one, other) => newest(other) - newest(one))[0]
+    );
+  }
+
+  /** @param {LinearizabilityReport} report */
+  #template(report) {
+    const shown = this.#shownKey(report);
+    if (!shown) return html`<p class="muted">No client has sent a request yet.</p>`;
+    const isRefused = shown.verdict === 'not_linearizable';
+    return html`<div class="row key-buttons" role="group" aria-label="Keys">
+        <span class="muted">key</span>
+        ${report.keys.map((keyReport) => this.#keyButton(keyReport, keyReport === shown))}
+      </div>
+      <p class="verdict ${shown.verdict}" role="status">
+        <strong>${withCode(describeVerdict(shown))}</strong>
+        ${isRefused && report.not_guaranteed_because ? html`<span class="muted">The current options allow this: ${report.not_guaranteed_because}.</span>` : nothing}
+      </p>
+      ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;
+  }
+
+  /**
+   * @param {KeyReport} report
+   * @param {boolean} isShown
+   */
+  #keyButton({ key, verdict, requests }, isShown) {
+    const { mark, name } = VERDICTS[verdict];
+    const choose = () => {
+      this.#chooseKey(key);
+      this.render();
+    };
+    return html`<button
+      type="button"
+      class=${verdict}
+      aria-pressed=${isShown}
+      aria-label="${key}: ${name}, ${requests.length} requests"
+      @click=${choose}
+    >
+      ${key} <b aria-hidden="true">${mark}</b>
+    </button>`;
+  }
+
+  /**
+   * @param {LinearizabilityReport} report
+   * @param {KeyReport} shown
+   */
+  #chartTemplate(report, shown) {
+    const from = this.#pageStart ?? firstOnPage(shown);
+    const chart = layoutRequests(report, shown, from);
+    const now = nowPosition(chart, this.#app.session.view.steps);
+    const chosen = chart.bars.find(({ index }) => index === this.#chosenRequest);
+    const tabStop = (chosen ?? chart.bars[0])?.index;
+    const bars = chart.bars.map((bar) => this.#bar(bar, bar.index === tabStop));
+    return html`${shown.requests.length > PAGE_SIZE ? this.#pageButtons(from, shown.requests.length) : nothing}
+    ${chartTemplate(chart, bars, { label: `Requests for ${shown.key}, in order`, now, onKey: this.#handleKey })}`;
+  }
+
+  /**
+   * @param {number} from
+   * @param {number} total
+   */
+  #pageButtons(from, total) {
+    const turnTo = (/** @type {number} */ start) => {
+      this.#pageStart = start;
+      this.#chosenRequest = undefined;
+      this.#scrolledTo = '';
+      this.render();
+    };
+    const next = from + PAGE_SIZE;
+    return html`<div class="row page-buttons">
+      <button type="button" ?disabled=${from === 0} @click=${() => turnTo(Math.max(0, from - PAGE_SIZE))}>
+        Earlier
+      </button>
+      <span>${from + 1} to ${Math.min(total, next)} of ${total}</span>
+      <button type="button" ?disabled=${next >= total} @click=${() => turnTo(Math.min(total - PAGE_SIZE, next))}>
+        Later
+      </button>
+    </div>`;
+  }
+
+  /**
+   * @param {Bar} bar
+   * @param {boolean} isTabStop
+   */
+  #bar(bar, isTabStop) {
+    const { description, index } = bar;
+    return svg`<g
+      class=${barClasses(bar)}
+      role="button"
+      tabindex=${isTabStop ? 0 : -1}
+      aria-label=${description}
+      aria-pressed=${index === this.#chosenRequest}
+      data-index=${index}
+      @click=${() => this.#goTo(index)}
+    >
+      ${barShapes(bar)}
+    </g>`;
+  }
+
+  /**
+   * The chosen request with buttons to its moments, or how to read the chart.
+   *
+   * @param {LinearizabilityReport} report
+   * @param {KeyReport} shown
+   */
+  #requestTemplate({ requests }, shown) {
+    const index = this.#chosenRequest;
+    if (index === undefined || !shown.requests.includes(index)) {
+      return html`<p class="note">The numbers are the order on one server. Click a bar to go to its request.</p>`;
+    }
+    const { client, text, asked, ended } = requests[index];
+    const button = (/** @type {string} */ label, /** @type {{ steps: number, at: number }} */ { steps, at }) =>
+      html`<button type="button" @click=${() => this.#app.seekStep(steps)}>${label} at ${formatMoment(at)}</button>`;
+    return html`<p class="row chosen-request">
+      <b>${client} ${text}</b> ${button('Sent', asked)} ${ended ? button('Answered', ended) : nothing}
+    </p>`;
+  }
+
+  /** @param {number} index */
+  #goTo(index) {
+    this.#chosenRequest = index;
+    const request = this.#result?.report.requests[index];
+    if (request) this.#app.seekStep(request.asked.steps);
+    this.render();
+  }
+
+  #handleKey = (/** @type {KeyboardEvent} */ event) => {
+    const bars = [.../** @type {HTMLElement} */ (event.currentTarget).querySelectorAll('.bar')];
+    const bar = /** @type {SVGElement | null} */ (/** @type {Element} */ (event.target).closest('.bar'));
+    if (!bar) return;
+    const at = bars.indexOf(bar);
+    const last = bars.length - 1;
+    const next = { ArrowRight: Math.min(last, at + 1), ArrowLeft: Math.max(0, at - 1), Home: 0, End: last }[event.key];
+    const isClick = event.key === 'Enter' || event.key === ' ';
+    if (next === undefined && !isClick) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (next === undefined) return this.#goTo(Number(bar.dataset.index));
+    const nextBar = /** @type {SVGElement} */ (bars[next]);
+    this.#chosenRequest = Number(nextBar.dataset.index);
+    this.render();
+    nextBar.focus();
+  };
+
+  /** Scrolls to a new contradiction, or to new requests at the end. Otherwise the user's position stays. */
+  #scrollIntoView() {
+    const scroll = this.#host.querySelector('.history .scroll');
+    const shown = this.#result && this.#shownKey(this.#result.report);
+    if (!scroll || !shown) return;
+    const isRefused = shown.verdict === 'not_linearizable';
+    const target = `${this.#checkedBranch} ${shown.key} ${this.#pageStart} ${isRefused || shown.requests.length}`;
+    if (target === this.#scrolledTo) return;
+    const isFirst = this.#scrolledTo === '';
+    this.#scrolledTo = target;
+    const bar = scroll.querySelector('.bar.contradiction');
+    if (bar) scroll.scrollLeft += bar.getBoundingClientRect().left - scroll.getBoundingClientRect().left - 24;
+    else if (this.#chosenRequest === undefined || isFirst) scroll.scrollLeft = scroll.scrollWidth;
+  }
+}

@@ -1,0 +1,199 @@
+// The tabs of the Lab and their sections. To add a section, write its panel, declare its name in core/session/panels.js, and add
+// it to `SECTIONS`.
+
+import { thingName } from '../../../core/model/labels.js';
+import { readReport } from '../../why/report.js';
+import { loadPlotStyles } from '../../../core/widgets/styles.js';
+import * as summaries from '../model/summaries.js';
+
+/** @typedef {import('../../story/player.js').StoryPlayer} Stage */
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/session/panels.js').SectionRequests} SectionRequests */
+/** @typedef {keyof SectionRequests} SectionName */
+
+/**
+ * The content of a section. `focus` moves the focus to where the user continues.
+ *
+ * @template Request
+ * @typedef {{ render(): void, focus?: (request: Request) => unknown }} Panel
+ */
+
+/**
+ * @template {SectionName} Name
+ * @typedef {object} NamedSectionInfo
+ * @property {Name} id the name in `App.show`
+ * @property {string} [panel] the name in the option `panels`, if that is not the ID
+ * @property {keyof typeof TABS} tab
+ * @property {string | ((app: App) => string)} title
+ * @property {(session: App['session']) => string} [summary] what it says while it is folded
+ * @property {() => Promise<new (host: HTMLElement, app: App, stage?: Stage) => Panel<SectionRequests[Name]>>} load
+ * @property {boolean} [isOpen] whether it starts unfolded
+ * @property {boolean} [isExtra] whether it appears only if `panels` names it, because the site has it in another place
+ * @property {boolean} [loadsEarly] whether a key leads into its form: otherwise what the user types next would get lost
+ * @property {(session: App['session']) => boolean} [applies] whether the protocol has such a thing
+ */
+
+/**
+ * Any section. Its panel must accept the request that core/session/panels.js declares for its ID.
+ *
+ * @typedef {{ [Name in SectionName]: NamedSectionInfo<Name> }[SectionName]} SectionInfo
+ */
+
+/** The label of each tab, by its name in the address. */
+export const TABS = { state: 'State', events: 'Events', clients: 'Clients', setup: 'Setup', why: 'Why?' };
+
+/** @type {SectionInfo[]} */
+export const SECTIONS = [
+  {
+    id: 'stores',
+    tab: 'state',
+    title: 'Servers',
+    summary: summaries.servers,
+    load: async () => (await import('./servers.js')).ServersPanel,
+    isOpen: true,
+  },
+  {
+    id: 'inspector',
+    tab: 'state',
+    title: ({ selection, session }) => `Selected: ${selection ? thingName(selection, session.view) : 'nothing'}`,
+    load: async () => (await import('./inspector.js')).InspectorPanel,
+    isOpen: true,
+  },
+  {
+    id: 'log',
+    tab: 'state',
+    title: 'Logs as a table',
+    summary: summaries.logs,
+    load: async () => (await import('./log.js')).LogPanel,
+  },
+  {
+    id: 'checks',
+    tab: 'state',
+    title: 'Guarantees',
+    summary: summaries.guarantees,
+    load: async () => (await import('./guarantees.js')).GuaranteesPanel,
+  },
+  {
+    id: 'legend',
+    tab: 'state',
+    title: 'Legend',
+    load: async () => (await import('./legend.js')).LegendPanel,
+    isExtra: true,
+  },
+  {
+    id: 'events',
+    tab: 'events',
+    title: 'List',
+    summary: summaries.events,
+    load: async () => (await import('./events.js')).EventsPanel,
+    isOpen: true,
+  },
+  {
+    id: 'diagram',
+    tab: 'events',
+    title: 'Diagram',
+    load: async () => (await import('./diagram.js')).DiagramPanel,
+    isExtra: true,
+  },
+  {
+    id: 'script',
+    tab: 'events',
+    title: 'Script',
+    summary: summaries.script,
+    load: async () => (await import('./script.js')).ScriptPanel,
+  },
+  {
+    id: 'plots',
+    tab: 'events',
+    title: 'Plots',
+    summary: () => 'messages, commits, latency',
+    load: async () => (await Promise.all([import('./plots.js'), loadPlotStyles()]))[0].PlotsPanel,
+  },
+  {
+    id: 'clients',
+    tab: 'clients',
+    title: 'Requests',
+    summary: summaries.requests,
+    load: async () => (await import('./clients.js')).ClientsPanel,
+    isOpen: true,
+    loadsEarly: true,
+  },
+  {
+    id: 'history',
+    tab: 'clients',
+    title: 'History',
+    summary: summaries.history,
+    load: async () => (await import('./history.js')).HistoryPanel,
+  },
+  {
+    id: 'header',
+    tab: 'setup',
+    title: 'Cluster',
+    summary: summaries.cluster,
+    load: async () => (await import('./cluster.js')).ClusterPanel,
+    isOpen: true,
+    loadsEarly: true,
+  },
+  {
+    id: 'network',
+    tab: 'setup',
+    title: 'Network',
+    summary: summaries.network,
+    load: async () => (await import('./network.js')).NetworkPanel,
+    loadsEarly: true,
+  },
+  {
+    id: 'rules',
+    tab: 'setup',
+    title: 'Options',
+    summary: summaries.options,
+    load: async () => (await import('./options.js')).OptionsPanel,
+  },
+  {
+    id: 'members',
+    panel: 'rules',
+    tab: 'setup',
+    title: 'Members',
+    summary: summaries.members,
+    load: async () => (await import('./members.js')).MembersPanel,
+    applies: ({ vocabulary }) => vocabulary.membership_labels.length > 0,
+  },
+  {
+    id: 'bugs',
+    tab: 'setup',
+    title: 'Injected bugs',
+    summary: summaries.bugs,
+    load: async () => (await import('./bugs.js')).BugsPanel,
+  },
+  {
+    id: 'find',
+    tab: 'setup',
+    title: 'Find bugs',
+    load: async () => (await import('./find.js')).FindPanel,
+    isExtra: true,
+  },
+  {
+    id: 'causes',
+    panel: 'inspector',
+    tab: 'why',
+    title: 'Causes',
+    load: async () => (await import('./causes.js')).CausesPanel,
+    isOpen: true,
+  },
+  {
+    id: 'figure-2',
+    tab: 'why',
+    title: 'Rules',
+    summary: ({ view }) => {
+      const report = readReport(view.rules);
+      return report ? `just fired on ${report.node}` : 'Figure 2 of the paper';
+    },
+    load: async () => (await import('./rules.js')).LabRulesPanel,
+  },
+];
+
+/** The names that the option `panels` can contain. */
+export const PANEL_NAMES = ['timeline', ...new Set(SECTIONS.map(({ id, panel = id }) => panel))];
+
+/** What the page shows without that option. */
+export const DEFAULT_PANELS = PANEL_NAMES.filter((name) => !SECTIONS.some(({ id, isExtra }) => isExtra && id === name));

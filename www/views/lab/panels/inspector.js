@@ -1,0 +1,66 @@
+// The inspector: details of the selected thing, and hints if nothing is selected.
+
+import { html, nothing, render } from 'lit-html';
+import { suggestWrite } from '../../../core/model/selectors.js';
+import { readPreference, savePreference } from '../../../core/widgets/preferences.js';
+import { SelectionView } from './selection.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+
+export class InspectorPanel {
+  #host;
+  #app;
+  #selection;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+    this.#selection = new SelectionView(app, () => this.render());
+  }
+
+  /**
+   * Opens the form of an action.
+   *
+   * @param {import('../../../core/session/panels.js').ActionRequest} [request]
+   */
+  focus(request) {
+    if (request) this.#selection.openForm(request);
+    /** @type {HTMLElement | null} */ (this.#host.querySelector('.action-form :is(input, select)'))?.focus();
+  }
+
+  render() {
+    const { selection } = this.#app;
+    const invitation = html`<p class="muted">Select a server, a message, a link or a client to see its details.</p>`;
+    render(
+      html`${(selection && this.#selection.template(selection)) ?? [invitation, this.#hint()]}
+        <p class="error" role="alert">${this.#app.feedback('inspector')}</p>`,
+      this.#host,
+    );
+  }
+
+  /** Three things to try, until the user hides them. */
+  #hint() {
+    const { session } = this.#app;
+    if (readPreference('hint') === 'dismissed' || session.scenario.lines.length > 0) return nothing;
+    const write = () =>
+      this.#app.submit({ client: 'c1', operation: 'put', ...suggestWrite(session.view, session.settings) });
+    const dismiss = () => {
+      savePreference('hint', 'dismissed');
+      this.render();
+      // The button that had the focus is gone.
+      this.#host.parentElement?.querySelector('summary')?.focus();
+    };
+    const link = (/** @type {string} */ label, /** @type {() => void} */ click) =>
+      html`<button type="button" class="link" @click=${click}>${label}</button>`;
+    return html`<p>
+      Three things to try: ${link('write a key', write)},
+      ${link('crash the leader', () => this.#app.run('crash-leader'))}, or
+      ${link('go back in time', () => this.#app.run('previous-key-event'))} and change something.
+      <button type="button" class="link muted" @click=${dismiss}>Do not show this again</button>
+    </p>`;
+  }
+}

@@ -1,0 +1,361 @@
+// The logs of all nodes: a row for each node, a cell for each slot. The legend explains the symbols.
+//
+// The panel shows as many slots as fit, and follows the end until the user scrolls.
+
+import { html, nothing, render } from 'lit-html';
+import { contentText } from '../../../core/model/commands.js';
+import { epochClass } from '../../../core/model/epoch-colors.js';
+import { abbreviateNodes } from '../../../core/model/membership.js';
+import { rewordValue } from '../../../core/model/names.js';
+import {
+  contradictionOf,
+  findLeader,
+  findLogDifferences,
+  firstVisibleSlot,
+  nodeProblem,
+} from '../../../core/model/selectors.js';
+import { frameEntry } from '../../stage/frame.js';
+import { icon } from '../../../core/widgets/icons.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
+/** @typedef {import('../../../core/model/types.js').Peer} Peer */
+/** @typedef {import('../../../core/model/types.js').Slot} Slot */
+
+/** A view contains at most this many slots. */
+const MAX_SLOTS = 24;
+/** With more nodes, each row is one line high. */
+const MAX_TALL_ROWS = 6;
+
+export class LogPanel {
+  #host;
+  #app;
+  /** The slot that the user scrolled to; undefined follows the end. @type {number | undefined} */
+  #from;
+  /** How many slots fit. */
+  #slotCount = 8;
+  /** In pixels: the panel, the column of names, and a slot. */
+  #widths = { panel: 0, names: 0, slot: 0 };
+  #isObserved = false;
+  #runId = 0;
+  /** The time of the violation that was scrolled into view. */
+  #shownViolation = -1;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+  }
+
+  render() {
+    const { session } = this.#app;
+    const { view, vocabulary } = session;
+    if (this.#runId !== session.runId) {
+      this.#runId = session.runId;
+      this.#from = undefined;
+    }
+    this.#scrollToViolation();
+    const first = firstVisibleSlot(view.last_slot, this.#slotCount, this.#from);
+    const end = firstVisibleSlot(view.last_slot, this.#slotCount, undefined);
+    if (first >= end) this.#from = undefined;
+    const slots = Array.from({ length: this.#slotCount }, (_, offset) => first + offset);
+    const differences = findLogDifferences(view.nodes);
+    const leader = findLeader(view);
+    const isTall = view.nodes.length <= MAX_TALL_ROWS;
+    render(
+      html`<table class="logs stage-marks ${isTall ? 'tall' : 'compact'}">
+          <caption class="visually-hidden">
+            For each server the ${vocabulary.epoch} and the command of each ${vocabulary.slot}
+          </caption>
+          <thead>
+            <tr>
+              <th scope="col">${vocabulary.slot}</th>
+              ${slots.map((slot) => html`<th scope="col" class=${differences.has(slot) ? 'differs' : ''}>${slot}</th>`)}
+            </tr>
+          </thead>
+          <tbody>
+            ${view.nodes.map((card) => {
+              const peer = leader?.node.peers.find((each) => each.node === card.id);
+              return html`<tr class=${card.up ? `row-${card.node.mark}` : 'down'}>
+                ${this.#nameCell(card, card === leader, first)} ${this.#snapshotCell(card, first, peer)}
+                ${slots
+                  .filter((slot) => slot >= card.node.first_slot)
+                  .map((slot) => this.#slotCell(card, slot, first, peer, differences.get(slot)))}
+              </tr>`;
+            })}
+          </tbody>
+        </table>
+        ${this.#footer(first, end)}`,
+      this.#host,
+    );
+    if (!this.#isObserved) this.#observeSizes();
+    session.showSlotsFrom(this.#from === undefined ? undefined : first);
+  }
+
+  /** Shows the slots that contradict each other, once. */
+  #scrollToViolation() {
+    const { at = -1, claims = [] } = this.#app.session.view.violation ?? {};
+    if (this.#shownViolation === at) return;
+    this.#shownViolation = at;
+    const slots = claims.flatMap(({ slot }) => slot ?? []);
+    if (slots.length > 0) this.#from = Math.min(...slots);
+  }
+
+  /**
+   * @param {NodeCard} card
+   * @param {boolean} isLeader
+   * @param {number} first
+   */
+  #nameCell(card, isLeader, first) {
+    const { session, selection } = this.#app;
+    const { id, name, node } = card;
+    const isSelected = selection?.kind === 'node' && selection.id === id;
+    const isContradicting = contradictionOf(session.view, id) !== '';
+    const isVoter = node.mark !== 'passive' && node.mark !== 'absent';
+    return html`<th scope="row" class=${node.committed < first ? 'commit-line' : ''}>
+      <button
+        type="button"
+        class="name ${isContradicting ? 'contradiction' : ''}"
+        aria-pressed=${isSelected}
+        title="${name}: ${nodeProblem(card) || node.role}"
+        @click=${() => this.#app.select(isSelected ? undefined : { kind: 'node', id })}
+      >
+        ${name}<span class=${isLeader ? '' : 'invisible'}>${icon('leader')}</span>
+      </button>
+      ${isVoter ? nothing : html`<span class="role-note">${node.role}</span>`}
+    </th>`;
+  }
+
+  /**
+   * The slots that a snapshot has replaced, as one block.
+   *
+   * @param {NodeCard} card
+   * @param {number} first the first visible slot
+   * @param {Peer | undefined} peer
+   */
+  #snapshotCell({ node, name }, first, peer) {
+    const last = node.first_slot - 1;
+    const columns = Math.min(last, first + this.#slotCount - 1) - first + 1;
+    if (columns < 1) return nothing;
+    const { vocabulary } = this.#app.session;
+    const { snapshot } = node;
+    const range = last > 1 ? `1–${last}` : '1';
+    const details = snapshot && `${vocabulary.epoch} ${snapshot.epoch.text}, ${snapshot.bytes} bytes`;
+    const title = `${name}: ${vocabulary.slot} ${range} in a snapshot${details ? `, ${details}` : ''}`;
+    const marker = (/** @type {'next' | 'matched'} */ kind) => {
+      const slot = peer?.[kind] ?? 0;
+      if (slot < first || slot >= first + columns) return nothing;
+      const left = (100 * (slot - first + 0.5)) / columns;
+      return html`<i class="marker ${kind}" .style="left: ${left}%" title="${vocabulary[kind]} of ${name}"></i>`;
+    };
+    return html`<td
+      class="snapshot-cell ${node.committed === first + columns - 1 ? 'commit-line' : ''}"
+      colspan=${columns}
+    >
+      <div class="snapshot ${epochClass(snapshot?.epoch)}" title=${title}>
+        <b>${range}</b>
+        ${columns > 1 ? html`<span class="text">in a snapshot</span>` : html`<br /><span class="text">snapshot</span>`}
+      </div>
+      ${marker('next')} ${marker('matched')}
+    </td>`;
+  }
+
+  /**
+   * @param {NodeCard} card
+   * @param {number} index
+   * @param {number} first the first visible slot
+   * @param {Peer | undefined} peer
+   * @param {Set<string> | undefined} outliers the digests that differ from the majority
+   */
+  #slotCell({ id, node, name }, index, first, peer, outliers) {
+    const { view, vocabulary } = this.#app.session;
+    const slot = node.slots.find((each) => each.index === index);
+    const contradiction = contradictionOf(view, id, index);
+    const classes = [node.committed === index && 'commit-line', contradiction && 'contradiction'];
+    const marker = (/** @type {'next' | 'matched'} */ kind) =>
+      peer?.[kind] === index ? html`<i class="marker ${kind}" title="${vocabulary[kind]} of ${name}"></i>` : nothing;
+    const markers = html`${marker('next')} ${marker('matched')}`;
+    if (!slot) {
+      if (index < node.last_slot) classes.push('gap');
+      const endsBefore = index === first && first > 1 && node.last_slot < first;
+      const title = contradiction ? `contradiction: ${rewordValue(contradiction)}` : nothing;
+      return html`<td class=${classes.filter(Boolean).join(' ')} title=${title}>
+        ${endsBefore ? this.#logEnd(name, node.last_slot) : nothing}${markers}
+      </td>`;
+    }
+    const differs = outliers?.has(slot.digest) ?? false;
+    const isRefused = slot.committed && view.refused?.includes(index);
+    const epoch = `${vocabulary.epoch} ${slot.epoch.text}`;
+    const [line1, line2 = isRefused ? 'refused' : epoch] = slotLines(slot);
+    const explain = () => {
+      this.#app.select({ kind: 'node', id });
+      this.#app.show('causes', { question: `entry ${id} ${index}` });
+    };
+    return html`<td class=${classes.filter(Boolean).join(' ')}>
+      <div
+        class="slot ${epochClass(slot.epoch)} ${slot.kind} ${slotClasses(node, slot)} ${differs ? 'differs' : ''}"
+        title=${this.#slotTitle(name, node, slot, differs, contradiction)}
+        @click=${explain}
+      >
+        <b class="epoch-only">${slot.epoch.text}</b> <span class="text"><b>${line1}</b><br />${line2}</span>
+        <span class="visually-hidden">${slot.committed ? 'committed' : 'not committed'}</span>
+      </div>
+      ${markers}
+    </td>`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {NodeCard['node']} node
+   * @param {Slot} slot
+   * @param {boolean} differs
+   * @param {string} contradiction
+   */
+  #slotTitle(name, node, { index, text, content, epoch, committed }, differs, contradiction) {
+    const { vocabulary } = this.#app.session;
+    const parts = [
+      `${name}, ${vocabulary.slot} ${index}: ${contentText({ text, content })}`,
+      `${vocabulary.epoch} ${epoch.text}`,
+      committed ? 'committed' : 'not committed',
+      committed && index > node.committed && `but ${name} does not know it`,
+      index <= node.applied && 'applied',
+      isUnflushed(node, index) && 'not on disk yet',
+      differs && 'differs from other servers',
+      contradiction && `contradiction: ${rewordValue(contradiction)}`,
+    ];
+    return parts.filter(Boolean).join(', ');
+  }
+
+  /**
+   * Tells where a log ends that has no visible slot.
+   *
+   * @param {string} name
+   * @param {number} last
+   */
+  #logEnd(name, last) {
+    const { slot, slots } = this.#app.session.vocabulary;
+    const title = last > 0 ? `${name} ends at ${slot} ${last}` : `The ${slots} of ${name} is empty`;
+    return html`<span class="log-end" title=${title}>${last > 0 ? `← ${last}` : 'empty'}</span>`;
+  }
+
+  /**
+   * @param {number} first the first visible slot
+   * @param {number} end the same when following the end
+   */
+  #footer(first, end) {
+    const { committed, next, matched, slot, slots } = this.#app.session.vocabulary;
+    const page = Math.max(1, Math.floor(this.#slotCount / 2));
+    return html`<div class="row log-footer">
+      <p class="note">
+        <span><i class="sample dot"></i>applied</span>
+        <span><i class="sample line"></i>${committed}</span>
+        ${
+          next
+            ? html`<span><i class="sample next"></i>${next}</span>
+                <span><i class="sample matched"></i>${matched}</span>`
+            : nothing
+        }
+      </p>
+      <div class="log-scroll" role="group" aria-label="Scroll the ${slots}">
+        ${this.#scrollButton('first', `First ${slot}`, 1, first === 1)}
+        ${this.#scrollButton('lower', `Earlier ${slot}`, first - page, first === 1)}
+        ${this.#scrollButton('higher', `Later ${slot}`, first + page, first >= end)}
+        ${this.#scrollButton('last', `Follow the last ${slot}`, undefined, first >= end)}
+      </div>
+    </div>`;
+  }
+
+  /**
+   * @param {'first' | 'lower' | 'higher' | 'last'} iconName
+   * @param {string} label
+   * @param {number | undefined} from
+   * @param {boolean} isDisabled the button stays focusable, or it would lose the focus after the last click
+   */
+  #scrollButton(iconName, label, from, isDisabled) {
+    const scroll = () => {
+      if (isDisabled) return;
+      this.#from = from === undefined ? undefined : Math.max(1, from);
+      this.render();
+    };
+    return html`<button
+      type="button"
+      class="icon-button"
+      aria-label=${label}
+      title=${label}
+      aria-disabled=${isDisabled ? 'true' : 'false'}
+      @click=${scroll}
+    >
+      ${icon(iconName)}
+    </button>`;
+  }
+
+  /**
+   * Keeps the widths up to date. To read a style or a position during a render would force a layout, which takes long
+   * when a large run has just opened.
+   */
+  #observeSizes() {
+    const { signal } = this.#app;
+    const [names, slot] = this.#host.querySelectorAll('thead th');
+    if (signal.aborted || !slot) return;
+    this.#isObserved = true;
+    const observer = new ResizeObserver((entries) => {
+      for (const { target, contentRect, borderBoxSize } of entries) {
+        if (target === this.#host) this.#widths.panel = contentRect.width;
+        else if (target === names) this.#widths.names = borderBoxSize[0].inlineSize;
+        else this.#widths.slot = borderBoxSize[0].inlineSize;
+      }
+      this.#updateSlotCount();
+    });
+    for (const element of [this.#host, names, slot]) observer.observe(element);
+    signal.addEventListener('abort', () => observer.disconnect());
+  }
+
+  #updateSlotCount() {
+    const { panel, names, slot } = this.#widths;
+    const isHidden = slot === 0;
+    if (isHidden) return;
+    const count = Math.max(3, Math.min(MAX_SLOTS, Math.floor((panel - names - 4) / slot)));
+    if (count === this.#slotCount) return;
+    this.#slotCount = count;
+    this.render();
+  }
+}
+
+/**
+ * @param {NodeCard['node']} node
+ * @param {number} index
+ */
+const isUnflushed = ({ durable }, index) => durable !== undefined && index > durable;
+
+/**
+ * As on the stage, an entry is solid once it is committed, even if the node does not know that.
+ *
+ * @param {NodeCard['node']} node
+ * @param {Slot} slot
+ */
+function slotClasses(node, { index, committed }) {
+  const classes = [committed ? 'committed' : 'uncommitted'];
+  if (index <= node.applied) classes.push('applied');
+  if (isUnflushed(node, index)) classes.push('unflushed');
+  return classes.join(' ');
+}
+
+/**
+ * The text of a slot: its command, or the members in two lines as far as they fit.
+ *
+ * @param {Slot} slot
+ */
+function slotLines(slot) {
+  const { content } = slot;
+  if (content?.type !== 'members') return [frameEntry(slot).text];
+  const voters = abbreviateNodes(content.voters);
+  const learners = content.learners.length > 0 ? `+${abbreviateNodes(content.learners)}` : '';
+  const isJoint = content.old_voters.length > 0;
+  if (isJoint) return [abbreviateNodes(content.old_voters), `→ ${voters} ${learners}`.trimEnd()];
+  if (learners) return [voters, learners];
+  const ids = voters.split(' ');
+  return [ids.slice(0, 2).join(' '), ids.slice(2).join(' ')];
+}

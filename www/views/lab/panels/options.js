@@ -1,0 +1,243 @@
+// The protocol's options, and its store. A change is a step of the run, so the user can undo
+// it; only another store, or another way to apply entries, needs a new run.
+//
+// Options are in groups, and the panel shows one group at a time.
+
+import { html, nothing, render } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { repeat } from 'lit-html/directives/repeat.js';
+import { reword } from '../../../core/model/names.js';
+import { overwrites } from '../../../core/model/selectors.js';
+import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
+import { switchStore } from './store.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/types.js').OptionCard} OptionCard */
+/** @typedef {import('../../../core/model/types.js').View} View */
+
+const STORE = 'store';
+/** The option that no `set` step can change, because all nodes must apply an entry in the same way. */
+const FIXED_RULE = 'retries_renew';
+
+/**
+ * The setting `overwrite`, which every protocol has.
+ *
+ * @param {boolean} isOn
+ * @returns {OptionCard}
+ */
+const storeOption = (isOn) => ({
+  name: 'overwrite',
+  label: 'writes overwrite',
+  sentence:
+    'A write replaces the value of its key. By default the store refuses a write to a key that it has. A change starts a new run.',
+  section: '',
+  group: STORE,
+  kind: 'switch',
+  safety: false,
+  value: String(isOn),
+  initial: String(isOn),
+  default: 'false',
+  node_values: '',
+});
+
+/** What the user can enter, by kind. @type {Record<string, string>} */
+const EXAMPLES = { number: '16', span: '50ms', spread: '150ms..300ms', share: '5%', text: '' };
+
+/** @param {Event} event */
+const valueOf = (event) => /** @type {HTMLInputElement | HTMLSelectElement} */ (event.currentTarget).value;
+
+/** The width of a text field in characters, by the kind of its value. @type {Record<string, number>} */
+const FIELD_SIZES = { spread: 13, text: 12 };
+const DEFAULT_FIELD_SIZE = 7;
+
+export class OptionsPanel {
+  #host;
+  #app;
+  #group = '';
+  /** @type {OptionCard[]} */
+  #options = [];
+  /** The view that `#options` belongs to. @type {View | undefined} */
+  #optionsView;
+  /** Values that the user is typing, or that were refused. @type {Map<string, string>} */
+  #drafts = new Map();
+  /** The option with the error. */
+  #invalidOption = '';
+  #runId = 0;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+  }
+
+  focus() {
+    /** @type {HTMLElement | null} */ (this.#host.querySelector('.option-groups [aria-pressed="true"]'))?.focus();
+  }
+
+  render() {
+    const { session } = this.#app;
+    const { view, runId } = session;
+    if (this.#runId !== runId) {
+      this.#runId = runId;
+      this.#drafts.clear();
+    }
+    if (this.#optionsView !== view) {
+      this.#optionsView = view;
+      this.#options = session.options();
+      // A user's protocol may have an option of this name.
+      if (!this.#options.some(({ name }) => name === 'overwrite')) {
+        this.#options = [...this.#options, storeOption(overwrites(session.settings))];
+      }
+    }
+    if (this.#app.feedback('options') === '') this.#invalidOption = '';
+    const groups = [...new Set(this.#options.map(({ group }) => group))].filter((group) => group !== PRESETS);
+    if (!groups.includes(this.#group)) this.#group = groups[0] ?? '';
+    render(
+      html`<div class="row option-groups" role="group" aria-label="Groups of options">
+          ${groups.map((group) => this.#groupButton(group))}
+          ${this.#options.filter(({ group }) => group === PRESETS).map((option) => this.#presetButtons(option))}
+        </div>
+        <div class="options" role="group" aria-label=${this.#group}>${this.#groupTemplate()}</div>`,
+      this.#host,
+    );
+  }
+
+  /** @param {string} group */
+  #groupButton(group) {
+    const isChanged = this.#options.some((option) => option.group === group && !isDefault(option));
+    const choose = () => {
+      this.#group = group;
+      this.render();
+    };
+    return html`<button type="button" aria-pressed=${group === this.#group} @click=${choose}>
+      ${group}${isChanged ? html`<span class="changed" title="Some options are not at their default"> •</span>` : nothing}
+    </button>`;
+  }
+
+  /** @param {OptionCard} option */
+  #presetButtons(option) {
+    const { label, sentence, kind, value } = option;
+    const presets = typeof kind === 'string' ? [] : kind.word;
+    return html`<span class="row presets" role="group" aria-label=${label} title="${label}: ${sentence}">
+      <span class="muted" aria-hidden="true">${label}</span>
+      ${presets.map(
+        (preset) =>
+          html`<button type="button" aria-pressed=${value === preset} @click=${() => this.#set(option, preset)}>
+            ${preset}
+          </button>`,
+      )}
+    </span>`;
+  }
+
+  #groupTemplate() {
+    const options = this.#options.filter(({ group }) => group === this.#group);
+    const isUnsafe = options.every(({ safety }) => safety);
+    return html`${isUnsafe ? html`<p><b>Without these options, guarantees can break.</b></p>` : nothing}
+    ${repeat(
+      options,
+      ({ name }) => name,
+      (option) => this.#optionTemplate(option),
+    )}`;
+  }
+
+  /** @param {OptionCard} option */
+  #optionTemplate(option) {
+    const { name, label, sentence, section, value, default: defaultValue, node_values: nodeValues } = option;
+    const descriptionId = `${this.#app.id}-option-${name}`;
+    const error = this.#invalidOption === name ? this.#app.feedback('options') : '';
+    const reset = html`<button
+      type="button"
+      class="link"
+      aria-label="${label}: reset to ${readableValue(defaultValue)}"
+      @click=${() => this.#set(option, defaultValue)}
+    >
+      Reset to ${readableValue(defaultValue)}
+    </button>`;
+    return html`<div class="option ${isDefault(option) ? '' : 'changed'}">
+      ${this.#control(option, descriptionId)}
+      <p class="note" id=${descriptionId}>
+        ${reword(sentence)} <cite>${section}</cite> ${value === defaultValue ? nothing : reset}
+        ${nodeValues ? html`<strong>Different on ${nodeValues.replace(/\w+/g, readableValue)}.</strong>` : nothing}
+      </p>
+      <p class="error" role="alert">${error}</p>
+    </div>`;
+  }
+
+  /**
+   * @param {OptionCard} option
+   * @param {string} descriptionId
+   */
+  #control(option, descriptionId) {
+    const { name, label, kind, value } = option;
+    if (kind === 'switch') {
+      return html`<button
+        type="button"
+        role="switch"
+        class="switch"
+        aria-checked=${value}
+        aria-describedby=${descriptionId}
+        @click=${() => this.#set(option, String(value !== 'true'))}
+      >
+        ${label}
+      </button>`;
+    }
+    const change = (/** @type {Event} */ event) => this.#set(option, valueOf(event));
+    if (typeof kind !== 'string') {
+      return html`<label
+        >${label}
+        <select aria-describedby=${descriptionId} .value=${live(value)} @change=${change}>
+          ${kind.word.map((word) => html`<option value=${word} ?selected=${word === value}>${word}</option>`)}
+        </select></label
+      >`;
+    }
+    const discardWithEscape = (/** @type {KeyboardEvent} */ event) => {
+      if (event.key !== 'Escape' || !this.#drafts.delete(name)) return;
+      event.stopPropagation();
+      this.#app.setFeedback('options');
+    };
+    return html`<label
+      >${label}
+      <input
+        size=${FIELD_SIZES[kind] ?? DEFAULT_FIELD_SIZE}
+        title=${EXAMPLES[kind] ? `For example ${EXAMPLES[kind]}` : nothing}
+        autocomplete="off"
+        spellcheck="false"
+        aria-describedby=${descriptionId}
+        aria-invalid=${this.#invalidOption === name ? 'true' : nothing}
+        .value=${live(this.#drafts.get(name) ?? value)}
+        @input=${(/** @type {Event} */ event) => this.#drafts.set(name, valueOf(event))}
+        @change=${change}
+        @keydown=${discardWithEscape}
+    /></label>`;
+  }
+
+  /**
+   * @param {OptionCard} option
+   * @param {string} text
+   */
+  #set({ name, label, group, value }, text) {
+    if (group === STORE && name === 'overwrite') return void switchStore(this.#app);
+    if (name === FIXED_RULE) return void this.#startWith(name, text);
+    const wanted = text.trim();
+    if (wanted === value) {
+      this.#drafts.delete(name);
+      this.#app.setFeedback('options');
+      return;
+    }
+    this.#invalidOption = name;
+    if (wanted === '') this.#app.setFeedback('options', `“${label}” is empty. Enter a value.`);
+    else if (this.#app.apply('options', `set ${name} ${wanted}`)) this.#drafts.delete(name);
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} value
+   */
+  #startWith(name, value) {
+    const { settings, view } = this.#app.session;
+    return this.#app.start({ ...settings, traffic: view.traffic, [name]: value });
+  }
+}

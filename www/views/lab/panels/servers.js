@@ -1,0 +1,89 @@
+// A row for each server: its role, its epoch, what it knows to be committed, and its store. Values that differ are
+// marked.
+
+import { html, nothing, render } from 'lit-html';
+import { findOutliers, nodeProblem } from '../../../core/model/selectors.js';
+import { epochBadge } from './inspector-facts.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
+
+/** Stands for a missing key in comparisons. No value is equal to it. */
+const MISSING = '\u0000';
+
+export class ServersPanel {
+  #host;
+  #app;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
+  constructor(host, app) {
+    this.#host = host;
+    this.#app = app;
+  }
+
+  render() {
+    const { session, selection } = this.#app;
+    const { view, vocabulary } = session;
+    const servers = view.nodes;
+    const hasEpochs = servers.some(({ node }) => node.epoch);
+    const outliers = findStoreOutliers(servers);
+    const row = (/** @type {NodeCard} */ card) => {
+      const { id, name, node } = card;
+      const isSelected = selection?.kind === 'node' && selection.id === id;
+      const select = () => this.#app.select(isSelected ? undefined : { kind: 'node', id });
+      // The button is there for the keyboard: its click reaches the row.
+      return html`<tr class=${card.up ? '' : 'down'} @click=${select}>
+        <th scope="row"><button type="button" aria-pressed=${isSelected}>${name}</button></th>
+        <td>${nodeProblem(card) || node.role}</td>
+        ${hasEpochs ? html`<td>${epochBadge(node.epoch)}</td>` : nothing}
+        <td>${node.committed}</td>
+        <td class="store">${storeText(card, outliers)}</td>
+      </tr>`;
+    };
+    render(
+      html`<div class="scroll">
+        <table class="plain servers">
+          <thead>
+            <tr>
+              <th scope="col"><span class="visually-hidden">server</span></th>
+              <th scope="col">role</th>
+              ${hasEpochs ? html`<th scope="col">${vocabulary.epoch}</th>` : nothing}
+              <th scope="col">${vocabulary.committed || 'committed'}</th>
+              <th scope="col">store</th>
+            </tr>
+          </thead>
+          <tbody>
+            ${servers.map(row)}
+          </tbody>
+        </table>
+      </div>`,
+      this.#host,
+    );
+  }
+}
+
+/**
+ * For each key, the values that differ from the most frequent one.
+ *
+ * @param {NodeCard[]} nodes
+ */
+function findStoreOutliers(nodes) {
+  // A crashed server has lost its store, which is no disagreement.
+  const stores = nodes.flatMap(({ up, node }) => (up && node.store ? [new Map(node.store)] : []));
+  const keys = new Set(stores.flatMap((store) => [...store.keys()]));
+  return new Map([...keys].map((key) => [key, findOutliers(stores.map((store) => store.get(key) ?? MISSING))]));
+}
+
+/**
+ * @param {NodeCard} card
+ * @param {Map<string, Set<string>>} outliers
+ */
+function storeText({ up, node: { store } }, outliers) {
+  if (!store?.length) return html`<span class="muted">${store ? 'empty' : 'none'}</span>`;
+  const differs = html`<b title="Differs from other servers"> ≠</b>`;
+  const pairs = store.map(([key, value]) => [`${key}=${value}`, up && outliers.get(key)?.has(value) ? differs : '']);
+  return pairs.map((pair, at) => [at > 0 ? ', ' : '', pair]);
+}

@@ -1,0 +1,46 @@
+// Which of the two stores a run has, and the way to the other one.
+
+import { html } from 'lit-html';
+import { commandLabel } from '../../../core/model/commands.js';
+import { overwrites } from '../../../core/model/selectors.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+
+/**
+ * Starts the cluster again with the other store.
+ *
+ * @param {App} app
+ */
+export function switchStore(app) {
+  const { settings, view } = app.session;
+  const others = Object.fromEntries(Object.entries(settings).filter(([name]) => name !== 'overwrite'));
+  return app.start({ ...others, traffic: view.traffic, ...(!overwrites(settings) && { overwrite: true }) });
+}
+
+/** @param {App} app */
+function switchButton(app) {
+  const label = `Start over with a store that ${overwrites(app.session.settings) ? 'refuses' : 'overwrites'}`;
+  return html`<button type="button" class="link" @click=${() => switchStore(app)}>${label}</button>`;
+}
+
+/** @param {App} app */
+export function describeStore(app) {
+  const rule = overwrites(app.session.settings)
+    ? 'This store overwrites: a write replaces the value of its key.'
+    : 'This store refuses a write to a key that it has, until the key is deleted.';
+  return html`${rule} ${switchButton(app)}`;
+}
+
+/**
+ * If the newest answer refuses a write, says why.
+ *
+ * @param {App} app
+ */
+export function describeRefusal(app) {
+  const { view, scenario, scriptPosition } = app.session;
+  // Only a write of the user needs this: random traffic is refused all the time, and a story explains itself.
+  if (view.traffic || scriptPosition.next < scenario.lines.length) return undefined;
+  const [newest] = view.clients.flatMap(({ last }) => last ?? []).sort((one, other) => other.at - one.at);
+  if (newest?.outcome?.type !== 'key_exists') return undefined;
+  return html`${commandLabel(newest.content)} was refused, because this store does not overwrite. ${switchButton(app)}`;
+}

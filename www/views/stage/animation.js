@@ -1,0 +1,661 @@
+// Turns the frames of a scene into dated changes: when each message leaves and arrives, and when each node changes.
+//
+// The simulation's own times do not matter here. A message that causes something arrives before it, what is sent
+// together flies together, and everything rests at the end. All times are milliseconds from the start of the scene. So
+// the picture of any time can be computed: forwards, backwards or as a still.
+//
+// The order of the steps does matter: none begins to show before the one before it. So the picture always shows one
+// step, and an action at that step keeps all that the reader has seen.
+
+import { findPartitions } from '../../core/model/partitions.js';
+import { isFull, isNewYes, withNamedCounts, withShownCounts, withYes } from './counts.js';
+import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient, sameNode } from './frame-changes.js';
+import { findShownHeartbeats } from './heartbeats.js';
+import { initialLog, recordLogChange } from './log-changes.js';
+import { trackTimer } from './timers.js';
+import {
+  APPEND_MS,
+  CANYON_OPENING_MS,
+  FLIGHT_MS,
+  FULL_COUNT_MS,
+  HEARTBEAT_MS,
+  LANDING_GAP_MS,
+  LANDING_MS,
+  LEAD_IN_MS,
+  LOSS_GAP_MS,
+  LOSS_MS,
+  PAUSE_MS,
+  RISE_MS,
+  ROLE_CHANGE_MS,
+  SLIDE_MS,
+  STEADY_HEARTBEAT_MS,
+  TIMEOUT_MS,
+} from './timing.js';
+
+/** @typedef {import('./frame.js').Frame} Frame */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./frame.js').FrameClient} FrameClient */
+/** @typedef {import('./frame.js').FrameMessage} FrameMessage */
+/** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */
+
+/**
+ * A value that changes at some times. The first change is at -Infinity.
+ *
+ * @template T
+ * @typedef {{ at: number, value: T }[]} Track
+ */
+
+/**
+ * A message that the scene shows.
+ *
+ * @typedef {object} Flight
+ * @property {FrameMessage} message
+ * @property {number} sentAt when the step shows that has it in flight first
+ * @property {number} from when it appears
+ * @property {number} start when it starts to move
+ * @property {number} end when it stops moving along its route, to land or to fall
+ * @property {boolean} isLost whether it is lost at `end`
+ * @property {boolean} isWaiting whether it is still on its way when the scene ends
+ * @property {boolean} isResumed whether it was already on its way when the scene began
+ * @property {number} [share] of its route that a resumed message has behind it, if an earlier picture has shown that
+ * @property {boolean} [isVote] whether it answers a request for votes; unknown if it was sent before the scene
+ * @property {boolean} isCounted whether it is a yes that the receiver counts
+ * @property {number} place its position among the answers that the receiver counts, from 0
+ */
+
+/**
+ * @typedef {{ groups: string[][], cuts: string[] }} Network `groups` are the partitions; one group if there are none
+ */
+
+/**
+ * @typedef {object} Animation
+ * @property {number} duration in real milliseconds
+ * @property {number} pace above 1 if a long scene plays faster: all other times here are `pace` times the real ones
+ * @property {number} origin the time at which it starts: 0, unless it is a later part of its scene
+ * @property {Track<Frame>} frames when the changes of each step begin, in the order of the steps
+ * @property {number[]} events the indexes of the frames whose step does something visible
+ * @property {Map<string, Track<FrameNode>>} nodes
+ * @property {Map<string, import('./timers.js').TimerTrack>} timers
+ * @property {Map<string, Track<FrameClient>>} clients those that are in sight
+ * @property {Track<Network>} network
+ * @property {Track<number>} committed the highest committed index
+ * @property {StoredEntry[]} entries
+ * @property {Flight[]} flights
+ * @property {boolean} isCrowded whether any of its frames is crowded
+ * @property {boolean} [hidesVerdicts] see verdicts.js
+ */
+
+/**
+ * How a scene is shown, if not as part of a story.
+ *
+ * @typedef {object} Look
+ * @property {boolean} [isSteady] as a cluster that just runs: with every heartbeat, and without a pause before or after
+ *   it
+ * @property {boolean} [showsAll] whether no heartbeat and no reply is left out
+ * @property {boolean} [showsClient] whether the first client is there before its first request
+ * @property {string[]} [keptAnswers] the clients whose answers stay from the scene before; see kept-answers.js
+ * @property {string} [clientName] in place of its number, if one client stands for many
+ * @property {(canvas: import('./canvas.js').Canvas) => void} [paintMore] adds marks; paint-hints.js reads the next
+ *   three
+ * @property {boolean} [hasLabels] whether grey words name the marks
+ * @property {string} [callout] an invitation above the leader
+ * @property {string} [calloutNode] the node that it points at instead
+ * @property {number} [maxDuration] milliseconds in which the scene must end
+ * @property {number} [startsAt] milliseconds of the scene that are skipped
+ */
+
+/**
+ * Where messages are, by their IDs: the share of its route that each has behind it. 0 if it is about to take off.
+ *
+ * @typedef {Record<string, number>} Shares
+ */
+
+/**
+ * Some steps of a scene. The picture is at rest before and after them.
+ *
+ * @typedef {object} Part
+ * @property {number} from the index of the frame that it starts with
+ * @property {number} to the index of the frame that it ends with
+ * @property {Shares} shares at its start
+ */
+
+/** The longest scene, in milliseconds. Longer ones play faster. */
+export const MAX_DURATION = 5000;
+
+/** A message that rested in the air between two scenes has about half of its way left. */
+const HALF_FLIGHT_MS = FLIGHT_MS / 2;
+
+/**
+ * The last change of a track up to a time, with the value before that change.
+ *
+ * @template T
+ * @param {Track<T>} track
+ * @param {number} time
+ */
+export function changeAt(track, time) {
+  let i = track.length - 1;
+  while (i > 0 && track[i].at > time) i -= 1;
+  return { at: track[i].at, value: track[i].value, before: track[Math.max(0, i - 1)].value };
+}
+
+/**
+ * The time on the clock of an animation.
+ *
+ * @param {Animation} animation
+ * @param {number} time real milliseconds since its start
+ */
+export function clockAt({ origin, pace }, time) {
+  // Rounding must not keep a change from showing at its own time.
+  return Math.round((origin + time * pace) * 1000) / 1000;
+}
+
+/**
+ * @param {Frame[]} frames one before the scene, and one after each of its steps
+ * @param {Look} [look]
+ * @param {object} [how]
+ * @param {Shares} [how.carried] the messages of the picture that the scene continues
+ * @param {Part} [how.part] if only this is to play. The other steps still get times, before its start and after its
+ *   end, so that the layout and the choice of messages are those of the whole scene.
+ * @returns {Animation}
+ */
+export function animate(frames, look = {}, { carried, part } = {}) {
+  const scheduler = new Scheduler(frames, look, carried);
+  const last = frames.length - 1;
+  const addSteps = (/** @type {number} */ from, /** @type {number} */ to) => {
+    for (let i = from; i < to; i++) scheduler.addStep(frames[i], frames[i + 1]);
+  };
+  const { from, to } = part ?? { from: 0, to: last };
+  addSteps(0, from);
+  if (part) scheduler.startPart(part.shares);
+  addSteps(from, to);
+  const motion = scheduler.endPart();
+  addSteps(to, last);
+  return { ...motion, ...scheduler.tracks() };
+}
+
+/** A flight counts as waiting until a later step delivers or loses its message. */
+const NEW_FLIGHT = { isLost: false, isWaiting: true, isResumed: false, isCounted: false, place: 0 };
+
+/**
+ * Lets a message appear that has been left out so far.
+ *
+ * @param {Flight} flight
+ * @param {number} at
+ */
+function reveal(flight, at) {
+  if (flight.from === Infinity) Object.assign(flight, { sentAt: at, from: at });
+}
+
+/**
+ * A track whose value is there before the scene begins.
+ *
+ * @template T
+ * @param {T} value
+ * @returns {Track<T>}
+ */
+const startTrack = (value) => [{ at: -Infinity, value }];
+
+/** Assigns times to the steps of a scene. */
+class Scheduler {
+  #look;
+  /** @type {(import('./timers.js').TimedStep & { isEvent?: boolean })[]} */
+  #steps;
+  /** The index of the step with which the part to play starts, and its time. */
+  #start = { index: 0, at: 0 };
+  /** The last frame, with the counts that the picture shows. */
+  #shownFrame;
+  /** @type {Map<string, Track<FrameNode>>} */
+  #nodes;
+  /** @type {Map<string, Track<FrameClient>>} */
+  #clients;
+  #network;
+  #committed;
+  #entries;
+  /** The messages that are shown, by ID. @type {Map<string, Flight>} */
+  #flights = new Map();
+  /** The IDs of the messages that are not shown. They take no time. @type {Set<string>} */
+  #hidden = new Set();
+  /** When the last message arrived at each node or client. @type {Map<string, number>} */
+  #lastArrivals = new Map();
+  #lastLossAt = -Infinity;
+  #shownHeartbeats;
+  /** The earliest time for the next round of heartbeats. */
+  #nextHeartbeatAt = 0;
+  /** When everything so far is over. */
+  #restsAt;
+  /** When all changes so far have begun. No later step may show before this. */
+  #earliest;
+  /** When the messages of the scene before fly on, all together. @type {number | undefined} */
+  #resumesAt;
+
+  /**
+   * @param {Frame[]} frames
+   * @param {Look} look
+   * @param {Shares | undefined} carried
+   */
+  constructor(frames, look, carried) {
+    const first = { ...frames[0], nodes: frames[0].nodes.map(withNamedCounts) };
+    this.#look = look;
+    this.#restsAt = look.isSteady ? 0 : LEAD_IN_MS;
+    this.#earliest = this.#restsAt;
+    this.#shownFrame = first;
+    this.#steps = [{ at: -Infinity, frame: frames[0] }];
+    this.#nodes = new Map(first.nodes.map((node) => [node.id, startTrack(node)]));
+    this.#clients = new Map(first.clients.map((client) => [client.id, startTrack(client)]));
+    this.#network = startTrack(networkOf(first));
+    this.#committed = startTrack(first.committed);
+    this.#entries = first.nodes.flatMap(initialLog);
+    this.#shownHeartbeats = findShownHeartbeats(frames, look);
+    for (const message of first.messages) {
+      if (!message.isLost) this.#resume(message, frames[frames.length - 1], carried);
+    }
+  }
+
+  /**
+   * Schedules one step of the simulation: first its cause, then what it changes, then the messages that it sends.
+   *
+   * @param {Frame} before
+   * @param {Frame} after
+   */
+  addStep(before, after) {
+    const { arrivals, sent, lost } = compareMessages(before, after);
+    const arrived = arrivals.at(0);
+    const landing = this.#flightsOf(arrivals);
+    const falling = this.#flightsOf(lost);
+    const expired = arrived ? undefined : findExpiredTimer(before, after);
+    const causedAt = arrived ? this.#timeOfArrival(arrived) : this.#timeWithoutMessage(before, after, sent, expired);
+    const fallsAt = falling.map((flight) => this.#timeOfLoss(flight));
+    const startsAt = Math.max(this.#earliest, causedAt, ...fallsAt);
+    for (const flight of landing) this.#land(flight, startsAt);
+
+    const shown = { ...after, nodes: after.nodes.map((node) => this.#withShownCounts(node, after, arrived)) };
+    const delay = arrived ? this.#showFullCount(arrived, before, shown, startsAt) : 0;
+    const endsAt = this.#recordChanges(before, shown, startsAt + delay);
+
+    for (const message of sent) this.#send(message, { sentAt: startsAt, start: endsAt }, arrived);
+    for (const flight of this.#flightsOf(lost)) this.#lose(flight, startsAt);
+
+    const movesMessage = landing.length + falling.length + this.#flightsOf(sent).length > 0;
+    const isEvent = movesMessage || hasVisibleChange(this.#shownFrame, shown);
+    this.#steps.push({ at: startsAt, frame: after, expired, isEvent });
+    this.#shownFrame = shown;
+    this.#restsAt = Math.max(this.#restsAt, endsAt);
+    if (isEvent) this.#earliest = startsAt + delay;
+  }
+
+  /**
+   * The flights of those messages that are shown.
+   *
+   * @param {FrameMessage[]} messages
+   */
+  #flightsOf(messages) {
+    return messages.flatMap(({ id }) => this.#flights.get(id) ?? []);
+  }
+
+  /**
+   * Finds the time for a step that no message causes, such as a timeout, a crash or a round of heartbeats.
+   *
+   * @param {Frame} before
+   * @param {Frame} after
+   * @param {FrameMessage[]} sent in this step
+   * @param {string | undefined} expired the node whose election timer runs out in this step
+   * @returns {number} when the step shows
+   */
+  #timeWithoutMessage(before, after, sent, expired) {
+    let at = this.#restsAt;
+    const hasMessageInAir = before.messages.some(({ id }) => this.#flights.get(id)?.isWaiting);
+    // A timer that runs out while messages fly gets no time of its own. It follows them closely, as in a split vote.
+    if (expired && !hasMessageInAir) {
+      at += TIMEOUT_MS;
+    } else if (hasVisibleChange(before, after)) {
+      at += PAUSE_MS;
+    } else if (sent.some(({ id }) => this.#shownHeartbeats.has(id))) {
+      at = Math.max(at, this.#nextHeartbeatAt);
+      this.#nextHeartbeatAt = at + (this.#look.isSteady ? STEADY_HEARTBEAT_MS : HEARTBEAT_MS);
+    } else if (sent.length === 0) {
+      // Such a step at most loses a message, which need not wait until everything else is over.
+      return this.#earliest;
+    }
+    // Messages of the scene before that arrive after this step must not fly on before it.
+    if (at > this.#restsAt) this.#resumesAt = undefined;
+    return at;
+  }
+
+  /**
+   * The earliest time at which the receiver of a message can react to it.
+   *
+   * @param {FrameMessage} message
+   */
+  #timeOfArrival({ id, to }) {
+    const flight = this.#flights.get(id);
+    const lastArrival = this.#lastArrivals.get(to) ?? -Infinity;
+    // Nobody sees this message, so its effect need not wait for the motions that are still going on.
+    if (!flight) return Math.max(this.#restsAt - FLIGHT_MS, lastArrival);
+
+    if (flight.isResumed) this.#resumesAt ??= this.#restsAt;
+    const arrivesAt = flight.isResumed ? Number(this.#resumesAt) + HALF_FLIGHT_MS : flight.start + FLIGHT_MS;
+    return Math.max(arrivesAt, lastArrival + LANDING_GAP_MS) + LANDING_MS;
+  }
+
+  /**
+   * The earliest time at which a message can be lost: when it is halfway.
+   *
+   * @param {Flight} flight
+   */
+  #timeOfLoss({ isResumed, start }) {
+    return Math.max(isResumed ? start : start + HALF_FLIGHT_MS, this.#lastLossAt + LOSS_GAP_MS);
+  }
+
+  /**
+   * Ends the flight of a message at its receiver. One that has to wait for earlier steps flies more slowly.
+   *
+   * @param {Flight} flight
+   * @param {number} at when the receiver reacts
+   */
+  #land(flight, at) {
+    const { message } = flight;
+    flight.end = at - LANDING_MS;
+    if (flight.isResumed) flight.start = flight.end - HALF_FLIGHT_MS;
+    reveal(flight, flight.start);
+    flight.isWaiting = false;
+    this.#lastArrivals.set(message.to, flight.end);
+
+    const receiver = this.#shownNode(message.to);
+    const count = receiver?.counts.find((each) => isNewYes(each, message));
+    // A leader gets late votes as well as acknowledgments, and neither may pass for the other.
+    const isOfOtherKind = flight.isVote === Boolean(count?.isCopies);
+    flight.isCounted = count !== undefined && !(receiver?.mark === 'crown' && isOfOtherKind);
+    flight.place = count?.granted.length ?? 0;
+  }
+
+  /**
+   * Ends the flight of a message on its way.
+   *
+   * @param {Flight} flight
+   * @param {number} at
+   */
+  #lose(flight, at) {
+    reveal(flight, at);
+    // A message that is lost in the step that sends it does not wait for its turn to take off.
+    flight.from = Math.min(flight.from, at);
+    flight.start = Math.min(flight.start, at - 1);
+    flight.end = at;
+    this.#lastLossAt = at;
+    flight.isLost = true;
+    flight.isWaiting = false;
+    this.#restsAt = Math.max(this.#restsAt, flight.end + LANDING_MS);
+  }
+
+  /**
+   * The yes that completes a count may start the next count in the same step, so that no frame has the full one. This
+   * inserts it, to show why the node has won or committed.
+   *
+   * @param {FrameMessage} message that arrives in this step
+   * @param {Frame} before
+   * @param {Frame} after with the counts that the picture shows
+   * @param {number} at when its receiver reacts
+   * @returns {number} how long the rest of the step has to wait
+   */
+  #showFullCount(message, before, after, at) {
+    const track = this.#nodes.get(message.to);
+    const node = after.nodes.find(({ id }) => id === message.to);
+    if (!track || !node?.counts.length || !this.#flights.get(message.id)?.isCounted) return 0;
+    const old = track[track.length - 1];
+    const counts = old.value.counts.map((count) => withYes(count, message));
+    const staysOnScreen = counts.length === 1 && JSON.stringify(counts) === JSON.stringify(node.counts);
+    const hasWonOrCommitted = after.committed > before.committed || node.mark !== old.value.mark;
+    if (staysOnScreen || !counts.every(isFull) || !hasWonOrCommitted) return 0;
+    track.push({ at: Math.max(at, old.at), value: { ...old.value, counts } });
+    return FULL_COUNT_MS;
+  }
+
+  /** @param {string} id */
+  #shownNode(id) {
+    return this.#shownFrame.nodes.find((node) => node.id === id);
+  }
+
+  /**
+   * @param {FrameNode} node
+   * @param {Frame} frame that has it
+   * @param {FrameMessage | undefined} message that arrives in this step, at this node or at another one
+   */
+  #withShownCounts(node, frame, message) {
+    const isCounted = Boolean(message && this.#flights.get(message.id)?.isCounted);
+    const arrival = message?.to === node.id ? { message, isCounted } : undefined;
+    return withShownCounts(node, this.#shownNode(node.id), frame, arrival);
+  }
+
+  /**
+   * Adds what a step changed to the tracks. All these changes begin together.
+   *
+   * @param {Frame} before
+   * @param {Frame} after
+   * @param {number} at
+   * @returns {number} when the longest of them is over
+   */
+  #recordChanges(before, after, at) {
+    const durations = after.nodes.map((node) => this.#recordNode(node, at));
+    for (const client of after.clients) {
+      const track = this.#clients.get(client.id) ?? [];
+      if (track.length > 0 && sameClient(track[track.length - 1].value, client)) continue;
+      track.push({ at, value: client });
+      this.#clients.set(client.id, track);
+    }
+    const changesCuts = before.cuts.join() !== after.cuts.join();
+    if (changesCuts || before.nodes.length !== after.nodes.length) {
+      this.#network.push({ at, value: networkOf(after) });
+      durations.push(changesCuts ? SLIDE_MS + CANYON_OPENING_MS : SLIDE_MS);
+    }
+    if (after.committed > before.committed) {
+      this.#committed.push({ at, value: after.committed });
+      durations.push(RISE_MS);
+    }
+    return at + Math.max(0, ...durations);
+  }
+
+  /**
+   * Adds the state of a node to its track, if it has changed.
+   *
+   * @param {FrameNode} node
+   * @param {number} at
+   * @returns {number} how long the change takes on screen
+   */
+  #recordNode(node, at) {
+    const track = this.#nodes.get(node.id);
+    if (!track) {
+      this.#nodes.set(node.id, [{ at, value: node }]);
+      return 0;
+    }
+    const old = track[track.length - 1].value;
+    if (sameNode(old, node)) return 0;
+    track.push({ at, value: node });
+    // Counts as an arrival, so that the node reacts to no later message before it has shown this change.
+    const lastArrival = this.#lastArrivals.get(node.id) ?? -Infinity;
+    this.#lastArrivals.set(node.id, Math.max(lastArrival, at - LANDING_MS));
+    const changesHead = old.mark !== node.mark || old.isUp !== node.isUp || old.epoch?.text !== node.epoch?.text;
+    const logTime = recordLogChange(this.#entries, old, node, at);
+    return Math.max(changesHead ? ROLE_CHANGE_MS : 0, logTime);
+  }
+
+  /**
+   * Starts the flight of a message, unless the scene leaves it out.
+   *
+   * @param {FrameMessage} message
+   * @param {Pick<Flight, 'sentAt' | 'start'>} times
+   * @param {FrameMessage | undefined} cause the message whose arrival made the sender send it
+   */
+  #send(message, { sentAt, start }, cause) {
+    const hasQuietCause = cause !== undefined && (cause.kind === 'ping' || this.#hidden.has(cause.id));
+    const isHiddenReply = message.kind === 'yes' && hasQuietCause && !this.#look.showsAll;
+    if (isHiddenReply || this.#isHiddenHeartbeat(message)) {
+      this.#hidden.add(message.id);
+      return;
+    }
+    const isVote = cause?.kind === 'ask';
+    this.#flights.set(message.id, {
+      message,
+      sentAt,
+      from: start,
+      start,
+      end: start + FLIGHT_MS,
+      ...NEW_FLIGHT,
+      isVote,
+    });
+    this.#restsAt = Math.max(this.#restsAt, start + HALF_FLIGHT_MS);
+  }
+
+  /**
+   * Takes over a message from an earlier scene. It rests in the air until something happens to it.
+   *
+   * @param {FrameMessage} message
+   * @param {Frame} lastFrame of this scene
+   * @param {Shares | undefined} carried
+   */
+  #resume(message, lastFrame, carried) {
+    const { id, kind, to } = message;
+    const share = carried?.[id];
+    // If it waits on, it has the time until `end` to move to the place where it rests.
+    const flight = { message, sentAt: 0, from: 0, start: 0, end: FLIGHT_MS, ...NEW_FLIGHT, isResumed: true, share };
+    if (share !== undefined) {
+      this.#flights.set(id, flight);
+      return;
+    }
+    // A yes answers a heartbeat if the picture before has left it out. Without that picture, a yes that nobody counts
+    // probably does.
+    const isKnown = carried !== undefined;
+    const answersHeartbeat = kind === 'yes' && (isKnown || !this.#shownNode(to)?.counts.length);
+    const wasHidden = answersHeartbeat && !this.#look.showsAll;
+    const staysHidden = isKnown || this.#look.isSteady;
+    if (this.#isHiddenHeartbeat(message) || (wasHidden && staysHidden)) {
+      this.#hidden.add(id);
+      return;
+    }
+    const waitsThroughout = lastFrame.messages.some((other) => other.id === id && !other.isLost);
+    // It appears when something happens to it.
+    if (wasHidden && !waitsThroughout) Object.assign(flight, { sentAt: Infinity, from: Infinity });
+    this.#flights.set(id, flight);
+  }
+
+  /** @param {FrameMessage} message */
+  #isHiddenHeartbeat({ id, kind }) {
+    return kind === 'ping' && !this.#shownHeartbeats.has(id);
+  }
+
+  /**
+   * When an entry turns solid in one log: not before the cluster as a whole is shown to commit its index.
+   *
+   * @param {StoredEntry} stored
+   */
+  #committedAt({ entry, committedAt }) {
+    const clusterCommit = this.#committed.find(({ value }) => value >= entry.index);
+    return Math.max(committedAt, clusterCommit?.at ?? committedAt);
+  }
+
+  /** When the last motion so far is over. */
+  #endTime() {
+    const ends = [this.#restsAt + PAUSE_MS];
+    for (const stored of this.#entries) {
+      ends.push(Math.max(this.#committedAt(stored), stored.from + APPEND_MS) + RISE_MS);
+    }
+    for (const { end, isLost } of this.#flights.values()) ends.push(isLost ? end + LOSS_MS : end);
+    // Entries that are not committed during the scene have infinite times.
+    return Math.max(...ends.filter(Number.isFinite));
+  }
+
+  /**
+   * Lets the next step show only after a time.
+   *
+   * @param {number} time
+   */
+  #waitUntil(time) {
+    this.#earliest = time + 1;
+    this.#restsAt = time + 1;
+    this.#nextHeartbeatAt = time;
+    this.#resumesAt = undefined;
+  }
+
+  /**
+   * Makes the steps so far the past: their changes are complete, and their messages rest in the air.
+   *
+   * @param {Shares} shares where those messages are
+   */
+  startPart(shares) {
+    const at = this.#endTime();
+    this.#start = { index: this.#steps.length - 1, at };
+    this.#waitUntil(at);
+    for (const [id, flight] of this.#flights) {
+      if (flight.isWaiting)
+        Object.assign(flight, { isResumed: true, share: shares[id], start: at, end: at + FLIGHT_MS });
+      else this.#flights.delete(id);
+    }
+  }
+
+  /**
+   * Call this after the last step that is to play. A scene that is too long keeps its times, and gets a higher `pace`.
+   *
+   * @returns {Pick<Animation, 'origin' | 'duration' | 'pace' | 'flights' | 'timers'>}
+   */
+  endPart() {
+    const { isSteady, maxDuration } = this.#look;
+    const { index, at: origin } = this.#start;
+    // A steady scene follows the last one without a pause, so it has to last until the next heartbeat is due.
+    const end = Math.max(this.#endTime(), isSteady ? this.#nextHeartbeatAt : 0);
+    const length = end - origin;
+    const duration = isSteady ? length : Math.min(MAX_DURATION, maxDuration || Infinity, length);
+    this.#orderUnseenSteps();
+    const steps = [{ ...this.#steps[index], at: origin }, ...this.#steps.slice(index + 1)];
+    const timers = new Map([...this.#nodes.keys()].map((id) => [id, trackTimer(id, steps, end)]));
+    // Copies, since the steps after the part go on to change the flights.
+    const flights = [...this.#flights.values()].filter(({ from }) => from < Infinity).map((each) => ({ ...each }));
+    this.#waitUntil(end);
+    return { origin, duration, pace: length / duration, flights, timers };
+  }
+
+  /** A step that shows nothing must not hold up the others, so it moves to a time between its neighbors. */
+  #orderUnseenSteps() {
+    const steps = this.#steps;
+    for (let i = 1; i < steps.length; i++) {
+      if (!steps[i].isEvent) steps[i].at = Math.max(steps[i].at, steps[i - 1].at);
+    }
+    for (let i = steps.length - 2; i > 0; i--) steps[i].at = Math.min(steps[i].at, steps[i + 1].at);
+  }
+
+  /** The clients with a request in this scene, and the first client if the look asks for it. */
+  #clientsInSight() {
+    const showsFirst = this.#look.isSteady || this.#look.showsClient;
+    const inSight = [...this.#clients].filter(([, track], i) => {
+      const hasRequest = track.some(({ value }) => value.request);
+      return hasRequest || (i === 0 && showsFirst);
+    });
+    return new Map(inSight);
+  }
+
+  /** What changes in the whole scene. Call this after its last step. */
+  tracks() {
+    this.#orderUnseenSteps();
+    const steps = this.#steps;
+    return {
+      frames: steps.map(({ at, frame }) => ({ at, value: frame })),
+      events: [...steps.keys()].filter((i) => steps[i].isEvent),
+      nodes: this.#nodes,
+      clients: this.#clientsInSight(),
+      network: this.#network,
+      committed: this.#committed,
+      entries: this.#entries.map((stored) => ({ ...stored, committedAt: this.#committedAt(stored) })),
+      isCrowded: steps.some(({ frame }) => frame.isCrowded),
+    };
+  }
+}
+
+/**
+ * @param {Frame} frame
+ * @returns {Network}
+ */
+function networkOf({ nodes, cuts }) {
+  const ids = nodes.map(({ id }) => id);
+  const meanPosition = (/** @type {string[]} */ group) =>
+    group.reduce((sum, id) => sum + ids.indexOf(id), 0) / group.length;
+  // In this order, the columns have the shortest way to slide.
+  const groups = findPartitions(ids, new Set(cuts)).sort((a, b) => meanPosition(a) - meanPosition(b));
+  return { groups: groups.length > 0 ? groups : [ids], cuts };
+}

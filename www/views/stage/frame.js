@@ -1,0 +1,344 @@
+// A frame is what the stage shows of one moment: a small, neutral copy of a view.
+//
+// A recording is a list of frames, one for each step of the simulation. It is plain JSON: a live run produces it, and a
+// file can contain it.
+
+import { findObserver, markJoiningNodes, quorumsOf } from '../../core/model/membership.js';
+import { wordsOf } from './frame-words.js';
+
+/** @typedef {import('../../core/model/types.js').View} View */
+/** @typedef {import('../../core/model/types.js').NodeCard} NodeCard */
+/** @typedef {import('../../core/model/types.js').Message} Message */
+/** @typedef {import('../../core/model/types.js').ClientCard} ClientCard */
+/** @typedef {import('../../core/model/types.js').RoleMark} RoleMark */
+
+/** @typedef {{ number: number, text: string }} Epoch what the vocabulary of the protocol calls an epoch */
+
+/**
+ * @typedef {object} Entry
+ * @property {number} index from 1
+ * @property {Epoch} epoch
+ * @property {string} text `x=7`
+ * @property {string[]} [labels] what the picture writes in place of `text`, from long to short
+ * @property {string} digest entries with the same digest are equal
+ * @property {boolean} [isCommitted] missing while verdicts are hidden; see verdicts.js
+ * @property {boolean} [isRefused] whether the store refused its command. The entry is committed all the same.
+ * @property {{ first: number, isSkipped?: boolean }} [retry] if the entry `first` has the same request, and whether a
+ *   session keeps it from taking effect twice, unless verdicts are hidden
+ */
+
+/**
+ * What a node counts: answers to its candidacy, or nodes that store an entry.
+ *
+ * @typedef {object} Count
+ * @property {string[]} voters
+ * @property {string[]} granted
+ * @property {string[]} refused
+ * @property {number} [needed] missing while verdicts are hidden
+ * @property {boolean} [isCopies] whether it counts copies and not votes; counts.js adds this for the picture
+ */
+
+/**
+ * @typedef {object} FrameNode
+ * @property {string} id
+ * @property {string} name
+ * @property {string} role empty while roles are hidden
+ * @property {RoleMark} mark
+ * @property {Epoch} [epoch]
+ * @property {boolean} isUp
+ * @property {boolean} isPaused
+ * @property {boolean} isDeposed whether it still leads, but has lost its majority
+ * @property {boolean} isBroken whether it has broken a guarantee
+ * @property {boolean} [isOutside] whether the cluster does not count it as a member, whatever it believes itself
+ * @property {Count[]} counts during a change of members two: the old voters, then the new ones
+ * @property {string} [vote]
+ * @property {number} first the first entry that the log still has; a snapshot holds those before
+ * @property {number} last
+ * @property {Entry[]} entries the newest ones
+ * @property {Entry} [snapshot] stands for all entries up to its index; its text is its range: `1–6`
+ * @property {{ index: number, percent: number }} [incoming] a snapshot of which only parts have arrived
+ * @property {string} values of the store: `x=1 y=4`
+ */
+
+/** @typedef {'entry' | 'ask' | 'yes' | 'no' | 'ping' | 'snapshot' | 'request' | 'answer' | 'other'} MessageKind */
+
+/**
+ * @typedef {object} FrameMessage
+ * @property {string} id
+ * @property {string} from
+ * @property {string} to
+ * @property {MessageKind} kind
+ * @property {string} text
+ * @property {string[]} [labels] as for an entry
+ * @property {Epoch} [epoch]
+ * @property {boolean} isLost
+ * @property {boolean} isHeld whether it waits for a paused node
+ */
+
+/**
+ * @typedef {object} FrameClient
+ * @property {string} id
+ * @property {string} [to] the node that it talks to
+ * @property {string} [request]
+ * @property {string} [wanted] the key whose value it waits for
+ * @property {string} [answer] missing while it waits
+ * @property {boolean} [isOk]
+ * @property {string} [failure] the end of `answer` if it is not ok: `refused`, `not found`
+ */
+
+/**
+ * @typedef {object} Frame
+ * @property {number} step how many steps led to it
+ * @property {number} time virtual microseconds
+ * @property {Record<string, [started: number, due: number]>} timers the election timers that run, by node. They are not
+ *   part of the nodes, which a recording repeats whenever they change.
+ * @property {number} committed the highest index that any node has committed so far
+ * @property {FrameNode[]} nodes
+ * @property {FrameClient[]} clients
+ * @property {FrameMessage[]} messages
+ * @property {string[]} cuts directions of links: `n1->n3`
+ * @property {number[]} [rules] the rules that fired in this step
+ * @property {boolean} [isCrowded] whether so many clients wait that nobody could read their messages
+ */
+
+/** More clients that wait at once are a crowd. */
+const MAX_WAITING = 4;
+
+/**
+ * @param {View} view
+ * @returns {Frame}
+ */
+export function frameOf(view) {
+  const waitingClients = view.clients.filter(({ running }) => running).length;
+  return {
+    step: view.steps,
+    time: view.now,
+    timers: Object.fromEntries(view.nodes.flatMap(electionTimer)),
+    committed: view.committed,
+    nodes: markJoiningNodes(view).map((card) => frameNode(card, view)),
+    clients: view.clients.map(frameClient),
+    messages: view.messages.map(frameMessage),
+    cuts: view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`),
+    // A field that says nothing is left out, here and below, which keeps recordings small.
+    ...(view.rules?.length && { rules: view.rules }),
+    ...(waitingClients > MAX_WAITING && { isCrowded: true }),
+  };
+}
+
+/**
+ * @param {NodeCard} card
+ * @returns {[string, [number, number]][]}
+ */
+function electionTimer({ id, up, timers, node }) {
+  const timer = up && ['plain', 'seeking'].includes(node.mark) && timers.find(({ name }) => name === 'election');
+  return timer ? [[id, [timer.started, timer.due]]] : [];
+}
+
+/**
+ * @param {NodeCard} card
+ * @param {View} view
+ * @returns {FrameNode}
+ */
+function frameNode(card, view) {
+  const { id, name, up, paused, node } = card;
+  const isLeader = up && node.mark === 'crown';
+  const isOutside = !isLeader && !isMember(card, view);
+  // An outsider that has a log was a member once.
+  const wasRemoved = isOutside && node.mark === 'absent' && node.last_slot > 0;
+  return {
+    id,
+    name,
+    role: wasRemoved ? 'removed' : node.role,
+    mark: node.mark,
+    epoch: node.epoch,
+    isUp: up,
+    isPaused: paused,
+    isDeposed: isLeader && isDeposed(card, view),
+    isBroken: isOffender(id, view),
+    ...(isOutside && { isOutside }),
+    counts: up ? countsOf(card) : [],
+    vote: node.vote,
+    first: node.first_slot,
+    last: node.last_slot,
+    entries: node.slots.map((slot) => ({
+      ...frameEntry(slot),
+      ...(slot.committed && view.refused?.includes(slot.index) && { isRefused: true }),
+      ...retryOf(slot, view),
+    })),
+    ...snapshotsOf(card),
+    values: (node.store ?? []).map(([key, value]) => `${key}=${value}`).join(' '),
+    ...(view.last_slot === 0 && storeAsEntries(node.store ?? [])),
+  };
+}
+
+/**
+ * The first claim of a violation is about the offender, and the others are evidence. Two leaders of one term claim the
+ * same.
+ *
+ * @param {string} id
+ * @param {Pick<View, 'violation'>} view
+ */
+export function isOffender(id, { violation }) {
+  const claims = violation?.claims.filter(({ node }) => node) ?? [];
+  return claims.some(({ node, value }) => node === id && value === claims[0].value);
+}
+
+/**
+ * @param {NodeCard['node']['slots'][number]} slot
+ * @param {View} view
+ * @returns {Pick<Entry, 'retry'> | undefined}
+ */
+function retryOf({ index, epoch }, { retries }) {
+  const found = retries?.find((retry) => retry.slot === index && retry.epoch === epoch.number);
+  return found && { retry: { first: found.first, isSkipped: found.is_skipped } };
+}
+
+/**
+ * Whether the node that knows best counts a node as a member. Only Raft has members that change.
+ *
+ * @param {NodeCard} card
+ * @param {View} view
+ */
+function isMember({ id }, view) {
+  const observer = findObserver(view);
+  if (!observer?.lists_members) return true;
+  const members = [...observer.node.quorums.flat(), ...observer.node.learners];
+  return members.length === 0 || members.includes(id);
+}
+
+/**
+ * @param {NodeCard['node']['slots'][number]} slot
+ * @returns {Entry}
+ */
+export function frameEntry({ index, epoch, text, content, kind, digest, committed }) {
+  const words = wordsOf(text, kind === 'empty' ? { type: 'noop' } : content);
+  return { index, epoch, digest, isCommitted: committed, ...words };
+}
+
+/**
+ * @param {NodeCard} card
+ * @returns {Pick<FrameNode, 'snapshot' | 'incoming'>}
+ */
+function snapshotsOf({ node, incoming_snapshot: incoming }) {
+  const { snapshot, first_slot: first } = node;
+  /** @type {Pick<FrameNode, 'snapshot' | 'incoming'>} */
+  const result = {};
+  // A node can keep entries that its snapshot also covers. Only those that it has dropped are drawn as the snapshot.
+  if (snapshot && first > 1) {
+    result.snapshot = {
+      index: first - 1,
+      text: `1–${snapshot.slot}`,
+      digest: `snapshot ${snapshot.slot} ${first}`,
+      epoch: snapshot.epoch,
+      isCommitted: true,
+    };
+  }
+  if (incoming && incoming.total > 0) {
+    result.incoming = { index: incoming.slot, percent: Math.floor((100 * incoming.received) / incoming.total) };
+  }
+  return result;
+}
+
+/**
+ * Without logs, a column shows the store. Equal values have the same color.
+ *
+ * @param {[string, string][]} store
+ */
+function storeAsEntries(store) {
+  const entries = store.map(([key, value], at) => {
+    const text = `${key}=${value}`;
+    const epoch = { number: value.charCodeAt(value.length - 1), text: '' };
+    return { index: at + 1, epoch, text, digest: text, isCommitted: false };
+  });
+  return { last: entries.length, entries };
+}
+
+/**
+ * Whether a leader has lost its quorum, or another leader has a higher epoch.
+ *
+ * @param {NodeCard} leader
+ * @param {View} view
+ */
+function isDeposed(leader, view) {
+  const epoch = leader.node.epoch?.number ?? 0;
+  const isNewerLeader = (/** @type {NodeCard} */ { up, node }) =>
+    up && node.mark === 'crown' && (node.epoch?.number ?? 0) > epoch;
+  // The page that watches real nodes cannot know who reaches whom, and leaves `reaches_quorum` out.
+  return leader.reaches_quorum === false || view.nodes.some(isNewerLeader);
+}
+
+/**
+ * What a node counts: answers to its own candidacy, or the nodes that store the next entry of a leader. An entry of an
+ * earlier epoch is not counted, since its number of copies does not commit it (Raft §5.4.2).
+ *
+ * @param {NodeCard} card
+ * @returns {Count[]}
+ */
+function countsOf(card) {
+  const { id, node } = card;
+  // The view has the new voters first.
+  const groups = [...quorumsOf(card)].reverse();
+  const countGroups = (/** @type {string[]} */ granted, /** @type {string[]} */ refused) =>
+    groups.map(({ voters, needed }) => ({
+      voters,
+      granted: voters.filter((voter) => granted.includes(voter)),
+      refused: voters.filter((voter) => refused.includes(voter)),
+      needed,
+    }));
+  if (node.mark === 'seeking' && node.tally) {
+    const { voters, granted, refused, needed } = node.tally;
+    return groups.length < 2 ? [{ voters, granted, refused, needed }] : countGroups(granted, refused);
+  }
+  if (node.mark !== 'crown') return [];
+  const own = node.slots.filter(({ epoch }) => epoch.number === node.epoch?.number);
+  // Both majorities stay in sight for as long as the change lasts.
+  const next = own.find(({ index }) => index > node.committed) ?? (groups.length > 1 ? own.at(-1) : undefined);
+  if (!next) return [];
+  const stored = node.peers.filter(({ matched }) => matched >= next.index).map((peer) => peer.node);
+  if ((node.durable ?? node.last_slot) >= next.index) stored.push(id);
+  return countGroups(stored, []);
+}
+
+/**
+ * @param {ClientCard} client
+ * @returns {FrameClient}
+ */
+function frameClient({ id, running, last, leader }) {
+  const to = running?.to ?? leader;
+  if (running) {
+    const request = wordsOf(running.text, running.content).text;
+    return { id, to, request, ...(running.content?.type === 'get' && { wanted: running.content.key }) };
+  }
+  if (!last) return { id, to };
+  const { content, outcome } = last;
+  const request = wordsOf(last.text, content).text;
+  if (last.ok) {
+    const hasReadValue = content?.type === 'get' && outcome?.type === 'value';
+    return { id, to, request, isOk: true, answer: hasReadValue ? `${content.key}=${outcome.value}` : request };
+  }
+  const failure = wordsOf(last.answer, outcome).text;
+  const subject = outcome?.type === 'key_not_found' ? outcome.key : request;
+  return { id, to, request, isOk: false, failure, answer: `${subject} ${failure}` };
+}
+
+/**
+ * @param {Message} message
+ * @returns {FrameMessage}
+ */
+export function frameMessage(message) {
+  const { id, from, to, label, content, epoch, lost, held } = message;
+  const kind = messageKind(message);
+  return { id, from, to, kind, ...wordsOf(label, content), epoch, isLost: lost !== undefined, isHeld: held };
+}
+
+/**
+ * @param {Message} message
+ * @returns {MessageKind}
+ */
+function messageKind({ shape, reply, sign }) {
+  if (shape === 'tag') return reply ? 'answer' : 'request';
+  if (reply) return sign === 'minus' ? 'no' : 'yes';
+  /** @type {Record<string, MessageKind>} */
+  const kinds = { triangle: 'ask', square: 'entry', dot: 'ping', block: 'snapshot' };
+  return kinds[shape] ?? 'other';
+}

@@ -1,0 +1,168 @@
+// The middle of the picture: the heads with their timers, and below them the roles and what the nodes count.
+
+import { epochClass } from '../../core/model/epoch-colors.js';
+import { changeAt } from './animation.js';
+import { clamp } from './curves.js';
+import {
+  STATUS_SHARE,
+  VOTER_GROUPS,
+  countY,
+  drawBand,
+  drawCounts,
+  drawHead,
+  drawRole,
+  drawTick,
+  drawTimer,
+  headClass,
+} from './shapes.js';
+import { timerAt } from './timers.js';
+import { ROLE_CHANGE_MS } from './timing.js';
+
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./curves.js').Point} Point */
+
+/** A head swells by this share of its size when its node takes a new role. */
+const SWELLING = 0.12;
+/** The text of a count is at most this many columns wide. */
+const WIDE_COUNT_SHARE = 1.9;
+/** The box of a question is this share of the radius right of and above the center of a head. */
+const TICK_OFFSET = 0.8;
+
+/** @param {Canvas} canvas */
+export function paintNodes(canvas) {
+  const { animation, time, bandOwner } = canvas;
+  for (const [id, track] of animation.nodes) {
+    const head = canvas.heads.get(id);
+    if (!head) continue;
+    const change = changeAt(track, time);
+    const node = change.value;
+    paintHead(canvas, head, change);
+    paintTick(canvas, head, id);
+    paintStatus(canvas, head, node, node === bandOwner ? [] : node.counts);
+  }
+  if (bandOwner) paintBands(canvas, bandOwner.counts);
+}
+
+/**
+ * The head of a node, with the ring of its election timer if that runs.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head its center
+ * @param {{ at: number, value: FrameNode, before: FrameNode }} change the last one of the node
+ */
+function paintHead(canvas, { x, y }, { at, value: node, before }) {
+  const { time, layout } = canvas;
+  const { id, name, isUp, isPaused, mark, epoch, isDeposed, isBroken } = node;
+  const r = canvas.units(layout.radius);
+  const isNewRole = mark !== before.mark || isUp !== before.isUp;
+  const scale = isNewRole ? 1 + SWELLING * Math.sin(Math.PI * clamp((time - at) / ROLE_CHANGE_MS)) : 1;
+  const transform = canvas.at(x, y, scale);
+  const timeLeft = timerAt(canvas.animation.timers.get(id) ?? [], time);
+  if (timeLeft !== undefined) {
+    canvas.add({
+      key: `timer ${id}`,
+      layer: 'paths',
+      standsFor: `node ${id}`,
+      transform,
+      content: `${r} ${timeLeft.toFixed(3)}`,
+      draw: () => drawTimer(r, timeLeft),
+    });
+  }
+  canvas.add({
+    key: `node ${id}`,
+    layer: 'heads',
+    thing: { kind: 'node', id },
+    classes: `head ${headClass(node)} ${epochClass(epoch)}${isPaused ? ' paused' : ''}`,
+    transform,
+    content: [name, isUp, isPaused, mark, epoch?.text, isDeposed, isBroken, r].join(),
+    draw: () => drawHead(node, r, canvas.pen),
+  });
+}
+
+/**
+ * The box on a node that a question offers as a choice.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {string} id of the node
+ */
+function paintTick(canvas, { x, y }, id) {
+  const tick = canvas.options.ticks?.get(id);
+  if (!tick) return;
+  const offset = TICK_OFFSET * canvas.layout.radius;
+  canvas.add({
+    key: `tick ${id}`,
+    layer: 'clients',
+    classes: `tick ${tick}`,
+    transform: canvas.at(x + offset, y - offset),
+    content: tick,
+    draw: () => drawTick(tick),
+  });
+}
+
+/**
+ * The role of a node below its head, and the discs of what it counts.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {FrameNode} node
+ * @param {FrameNode['counts']} counts none if they are drawn as bands
+ */
+function paintStatus(canvas, head, node, counts) {
+  const { layout, pen } = canvas;
+  const width = canvas.units(layout.columnWidth * STATUS_SHARE);
+  const textWidth = counts.length === 1 ? canvas.units(countTextWidth(canvas, head, node)) : width;
+  canvas.add({
+    key: `status ${node.id}`,
+    layer: 'statuses',
+    classes: 'status',
+    transform: canvas.at(head.x, head.y + layout.radius),
+    content: JSON.stringify([node.role, node.isUp, node.isPaused, counts, node.isDeposed, node.mark, width, textWidth]),
+    draw: () => [
+      ...drawRole(node, canvas.units(layout.columnWidth), pen),
+      ...drawCounts(counts, width, pen, textWidth),
+    ],
+  });
+}
+
+/**
+ * The room for the text of a count, in pixels. It reaches into the neighboring columns if they have nothing there.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {FrameNode} node
+ */
+function countTextWidth({ animation, heads, nodes, layout: { columnWidth, width } }, { x }, { id }) {
+  const limits = [WIDE_COUNT_SHARE * columnWidth, 2 * x, 2 * (width - x)];
+  for (const other of nodes.values()) {
+    if (other.id === id) continue;
+    // Overwritten entries float below the role of their node.
+    const hasPile = animation.entries.some(({ node, until }) => node === other.id && until < Infinity);
+    const distance = Math.abs((heads.get(other.id)?.x ?? 0) - x);
+    if (hasPile || other.counts.length > 0) limits.push(distance * STATUS_SHARE);
+  }
+  // Columns that slide past each other come closer than a column is wide.
+  return Math.max(columnWidth * STATUS_SHARE, Math.min(...limits));
+}
+
+/**
+ * The two majorities of a membership change, each as a band across the columns of its voters.
+ *
+ * @param {Canvas} canvas
+ * @param {FrameNode['counts']} counts of the old voters and of the new ones
+ */
+function paintBands(canvas, counts) {
+  const { layout, pen } = canvas;
+  const columns = [...canvas.heads].map(([id, { x }]) => ({ id, x: canvas.units(x) }));
+  columns.sort((a, b) => a.x - b.x);
+  for (const [row, count] of counts.entries()) {
+    canvas.add({
+      key: `band ${row}`,
+      layer: 'statuses',
+      transform: canvas.at(0, layout.headY + layout.radius + countY(row, counts.length, pen) * layout.u),
+      content: JSON.stringify([count, columns]),
+      draw: () => drawBand(count, VOTER_GROUPS[row], columns, pen),
+    });
+  }
+}

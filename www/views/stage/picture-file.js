@@ -1,0 +1,147 @@
+// A scene as an SVG file that needs nothing else: no script, no style sheet, no font. It moves in browsers, also where
+// a page may not run scripts, such as in a README on GitHub.
+//
+// The file contains the scene twice: in motion, and as a still for printers, for programs that know no animations and
+// for people who do not want them. Only browsers read its styles, so the still has its colors in attributes, too.
+
+import { oneLine } from '../../core/model/control-characters.js';
+import { animate } from './animation.js';
+import { keptAnswers } from './kept-answers.js';
+import { findPieces } from './keyframes.js';
+import { layoutScene } from './layout.js';
+import { LAYERS, drawPicture } from './picture.js';
+import { plainStyles } from './plain-styles.js';
+import { sentenceShapes } from './sentence.js';
+import { drawPiece } from './smil.js';
+import { drawMarks, element, escapeXml } from './to-svg.js';
+import { animationEvidence } from './verdicts.js';
+
+/** @typedef {import('./frame.js').Frame} Frame */
+/** @typedef {import('./picture.js').Picture} Picture */
+/** @typedef {import('./verdicts.js').Hidden} Hidden */
+/** @typedef {{ sentence: string, frames: Frame[], look?: import('./animation.js').Look }} Scene */
+/** @typedef {{ epoch: string, scenes: Scene[] }} Story `epoch` is the word for it, such as `term` */
+
+/**
+ * A scene that is ready to be drawn at any time.
+ *
+ * @typedef {object} Clip
+ * @property {number} duration
+ * @property {(time: number, how?: { isStill?: boolean }) => Picture} draw
+ * @property {boolean} [isSteady] whether the next scene follows without a rest
+ */
+
+/**
+ * @typedef {object} FileOptions
+ * @property {string} css the text of core/styles/picture-file.css
+ * @property {boolean} [isAnimated]
+ * @property {string} [theme] `light` or `dark`; otherwise the file follows the settings of the reader
+ * @property {Hidden} [hidden] for a picture that stands beside its question
+ */
+
+const WIDTH = 800;
+const HEIGHT = 450;
+const ROOM = { width: WIDTH, height: HEIGHT, top: 0.12 * HEIGHT, bottom: 0.05 * HEIGHT };
+/** The motion is sampled at this interval. */
+const SAMPLE_MS = 20;
+/** How long the end of a scene stays: before the next one, and before everything repeats. */
+const REST_MS = 2000;
+const LAST_REST_MS = 3000;
+
+/**
+ * @param {Story} story
+ * @param {number | undefined} number of the scene, from 1; without it, the file shows the whole story
+ * @param {FileOptions} options
+ * @returns {string}
+ */
+export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false, theme, hidden = 'nothing' }) {
+  const shown = number === undefined ? scenes : [scenes[number - 1]];
+  const clips = shown.map((scene) => {
+    const earlier = scenes.slice(0, scenes.indexOf(scene));
+    const look = { ...scene.look, keptAnswers: keptAnswers(scene.frames, earlier) };
+    return clipOf({ ...scene, look }, epoch, hidden);
+  });
+  const last = clips[clips.length - 1];
+  const classes = theme ? `playground ${theme}` : 'playground';
+  const stylesOf = plainStyles(css);
+  /** The styles of an element inside the stage as attributes, by the tags and classes that lead to it. */
+  const paint = (/** @type {string[]} */ ...path) => stylesOf([`svg ${classes}`, 'g stage', ...path]);
+  const sky = element('rect', { class: 'sky', width: '100%', height: '100%', ...paint('rect sky') }, '');
+  const still = drawMarks(last.draw(last.duration, { isStill: true }), paint);
+  const content = isAnimated
+    ? `<g class="still">${still}</g><g class="moving" display="none">${drawMotion(clips)}</g>`
+    : still;
+  const title = oneLine(shown.map(({ sentence }) => sentence).join(' '));
+  const size = { width: WIDTH, height: HEIGHT, viewBox: `0 0 ${WIDTH} ${HEIGHT}` };
+  return element(
+    'svg',
+    { xmlns: 'http://www.w3.org/2000/svg', class: classes, role: 'img', ...size },
+    `<title>${escapeXml(title)}</title><style>@supports (fill:var(--fill)){${escapeXml(css)}}</style>
+${element('g', { class: 'stage', ...paint() }, sky + content)}`,
+  );
+}
+
+/**
+ * @param {Scene} scene
+ * @param {string} epochWord `term` in Raft
+ * @param {Hidden} hidden
+ * @returns {Clip}
+ */
+function clipOf({ sentence, frames, look }, epochWord, hidden) {
+  const animation = animationEvidence(animate(frames, look), hidden);
+  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidden !== 'nothing' });
+  return {
+    duration: animation.duration,
+    isSteady: look?.isSteady,
+    draw(time, { isStill = false } = {}) {
+      const { marks, ground } = drawPicture(animation, time, layout, { ...look, epochWord, isStill });
+      return { marks: [...marks, sentenceMark(sentence)], ground };
+    },
+  };
+}
+
+/**
+ * @param {string} sentence
+ * @returns {import('./picture.js').Mark}
+ */
+const sentenceMark = (sentence) => ({
+  key: 'sentence',
+  layer: 'hints',
+  classes: 'sentence',
+  transform: '',
+  opacity: 1,
+  content: sentence,
+  draw: () => sentenceShapes(sentence, ROOM),
+});
+
+/**
+ * Scenes one after the other, again and again, as the content of an SVG element.
+ *
+ * @param {Clip[]} clips
+ * @param {string} [id] of the ground, if a page has several pictures
+ */
+export function drawMotion(clips, id = 'ground') {
+  /** @type {import('./keyframes.js').Sample[]} */
+  const samples = [];
+  let start = 0;
+  clips.forEach(({ duration, draw, isSteady }, i) => {
+    for (let time = 0; time < duration; time += SAMPLE_MS) samples.push({ time: start + time, picture: draw(time) });
+    start += duration;
+    if (isSteady) return;
+    const picture = draw(duration);
+    samples.push({ time: start, picture });
+    start += i === clips.length - 1 ? LAST_REST_MS : REST_MS;
+    // Without this sample, the picture would drift toward the next scene during the whole rest.
+    samples.push({ time: start - SAMPLE_MS, picture });
+  });
+  const total = start;
+  const pieces = findPieces(samples);
+  const layers = LAYERS.map((layer) => {
+    const content = pieces
+      .filter(({ mark }) => mark.layer === layer)
+      .map((piece) => drawPiece(piece, total, `in-${id}`));
+    return element('g', { id: layer === 'ground' ? id : undefined }, content.join(''));
+  });
+  // The ground layer doubles as the mask of entries that it rises around.
+  return `<mask id="in-${id}" mask-type="alpha" maskUnits="userSpaceOnUse"><use href="#${id}"/></mask>${layers.join('')}`;
+}

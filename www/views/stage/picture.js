@@ -1,0 +1,65 @@
+// Computes the picture of an animation at a time. It remembers nothing, so a scene can play, jump, run backwards or be
+// exported.
+
+import { clockAt } from './animation.js';
+import { Canvas } from './canvas.js';
+import { paintLogs } from './paint-logs.js';
+import { paintNodes } from './paint-nodes.js';
+import { paintSky } from './paint-sky.js';
+
+/** @typedef {import('../../core/model/labels.js').Thing} Thing */
+/** @typedef {import('../../core/model/labels.js').StoredEntry} StoredEntryThing */
+
+/**
+ * Something on the stage. Its shapes are drawn again only if `content` changes.
+ *
+ * @typedef {object} Mark
+ * @property {string} key
+ * @property {Layer} layer
+ * @property {string} classes
+ * @property {string} transform
+ * @property {number} opacity
+ * @property {string} content
+ * @property {() => import('./text.js').Shape[]} draw
+ * @property {Thing | StoredEntryThing} [thing] what a click selects
+ * @property {import('./boxes.js').Box} [target] of a small thing: a pointer that misses it narrowly still gets it
+ * @property {string} [standsFor] the key of the mark that gets its clicks
+ */
+
+/**
+ * From back to front. A new entry falls past the role and the counts of its node, and must hide them meanwhile.
+ *
+ * @typedef {'columns' | 'ground' | 'statuses' | 'entries' | 'paths' | 'heads' | 'clients' | 'messages' | 'hints'} Layer
+ */
+/** @type {readonly Layer[]} */
+export const LAYERS = ['columns', 'ground', 'statuses', 'entries', 'paths', 'heads', 'clients', 'messages', 'hints'];
+
+/** @typedef {{ marks: Mark[], ground: string }} Picture `ground` is the path that committed entries are clipped to */
+
+/**
+ * @typedef {object} Drawing
+ * @property {string} epochWord `term` in Raft
+ * @property {boolean} [isStill] whether the paths of all messages are visible, for reduced motion
+ * @property {number} [frozenAt] when the picture was last frozen, on the clock of the animation. Entries that were
+ *   falling then are in their rows, since they would be behind a head or cover a count.
+ * @property {import('./flight-progress.js').Pins} [pins] where a frozen picture has put messages
+ * @property {Map<string, import('./shapes.js').Tick>} [ticks] marks on the nodes that a question offers
+ * @property {(text: string) => string} [translate] the words in the picture
+ */
+/** @typedef {Drawing & import('./animation.js').Look} PictureOptions */
+
+/**
+ * @param {import('./animation.js').Animation} animation
+ * @param {number} time milliseconds from the start of the scene
+ * @param {import('./layout.js').Layout} layout
+ * @param {PictureOptions} options
+ * @returns {Picture}
+ */
+export function drawPicture(animation, time, layout, options) {
+  const canvas = new Canvas(animation, clockAt(animation, time), layout, options);
+  const ground = paintLogs(canvas);
+  paintNodes(canvas);
+  paintSky(canvas);
+  options.paintMore?.(canvas);
+  return { marks: canvas.marks, ground };
+}

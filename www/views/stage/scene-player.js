@@ -1,0 +1,415 @@
+// Plays scenes on a stage: one after the other, each as a motion with a rest after it.
+//
+// It knows only frames. A live run or a file can produce them.
+
+import { withTexts } from '../../core/texts/languages.js';
+import { describesPicture } from './position.js';
+import { Stage } from './stage.js';
+
+/** @typedef {import('./frame.js').Frame} Frame */
+/** @typedef {import('./animation.js').Look} Look */
+/** @typedef {import('./animation.js').Part} Part */
+/** @typedef {import('./position.js').Position} Position */
+/** @typedef {import('./stage.js').StageHandlers} StageHandlers */
+
+/** While scenes play, each rests this long after its motion. */
+const REST_MS = 1100;
+/** A scene that plays without rests speeds up, so that it reaches its cue within this time. */
+const MAX_CUE_MS = 3200;
+/** One animation frame advances the scene by at most this much, so that it does not jump after the page has stalled. */
+const MAX_TICK_MS = 50;
+
+export class ScenePlayer {
+  #host;
+  #stage;
+  #language;
+  #signal;
+  #onChange;
+  #onRest;
+  #onFrame;
+  /** The frame that `onFrame` got last. @type {Frame | undefined} */
+  #shown;
+  #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  /** Milliseconds since the start of the scene or its part. Negative while a cue holds it, beyond the end in a rest. */
+  #time = 0;
+  #isMoving = false;
+  #isPlaying = false;
+  #isFrozen = false;
+  /** Whether the picture moves to the frame of `showFrame`, which it does even while it is frozen. */
+  #isStepping = false;
+  #isVisible = true;
+  /** The ID of the animation frame that is requested, or 0. */
+  #tickRequest = 0;
+  /** The timestamp of the last animation frame, or 0 if the clock has stood still since then. */
+  #lastTickAt = 0;
+  /** @type {Frame[]} */
+  #frames = [];
+  #epochWord = '';
+  /** The messages that the scene took over from the picture before it. @type {Position['carried']} */
+  #carried;
+  /** The steps that the stage has, if not the whole scene. @type {Part | undefined} */
+  #part;
+  /** @type {{ index: number, run: () => void } | undefined} */
+  #cue;
+  /** Whether scenes that play rest after their motion. With reduced motion they always do. */
+  rests = true;
+  /** A factor for motions and rests. */
+  speed = 1;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {StageHandlers} handlers
+   * @param {AbortSignal} signal
+   * @param {object} options
+   * @param {import('../../core/texts/languages.js').Language} options.language
+   * @param {() => void} options.onChange when the motion of a scene has ended
+   * @param {() => void} options.onRest when the next scene can come, while scenes play. It is called in every animation
+   *   frame until one does.
+   * @param {(frame: Frame) => void} [options.onFrame] when another step is on screen
+   */
+  constructor(host, handlers, signal, { language, onChange, onRest, onFrame }) {
+    this.#host = host;
+    this.#stage = new Stage(host, handlers, signal);
+    this.#stage.translate = language.translate;
+    this.#language = language;
+    this.#signal = signal;
+    this.#onChange = onChange;
+    this.#onRest = onRest;
+    this.#onFrame = onFrame;
+  }
+
+  /** Whether the current scene has yet to reach its end, also while it is frozen. */
+  get isMoving() {
+    return this.#isMoving;
+  }
+
+  /** Whether scenes follow each other by themselves; see `onRest`. */
+  get isPlaying() {
+    return this.#isPlaying;
+  }
+
+  set isPlaying(isPlaying) {
+    this.#isPlaying = isPlaying;
+    this.#startClock();
+  }
+
+  /** Whether the clock stands still, in a motion or in a rest. Showing something else does not change that. */
+  get isFrozen() {
+    return this.#isFrozen;
+  }
+
+  set isFrozen(isFrozen) {
+    if (isFrozen === this.#isFrozen) return;
+    this.#isFrozen = isFrozen;
+    this.#lastTickAt = 0;
+    this.draw();
+  }
+
+  /** @returns {Frame | undefined} the frame on screen, or the one that `showFrame` is moving to */
+  get frame() {
+    return this.#frames[this.#index];
+  }
+
+  get #index() {
+    return this.#isStepping ? this.#stopIndex : this.#stage.index;
+  }
+
+  /** The index of the frame at which the motion on the stage ends. */
+  get #stopIndex() {
+    return this.#part?.to ?? this.#lastIndex;
+  }
+
+  get #lastIndex() {
+    return this.#frames.length - 1;
+  }
+
+  /** The indexes of the frames of the scene at which something visible happens, in ascending order. */
+  get events() {
+    return this.#stage.events;
+  }
+
+  /** @returns {Position} the picture on screen, or the one that `showFrame` is moving to */
+  get position() {
+    const { duration, pins } = this.#stage;
+    return {
+      step: this.frame?.step ?? 0,
+      time: this.#isStepping ? duration : Math.max(0, Math.min(this.#time, duration)),
+      ...(this.#carried && { carried: this.#carried }),
+      ...(this.#part && { part: this.#part }),
+      ...(Object.keys(pins).length > 0 && { pins }),
+    };
+  }
+
+  /** Nothing runs while the stage is not visible. */
+  set isVisible(/** @type {boolean} */ isVisible) {
+    this.#isVisible = isVisible;
+    this.#startClock();
+  }
+
+  /**
+   * @param {Frame[]} frames
+   * @param {string} epochWord `term` in Raft
+   * @param {object} [how]
+   * @param {boolean} [how.isFinished] whether to show the end at once
+   * @param {Look} [how.look]
+   * @param {boolean} [how.continuesPicture] whether the messages of the first frame start where they are on screen,
+   *   if that frame is the one on screen
+   */
+  show(frames, epochWord, { isFinished = false, look = {}, continuesPicture = false } = {}) {
+    const startsOnScreen = this.frame?.step === frames[0].step;
+    this.#carried = continuesPicture && startsOnScreen ? this.#sharesOfFrame() : undefined;
+    this.#frames = frames;
+    this.#epochWord = epochWord;
+    this.#cue = undefined;
+    this.#stage.look = look;
+    this.#load(undefined);
+    const { duration } = this.#stage;
+    const skipsMotion = isFinished || (this.#reducedMotion.matches && !this.#isFrozen);
+    this.#time = skipsMotion ? duration : Math.min(look.startsAt ?? 0, duration);
+    // A steady scene has no lead-in, so its first step shows at its very start.
+    const skipsFirstFrame = this.#time === 0 && this.#stage.index > 0;
+    if (this.#isFrozen && skipsFirstFrame) this.showFrame(0);
+    else this.draw();
+    this.#showTable();
+  }
+
+  #showTable() {
+    import('./scene-table.js').then(withTexts).then(
+      ({ showSceneTable }) => {
+        // Imports of one file can resolve in any order, so each call shows the scene that is current by then.
+        const { hidden, look } = this.#stage;
+        const scene = { frames: this.#frames, epochWord: this.#epochWord, hidden, keptAnswers: look.keptAnswers };
+        if (!this.#signal.aborted) showSceneTable(this.#host, scene, this.#language);
+      },
+      // The site's pages report this in core/widgets/load-errors.js. The event stays inside an embedded figure, whose page is
+      // somebody else's.
+      () => this.#host.dispatchEvent(new Event('missing-table', { bubbles: true })),
+    );
+  }
+
+  /** Where the messages of `frame` are. A step that is under way may not have sent them yet, so it is completed. */
+  #sharesOfFrame() {
+    if (this.#isStepping) this.#stage.draw(this.#stage.duration);
+    return this.#stage.shares;
+  }
+
+  /**
+   * Gives the stage the scene, or a part of it, to play from its start.
+   *
+   * @param {Part | undefined} part
+   */
+  #load(part) {
+    this.#part = part;
+    this.#isStepping = false;
+    this.#time = 0;
+    this.#stage.show(this.#frames, this.#epochWord, { carried: this.#carried, part });
+  }
+
+  /**
+   * Lets the picture rest right after a frame of the scene. Unless it is frozen, the scene then goes on from there.
+   *
+   * @param {number} index
+   * @param {{ isAnimated?: boolean }} [how] whether to move there from the picture on screen, if that is an earlier one
+   */
+  showFrame(index, { isAnimated = false } = {}) {
+    if (!this.frame) return;
+    const from = this.#index;
+    const to = Math.max(0, Math.min(index, this.#lastIndex));
+    const moves = isAnimated && to > from && !this.#reducedMotion.matches;
+    if (!moves && to === this.#lastIndex) return this.finish();
+    const shares = to === 0 ? { ...this.#carried } : { ...this.#carried, ...this.#sharesOfFrame() };
+    this.#load({ from: moves ? from : to, to, shares });
+    this.#isStepping = moves;
+    if (!moves) this.#time = this.#stage.duration;
+    this.draw();
+  }
+
+  /**
+   * Shows a picture of the current scene again. Of a position that does not fit the scene, only the step counts.
+   *
+   * @param {Position} position
+   */
+  showPosition(position) {
+    if (!this.frame) return;
+    const { step, time = 0, carried, part, pins = {} } = position;
+    if (describesPicture(position, this.#frames.length)) {
+      const ownCarried = this.#carried;
+      this.#carried = carried;
+      this.#load(part);
+      this.#time = Math.min(time, this.#stage.duration);
+      this.#stage.pins = pins;
+      this.#stage.draw(this.#time);
+      if (this.frame.step === step) return this.draw();
+      this.#carried = ownCarried;
+      this.#load(undefined);
+    }
+    this.showFrame(this.#frames.filter((frame) => frame.step <= step).length - 1);
+  }
+
+  /**
+   * Calls a function when a frame of this scene shows, or at once if it has.
+   *
+   * @param {number} index of the frame
+   * @param {number} wait a scene that is at its start holds it, so that this takes at least so many milliseconds
+   * @param {() => void} run
+   */
+  cue(index, wait, run) {
+    this.#cue = { index, run };
+    const isAtStart = this.#isMoving && !this.#part && this.#time <= 0;
+    if (isAtStart) this.#time = Math.min(0, Math.max(0, this.#stage.timeOf(index)) - wait);
+    this.#runCueIfDue();
+  }
+
+  #runCueIfDue() {
+    const cue = this.#cue;
+    if (!cue || this.#index < cue.index) return;
+    this.#cue = undefined;
+    cue.run();
+  }
+
+  /**
+   * Changes the labels and the invitation while the scene goes on.
+   *
+   * @param {Look} look
+   */
+  setLook(look) {
+    this.#stage.look = look;
+    this.draw();
+  }
+
+  /**
+   * Marks nodes as choices of a question.
+   *
+   * @param {Map<string, import('./shapes.js').Tick>} [ticks]
+   */
+  setTicks(ticks = new Map()) {
+    if (ticks.size === 0 && this.#stage.ticks.size === 0) return;
+    this.#stage.ticks = ticks;
+    this.draw();
+  }
+
+  /** What the picture, its table and its accessible names leave out. */
+  get hidden() {
+    return this.#stage.hidden;
+  }
+
+  /**
+   * Hides verdicts or brings them back, in the scene on screen and in later ones.
+   *
+   * @param {import('./verdicts.js').Hidden} hidden
+   */
+  setHidden(hidden) {
+    if (hidden === this.hidden) return;
+    this.#stage.hidden = hidden;
+    if (this.frame) this.#showTable();
+  }
+
+  /**
+   * See `Stage`.
+   *
+   * @param {import('./stage.js').Thing} thing
+   */
+  evidenceLabel(thing) {
+    return this.#stage.evidenceLabel(thing);
+  }
+
+  /** After the accessible names have changed, but not the picture. */
+  updateNames() {
+    this.#stage.updateNames();
+  }
+
+  /** Shows the end of the scene at once. */
+  finish() {
+    if (this.#stopIndex < this.#lastIndex) this.#load(undefined);
+    this.#time = this.#stage.duration;
+    this.draw();
+  }
+
+  draw() {
+    this.#isMoving = !this.#hasReachedEnd;
+    this.#drawNow();
+    this.#startClock();
+  }
+
+  get #hasReachedEnd() {
+    return this.#time >= this.#stage.duration && this.#stopIndex === this.#lastIndex;
+  }
+
+  #drawNow() {
+    const { duration } = this.#stage;
+    const hasStopped = this.#time >= duration;
+    if (hasStopped) this.#isStepping = false;
+    this.#stage.draw(Math.max(0, Math.min(this.#time, duration)), {
+      isStill: hasStopped && this.#reducedMotion.matches,
+      isFrozen: this.#isFrozen,
+      isStepping: this.#isStepping,
+    });
+    this.#runCueIfDue();
+    const { frame } = this;
+    if (!frame || frame === this.#shown) return;
+    this.#shown = frame;
+    this.#onFrame?.(frame);
+  }
+
+  get #needsClock() {
+    if (!this.#isVisible) return false;
+    return this.#isFrozen ? this.#isStepping : this.#isMoving || this.#isPlaying;
+  }
+
+  /** Starts the animation frames, unless they run already or nothing needs them. */
+  #startClock() {
+    if (!this.#needsClock || this.#tickRequest !== 0) return;
+    this.#lastTickAt = 0;
+    this.#tickRequest = requestAnimationFrame((now) => this.#tick(now));
+  }
+
+  /** How much faster than usual the scene plays, so that it reaches its cue within `MAX_CUE_MS`. */
+  #cueSpeedup() {
+    if (!this.#cue || this.rests || this.#isStepping) return 1;
+    return Math.max(1, this.#stage.timeOf(this.#cue.index) / MAX_CUE_MS);
+  }
+
+  /** How long the end of the scene stays before the next one can come, in milliseconds. */
+  #restTime() {
+    if (this.#reducedMotion.matches) return REST_MS;
+    return this.rests && !this.#stage.look.isSteady ? REST_MS : 0;
+  }
+
+  /** Goes on with the rest of the scene, if the picture has stopped inside it. Reduced motion skips to the end. */
+  #continueScene() {
+    const hasStopped = this.#time >= this.#stage.duration;
+    if (hasStopped && !this.#hasReachedEnd) {
+      this.#load({ from: this.#stopIndex, to: this.#lastIndex, shares: this.#stage.shares });
+    }
+    if (this.#reducedMotion.matches) this.#time = Math.max(this.#time, this.#stage.duration);
+  }
+
+  /**
+   * Advances the scene by one animation frame. The callbacks that this calls may show another scene or stop playing, so
+   * each step reads the state anew.
+   *
+   * @param {number} now the timestamp of the animation frame
+   */
+  #tick(now) {
+    this.#tickRequest = 0;
+    if (!this.#needsClock || this.#signal.aborted) return;
+    const isFirstTick = this.#lastTickAt === 0;
+    const elapsed = isFirstTick ? 0 : Math.min(MAX_TICK_MS, now - this.#lastTickAt);
+    this.#lastTickAt = now;
+    const wasMoving = this.#isMoving;
+    if (wasMoving) this.#continueScene();
+    this.#time += this.speed * elapsed * this.#cueSpeedup();
+
+    if (wasMoving) this.#drawNow();
+    if (wasMoving && this.#hasReachedEnd) {
+      this.#isMoving = false;
+      this.#onChange();
+    }
+    const hasRested = !this.#isMoving && this.#time >= this.#stage.duration + this.#restTime();
+    if (this.#isPlaying && hasRested && !this.#isFrozen) this.#onRest();
+
+    // A callback that showed another scene has requested the next animation frame already.
+    const needsTick = this.#needsClock && this.#tickRequest === 0;
+    if (needsTick) this.#tickRequest = requestAnimationFrame((next) => this.#tick(next));
+  }
+}

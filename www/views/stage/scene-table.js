@@ -1,0 +1,299 @@
+// What a scene shows, as a table for readers who do not see the figure: each node at the end, and what is new.
+//
+// It loads after the first scene is visible.
+
+import { html, render } from 'lit-html';
+import { findPartitions } from '../../core/model/partitions.js';
+import { animate } from './animation.js';
+import { tableTexts } from './texts.js';
+import { shareLeft } from './timers.js';
+import { frameEvidence } from './verdicts.js';
+
+/** @typedef {import('./frame.js').Frame} Frame */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./frame.js').Entry} Entry */
+/** @typedef {import('../../core/texts/languages.js').Language} Language */
+/** @typedef {import('./verdicts.js').Hidden} Hidden */
+
+/** Words the parts of a frame in the reader's language. */
+class Describer {
+  #epochWord;
+  #translate;
+  words;
+
+  /**
+   * @param {string} epochWord `term` in Raft
+   * @param {Language} language
+   */
+  constructor(epochWord, { tag, translate }) {
+    this.#epochWord = translate(epochWord);
+    this.#translate = translate;
+    this.words = tableTexts(tag);
+  }
+
+  /**
+   * `leader, term 2`
+   *
+   * @param {FrameNode} node
+   */
+  stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside }) {
+    const { words } = this;
+    const role = this.#translate(name);
+    const parts = [isUp ? role : words.crashed];
+    if (isUp && isPaused) parts.push(words.paused);
+    // The role of an absent node says already that it is no member.
+    if (isOutside && mark !== 'absent') parts.push(words.outside);
+    if (epoch) parts.push(`${this.#epochWord} ${epoch.text}`);
+    // Two counts get sentences of their own; see `#describeJointCounts`.
+    if (counts.length === 1) parts.push(this.#describeCount(counts[0], mark));
+    return parts.filter(Boolean).join(', ');
+  }
+
+  /**
+   * What a leader counts is left out as long as the verdicts of its entries say more.
+   *
+   * @param {import('./frame.js').Count} count
+   * @param {FrameNode['mark']} mark of the node that counts
+   */
+  #describeCount({ voters, granted, needed, isCopies }, mark) {
+    const { words } = this;
+    if (needed !== undefined) return mark === 'seeking' ? words.votes(granted.length, needed) : '';
+    return (isCopies ? words.copiesOf : words.votesOf)(granted.length, voters.length);
+  }
+
+  /**
+   * `1: x=7, term 1, committed`
+   *
+   * @param {Entry} entry
+   */
+  entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
+    const { words } = this;
+    const parts = [`${index}: ${text}`, `${this.#epochWord} ${epoch.text}`];
+    if (isRefused) parts.push(words.refused);
+    else if (isCommitted !== undefined) parts.push(isCommitted ? words.committed : words.notCommitted);
+    if (retry) parts.push(this.#describeRetry(retry));
+    return parts.join(', ');
+  }
+
+  /** @param {NonNullable<Entry['retry']>} retry */
+  #describeRetry({ first, isSkipped }) {
+    const { words } = this;
+    if (isSkipped === undefined) return words.retry(first);
+    return isSkipped ? words.skipped(first) : words.repeated(first);
+  }
+
+  /**
+   * All that a node stores, from the oldest to the newest.
+   *
+   * @param {FrameNode} node
+   */
+  logOf({ snapshot, incoming, entries, first, last }) {
+    const { words } = this;
+    const parts = [];
+    if (snapshot) parts.push(`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`);
+    // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
+    const lastOmitted = entries.length > 0 ? entries[0].index - 1 : last;
+    if (lastOmitted >= first) parts.push(words.earlier(lastOmitted));
+    for (const entry of entries) parts.push(this.entryText(entry));
+    if (incoming) parts.push(words.incoming(incoming.percent));
+    return parts.join('; ') || words.empty;
+  }
+
+  /**
+   * The sentences below the table: all that is not about one node alone.
+   *
+   * @param {Frame} start
+   * @param {Frame} end
+   * @param {string[]} keptAnswers
+   */
+  sentencesOf(start, end, keptAnswers) {
+    return [
+      ...this.#describeNetwork(end),
+      ...this.#describeJointCounts(end),
+      ...this.#describeClients(start, end, keptAnswers),
+      ...this.#describeTimers(end),
+    ];
+  }
+
+  /**
+   * The partitions, and the cut links that they do not explain.
+   *
+   * @param {Frame} frame
+   */
+  #describeNetwork({ nodes, cuts }) {
+    const ids = nodes.map(({ id }) => id);
+    const partitions = findPartitions(ids, new Set(cuts));
+    const isSplit = partitions.length > 1;
+    const groups = isSplit ? partitions : [ids];
+    const sentences = isSplit ? [this.words.split(partitions)] : [];
+    for (const cut of cuts) {
+      const [from, to] = cut.split('->');
+      const isInsideGroup = groups.some((group) => group.includes(from) && group.includes(to));
+      if (isInsideGroup) sentences.push(this.words.cut(from, to));
+    }
+    return sentences;
+  }
+
+  /**
+   * What a node has counted among the old and among the new voters, during a membership change.
+   *
+   * @param {Frame} frame
+   */
+  #describeJointCounts({ nodes }) {
+    const sentences = [];
+    for (const { name, counts } of nodes) {
+      if (counts.length < 2) continue;
+      for (const [i, count] of counts.entries()) {
+        const isOld = i === 0;
+        sentences.push(this.words.group(name, isOld, count));
+      }
+    }
+    return sentences;
+  }
+
+  /**
+   * What each client waits for, or the answer that it got in this scene.
+   *
+   * @param {Frame} start
+   * @param {Frame} end
+   * @param {string[]} keptAnswers the clients whose answers count as new
+   */
+  #describeClients(start, end, keptAnswers) {
+    const { words } = this;
+    const sentences = [];
+    for (const [i, { id, request, wanted, answer, failure }] of end.clients.entries()) {
+      const hasOldAnswer = answer !== undefined && answer === start.clients[i]?.answer && !keptAnswers.includes(id);
+      if (request === undefined || hasOldAnswer) continue;
+      const number = id.slice(1);
+      if (wanted !== undefined) {
+        sentences.push(words.reads(number, wanted));
+      } else if (answer === undefined) {
+        sentences.push(words.waits(number, request));
+      } else {
+        const translated = failure ? answer.replace(failure, this.#translate(failure)) : answer;
+        sentences.push(words.answered(number, translated));
+      }
+    }
+    return sentences;
+  }
+
+  /**
+   * How much is left of each election timer, unless they are all full.
+   *
+   * @param {Frame} frame
+   */
+  #describeTimers(frame) {
+    const timers = Object.entries(frame.timers).map(([id, timer]) => {
+      const percent = Math.round(100 * (shareLeft(timer, frame) ?? 0));
+      return { id, percent };
+    });
+    if (timers.every(({ percent }) => percent === 100)) return [];
+    return [this.words.timers(timers.map(({ id, percent }) => `${id} ${percent}%`).join(', '))];
+  }
+
+  /**
+   * What has changed in a node.
+   *
+   * @param {FrameNode | undefined} before undefined if the node was added in this scene
+   * @param {FrameNode} after
+   */
+  changesOf(before, after) {
+    const { words } = this;
+    if (!before) return words.newNode;
+    const changes = [];
+    const oldState = this.stateOf(before);
+    if (oldState !== this.stateOf(after)) changes.push(words.was(oldState));
+    const { snapshot } = after;
+    if (snapshot && snapshot.text !== before.snapshot?.text) changes.push(words.snapshot(snapshot.text));
+
+    const keyOf = (/** @type {Entry} */ { index, digest }) => `${index} ${digest}`;
+    const oldEntries = new Map(before.entries.map((entry) => [keyOf(entry), entry]));
+    const newKeys = new Set(after.entries.map(keyOf));
+    for (const entry of before.entries) {
+      const isInSnapshot = entry.index < after.first;
+      if (!isInSnapshot && !newKeys.has(keyOf(entry))) changes.push(words.removed(entry.index, entry.text));
+    }
+    for (const entry of after.entries) {
+      const old = oldEntries.get(keyOf(entry));
+      if (!old) changes.push(words.added(entry.index, entry.text));
+      else if (entry.isCommitted && !old.isCommitted) changes.push(words.nowCommitted(entry.index, entry.text));
+    }
+    return changes.join('; ') || words.nothing;
+  }
+}
+
+/**
+ * The last frame. Without verdicts it has the counts of the picture, because a frame drops the votes of a winner, and
+ * they may be all that shows who has won.
+ *
+ * @param {Frame[]} frames
+ * @param {Hidden} hidden
+ * @returns {Frame}
+ */
+function withCountsShown(frames, hidden) {
+  const last = frames[frames.length - 1];
+  if (hidden === 'nothing') return last;
+  const tracks = [...animate(frames).nodes.values()];
+  return { ...last, nodes: tracks.map((track) => track[track.length - 1].value) };
+}
+
+/**
+ * A scene in words.
+ *
+ * @param {Frame[]} frames
+ * @param {string} epochWord `term` in Raft
+ * @param {Language} language
+ * @param {{ hidden?: Hidden, keptAnswers?: string[] }} [how]
+ */
+export function describeScene(frames, epochWord, language, { hidden = 'nothing', keptAnswers = [] } = {}) {
+  const describer = new Describer(epochWord, language);
+  const start = frameEvidence(withCountsShown(frames.slice(0, 1), hidden), hidden);
+  const end = frameEvidence(withCountsShown(frames, hidden), hidden);
+  const rows = end.nodes.map((node) => {
+    const before = start.nodes.find(({ id }) => id === node.id);
+    return [node.name, describer.stateOf(node), describer.logOf(node), describer.changesOf(before, node)];
+  });
+  const { words } = describer;
+  const sentences = describer.sentencesOf(start, end, keptAnswers);
+  if (hidden !== 'nothing') sentences.unshift(hidden === 'verdicts' ? words.hidesVerdicts : words.hidesRoles);
+  return { words, rows, sentences };
+}
+
+/**
+ * Puts the table into the element of the figure, in place of the last one.
+ *
+ * @param {HTMLElement} host
+ * @param {{ frames: Frame[], epochWord: string, hidden: Hidden, keptAnswers?: string[] }} scene
+ * @param {Language} language
+ */
+export function showSceneTable(host, { frames, epochWord, ...how }, language) {
+  const { words, rows, sentences } = describeScene(frames, epochWord, language, how);
+  const rowOf = (/** @type {string[]} */ [name, ...cells]) =>
+    html`<tr>
+      <th scope="row">${name}</th>
+      ${cells.map((cell) => html`<td>${cell}</td>`)}
+    </tr>`;
+  let place = /** @type {HTMLElement | null} */ (host.querySelector('.in-words'));
+  if (!place) {
+    place = document.createElement('div');
+    place.className = 'in-words';
+    host.append(place);
+  }
+  render(
+    html`<table>
+        <caption>
+          ${words.title}
+        </caption>
+        <thead>
+          <tr>
+            ${[words.node, words.state, words.log, words.changes].map((name) => html`<th scope="col">${name}</th>`)}
+          </tr>
+        </thead>
+        <tbody>
+          ${rows.map(rowOf)}
+        </tbody>
+      </table>
+      ${sentences.map((sentence) => html`<p>${sentence}</p>`)}`,
+    place,
+  );
+}

@@ -1,0 +1,504 @@
+// The figure of the stage: it draws one scene at a time, and handles size, selection, pointers and keys.
+//
+// It knows neither panels nor pages nor the simulation: only frames, which a live run or a file can produce.
+//
+// A scene becomes a picture in four steps:
+// 1. frame.js makes a frame from the view after each step of the simulation.
+// 2. animation.js gives each frame a time, so that a message flies equally long whatever its latency is.
+// 3. layout.js places the nodes and their logs.
+// 4. picture.js computes the shapes of one moment with the files paint-*.js, and core/widgets/svg.js changes the elements that
+//    differ. Before a question, verdicts.js first takes out what would answer it.
+//
+// The picture depends only on the frames and the time, so going back needs no simulation, and a test can check any
+// moment without a browser. picture-file.js writes the same scene as a file, and scene-table.js as a table.
+
+import { watchSize } from '../../core/widgets/resize.js';
+import { SvgRenderer, createSvg, updateAttribute } from '../../core/widgets/svg.js';
+import { animate, changeAt, clockAt } from './animation.js';
+import { Canvas } from './canvas.js';
+import { groupsAfterDrop, listenToDrags, placeInFigure } from './drag.js';
+import { pinMessages, sharesOf } from './flight-progress.js';
+import { layoutScene } from './layout.js';
+import { LAYERS, drawPicture } from './picture.js';
+import { listenToPresses, nearestMark } from './press.js';
+import { animationEvidence, evidenceLabel, frameEvidence } from './verdicts.js';
+
+/** @typedef {import('./frame.js').Frame} Frame */
+/** @typedef {import('./animation.js').Animation} Animation */
+/** @typedef {import('./layout.js').Layout} Layout */
+/** @typedef {import('./picture.js').Mark} Mark */
+/** @typedef {import('./animation.js').Look} Look */
+/**
+ * What can be selected.
+ *
+ * @typedef {NonNullable<Mark['thing']>} Thing
+ */
+
+/**
+ * @typedef {object} StageHandlers
+ * @property {(thing: Thing | undefined, how: { opensMenu: boolean }) => void} onSelect
+ * @property {(thing: Thing, at: { x: number, y: number }) => void} onMenu
+ * @property {(thing: Thing) => string} [labelOf] the accessible name of a thing. Without it, the figure is a picture: a
+ *   click opens no menu, and screen readers read only the table of the scene.
+ * @property {(groups: string[][]) => void} [onPartition] after a node was dragged to another place
+ * @property {(isDown: boolean) => void} [onPress] when a pointer goes down on a thing, and again after its click or its
+ *   drop has been handled, or it has come up without one
+ */
+
+/** A figure that is hidden has no size, but the next scene still asks where its messages are. */
+const DEFAULT_ROOM = { width: 800, height: 450, top: 0, bottom: 0 };
+
+/** Makes the IDs of the clip paths unique in a page with several stages. */
+let stageCount = 0;
+
+/**
+ * An accessible name that contains the words on a mark, since people who control a page by voice say what they see.
+ *
+ * @param {string} visible
+ * @param {string} name
+ */
+function nameWith(visible, name) {
+  if (name.toLowerCase().includes(visible.toLowerCase())) return name;
+  return name ? `${visible}, ${name}` : visible;
+}
+
+export class Stage {
+  #host;
+  #handlers;
+  #svg;
+  /** @type {SvgRenderer<Mark>} */
+  #renderer;
+  #clipId = `stage-ground-${(stageCount += 1)}`;
+  /** The outline of the ground, inside the clip path. */
+  #ground = createSvg('path', {});
+  #epochWord = '';
+  /** @type {Frame[]} */
+  #frames = [];
+  /** @type {Animation | undefined} */
+  #animation;
+  /** @type {import('./verdicts.js').Hidden} */
+  #hidden = 'nothing';
+  /** Whether this scene has hidden its verdicts. It keeps the layout for that when they return. */
+  #hasQuestion = false;
+  /** The animation without what is hidden. @type {Animation | undefined} */
+  #drawnAnimation;
+  /** Undefined after the scene or the size has changed, until the next drawing. @type {Layout | undefined} */
+  #layout;
+  #size = { width: 0, height: 0 };
+  #time = 0;
+  /** How the last picture was drawn. @type {{ isStill?: boolean, isFrozen?: boolean, isStepping?: boolean }} */
+  #how = {};
+  /** @type {import('./flight-progress.js').Pins} */
+  pins = {};
+  /** See `Drawing` in picture.js. @type {number | undefined} */
+  #frozenAt;
+  /** The key of the mark that is highlighted. @type {string | undefined} */
+  #selected;
+  /** @type {Look} */
+  look = {};
+  /** The marks of a question on the nodes. @type {Map<string, import('./shapes.js').Tick>} */
+  ticks = new Map();
+  /** Translates the words in the picture. */
+  translate = (/** @type {string} */ text) => text;
+
+  /**
+   * @param {HTMLElement} host its padding is the room for the sentence and the buttons
+   * @param {StageHandlers} handlers
+   * @param {AbortSignal} signal
+   */
+  constructor(host, handlers, signal) {
+    this.#host = host;
+    this.#handlers = handlers;
+    /** @type {Record<string, string>} */
+    const attributes = handlers.labelOf ? { role: 'group', tabindex: '-1' } : { 'aria-hidden': 'true' };
+    this.#svg = /** @type {SVGSVGElement} */ (createSvg('svg', { class: 'stage-figure', ...attributes }));
+    this.#renderer = new SvgRenderer(this.#svg, {
+      layers: LAYERS,
+      classPrefix: 'stage-',
+      readLayers: handlers.labelOf && ['heads', 'clients', 'messages', 'entries'],
+      definition: createSvg('clipPath', { id: this.#clipId }, this.#ground),
+      onCreate: (element, mark) => this.#setUp(element, mark),
+      onChange: (element, mark) => this.#setName(element, mark),
+    });
+    host.append(this.#svg);
+    this.#listen(signal);
+    watchSize(host, signal, () => {
+      this.#size = { width: host.clientWidth, height: host.clientHeight };
+      this.#layout = undefined;
+      this.draw(this.#time, this.#how);
+    });
+  }
+
+  /** How long the scene lasts, in milliseconds. */
+  get duration() {
+    return this.#animation?.duration ?? 0;
+  }
+
+  /** The index of the last frame whose changes have begun. */
+  get index() {
+    if (!this.#animation) return 0;
+    const now = clockAt(this.#animation, this.#time);
+    return this.#animation.frames.filter(({ at }) => at <= now).length - 1;
+  }
+
+  /** @returns {Frame | undefined} that frame */
+  get frame() {
+    return this.#frames[this.index];
+  }
+
+  /** The indexes of the frames whose step does something visible. */
+  get events() {
+    return this.#animation?.events ?? [];
+  }
+
+  /** Where the messages in flight are now. */
+  get shares() {
+    if (!this.#animation) return {};
+    return sharesOf(this.#measuringCanvas(this.#animation, this.#usableLayout() ?? this.#layoutFor(DEFAULT_ROOM)));
+  }
+
+  /**
+   * When a frame of the scene shows, in milliseconds.
+   *
+   * @param {number} index
+   */
+  timeOf(index) {
+    if (!this.#animation) return 0;
+    const { frames, origin, pace } = this.#animation;
+    return (frames[index].at - origin) / pace;
+  }
+
+  /**
+   * Takes a scene, or a part of one, for `draw`.
+   *
+   * @param {Frame[]} frames
+   * @param {string} epochWord `term` in Raft
+   * @param {Parameters<typeof animate>[2]} [how]
+   */
+  show(frames, epochWord, how) {
+    if (frames !== this.#frames) this.#hasQuestion = this.#hidden !== 'nothing';
+    this.#frames = frames;
+    this.#epochWord = epochWord;
+    this.#animation = animate(frames, this.look, how);
+    this.#drawnAnimation = animationEvidence(this.#animation, this.#hidden);
+    this.#layout = undefined;
+    this.#time = 0;
+    this.pins = {};
+    this.#frozenAt = undefined;
+    this.updateNames();
+  }
+
+  /** What the picture leaves out, in this scene and in later ones. */
+  get hidden() {
+    return this.#hidden;
+  }
+
+  set hidden(hidden) {
+    this.#hidden = hidden;
+    this.#hasQuestion ||= hidden !== 'nothing';
+    this.#drawnAnimation = this.#animation && animationEvidence(this.#animation, hidden);
+    this.draw(this.#time, this.#how);
+    this.updateNames();
+  }
+
+  /**
+   * What to call a thing if its usual name could give away what is hidden.
+   *
+   * @param {Thing} thing
+   */
+  evidenceLabel(thing) {
+    const frame = this.#hidden === 'nothing' ? undefined : this.frame;
+    const label = frame && evidenceLabel(thing, frameEvidence(frame, this.#hidden), this.#epochWord);
+    return label && this.translate(label);
+  }
+
+  /** A name can change while the mark looks as before. */
+  updateNames() {
+    for (const { element, mark } of this.#renderer.drawn.values()) this.#setName(element, mark);
+  }
+
+  /**
+   * @param {number} time milliseconds from the start of the scene
+   * @param {object} [how]
+   * @param {boolean} [how.isStill] whether the paths of all messages are visible
+   * @param {boolean} [how.isFrozen] whether the picture stays, so that each message must be within reach
+   * @param {boolean} [how.isStepping] whether a frozen picture is on its way to the next place where it stays
+   */
+  draw(time, how = {}) {
+    this.#time = time;
+    this.#how = how;
+    const layout = this.#usableLayout();
+    const animation = this.#drawnAnimation;
+    if (!animation || !layout) return;
+    const stays = how.isFrozen && !how.isStepping;
+    if (stays) {
+      this.#frozenAt = clockAt(animation, time);
+      this.pins = pinMessages(this.#measuringCanvas(animation, layout));
+    }
+    const picture = drawPicture(animation, time, layout, this.#pictureOptions());
+    const focused = this.#focusedMark();
+    updateAttribute(this.#ground, 'd', picture.ground);
+    this.#renderer.render(picture.marks, this.#size);
+    if (!this.#handlers.labelOf) return;
+    this.#updateTabStops();
+    // Only a run that stands at the step on screen can say what a message carries.
+    if (stays) this.updateNames();
+    if (focused && !this.#renderer.drawn.has(focused.key)) this.#keepFocus(focused);
+  }
+
+  /** @returns {import('./picture.js').PictureOptions} */
+  #pictureOptions() {
+    const { look, translate, ticks, pins } = this;
+    const { isStill } = this.#how;
+    return {
+      ...look,
+      epochWord: translate(this.#epochWord),
+      translate,
+      isStill,
+      ticks,
+      pins,
+      frozenAt: this.#frozenAt,
+    };
+  }
+
+  /**
+   * @param {Animation} animation
+   * @param {Layout} layout
+   */
+  #measuringCanvas(animation, layout) {
+    return new Canvas(animation, clockAt(animation, this.#time), layout, this.#pictureOptions());
+  }
+
+  /** Undefined while there is no room for a picture. */
+  #usableLayout() {
+    const { width, height } = this.#size;
+    if (!this.#animation || width === 0 || height === 0) return undefined;
+    if (!this.#layout) {
+      const { paddingTop, paddingBottom } = getComputedStyle(this.#host);
+      this.#layout = this.#layoutFor({ width, height, top: parseFloat(paddingTop), bottom: parseFloat(paddingBottom) });
+    }
+    // A figure can be almost flat for a moment, while the page around it loads.
+    const hasRoom = this.#layout.u > 0 && this.#layout.floor > this.#layout.headY;
+    return hasRoom ? this.#layout : undefined;
+  }
+
+  /** @param {import('./layout.js').Room} room */
+  #layoutFor(room) {
+    return layoutScene(this.#frames, /** @type {Animation} */ (this.#animation), {
+      ...room,
+      hasQuestion: this.#hasQuestion,
+    });
+  }
+
+  get #standsStill() {
+    return this.#how.isFrozen || this.#time >= this.duration;
+  }
+
+  /** The marks of all things on screen. */
+  get #things() {
+    return [...this.#renderer.drawn.values()].map(({ mark }) => mark).filter(({ thing }) => thing);
+  }
+
+  /** Tab reaches messages only while they stand still. Otherwise new ones could keep it from leaving the figure. */
+  #updateTabStops() {
+    for (const { element, mark } of this.#renderer.drawn.values()) {
+      if (mark.thing?.kind === 'message') updateAttribute(element, 'tabindex', this.#standsStill ? '0' : '-1');
+    }
+  }
+
+  #focusedMark() {
+    const root = /** @type {Document | ShadowRoot} */ (this.#svg.getRootNode());
+    const focused = root.activeElement;
+    return this.#svg.contains(focused) ? this.#renderer.markAt(focused) : undefined;
+  }
+
+  /**
+   * Keeps the focus in the figure after its element has gone: on the new mark of the same thing, on another message if
+   * the picture stands still or this one was dropped, or else on the figure itself.
+   *
+   * @param {Mark} gone
+   */
+  #keepFocus(gone) {
+    const things = this.#things;
+    const same = things.find(({ thing }) => JSON.stringify(thing) === JSON.stringify(gone.thing));
+    const message = gone.thing?.kind === 'message' ? gone.thing.id : undefined;
+    const movesOn = message !== undefined && (this.#standsStill || this.#renderer.drawn.has(`lost ${message}`));
+    const next = same ?? (movesOn ? things.find(({ thing }) => thing?.kind === 'message') : undefined);
+    const element = next && this.#renderer.elementOf(next.key);
+    (element ?? this.#svg).focus({ preventScroll: true });
+  }
+
+  /**
+   * Prepares the element of a new mark.
+   *
+   * @param {SVGElement} element
+   * @param {Mark} mark
+   */
+  #setUp(element, { thing, classes, layer }) {
+    if (thing && this.#handlers.labelOf) {
+      element.setAttribute('role', 'button');
+      // The Tab key goes from node to node; see also `#updateTabStops`. The up and down keys reach everything.
+      element.setAttribute('tabindex', thing.kind === 'node' ? '0' : '-1');
+    } else {
+      element.setAttribute('aria-hidden', 'true');
+    }
+    // Only a part of a rising entry is in the ground. The clip path has the coordinates of the whole picture, so it
+    // goes on a wrapper that the entry's transform does not move.
+    if (classes.includes('rising')) {
+      const wrapper = createSvg('g', { 'clip-path': `url(#${this.#clipId})` }, element);
+      this.#renderer.layers[layer].append(wrapper);
+    }
+  }
+
+  /**
+   * @param {SVGElement} element
+   * @param {Mark} mark
+   */
+  #setName(element, { thing }) {
+    if (!thing || !this.#handlers.labelOf) return;
+    const [title, ...details] = [...element.children].filter(({ tagName }) => tagName === 'text');
+    // The name spells out what the second line of a mark may abbreviate, such as `t2`.
+    for (const detail of details) updateAttribute(detail, 'aria-hidden', 'true');
+    const name = this.evidenceLabel(thing) ?? this.#handlers.labelOf(thing);
+    updateAttribute(element, 'aria-label', nameWith(title?.textContent ?? '', name));
+  }
+
+  /**
+   * Highlights the mark with this key.
+   *
+   * @param {string} [key]
+   */
+  #highlight(key) {
+    if (this.#selected !== undefined) this.#renderer.elementOf(this.#selected)?.removeAttribute('data-selected');
+    if (key !== undefined) this.#renderer.elementOf(key)?.setAttribute('data-selected', '');
+    this.#selected = key;
+  }
+
+  /** @param {AbortSignal} signal */
+  #listen(signal) {
+    /** @type {import('./press.js').PressHandlers} */
+    const pressHandlers = {
+      markAt: (target) => this.#markAt(target),
+      markNear: (pointer, reach) => nearestMark(this.#things, placeInFigure(this.#svg, pointer), reach),
+      onPress: (isDown) => this.#handlers.onPress?.(isDown),
+      onClick: (mark) => this.#handleClick(mark),
+      onMenu: (mark, at) => this.#openMenu(mark, at),
+    };
+    const endPress = listenToPresses(this.#host, pressHandlers, signal);
+    this.#svg.addEventListener('focusin', () => this.updateNames());
+    this.#host.addEventListener('keydown', (event) => this.#handleKey(event));
+    listenToDrags(
+      this.#svg,
+      (target) => this.#draggableHeadAt(target),
+      (head, place) => {
+        this.#handleDrop(head, place);
+        endPress();
+      },
+    );
+  }
+
+  /** @param {Mark | undefined} mark */
+  #handleClick(mark) {
+    if (mark && this.#handlers.labelOf) this.#openMenu(mark);
+    else this.#choose(mark);
+  }
+
+  /** @param {EventTarget | null} target */
+  #draggableHeadAt(target) {
+    if (!this.#handlers.onPartition) return undefined;
+    const mark = this.#markAt(target);
+    return mark?.thing?.kind === 'node' ? this.#renderer.elementOf(mark.key) : undefined;
+  }
+
+  /**
+   * @param {SVGElement} head
+   * @param {{ x: number, y: number }} place where it was dropped
+   */
+  #handleDrop(head, place) {
+    const thing = this.#markAt(head)?.thing;
+    if (thing?.kind !== 'node' || !this.#animation || !this.#layout) return;
+    const { groups } = changeAt(this.#animation.network, clockAt(this.#animation, this.#time)).value;
+    const after = groupsAfterDrop(groups, thing.id, place, this.#layout);
+    if (after !== groups) this.#handlers.onPartition?.(after);
+  }
+
+  /**
+   * Up and down move between things. Left and right belong to the scenes.
+   *
+   * @param {KeyboardEvent} event
+   */
+  #handleKey(event) {
+    if (event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return;
+    const mark = this.#markAt(event.target);
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (['Enter', ' '].includes(event.key) && mark) this.#openMenu(mark);
+    else if (step) this.#moveFocus(mark, step);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /**
+   * Selects the next or the previous thing, in a cycle that has the nodes first.
+   *
+   * @param {Mark | undefined} mark the one that has the focus
+   * @param {number} step 1 or -1
+   */
+  #moveFocus(mark, step) {
+    const things = this.#things;
+    const isNode = (/** @type {Mark} */ { thing }) => thing?.kind === 'node';
+    const marks = [...things.filter(isNode), ...things.filter((each) => !isNode(each))];
+    const at = marks.findIndex(({ key }) => key === mark?.key);
+    // From the figure itself, Down leads to the first thing and Up to the last.
+    const from = at < 0 && step < 0 ? 0 : at;
+    const next = marks[(from + step + marks.length) % marks.length];
+    if (!next) return;
+    this.#renderer.elementOf(next.key)?.focus({ preventScroll: true });
+    this.#choose(next);
+  }
+
+  /**
+   * @param {Mark | undefined} mark
+   * @param {{ opensMenu: boolean }} [how]
+   */
+  #choose(mark, how = { opensMenu: false }) {
+    this.#highlight(mark?.key);
+    this.#handlers.onSelect(mark?.thing, how);
+  }
+
+  /**
+   * @param {Mark} mark
+   * @param {{ x: number, y: number }} [at] by default, the upper right corner of the mark
+   */
+  #openMenu(mark, at) {
+    const { key, thing } = mark;
+    if (!thing) return;
+    const subject = this.#renderer.elementOf(key)?.getBoundingClientRect() ?? this.#lastBoxOf(mark);
+    const context = this.#renderer.layers.heads.getBoundingClientRect();
+    this.#choose(mark, { opensMenu: thing.kind !== 'entry' });
+    const anchor = { x: subject.right, y: subject.top, ...at, subject, context };
+    this.#handlers.onMenu(thing, anchor);
+  }
+
+  /**
+   * Where a mark was in the window. A message that was pressed may have landed before the click.
+   *
+   * @param {Mark} mark
+   */
+  #lastBoxOf({ target }) {
+    const { left, top } = this.#svg.getBoundingClientRect();
+    return new DOMRect(left + (target?.x ?? 0), top + (target?.y ?? 0));
+  }
+
+  /**
+   * The mark that a click on an element selects, if any.
+   *
+   * @param {EventTarget | null} target
+   * @returns {Mark | undefined}
+   */
+  #markAt(target) {
+    const found = this.#renderer.markAt(target);
+    const mark = found?.standsFor ? this.#renderer.drawn.get(found.standsFor)?.mark : found;
+    return mark?.thing ? mark : undefined;
+  }
+}

@@ -1,0 +1,157 @@
+// The buttons below the figure of a story.
+
+import { html, nothing, render } from 'lit-html';
+import { shownPosition } from '../../core/model/scene-ids.js';
+import { frameEvidence } from '../stage/verdicts.js';
+import { actionBar } from '../../core/widgets/action-bar.js';
+import { focusedElement } from '../../core/widgets/focus.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
+import { button } from './controls.js';
+import { SPEEDS } from './handlers.js';
+import { suggestChanges } from './suggestions.js';
+
+/** @typedef {import('../../core/widgets/action-bar.js').BarButton} BarButton */
+
+/**
+ * What a view puts into the bar, in place of the usual.
+ *
+ * @typedef {{ tools?: () => BarButton[], track?: () => unknown, openMenu?: BarButton['run'] }} OwnParts
+ */
+
+/**
+ * @typedef {object} Bar
+ * @property {import('./player.js').StoryPlayer} player
+ * @property {import('./source.js').SceneSource} source
+ * @property {import('./surroundings.js').Host} host
+ * @property {string} controls `none`, `step` or `full`
+ * @property {OwnParts} own
+ * @property {import('./task.js').Task} [task]
+ */
+
+/**
+ * The speeds of a stage, as the bar offers them.
+ *
+ * @param {string} tag of a language
+ * @returns {[number, string][]}
+ */
+export const speedChoices = (tag) => SPEEDS.map((speed) => [speed, `${speed.toLocaleString(tag)}×`]);
+
+/**
+ * Nobody knows how many scenes follow an action, or the end of a story.
+ *
+ * @param {{ number: number, total?: number, isScripted?: boolean, names?: string[], current?: { event?: unknown } }}
+ *   scenes
+ */
+export function knownTotal({ number, total = 0, isScripted, names = [], current }) {
+  // A story that was saved after an action opens with scenes that the stage has worded, not with its own.
+  const isRetold = names.length > 0 && current?.event !== undefined;
+  return isScripted === false || isRetold || number > total ? undefined : total;
+}
+
+/** @param {Bar} bar */
+export function storyButtons(bar) {
+  const { player, source, host, controls, own, task } = bar;
+  const { texts } = player.language;
+  const start = () => player.whenLive(() => {});
+  if (controls === 'none') return nothing;
+  if (source.recorded?.task)
+    return html`<div class="stage-task is-waiting">${button(texts.task.start, start, texts.tryHint, 'start')}</div>`;
+  const hasPosition = !player.keepsRunning && !task?.hasBegun;
+  const total = hasPosition ? knownTotal(player.scenes) : undefined;
+  const tryIt = controls === 'full' ? [{ name: 'try', label: texts.tryIt, hint: texts.tryHint, run: start }] : [];
+  const { label, count } = shownPosition(player.scenes.names, player.scenes.number, total);
+  const openMenu = own.openMenu ?? host.openMenu;
+  return html`${task?.buttons}${actionBar(
+    {
+      track: own.track?.() ?? (total ? sceneTrack(player, total) : undefined),
+      actions: host.isInteractive ? changes(bar) : tryIt,
+      time: timeButtons(player, hasPosition ? texts.sceneOf(label, count) : ''),
+      tools: (own.tools ?? host.tools)?.() ?? [],
+      openMenu: openMenu && ((more) => player.playhead.holdFor(openMenu(more))),
+    },
+    texts,
+  )}`;
+}
+
+/**
+ * @param {Bar['player']} player
+ * @param {string} position
+ * @returns {import('../../core/widgets/action-bar.js').Time}
+ */
+function timeButtons(player, position) {
+  const { texts, tag } = player.language;
+  return {
+    position,
+    isPlaying: player.isRunning,
+    invitation: player.halt && texts.time.run,
+    back: player.scenes.number > 1 || player.sequence ? () => player.back() : undefined,
+    togglePlay: () => player.togglePlay(),
+    next: () => player.next({ skipsMotion: true }),
+    isAtEnd: player.isAtEnd,
+    stepEvent: offersEvents(player) ? (direction) => player.stepEvent(direction) : undefined,
+    speed: { value: player.speed, choices: speedChoices(tag), choose: (speed) => (player.speed = speed) },
+  };
+}
+
+/**
+ * Whether the bar has the buttons for single events. With reduced motion they are the only way into a scene, so they
+ * need no pause.
+ *
+ * @param {Bar['player']} player
+ */
+function offersEvents({ isPaused, isRunning, answer }) {
+  return (isPaused || prefersStillness()) && !isRunning && !answer;
+}
+
+/**
+ * A short cut for the pointer: Back and Next reach the same scenes.
+ *
+ * @param {Bar['player']} player
+ * @param {number} total
+ */
+function sceneTrack(player, total) {
+  const { number, current } = player.scenes;
+  const showsVerdict = current !== undefined && 'verdict' in current && !player.isMoving;
+  const hasOffender = player.frame?.nodes.some((node) => node.isBroken);
+  const isBroken = player.hidden === 'nothing' && (showsVerdict || hasOffender);
+  const stateOf = (/** @type {number} */ scene) =>
+    scene < number ? 'past' : scene > number ? '' : isBroken ? 'now broken' : 'now';
+  // The other window of a lecture would not follow.
+  const goTo = (/** @type {number} */ scene) => player.sequence || (player.pause(), player.goTo(scene));
+  return html`<div class="scene-track" aria-hidden="true">
+    ${Array.from({ length: total }, (_, at) => html`<span class=${stateOf(at + 1)} @click=${() => goTo(at + 1)}></span>`)}
+  </div>`;
+}
+
+/**
+ * @param {Bar} bar
+ * @returns {BarButton[]}
+ */
+function changes({ player, task }) {
+  const { frameForActions, hidden } = player;
+  // Whether "Crash the leader" is enabled would tell whether anyone leads.
+  const frame = frameForActions && frameEvidence(frameForActions, hidden);
+  const state = { allows: task?.allows, isSettled: player.isSettled && !player.isMoving };
+  return (frame ? suggestChanges(frame, player.language, state) : []).map(({ change, ...words }) => ({
+    ...words,
+    isDisabled: !change,
+    run: () => change && player.whenLive(change, true, words.name),
+  }));
+}
+
+/**
+ * Renders buttons. If the one with the focus goes, the nearest in meaning takes it.
+ *
+ * @param {unknown} buttons
+ * @param {HTMLElement} bar
+ */
+export function renderButtons(buttons, bar) {
+  const focused = focusedElement();
+  // After a click no button keeps the focus, so that keys are shortcuts again.
+  const hadFocus = bar.contains(focused) && focused?.matches(':focus-visible');
+  render(buttons, bar);
+  if (!hadFocus || bar.contains(focused)) return;
+  const successors = ['.quiz .go:enabled', '.quiz button', '[data-do="next"]'];
+  const [successor] = successors.flatMap((selector) => bar.querySelector(selector) ?? []);
+  /** @type {HTMLElement | undefined} */ (successor)?.focus({ preventScroll: true });
+}

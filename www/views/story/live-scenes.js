@@ -1,0 +1,83 @@
+// The scenes of the run of an app, which the reader can change. Whatever changes the run, such as a menu, a key or a
+// script, becomes a scene, too.
+
+import { Session } from '../../core/session/session.js';
+import { thingFacts, thingLabel } from '../../core/model/labels.js';
+import { stepForGroups } from '../../core/model/partitions.js';
+import { suggestWrite } from '../../core/model/selectors.js';
+import { Scenes } from './scenes.js';
+
+/** @typedef {import('../stage/stage.js').Thing} Thing */
+
+export class LiveScenes extends Scenes {
+  /** @param {import('../../core/session/app.js').App} app */
+  constructor(app) {
+    super(app.session);
+    this.app = app;
+  }
+
+  get epoch() {
+    return this.app.session.vocabulary.epoch;
+  }
+
+  /**
+   * Why the consequences of an action have stopped, unless the sentence says so.
+   *
+   * @param {typeof import('../../core/texts/en/stage.js').texts.time} texts
+   */
+  haltText({ held, busy, slow }) {
+    const { ending = '', bound = 0 } = this.current ?? {};
+    /** @type {Record<string, string>} */
+    const reasons = { held, busy: busy(bound), slow: slow(bound) };
+    return reasons[ending];
+  }
+
+  /** @param {() => void} listener called before each change of the run */
+  beforeChange(listener) {
+    Session.setBeforeChange(this.app.session, listener);
+  }
+
+  /** Why an action was refused may no longer be true after the next consequence. */
+  forgetRefusal() {
+    if (!this.isScripted && this.app.feedback('caption')) this.app.setFeedback('caption');
+  }
+
+  /** Sets the clock of the Lab to the moment of the stage. The next action happens at its time. */
+  setClock() {
+    const { player, session } = this.app;
+    if (player.now !== session.view.now) player.travel(() => undefined);
+  }
+
+  /** @param {Thing} thing */
+  labelOf(thing) {
+    return thingLabel(thing, this.app.session.view, this.app.session.vocabulary);
+  }
+
+  /**
+   * @param {Thing | undefined} thing
+   * @returns {string} what it is, and what a node knows
+   */
+  select(thing) {
+    this.app.select(thing?.kind === 'entry' ? undefined : thing);
+    return thing ? thingFacts(thing, this.app.session.view, this.app.session.vocabulary) : '';
+  }
+
+  /**
+   * Splits the network, or heals it with only one group.
+   *
+   * @param {string[][]} groups
+   */
+  partition(groups) {
+    this.app.apply('caption', stepForGroups(groups));
+  }
+
+  /**
+   * Lets a client write a new value.
+   *
+   * @param {string} [to] a node
+   */
+  write(to) {
+    const { key, value } = suggestWrite(this.app.session.view, this.app.session.settings);
+    this.app.submit({ client: 'c1', operation: 'put', to, key, value });
+  }
+}

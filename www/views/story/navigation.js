@@ -1,0 +1,197 @@
+// Back and Next: from scene to scene, or on a paused stage from event to event.
+
+import { findScene } from '../../core/model/scene-ids.js';
+
+export class Navigation {
+  #player;
+  #source;
+  #display;
+  #playhead;
+  #questions;
+  /** Whether the next scene opens frozen. Reduced motion would otherwise show its end, which can solve a task. */
+  #entersByEvent = false;
+
+  /**
+   * @param {import('./player.js').Parts} parts
+   * @param {import('./questions.js').StoryQuestions} questions
+   */
+  constructor({ player, source, display, playhead }, questions) {
+    this.#player = player;
+    this.#source = source;
+    this.#display = display;
+    this.#playhead = playhead;
+    this.#questions = questions;
+  }
+
+  /**
+   * Plays the next scene. While a scene moves, goes only to its end, as a slide does. An answer disappears first.
+   *
+   * @param {object} [how]
+   * @param {boolean} [how.skipsMotion] whether to go on from that end: a click that leaves the sentence and the number
+   *   of the scene as they are seems to be lost
+   * @param {boolean} [how.passesEnd] whether the cluster goes on after the last scene of a story
+   */
+  next({ skipsMotion = false, passesEnd = false } = {}) {
+    return this.#source.step(async () => {
+      if (skipsMotion && this.#canSkipMotion) this.#player.finishMotion();
+      if (passesEnd || !this.#player.isAtEnd) await this.#next();
+    });
+  }
+
+  /**
+   * Not if the end of the scene can bring words or steps that nobody has seen yet, and not in a lecture, whose windows
+   * step together.
+   */
+  get #canSkipMotion() {
+    const { hasTask, sequence, answer } = this.#player;
+    return !this.#display.isBeforeCue && !this.#playhead.isStopped && !hasTask && !sequence && !answer;
+  }
+
+  async #next() {
+    const player = this.#player;
+    const { answer, sequence } = player;
+    const { quiz, isOn: hasQuestions } = this.#questions;
+    player.skipReading();
+    if (sequence) await sequence.next();
+    else if (answer?.question === 'open') this.#source.live?.app.show('ask-audience');
+    else if (answer && !answer.question) player.showAnswer();
+    else if (player.isMoving) player.finishMotion();
+    else if (quiz && !quiz.isChecked) player.pause();
+    else if (!hasQuestions || !(await this.#questions.ask())) await this.nextScene();
+  }
+
+  /** @returns {Promise<void>} */
+  async nextScene() {
+    const player = this.#player;
+    // After the story, the cluster goes on.
+    if (this.#source.recorded?.isOver && player.isInteractive) return player.whenLive(() => this.nextScene());
+    const before = this.#display.scene;
+    if (!this.#entersByEvent) this.#playhead.unfreeze();
+    await this.#source.move(() => player.scenes.next());
+    if (this.#display.scene === before) player.pause();
+  }
+
+  back() {
+    return this.#source.step(() => this.#back());
+  }
+
+  async #back() {
+    const player = this.#player;
+    player.pause();
+    if (player.sequence) await player.sequence.back();
+    else if (player.answer) player.showAnswer();
+    else if (player.scenes.number > 1) await this.previousScene();
+  }
+
+  previousScene() {
+    this.#player.pause();
+    return this.#source.move(() => this.#player.scenes.back(), { isFinished: true });
+  }
+
+  /**
+   * Goes forwards or back by whole scenes, also while one moves.
+   *
+   * @param {number} count
+   */
+  async step(count) {
+    for (let i = 0; i < Math.abs(count); i += 1) {
+      await this.#source.whenReady();
+      if (this.#player.answer?.isIntroduction) this.#player.showAnswer();
+      this.#player.finishMotion();
+      await (count > 0 ? this.next({ passesEnd: true }) : this.back());
+    }
+  }
+
+  /**
+   * Goes to a scene, or to the last one, and shows it at its end.
+   *
+   * @param {number} number from 1
+   */
+  async goTo(number) {
+    await this.#source.move(() => this.#player.scenes.goTo(number), { isFinished: true });
+    this.#player.finishMotion();
+  }
+
+  /**
+   * Goes to a scene. Only the one after the current one moves.
+   *
+   * @param {string} [scene] its ID or its name; by default the first one
+   * @returns {Promise<boolean>} whether there is such a scene
+   */
+  async showScene(scene) {
+    const { scenes } = this.#player;
+    const number = scene === undefined ? 1 : findScene(scenes.names, scene);
+    if (!(number > 0)) return false;
+    const move = () => {
+      // The current scene shows anew, too.
+      this.#display.scene = undefined;
+      return this.#player.scenes.goTo(number);
+    };
+    this.#playhead.unfreeze();
+    await this.#source.move(move, { isFinished: number !== scenes.number + 1 });
+    return true;
+  }
+
+  /**
+   * @param {string} scene its ID or its name
+   * @returns {Promise<boolean>} whether there is such a scene, and a question after it
+   */
+  async askAfter(scene) {
+    if (!(await this.showScene(scene))) return false;
+    this.#player.finishMotion();
+    return this.#questions.ask();
+  }
+
+  /**
+   * Pauses at the moment after a step of a live run, within the scene that has it.
+   *
+   * @param {number} step
+   */
+  async goToStep(step) {
+    const source = this.#source;
+    this.#player.freeze();
+    await source.move(() => source.live?.goTo(source.live.numberAt(step)), { isFinished: true });
+    this.#playhead.showStep(step);
+  }
+
+  /**
+   * Pauses, and goes to the next or the previous event, also into another scene.
+   *
+   * @param {1 | -1} direction
+   */
+  stepEvent(direction) {
+    return this.#source.step(async () => {
+      const player = this.#player;
+      if (player.answer?.isIntroduction) player.showAnswer();
+      player.freeze();
+      // The last event of a scene may still be moving, and a quick second press must not be spent on it.
+      const showsLastEvent = player.frame === this.#display.scene?.frames.at(-1);
+      if (direction > 0 && showsLastEvent) player.finishMotion();
+      const index = this.#playhead.findEvent(direction);
+      if (index !== undefined) this.#playhead.showFrame(index, { isAnimated: direction > 0 });
+      else if (direction > 0) await this.#enterNextScene();
+      // The start of a scene is the end of the one before.
+      else if (player.scenes.number > 1) await this.#back();
+      else this.#playhead.showFrame(0);
+      player.freeze();
+      await player.sequence?.shareFreeze();
+    });
+  }
+
+  /** Shows the first event of the next scene, unless a question or the end of the story comes first. */
+  async #enterNextScene() {
+    const player = this.#player;
+    const before = this.#display.scene;
+    // The recording of the front door would go on with the crash, which only the visitor may cause.
+    if (player.keepsRunning && player.scenes.canIdle) await this.#source.move(() => player.scenes.idle());
+    else if (!player.isAtEnd) {
+      this.#entersByEvent = true;
+      await this.#next().finally(() => (this.#entersByEvent = false));
+    }
+    if (this.#display.scene === before) return;
+    player.freeze();
+    this.#playhead.showFrame(0);
+    const first = this.#playhead.findEvent(1);
+    if (first !== undefined) this.#playhead.showFrame(first, { isAnimated: true });
+  }
+}

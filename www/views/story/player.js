@@ -1,0 +1,619 @@
+// Tells a story: one figure, one sentence, the buttons back, play and next, and the questions between the scenes.
+//
+// The page, the element and the lecture all use this class, with a recording or with a live run. It connects these
+// parts:
+//
+// - source.js has the scenes, display.js shows the current one, and transitions.js brings the next one on screen.
+// - playhead.js freezes the picture, and applies actions at the step on screen.
+// - playback.js is Play and Pause, and navigation.js Back and Next.
+// - surroundings.js draws the sentence and the buttons.
+
+import { isNumbered } from '../../core/model/scene-ids.js';
+import { knownTotal } from './buttons.js';
+import { SceneDisplay } from './display.js';
+import { figureHandlers, keyCommands } from './handlers.js';
+import { Navigation } from './navigation.js';
+import { Playback } from './playback.js';
+import { Playhead } from './playhead.js';
+import { StoryQuestions } from './questions.js';
+import { SceneSource } from './source.js';
+import { Surroundings } from './surroundings.js';
+import { Transitions } from './transitions.js';
+
+/** @typedef {import('./live-scenes.js').LiveScenes} LiveScenes */
+/** @typedef {import('./controls.js').StageAnswer} StageAnswer */
+/** @typedef {import('../stage/frame.js').Frame} Frame */
+/** @typedef {{ player: StoryPlayer, source: SceneSource, display: SceneDisplay, playhead: Playhead }} Parts */
+
+/**
+ * The step on screen, and the scene that it belongs to.
+ *
+ * @typedef {{ frame: Frame, scene: StoryPlayer['scene'] }} Shown
+ */
+
+/**
+ * Takes the reader's steps in place of the story, because a lecture has more than one story, and more than one window.
+ *
+ * @typedef {object} Sequence
+ * @property {() => Promise<unknown>} next
+ * @property {() => Promise<unknown>} playOn goes to the next consequence of an action
+ * @property {() => Promise<unknown>} back
+ * @property {() => boolean} close returns whether the reader had left it
+ * @property {() => unknown} shareFreeze after the reader has paused, or has gone to another event
+ * @property {() => unknown} shareResume after the reader has pressed Play
+ * @property {import('./display.js').DisplayListener['hiddenIn']} [hiddenIn] what the scene at a position must hide
+ */
+
+export class StoryPlayer {
+  #root;
+  #host;
+  #source;
+  #display;
+  #playhead;
+  #playback;
+  #navigation;
+  #transitions;
+  #questions;
+  #around;
+  /** @type {StageAnswer | undefined} */
+  #answer;
+  /** Ends the hold of an introduction. @type {(() => void) | undefined} */
+  #endIntroduction;
+  /** @type {import('./task.js').Task | undefined} */
+  #task;
+  /** @type {Set<(shown: Shown) => void>} */
+  #watchers = new Set();
+  /** @type {Set<() => void>} */
+  #listeners = new Set();
+  /** Called when the reader has solved the task of a run. @type {((task: string) => void) | undefined} */
+  onSolved;
+  /** @type {Sequence | undefined} */
+  sequence;
+  /** The entry that the user clicked in this scene. @type {{ node: string, index: number } | undefined} */
+  entry;
+  commands = keyCommands(this);
+
+  /**
+   * @param {HTMLElement} root contains elements with the classes `sentence`, `stage` and `stage-controls`
+   * @param {import('./surroundings.js').Host} host
+   */
+  constructor(root, host) {
+    const render = () => this.#render();
+    this.#root = root;
+    this.#host = host;
+    this.language = host.language;
+    this.isInteractive = host.isInteractive;
+    this.#questions = new StoryQuestions(this, host, render);
+    this.#source = this.#createSource();
+    this.#display = this.#createDisplay();
+    this.#playhead = new Playhead(root, this.#source, this.#display, render);
+    const parts = { player: this, source: this.#source, display: this.#display, playhead: this.#playhead };
+    this.#playback = new Playback(parts, render);
+    this.#navigation = new Navigation(parts, this.#questions);
+    this.#transitions = new Transitions(parts, this.#playback, {
+      beforeNews: () => this.#clearScene(),
+      afterNews: () => host.send?.('scene', this.scene),
+    });
+    this.#around = new Surroundings(
+      root,
+      { player: this, source: this.#source, host },
+      {
+        choose: (quiz, id) => this.#questions.choose(quiz, id),
+        check: (quiz) => this.#questions.check(quiz),
+        update: render,
+      },
+    );
+  }
+
+  #createSource() {
+    const endWait = () => this.#around.facts === this.language.texts.wait && this.#tell('');
+    return new SceneSource({
+      goLive: (action) => this.#host.goLive(action).finally(endWait),
+      onRun: (live) => this.#beginRun(live),
+      onMove: (how) => {
+        this.#transitions.follow(how);
+        this.#render();
+      },
+      onError: (error) => this.setError(error),
+    });
+  }
+
+  #createDisplay() {
+    const questions = this.#questions;
+    const handlers = figureHandlers(this, {
+      chooser: () => questions.quiz && questions.choose.bind(questions, questions.quiz),
+      tell: (facts) => this.#tell(facts),
+      evidenceLabel: (thing) => this.#display.motion.evidenceLabel(thing),
+    });
+    const figure = /** @type {HTMLElement} */ (this.#root.querySelector('.stage'));
+    return new SceneDisplay(figure, handlers, this.#host, {
+      onCue: () => {
+        this.#playback.autoplay.show(this.sentence, this.speed);
+        this.#source.live?.forgetRefusal();
+        this.#render();
+      },
+      onFrame: (frame) => this.#followFrame(frame),
+      onMotionEnd: () => {
+        this.#playback.endMotion();
+        this.#render();
+      },
+      onRest: () => this.#playback.playOn(),
+      hiddenIn: (scene, number) => this.sequence?.hiddenIn?.(scene, number) ?? questions.hiddenIn(scene),
+    });
+  }
+
+  // ------------------------------------------------------------------------------------------------ the source
+
+  get scenes() {
+    return this.#source.scenes;
+  }
+
+  /**
+   * Shows a recording, or a live run in place of one.
+   *
+   * @param {SceneSource['scenes']} scenes
+   */
+  open(scenes) {
+    this.#source.open(scenes);
+    this.setVisible(this.isVisible);
+    return this.#source.move(() => undefined);
+  }
+
+  /**
+   * Replaces the recording with a live run of the same story. The picture stays as it is, moving or frozen.
+   *
+   * @param {LiveScenes} live
+   */
+  async continueWith(live) {
+    // The reader can step on while the run catches up.
+    let number;
+    while (number !== this.scenes.number) {
+      number = this.scenes.number;
+      await live.goTo(number);
+    }
+    if (live.number === number) this.#display.scene = live.current;
+    await this.open(live);
+    this.#display.motion.updateNames();
+  }
+
+  /**
+   * Does something at the step on screen as soon as the run is live. The picture holds until then.
+   *
+   * @param {(live: LiveScenes) => unknown} action
+   * @param {boolean} [isChange] of the cluster
+   * @param {string} [name] see `SceneSource`
+   */
+  whenLive(action, isChange = true, name = undefined) {
+    if (this.#source.recorded) {
+      // An earlier error would hide that the action waits.
+      this.#around.error = '';
+      this.#tell(this.language.texts.wait);
+    }
+    const atMoment = (/** @type {LiveScenes} */ live) => {
+      this.#playhead.alignSession();
+      return action(live);
+    };
+    const waiting = this.#source.whenLive(atMoment, isChange, name);
+    if (waiting) this.#playhead.holdFor(waiting);
+  }
+
+  /** Whether a change of the cluster waits for the live run. */
+  get hasWaitingChange() {
+    return this.#source.hasWaitingChange;
+  }
+
+  /** Resolves when the scenes contain everything that has happened. */
+  whenReady() {
+    return this.#source.whenReady();
+  }
+
+  get isVisible() {
+    return this.#source.isVisible;
+  }
+
+  /**
+   * Nothing moves while the stage is hidden, and the clock of the Lab rests while it is not.
+   *
+   * @param {boolean} isVisible
+   */
+  setVisible(isVisible) {
+    this.#source.isVisible = isVisible;
+    this.#display.motion.isVisible = isVisible;
+    const app = this.#source.live?.app;
+    if (!app) return;
+    app.viewCommands = isVisible ? this.commands : undefined;
+    app.onClose = isVisible ? () => this.#close() : undefined;
+    app.playhead = isVisible ? this.#playhead : undefined;
+    if (isVisible) app.player.pause();
+    // A figure that is only scrolled away goes on when it is back.
+    else if (this.#playback.autoplay.mode === 'all' || this.#root.offsetWidth === 0) this.pause();
+    this.whenReady();
+  }
+
+  /**
+   * Call this before the first scene of each live run.
+   *
+   * @param {LiveScenes} live
+   */
+  async #beginRun(live) {
+    this.#task = undefined;
+    this.#questions.forgetAnswers();
+    this.#playhead.resume();
+    if (live.app.session.outline.task === undefined) return;
+    const { Task } = await import('./task.js');
+    this.#task = new Task(live, this, {
+      tell: (text) => this.#tell(text),
+      onSolved: (question) => {
+        this.#host.send?.('answered', { question, isRight: true });
+        this.onSolved?.(question);
+      },
+    });
+  }
+
+  get hasTask() {
+    return this.#task !== undefined;
+  }
+
+  // ----------------------------------------------------------------------------------------------- the scene on screen
+
+  /** Call this before a scene with new words shows. */
+  #clearScene() {
+    this.#around.clear();
+    this.#setAnswer(undefined);
+    this.#questions.quiz = undefined;
+    this.entry = undefined;
+  }
+
+  /** @param {Frame} frame which has come on screen */
+  #followFrame(frame) {
+    this.#source.live?.markSeen(frame.step);
+    this.#playhead.followPicture();
+    for (const listener of this.#watchers) listener({ frame, scene: this.scene });
+    if (this.#around.hasOutdatedButtons) this.#render();
+  }
+
+  /** The step on screen. */
+  get frame() {
+    return this.#display.motion.frame;
+  }
+
+  /** The step that an action would apply to; see `Playhead`. */
+  get frameForActions() {
+    return this.#playhead.frame;
+  }
+
+  /**
+   * Tells the step on screen, now and whenever it changes.
+   *
+   * @param {(shown: Shown) => void} listener
+   * @returns {() => void} ends that
+   */
+  watch(listener) {
+    this.#watchers.add(listener);
+    if (this.frame) listener({ frame: this.frame, scene: this.scene });
+    return () => this.#watchers.delete(listener);
+  }
+
+  /**
+   * @param {() => void} listener called when anything but the figure may have changed, such as `isPlaying`
+   * @returns {() => void} ends that
+   */
+  subscribe(listener) {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** The current scene, as the event `scene` describes it. */
+  get scene() {
+    const { names, id, number } = this.scenes;
+    const { scene } = this.#display;
+    return {
+      number: isNumbered(names) ? parseInt(id) : number,
+      name: scene?.name ?? '',
+      sentence: this.#translate(scene),
+    };
+  }
+
+  /** The sentence on screen. */
+  get sentence() {
+    return this.#translate(this.#display.words);
+  }
+
+  /** @param {import('./autoplay.js').Words} [words] */
+  #translate(words) {
+    return this.language.translate(words?.sentence ?? '', words?.event);
+  }
+
+  /** How the figure looks in all scenes. */
+  set look(/** @type {import('../stage/animation.js').Look} */ look) {
+    this.#display.look = look;
+  }
+
+  /** Whether the script has ended. */
+  get isOver() {
+    return this.scenes.isOver;
+  }
+
+  /** Whether the last scene of a story that has scenes of its own has ended, and Next has nothing more to show. */
+  get isAtEnd() {
+    const { scenes } = this;
+    const isLastScene = scenes.isOver && scenes.number === scenes.names.length;
+    const isChanged = knownTotal(scenes) === undefined;
+    const asks = this.#questions.isOn && scenes.current?.question !== undefined;
+    const goesOn = this.keepsRunning || this.hasTask || this.sequence !== undefined;
+    return isLastScene && !isChanged && !this.isMoving && !asks && !goesOn && !this.#answer;
+  }
+
+  /** Whether the picture has yet to reach the end of its scene. It may be frozen. */
+  get isMoving() {
+    return this.#display.motion.isMoving;
+  }
+
+  /** Whether a step is still under way. */
+  get isBusy() {
+    return this.#source.isBusy;
+  }
+
+  /** Why time stands still although the cluster is not calm, unless the scene says so. */
+  get halt() {
+    return this.#source.live?.haltText(this.language.texts.time);
+  }
+
+  /** Whether no consequence of an action is left to play. */
+  get isSettled() {
+    return this.scenes?.isSettled ?? true;
+  }
+
+  /** Shows the end of the current scene at once. */
+  finishMotion() {
+    this.#display.motion.finish();
+    this.#render();
+  }
+
+  /**
+   * Makes a live run end with a verdict.
+   *
+   * @param {Parameters<LiveScenes['tellUpTo']>[0]} findVerdict
+   * @param {{ isFinished: boolean }} how
+   */
+  tellUpTo(findVerdict, how) {
+    return this.#source.move(() => this.#source.live?.tellUpTo(findVerdict), how);
+  }
+
+  // ------------------------------------------------------------------------------------------------ see navigation.js
+
+  /** @param {Parameters<Navigation['next']>[0]} [how] */
+  next(how) {
+    return this.#navigation.next(how);
+  }
+
+  nextScene() {
+    return this.#navigation.nextScene();
+  }
+
+  back() {
+    return this.#navigation.back();
+  }
+
+  previousScene() {
+    return this.#navigation.previousScene();
+  }
+
+  /** @param {number} count of scenes */
+  step(count) {
+    return this.#navigation.step(count);
+  }
+
+  /** @param {number} number of a scene */
+  goTo(number) {
+    return this.#navigation.goTo(number);
+  }
+
+  /** @param {string} [scene] its ID or its name */
+  showScene(scene) {
+    return this.#navigation.showScene(scene);
+  }
+
+  /** @param {number} step */
+  goToStep(step) {
+    return this.#navigation.goToStep(step);
+  }
+
+  /** @param {1 | -1} direction */
+  stepEvent(direction) {
+    return this.#navigation.stepEvent(direction);
+  }
+
+  // ------------------------------------------------------------------------------------------------ see playback.js
+
+  /** Whether scenes follow each other by themselves. */
+  get isPlaying() {
+    return this.#display.motion.isPlaying;
+  }
+
+  /** Whether the bar offers Pause. */
+  get isRunning() {
+    return this.#playback.isRunning;
+  }
+
+  /** Whether the reader has paused. */
+  get isPaused() {
+    return this.#playhead.isPaused;
+  }
+
+  play() {
+    if (this.#answer?.isIntroduction) this.showAnswer();
+    this.#playback.play();
+  }
+
+  /** Lets the current scene end, and plays no further one. The reader's Pause is `freeze`. */
+  pause() {
+    this.#playback.stop();
+  }
+
+  freeze() {
+    this.#playback.freeze();
+  }
+
+  resume() {
+    if (this.#answer?.isIntroduction) this.showAnswer();
+    this.#playback.resume();
+  }
+
+  togglePlay() {
+    if (this.isRunning) {
+      this.freeze();
+      this.sequence?.shareFreeze();
+    } else {
+      this.sequence?.shareResume();
+      this.resume();
+    }
+  }
+
+  /** The reader asks for more, and so has read enough. */
+  skipReading() {
+    this.#playback.autoplay.skip();
+  }
+
+  /** Whether a calm cluster goes on with heartbeats. */
+  get keepsRunning() {
+    return this.#playback.autoplay.keepsRunning;
+  }
+
+  set keepsRunning(keepsRunning) {
+    this.#playback.setKeepsRunning(keepsRunning);
+  }
+
+  /** A factor for all that moves or waits. */
+  get speed() {
+    return this.#display.motion.speed;
+  }
+
+  set speed(speed) {
+    this.#display.motion.speed = speed;
+    this.#render();
+  }
+
+  // ------------------------------------------------------------------------------------------------ see playhead.js
+
+  get playhead() {
+    return this.#playhead;
+  }
+
+  /** Where the picture is in its scene. */
+  get position() {
+    return this.#display.motion.position;
+  }
+
+  /** Whether the session is at the step on screen even while the picture moves. */
+  set sessionFollows(/** @type {boolean} */ follows) {
+    this.#playhead.sessionFollows = follows;
+    this.#playhead.followPicture();
+  }
+
+  // ------------------------------------------------------------------------------------------------ questions
+
+  /** The question after the current scene, with its right answer. */
+  async question() {
+    /** @type {import('../../core/model/types.js').GradedQuestion | undefined} */
+    let question;
+    await this.#source.move(async () => void (question = await this.scenes.question()));
+    return question;
+  }
+
+  /**
+   * Goes to the end of a scene and asks its question.
+   *
+   * @param {string} scene its ID or its name
+   */
+  askAfter(scene) {
+    return this.#navigation.askAfter(scene);
+  }
+
+  /** What the figure leaves out, because it would answer a question. */
+  get hidden() {
+    return this.#display.motion.hidden;
+  }
+
+  /** Call this when `hiddenIn` of the sequence has a new result for the scene on screen. */
+  updateHidden() {
+    this.#render();
+  }
+
+  get answer() {
+    return this.#answer;
+  }
+
+  /**
+   * Shows an answer in place of the sentence, or the sentence again.
+   *
+   * @param {StageAnswer} [answer]
+   */
+  showAnswer(answer) {
+    this.#setAnswer(answer);
+    this.pause();
+  }
+
+  /** @param {StageAnswer | undefined} answer */
+  #setAnswer(answer) {
+    this.#answer = answer;
+    this.#endIntroduction?.();
+    if (!answer?.isIntroduction) return;
+    this.#endIntroduction = this.#playhead.hold();
+    this.#playhead.showFrame(0);
+  }
+
+  // ------------------------------------------------------------------------------------------------ around the figure
+
+  /**
+   * @param {string} controls
+   * @param {boolean} hasQuestions whether the reader gets the questions of the story
+   */
+  setControls(controls, hasQuestions) {
+    this.#around.controls = controls;
+    this.#questions.isOn = hasQuestions;
+    this.#render();
+  }
+
+  /** @param {import('./buttons.js').OwnParts} parts `{}` restores the usual ones */
+  setBar(parts) {
+    this.#around.own = parts;
+    this.#render();
+  }
+
+  /**
+   * Shows an error until the next scene.
+   *
+   * @param {string} error
+   */
+  setError(error) {
+    this.#around.error = error;
+    this.#render();
+  }
+
+  /** @param {string} facts */
+  #tell(facts) {
+    this.#around.facts = facts;
+    this.#render();
+  }
+
+  /** @returns {boolean} whether anything was open */
+  #close() {
+    if (this.sequence) return this.sequence.close();
+    const isOpen = this.#around.clear() || this.#answer !== undefined;
+    this.#setAnswer(undefined);
+    this.#render();
+    return isOpen;
+  }
+
+  #render() {
+    if (!this.#display.scene) return;
+    // The end of a scene can solve the task or show the answer, but the reader must see it first.
+    if (!this.isMoving) this.#task?.update();
+    const quiz = this.isMoving ? undefined : this.#questions.quiz;
+    this.#display.updateHidden();
+    this.#display.motion.setTicks((this.#answer ?? quiz)?.ticks);
+    this.#around.render(quiz, this.#task);
+    for (const listener of this.#listeners) listener();
+  }
+}

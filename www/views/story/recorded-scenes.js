@@ -1,0 +1,121 @@
+// The scenes of a shipped story, or of the front door, without the simulation, from the recording that
+// tools/bundle/recordings.mjs has made.
+
+import { routeLabel } from '../../core/model/names.js';
+import { sceneIds } from '../../core/model/scene-ids.js';
+import { recordings } from '../../pkg/recordings/index.js';
+import { unpackRecording } from './recording.js';
+
+/**
+ * Whether a scenario is a shipped story.
+ *
+ * @param {string} name
+ */
+export const isRecorded = (name) => Object.hasOwn(recordings, name);
+
+/**
+ * @param {string} name of a story that is recorded
+ * @returns {Promise<any>} its module
+ */
+export const importRecording = (name) => recordings[/** @type {keyof typeof recordings} */ (name)]();
+
+/** @param {string} name of a story that is recorded */
+export async function loadRecording(name) {
+  return new RecordedScenes(unpackRecording((await importRecording(name)).default));
+}
+
+export class RecordedScenes {
+  #scenes;
+  number = 1;
+
+  /** @param {import('./recording.js').Recording} recording */
+  constructor({ title, scenes, epoch, task }) {
+    this.title = title;
+    this.#scenes = scenes;
+    this.current = scenes[0];
+    this.names = scenes.map(({ name }) => name);
+    this.total = scenes.length;
+    this.epoch = epoch;
+    this.task = task;
+  }
+
+  get id() {
+    return sceneIds(this.names)[this.number - 1];
+  }
+
+  /** The scenes before the current one. */
+  get earlier() {
+    return this.#scenes.slice(0, this.number - 1);
+  }
+
+  get isOver() {
+    return this.number === this.total;
+  }
+
+  /** How many scenes up to the current one are actions of the user. */
+  get actionCount() {
+    return this.#scenes.slice(0, this.number).filter(({ place }) => place === 0).length;
+  }
+
+  /** Whether no consequence of an action is left to play. */
+  get isSettled() {
+    return this.current.place === undefined || this.current.ending !== undefined;
+  }
+
+  /** Whether the scene is a round of heartbeats. */
+  get canIdle() {
+    return this.current.isIdle === true;
+  }
+
+  /** Repeats that round. The player takes a copy for a new scene. */
+  idle() {
+    this.current = { ...this.#scenes[this.number - 1] };
+    return undefined;
+  }
+
+  /** @param {number} number */
+  goTo(number) {
+    this.number = Math.max(1, Math.min(number, this.total));
+    this.current = this.#scenes[this.number - 1];
+    return undefined;
+  }
+
+  next() {
+    return this.goTo(this.number + 1);
+  }
+
+  back() {
+    return this.goTo(this.number - 1);
+  }
+
+  question() {
+    return this.current.question;
+  }
+
+  /**
+   * A recording knows less than a live run.
+   *
+   * @param {import('../stage/stage.js').Thing} thing
+   */
+  labelOf(thing) {
+    if (thing.kind === 'link') return `${thing.from} – ${thing.to}`;
+    if (thing.kind === 'message') return routeLabel(thing.id);
+    const node = thing.kind === 'node' && this.current.frames.at(-1)?.nodes.find(({ id }) => id === thing.id);
+    return node ? `${node.name}, ${node.isUp ? node.role : 'crashed'}` : thing.id;
+  }
+
+  /**
+   * Ends a scene after an event.
+   *
+   * @param {import('../../core/model/moment.js').Moment} moment
+   * @returns {boolean} whether the recording has it
+   */
+  goToMoment(moment) {
+    const step = 'step' in moment ? moment.step : Infinity;
+    const at = this.#scenes.findIndex(({ frames }) => frames.some((frame) => frame.step === step));
+    if (at < 0) return false;
+    this.goTo(at + 1);
+    this.current = { ...this.current, frames: this.current.frames.filter((frame) => frame.step <= step) };
+    return true;
+  }
+}

@@ -1,0 +1,167 @@
+// Where the player gets its scenes: from a recording, or from a live run. Both have `current`, `number`, `next`,
+// `back`, `goTo`, `idle` and `question`. Only a live run can be changed, so what the reader does to a recording waits
+// until there is one.
+
+import { errorMessage } from '../../core/model/format.js';
+
+/** @typedef {import('./recorded-scenes.js').RecordedScenes} RecordedScenes */
+/** @typedef {import('./live-scenes.js').LiveScenes} LiveScenes */
+/** @typedef {import('../../core/session/result.js').ErrorText} ErrorText */
+
+/**
+ * @typedef {object} Listener
+ * @property {(action: { isChange: boolean }) => Promise<LiveScenes | undefined>} goLive the run that continues the
+ *   recording at its current scene
+ * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
+ * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without
+ *   a motion
+ * @property {(error: string) => void} onError
+ */
+
+export class SceneSource {
+  #listener;
+  /** In a live run a move takes time, so each waits for the one before. @type {Promise<unknown>} */
+  #moves = Promise.resolve();
+  #moveCount = 0;
+  /** The steps of the reader, which can take several moves each. @type {Promise<unknown>} */
+  #steps = Promise.resolve();
+  #stepCount = 0;
+  /** What waits for the live run. @type {Promise<unknown> | undefined} */
+  #waiting;
+  /** The last of that which changes the cluster. Steps must wait for it. @type {Promise<unknown> | undefined} */
+  #waitingChange;
+  /** @type {Set<string | undefined>} */
+  #waitingNames = new Set();
+  /** @type {RecordedScenes | undefined} */
+  recorded;
+  /** @type {LiveScenes | undefined} */
+  live;
+  /** A hidden stage does not follow its run. */
+  isVisible = true;
+
+  /** @param {Listener} listener */
+  constructor(listener) {
+    this.#listener = listener;
+  }
+
+  get scenes() {
+    return /** @type {RecordedScenes | LiveScenes} */ (this.live ?? this.recorded);
+  }
+
+  get isBusy() {
+    return this.#moveCount + this.#stepCount > 0;
+  }
+
+  get hasWaitingChange() {
+    return this.#waitingChange !== undefined;
+  }
+
+  /** @param {RecordedScenes | LiveScenes} scenes */
+  open(scenes) {
+    [this.live, this.recorded] = 'app' in scenes ? [scenes, undefined] : [undefined, scenes];
+    const { live } = this;
+    live?.app.subscribe(() => this.whenReady());
+    // A script changes the run where it has sought to, or else at the end of the scene, wherever the reader has paused.
+    live?.beforeChange(() => this.isVisible && !live.isAtSoughtStep && live.returnToEnd());
+  }
+
+  /**
+   * @param {() => ErrorText | Promise<ErrorText>} move through the scenes
+   * @param {{ isFinished?: boolean }} [how]
+   */
+  move(move, { isFinished = false } = {}) {
+    const run = async () => {
+      let error = await move();
+      // Another run has opened meanwhile.
+      while (this.live?.isOutdated && this.#canFollow) error = await this.#follow(this.live);
+      if (this.#canFollow) this.live?.setClock();
+      this.#listener.onMove({ isFinished });
+      if (error) this.#listener.onError(error);
+    };
+    this.#moveCount += 1;
+    this.#moves = this.#after(this.#moves, run).finally(() => (this.#moveCount -= 1));
+    return this.#moves;
+  }
+
+  /**
+   * Takes a step of the reader after all that is under way. Only one step waits for another, so that a key that is held
+   * down does not run ahead of a slow scene.
+   *
+   * @param {() => Promise<unknown>} step
+   */
+  step(step) {
+    if (this.#stepCount > 1) return this.#steps;
+    const run = async () => {
+      await this.#waitingChange;
+      while (this.#moveCount > 0) await this.#moves;
+      await step();
+    };
+    this.#stepCount += 1;
+    this.#steps = this.#after(this.#steps, run).finally(() => (this.#stepCount -= 1));
+    return this.#steps;
+  }
+
+  /**
+   * After a failure the next in line still has its turn.
+   *
+   * @param {Promise<unknown> | undefined} last
+   * @param {() => Promise<void>} run
+   */
+  #after(last, run) {
+    return Promise.resolve(last)
+      .then(run)
+      .catch((error) => this.#listener.onError(errorMessage(error)));
+  }
+
+  /** Resolves when the scenes contain everything that has happened. */
+  whenReady() {
+    const { live } = this;
+    return live && this.isVisible ? this.move(() => (this.#canFollow ? this.#follow(live) : undefined)) : this.#moves;
+  }
+
+  get #canFollow() {
+    return this.isVisible && !this.live?.app.session.isTravelling;
+  }
+
+  /**
+   * After another run has opened, or something else than a move has changed this one.
+   *
+   * @param {LiveScenes} live
+   */
+  async #follow(live) {
+    if (!live.sync() && live.current) return live.catchUp();
+    await this.#listener.onRun(live);
+    if (live.app.session.view.steps === 0) return live.next();
+    // A run that is shared or restored opens at its moment, without a motion.
+    const error = await live.catchUp();
+    this.#listener.onMove({ isFinished: true });
+    return error;
+  }
+
+  /**
+   * Does something with the live run as soon as there is one, in the order of the calls.
+   *
+   * @param {(live: LiveScenes) => unknown} action
+   * @param {boolean} isChange
+   * @param {string} [name] of the action. An impatient visitor clicks again while it waits, and means the same.
+   * @returns {Promise<unknown> | undefined} resolves after the action, if that has to wait
+   */
+  whenLive(action, isChange, name) {
+    // While a long scene is being simulated, the session would refuse the action.
+    const isReady = !this.#waiting && !this.live?.app.session.isTravelling;
+    if (this.live && isReady) return void action(this.live);
+    if (name && this.#waitingNames.has(name)) return undefined;
+    this.#waitingNames.add(name);
+    const done = this.#after(this.#waiting, async () => {
+      const live = await this.#listener.goLive({ isChange }).finally(() => this.#waitingNames.delete(name));
+      await this.#moves;
+      if (live) await action(live);
+      await this.whenReady();
+    }).then(() => {
+      if (this.#waiting === done) this.#waiting = this.#waitingChange = undefined;
+    });
+    this.#waiting = done;
+    if (isChange) this.#waitingChange = done;
+    return done;
+  }
+}

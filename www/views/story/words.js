@@ -1,0 +1,56 @@
+// Puts into English what a scene says. src/story/ decides that, as a kind with values, and a master sends the same.
+
+import { eventSentence } from '../../core/model/captions.js';
+import { displayName } from '../../core/model/selectors.js';
+import { narration as english } from '../../core/texts/en/narration.js';
+import { ENGLISH, plainText } from '../../core/texts/languages.js';
+import { pageNames } from '../../core/texts/names.js';
+import { translateKind } from '../../core/texts/phrases.js';
+
+/** @import { Narration, Saying, View } from '../../core/model/types.js' */
+/** @import { StoryScene } from './scenes.js' */
+
+/**
+ * A node or a link in a list: `acceptor 1`, `n1→n2`, `n1–n2`.
+ *
+ * @param {string} item as a script writes it
+ * @param {View} view
+ */
+const listItem = (item, view) =>
+  item
+    .replace(/n\d+/g, (id) => displayName(view, id))
+    .replace('->', '→')
+    .replace('--', '–');
+
+/**
+ * The sentence in English, and the event by which it is translated.
+ *
+ * @param {Saying} saying
+ * @param {View} view which has the names of the nodes
+ */
+export function wordSaying({ kind, who, values: own, text }, view) {
+  const nameOf = (/** @type {string} */ id) => displayName(view, id);
+  const values = { ...own };
+  for (const [name, value] of Object.entries(own))
+    if (Array.isArray(value)) values[name] = value.map((item) => listItem(item, view));
+  const event = { kind, who, values, nameOf };
+  if (typeof own.text === 'string') values.text = pageNames(own.text, ENGLISH);
+  const words = translateKind(event, english, ' and ') ?? pageNames(eventSentence({ who, text }, nameOf), ENGLISH);
+  // The ID of a node keeps its small letter.
+  const start = /^[a-z]+\d/.test(words) ? words.charAt(0) : words.charAt(0).toUpperCase();
+  return { sentence: plainText(`${start}${words.slice(1)}`.replace(/\.?$/, '.')), event };
+}
+
+/**
+ * @param {Narration} narration
+ * @param {View} view at the end of the scene
+ * @param {number} first how many steps the run has had at its first frame
+ * @returns {Pick<StoryScene, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile'>}
+ */
+export const wordScene = ({ saying, is_state: isState, cue, meanwhile }, view, first) => ({
+  ...wordSaying(saying, view),
+  isState,
+  // A room can show fewer steps than its scene has.
+  cue: cue && Math.max(1, cue - first),
+  meanwhile: meanwhile && wordSaying(meanwhile, view),
+});

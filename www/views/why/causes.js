@@ -1,0 +1,269 @@
+// The causes, beside the stage and in the Lab: a question, its answer, and the events that led to it.
+
+import { html, nothing, render } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { formatMoment } from '../../core/model/format.js';
+import { withCode } from '../../core/widgets/code.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
+import { momentLabels } from './answer.js';
+import { citation } from './citation.js';
+import { Inquiry } from './inquiry.js';
+import { entryOf, entryQuestion } from './questions.js';
+import { rulesTexts } from './texts.js';
+
+/** @import { App } from '../../core/session/app.js' */
+/** @import { AnswerClaim } from '../../core/model/types.js' */
+/** @import { Cause, Reason, WordedAnswer } from './answer.js' */
+/** @import { Future } from './future.js' */
+/** @import { Reply } from './inquiry.js' */
+
+/**
+ * @typedef {object} CausesOptions
+ * @property {import('../../core/texts/languages.js').Language} language
+ * @property {AbortSignal} signal
+ * @property {import('../story/player.js').StoryPlayer} [stage] an element's Lab has none
+ * @property {(inquiry: Inquiry) => void} [onUpdate]
+ * @property {(request: import('../../core/session/panels.js').WhyRequest) => void} [playElsewhere] takes over "Show me"
+ */
+
+/** @param {AnswerClaim} claim */
+const hasFuture = ({ schedule, experiment }) => schedule.length > 0 || experiment !== undefined;
+
+/**
+ * Plays a future until it ends, or until a click or a key stops it.
+ *
+ * @param {Future} future
+ * @param {HTMLElement} button which stops it by itself
+ */
+async function playUntilInput(future, button) {
+  const listening = new AbortController();
+  const stop = (/** @type {Event} */ event) => {
+    const key = event instanceof KeyboardEvent ? event.key : undefined;
+    const pressesButton = event.composedPath().includes(button) && [undefined, ' ', 'Enter'].includes(key);
+    if (pressesButton || key === 'Tab' || key === 'Shift' || !future.isPlaying) return;
+    // These keys mean "stop" now, and not "close" or "play".
+    if (key === 'Escape' || key === ' ') event.preventDefault();
+    future.stop();
+  };
+  for (const type of ['click', 'contextmenu', 'keydown']) {
+    document.addEventListener(type, stop, { capture: true, signal: listening.signal });
+  }
+  await future.play(prefersStillness() ? undefined : (pause) => new Promise((done) => setTimeout(done, pause)));
+  listening.abort();
+}
+
+export class Causes {
+  #host;
+  #app;
+  #options;
+  #words;
+  #inquiry;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   * @param {CausesOptions} options
+   */
+  constructor(host, app, options) {
+    const { language, stage, signal } = options;
+    this.#host = host;
+    this.#app = app;
+    this.#options = options;
+    this.#words = rulesTexts(language.tag).why;
+    this.#inquiry = new Inquiry(app, language, stage);
+    const update = () => this.update();
+    // The next scene can begin as soon as one ends, so only a watcher sees that end.
+    const stops = [app.subscribe(update), stage?.subscribe(update), stage?.watch(update)];
+    signal.addEventListener('abort', () => stops.forEach((stop) => stop?.()));
+  }
+
+  get #isVisible() {
+    return this.#host.isConnected && !this.#host.closest('[hidden], details:not([open])');
+  }
+
+  /** An answer can take long, so none is computed for a hidden panel. */
+  update() {
+    this.#inquiry.notice();
+    if (this.#isVisible) {
+      this.#inquiry.update();
+      render(this.#template(), this.#host);
+    }
+    this.#options.onUpdate?.(this.#inquiry);
+  }
+
+  /**
+   * Asks a question from elsewhere, and takes the focus.
+   *
+   * @param {import('../../core/session/panels.js').WhyRequest} request
+   */
+  open({ question, future }) {
+    this.#inquiry.notice();
+    if (future) this.#inquiry.takeOver(question, future.answer);
+    else this.#inquiry.choose(question);
+    this.update();
+    const selector = future ? `.show-me[value="${future.answer.claims.indexOf(future.claim)}"]` : 'select';
+    const control = /** @type {HTMLElement | null} */ (this.#host.querySelector(selector));
+    control?.closest('.more-reasons')?.setAttribute('open', '');
+    control?.focus();
+    if (future) control?.click();
+  }
+
+  /** @param {string} question */
+  #ask(question) {
+    this.#inquiry.choose(question);
+    this.update();
+  }
+
+  /**
+   * @param {AnswerClaim} claim
+   * @param {HTMLElement} button
+   */
+  #showFuture(claim, button) {
+    const { question, answer } = this.#inquiry.reply ?? {};
+    if (!question || !answer) return;
+    const { playElsewhere } = this.#options;
+    if (playElsewhere) return playElsewhere({ question, future: { answer, claim } });
+    const future = this.#inquiry.openFuture(claim, answer.origin);
+    if (future.isPlaying) return future.stop();
+    this.#app.show('single-steps');
+    // On a phone the picture, in which it all happens, is above the screen by now.
+    button.closest('.lab')?.querySelector('.cluster')?.scrollIntoView({ block: 'nearest' });
+    playUntilInput(future, button);
+  }
+
+  // ------------------------------------------------------------------------------------------------ templates
+
+  #template() {
+    const { reply, isWaiting } = this.#inquiry;
+    const worded = isWaiting ? undefined : reply?.worded;
+    // Screen readers would otherwise read a whole answer after each scene that plays by itself.
+    const isQuiet = this.#options.stage?.isPlaying || this.#app.player.isPlaying;
+    return html`<p class="causes-withheld">${this.#words.withheld}</p>
+      <div class="explanation">
+        ${reply ? this.#questions(reply) : nothing} ${this.#futureNote()}
+        <div role="status" aria-atomic="false" aria-live=${isQuiet ? 'off' : 'polite'}>${this.#answer()}</div>
+        ${worded ? this.#events(worded) : nothing}
+      </div>`;
+  }
+
+  /** @param {Reply} reply */
+  #questions({ question: asked, offered }) {
+    const choose = (/** @type {Event} */ { target }) => this.#ask(/** @type {HTMLSelectElement} */ (target).value);
+    const option = (/** @type {Reply['offered'][number]} */ { question, label }) =>
+      html`<option value=${question} .selected=${live(question === asked)}>${label}</option>`;
+    const entry = entryOf(asked);
+    return html`<div class="questions">
+      <select aria-label=${this.#words.question} @change=${choose}>
+        ${offered.map(option)}
+      </select>
+      ${entry ? this.#indexField(entry) : nothing}
+    </div>`;
+  }
+
+  /** @param {{ index: number, node?: string }} entry */
+  #indexField(entry) {
+    const choose = (/** @type {Event} */ { target }) => {
+      const field = /** @type {HTMLInputElement} */ (target);
+      if (field.reportValidity()) this.#ask(entryQuestion({ ...entry, index: field.valueAsNumber }));
+    };
+    return html`<label>
+      ${this.#words.index}
+      <input type="number" min="1" required .value=${String(entry.index)} @change=${choose} />
+    </label>`;
+  }
+
+  #futureNote() {
+    const future = this.#inquiry.shownFuture;
+    if (!future) return nothing;
+    const leave = (/** @type {Event} */ { currentTarget }) => {
+      // The button is about to go, and the focus should stay nearby.
+      if (/** @type {HTMLElement} */ (currentTarget).matches(':focus-visible'))
+        this.#host.querySelector('select')?.focus();
+      future.leave();
+    };
+    return html`<p class="future">
+      ${this.#words.branch(future.name, future.position, future.length)}
+      <button type="button" @click=${leave}>${this.#words.leaveBranch}</button>
+    </p>`;
+  }
+
+  #answer() {
+    const { reply, isWaiting, isOutdated } = this.#inquiry;
+    const words = this.#words;
+    if (isWaiting) return html`<p class="muted">${words.waiting}</p>`;
+    if (!reply?.answer || !reply.worded) return html`<p class="error">${withCode(reply?.error ?? '')}</p>`;
+    const { claims, origin } = reply.answer;
+    const { reasons } = reply.worded;
+    const list = (/** @type {Reason[]} */ some) =>
+      html`<ul class="reasons">
+        ${some.map((reason) => this.#reason(reason, claims.indexOf(reason.claim)))}
+      </ul>`;
+    const details = reasons.filter(({ isDetail }) => isDetail);
+    const folded = html`<details class="more-reasons">
+      <summary>${words.details}</summary>
+      ${list(details)}
+    </details>`;
+    const goBack = html`<button type="button" @click=${() => this.#inquiry.visit(origin.steps)}>
+      ${words.goThere}
+    </button>`;
+    return html`<p class="moment muted">
+        ${(isOutdated ? words.trueAt : words.at)(formatMoment(origin.at), origin.steps)}
+        ${isOutdated ? goBack : nothing}
+      </p>
+      ${list(reasons.filter(({ isDetail }) => !isDetail))} ${details.length > 0 ? folded : nothing}`;
+  }
+
+  /**
+   * @param {Reason} reason
+   * @param {number} index of its claim
+   */
+  #reason({ claim, text, section, link }, index) {
+    const words = this.#words;
+    const showMe = html`<button
+      type="button"
+      class="show-me"
+      value=${index}
+      title=${words.showMeHint}
+      aria-description=${text}
+      @click=${(/** @type {Event} */ { currentTarget }) => this.#showFuture(claim, /** @type {HTMLElement} */ (currentTarget))}
+    >
+      ${this.#inquiry.futureOf(claim)?.isPlaying ? words.stop : words.showMe}
+    </button>`;
+    return html`<li>
+      ${withCode(text)} ${link ? this.#momentButton(link.steps, words.event(link.steps), text) : nothing}
+      ${citation(section)} ${hasFuture(claim) ? showMe : nothing}
+    </li>`;
+  }
+
+  /**
+   * @param {number} steps
+   * @param {string} label
+   * @param {string} event what happens then
+   */
+  #momentButton(steps, label, event) {
+    const visit = () => this.#inquiry.visit(steps);
+    return html`<button type="button" title=${this.#words.show} aria-description=${event} @click=${visit}>
+      ${label}
+    </button>`;
+  }
+
+  /** @param {WordedAnswer} worded */
+  #events({ causes, more }) {
+    if (causes.length === 0) return nothing;
+    const words = this.#words;
+    const labels = momentLabels(
+      causes.map(({ link }) => link),
+      words,
+    );
+    const item = (/** @type {Cause} */ { link, text, section }, /** @type {number} */ index) =>
+      html`<li aria-current=${this.#inquiry.isAt(link.steps) ? 'true' : 'false'}>
+        ${this.#momentButton(link.steps, labels[index], text)}
+        <span>${withCode(text)} ${citation(section)}</span>
+      </li>`;
+    return html`<h2>${words.events}</h2>
+      <ol class="causes">
+        ${causes.map(item)}
+      </ol>
+      ${more > 0 ? html`<p class="muted">${words.more(more)}</p>` : nothing}`;
+  }
+}

@@ -1,0 +1,293 @@
+// What "Why?" asks, and when: the question that fits the moment on screen, unless the reader has chosen another.
+//
+// It answers again whenever the run rests at another moment, except while the reader looks at an event or a future of
+// the answer. It knows no DOM; causes.js draws it.
+
+import { explain } from '../../core/session/explain.js';
+import { errorMessage } from '../../core/model/format.js';
+import { wordAnswer } from './answer.js';
+import { Future } from './future.js';
+import { entryQuestion, labelOf, makesSense, questionsAbout, questionsAt } from './questions.js';
+import { rulesTexts } from './texts.js';
+
+/** @import { App } from '../../core/session/app.js' */
+/** @import { Origin } from '../../core/session/explain.js' */
+/** @import { Answer, AnswerClaim } from '../../core/model/types.js' */
+/** @import { StoryPlayer } from '../story/player.js' */
+
+/**
+ * @typedef {object} Reply
+ * @property {string} question
+ * @property {{ question: string, label: string }[]} offered the first fits the moment best
+ * @property {Answer & { origin: Origin }} [answer]
+ * @property {import('./answer.js').WordedAnswer} [worded]
+ * @property {string} [error] why there is no answer
+ */
+
+/** @param {App['session']} session */
+const momentOf = ({ runId, view }) => `${runId} ${view.timeline.branch} ${view.steps} ${view.hash}`;
+
+/**
+ * Stays the same while only details happen, such as heartbeats.
+ *
+ * @param {App['session']} session
+ */
+function newsOf({ runId, view, events }) {
+  const latest = events.filter(({ weight }) => weight !== 'detail').at(-1);
+  return `${runId} ${view.timeline.branch} ${latest?.number} ${latest?.text}`;
+}
+
+/**
+ * The same question at the same moment has the same futures.
+ *
+ * @param {Origin} origin
+ * @param {AnswerClaim} claim
+ */
+const futureKey = ({ script }, { schedule, experiment }) => `${script}${experiment?.script ?? schedule}`;
+
+export class Inquiry {
+  #app;
+  #stage;
+  #language;
+  #runId;
+  /**
+   * The reader's question. One that follows from a selection lasts only for its moment.
+   *
+   * @type {{ question: string, moment: string, lasts: boolean } | undefined}
+   */
+  #chosen;
+  /** The selection and the clicked entry that have been noticed. */
+  #seen;
+  /** What `momentOf` and `newsOf` were for the reply. */
+  #answered = { moment: '', news: '' };
+  /** The event of the answer that the reader has gone to. @type {{ moment?: string } | undefined} */
+  #visit;
+  /** What "Show me" has opened, by `futureKey`. @type {Map<string, Future>} */
+  #futures = new Map();
+  /** @type {Reply | undefined} */
+  reply;
+  /** Whether a question waits until the picture has caught up with the run. */
+  isWaiting = true;
+
+  /**
+   * @param {App} app
+   * @param {import('../../core/texts/languages.js').Language} language
+   * @param {StoryPlayer} [stage] if the run can be shown on one
+   */
+  constructor(app, language, stage) {
+    this.#app = app;
+    this.#stage = stage;
+    this.#language = language;
+    this.#runId = app.session.runId;
+    this.#seen = { selection: questionsAbout(app.selection)[0], entry: /** @type {unknown} */ (undefined) };
+  }
+
+  // ------------------------------------------------------------------------------------------------ the question
+
+  /**
+   * Asks the reader's question. Choosing the one that fits best lets the scenes choose again.
+   *
+   * @param {string} question
+   */
+  choose(question) {
+    const isFitting = question === this.reply?.offered[0].question && !this.isOutdated;
+    this.#chosen = isFitting ? undefined : { question, moment: momentOf(this.#app.session), lasts: true };
+    this.isWaiting = true;
+  }
+
+  /**
+   * Continues with an answer that was given elsewhere, at this moment.
+   *
+   * @param {string} question
+   * @param {Reply['answer']} answer
+   */
+  takeOver(question, answer) {
+    this.choose(question);
+    this.#answer(question, answer);
+  }
+
+  /** Takes a new selection or a clicked entry as a question, and forgets what belongs to another run. */
+  notice() {
+    const { session, selection } = this.#app;
+    if (this.#runId !== session.runId) {
+      this.#runId = session.runId;
+      this.#chosen = undefined;
+      this.#futures.clear();
+      this.reply = undefined;
+      this.isWaiting = true;
+    }
+    const [selected] = questionsAbout(selection);
+    const entry = this.#stage?.entry;
+    const moment = momentOf(session);
+    if (entry && entry !== this.#seen.entry) {
+      this.#chosen = { question: entryQuestion(entry), moment, lasts: true };
+      this.isWaiting = true;
+    } else if (selected && selected !== this.#seen.selection) {
+      // The table of logs selects a server and asks about its entry in one click.
+      const isAskedAlready = this.#chosen?.question.split(' ')[1] === selected.split(' ')[1];
+      if (!isAskedAlready) this.#chosen = { question: selected, moment, lasts: false };
+      this.isWaiting ||= !isAskedAlready;
+    }
+    this.#seen = { selection: selected, entry };
+  }
+
+  /**
+   * Whether the latest events may choose the question. In a task that would be a hint, and the events before the end of
+   * a story's first scene only set it up.
+   */
+  get #followsEvents() {
+    const { task, scenes } = this.#app.session.outline;
+    const isOpening = this.#stage?.isVisible && this.#stage.scenes.number === 1 && scenes.length > 0;
+    return task === undefined && !isOpening;
+  }
+
+  /** Whether the reader's question can be asked now. */
+  get #isChoiceValid() {
+    const { session } = this.#app;
+    if (!this.#chosen) return false;
+    const { question, moment, lasts } = this.#chosen;
+    return moment === momentOf(session) || (lasts && makesSense(question, session.view));
+  }
+
+  // ------------------------------------------------------------------------------------------------ the moment
+
+  /**
+   * How the picture stands to the session. While a scene moves, the session can be at its end already, and an answer
+   * would tell what has not shown yet. A calm cluster idles: its rounds of heartbeats never end, and hide nothing.
+   *
+   * @returns {'behind' | 'moving' | 'idling' | 'resting'}
+   */
+  get #picture() {
+    const { session, player } = this.#app;
+    const stage = this.#stage;
+    if (session.isTravelling) return 'behind';
+    if (!stage?.isVisible) return player.isPlaying ? 'moving' : 'resting';
+    /** @type {{ frames?: { step: number }[], isIdle?: boolean }} */
+    const { frames = [], isIdle } = stage.scenes.current ?? {};
+    const { steps } = session.view;
+    const isAtEnd = steps === frames.at(-1)?.step;
+    const isOnScreen = steps === stage.frame?.step;
+    if (isIdle && stage.isRunning) return isAtEnd || isOnScreen ? 'idling' : 'behind';
+    if (!isOnScreen) return 'behind';
+    return isAtEnd || !stage.isRunning ? 'resting' : 'moving';
+  }
+
+  /** Answers, if a question waits or the run rests at another moment. */
+  update() {
+    const { session } = this.#app;
+    const picture = this.#picture;
+    if (picture === 'behind') return;
+    const hasMoved = this.#answered.moment !== momentOf(session) && !this.#isExploring;
+    const hasNews = hasMoved && this.#answered.news !== newsOf(session);
+    const isDue = this.isWaiting || (picture === 'resting' && hasMoved) || (picture === 'idling' && hasNews);
+    if (!isDue) return;
+    if (!this.#isChoiceValid) this.#chosen = undefined;
+    this.#answer(this.#chosen?.question);
+  }
+
+  /**
+   * @param {string} [chosen]
+   * @param {Reply['answer']} [known] its answer
+   */
+  #answer(chosen, known) {
+    const { session, selection } = this.#app;
+    const { view } = session;
+    const suggested = questionsAt(view, this.#followsEvents ? session.events : [], selection);
+    const question = chosen ?? suggested[0];
+    const words = rulesTexts(this.#language.tag).why;
+    const offered = [...new Set([...suggested, question])].map((each) => ({
+      question: each,
+      label: labelOf(each, view, words),
+    }));
+    this.#answered = { moment: momentOf(session), news: newsOf(session) };
+    this.#visit = undefined;
+    this.isWaiting = false;
+    try {
+      const answer = known ?? explain(session, question);
+      this.reply = { question, offered, answer, worded: wordAnswer(answer, session, this.#language) };
+    } catch (error) {
+      this.reply = { question, offered, error: errorMessage(error) };
+    }
+  }
+
+  /** Whether the run has left the moment of the answer. Heartbeats that pass meanwhile do not count. */
+  get isOutdated() {
+    const { session } = this.#app;
+    if (this.#answered.moment === momentOf(session)) return false;
+    return this.#isExploring || this.#answered.news !== newsOf(session);
+  }
+
+  // ------------------------------------------------------------------------------------------------ events and futures
+
+  /** Whether the reader looks at an event or a future of the answer, or is on the way there. */
+  get #isExploring() {
+    const { session } = this.#app;
+    if ([...this.#futures.values()].some(({ isPlaying }) => isPlaying)) return true;
+    const future = this.#ownFuture;
+    if (future && session.view.steps <= future.start + future.length) return true;
+    if (!this.#visit) return false;
+    return this.#visit.moment === undefined || this.#visit.moment === momentOf(session);
+  }
+
+  /** The future whose branch is visible. */
+  get shownFuture() {
+    return [...this.#futures.values()].find(({ branch }) => branch === this.#app.session.view.timeline.branch);
+  }
+
+  /** The same, if it belongs to this answer. */
+  get #ownFuture() {
+    const future = this.shownFuture;
+    return future?.origin.script === this.reply?.answer?.origin.script ? future : undefined;
+  }
+
+  /** For how many steps the visible branch is the run of the answer. An experiment can leave that run in the past. */
+  get sharedSteps() {
+    const isSameBranch = this.reply?.answer?.origin.branch === this.#app.session.view.timeline.branch;
+    return isSameBranch ? Infinity : (this.#ownFuture?.start ?? -1);
+  }
+
+  /**
+   * Whether this moment of the answer's run is on screen.
+   *
+   * @param {number} steps
+   */
+  isAt(steps) {
+    return this.#app.session.view.steps === steps && steps <= this.sharedSteps;
+  }
+
+  /**
+   * Shows a moment of the answer's run, and keeps the answer.
+   *
+   * @param {number} steps
+   */
+  async visit(steps) {
+    /** @type {{ moment?: string }} */
+    const visit = {};
+    this.#visit = visit;
+    if (steps > this.sharedSteps) await this.#ownFuture?.leave(steps);
+    else if (this.#stage?.isVisible) await this.#stage.goToStep(steps);
+    else await this.#app.seekStep(steps);
+    visit.moment = momentOf(this.#app.session);
+    this.#app.update();
+  }
+
+  /**
+   * The future that "Show me" has opened for a claim of the answer.
+   *
+   * @param {AnswerClaim} claim
+   */
+  futureOf(claim) {
+    const origin = this.reply?.answer?.origin;
+    return origin && this.#futures.get(futureKey(origin, claim));
+  }
+
+  /**
+   * @param {AnswerClaim} claim
+   * @param {Origin} origin of its answer
+   */
+  openFuture(claim, origin) {
+    const future = this.futureOf(claim) ?? new Future(this.#app, origin, claim);
+    this.#futures.set(futureKey(origin, claim), future);
+    return future;
+  }
+}

@@ -1,0 +1,136 @@
+// The questions that "Why?" offers at a moment, and their labels. A question is a text for `explain`: `entry n2 5`.
+
+import { commandLabel } from '../../core/model/commands.js';
+import { displayName, findLeader } from '../../core/model/selectors.js';
+import { findPressing, findTopics } from './topic.js';
+
+/** @import { Thing } from '../../core/model/labels.js' */
+/** @import { EventLine, View } from '../../core/model/types.js' */
+/** @typedef {typeof import('./texts/en.js').texts.why} Words */
+
+/**
+ * @param {string} question
+ * @returns {{ index: number, node?: string } | undefined} undefined if it is not about an entry
+ */
+export function entryOf(question) {
+  const [kind, ...parts] = question.split(' ');
+  if (kind !== 'entry') return undefined;
+  return { index: Number(parts.at(-1)), node: parts.at(-2) };
+}
+
+/** @param {{ index: number, node?: string }} entry */
+export const entryQuestion = ({ index, node }) => (node ? `entry ${node} ${index}` : `entry ${index}`);
+
+/**
+ * @param {Thing | undefined} thing
+ * @returns {string[]}
+ */
+export function questionsAbout(thing) {
+  if (!thing || thing.kind === 'link') return [];
+  const question = `${thing.kind} ${thing.id}`;
+  return thing.kind === 'node' ? [question, `refusal ${thing.id}`] : [question];
+}
+
+/**
+ * The questions about a moment. The first is the one that fits it best.
+ *
+ * @param {View} view
+ * @param {EventLine[]} events that led to it; without them, the state alone decides
+ * @param {Thing} [selection]
+ */
+export function questionsAt(view, events, selection) {
+  const { violation, committed, clients } = view;
+  const waiting = clients.filter(({ running }) => running);
+  const topics = findTopics(events, view);
+  const entries = topics.flatMap((topic) => entryOf(topic)?.index ?? []);
+  const others = [
+    ...findPressing(view),
+    ...(committed > 0 ? [`entry ${committed}`] : []),
+    ...waiting.map(({ id }) => `client ${id}`),
+    ...questionsAbout(selection),
+    'changes',
+  ];
+  const openIndexes = entries.filter((index) => index > committed);
+  const isAskedAlready = (/** @type {string} */ question) => openIndexes.includes(entryOf(question)?.index ?? 0);
+  const all = [...(violation ? ['violation'] : []), ...topics, ...others.filter((other) => !isAskedAlready(other))];
+  return [...new Set(all)];
+}
+
+/**
+ * Whether a question from another moment can be asked at this one.
+ *
+ * @param {string} question
+ * @param {View} view
+ */
+export function makesSense(question, view) {
+  const entry = entryOf(question);
+  if (entry) {
+    const holder = view.nodes.find(({ id }) => id === entry.node);
+    return entry.index <= (holder?.node.last_slot ?? view.last_slot);
+  }
+  const [kind, id] = question.split(' ');
+  switch (kind) {
+    case 'violation':
+      return view.violation !== undefined;
+    case 'node':
+    case 'refusal':
+      return view.nodes.some((card) => card.id === id);
+    case 'client': {
+      const client = view.clients.find((card) => card.id === id);
+      return Boolean(client?.running ?? client?.last);
+    }
+    case 'message':
+      return view.messages.some((message) => message.id === id);
+    default:
+      return true;
+  }
+}
+
+/**
+ * @param {{ index: number, node?: string }} entry
+ * @param {View} view
+ * @param {Words} words
+ */
+function labelOfEntry({ index, node }, view, words) {
+  const logs = view.nodes.filter(({ id }) => node === undefined || id === node);
+  const copies = logs.flatMap((card) => card.node.slots.filter((slot) => slot.index === index));
+  const committedCopy = copies.find(({ committed }) => committed);
+  // Logs can differ at an index, and then it takes a node to say which entry is meant.
+  const isOneEntry = copies.every(({ digest }) => digest === copies[0].digest);
+  const slot = committedCopy ?? (isOneEntry ? copies[0] : undefined);
+  const name = words.entryName(index, node && displayName(view, node), commandLabel(slot?.content));
+  if (committedCopy) return words.committed(name);
+  const isReplaced = slot !== undefined && index <= view.committed;
+  return isReplaced ? words.survived(name) : words.safe(name);
+}
+
+/**
+ * @param {string} question
+ * @param {View} view
+ * @param {Words} words
+ */
+export function labelOf(question, view, words) {
+  const entry = entryOf(question);
+  if (entry) return labelOfEntry(entry, view, words);
+  const [kind, id] = question.split(' ');
+  switch (kind) {
+    case 'leader': {
+      const leader = findLeader(view);
+      return leader ? words.leader(leader.name) : words.noLeader;
+    }
+    case 'changes':
+      return words.changes;
+    case 'violation':
+      return words.broken;
+    case 'node':
+      return words.node(displayName(view, id));
+    case 'refusal':
+      return words.refusal(displayName(view, id));
+    case 'client': {
+      const isWaiting = view.clients.some((client) => client.id === id && client.running);
+      return (isWaiting ? words.waits : words.answered)(id.slice(1));
+    }
+    default:
+      return words.message;
+  }
+}

@@ -1,0 +1,230 @@
+// The words of the panel "The rules", in English: Figure 2 of the paper as a server would say it.
+
+import { formatCount } from '../../../core/model/format.js';
+
+/**
+ * @param {number} first
+ * @param {number} last
+ */
+const entries = (first, last) => (first === last ? `entry ${first}` : `entries ${first} to ${last}`);
+
+/**
+ * A sentence about a node, with the values of a rule.
+ *
+ * @typedef {(node: string, ...values: any[]) => string} Sentence
+ */
+
+export const texts = {
+  title: 'The rules',
+  source: 'after Figure 2 of the Raft paper',
+  close: 'Close the rules',
+  earlier: 'earlier',
+  hidden: 'The rules light up again once the question is answered.',
+  noRule: 'The next rule that fires will light up here.',
+  notRaft: 'These are the rules of Raft. This run has another protocol, so none of them is lit.',
+  beyond: 'Beyond Figure 2',
+  deviates: 'This breaks the rule: an option or an injected bug has changed it.',
+  fired: 'fired',
+  checked: 'checked',
+  figure: 'Figure 2',
+
+  /** "Why?", which has the causes and the rules. */
+  why: {
+    title: 'Why?',
+    close: 'Close “Why?”',
+    causes: 'Causes',
+    rules: 'Rules',
+
+    question: 'Question',
+    leader: (/** @type {string} */ node) => `Why does ${node} lead?`,
+    noLeader: 'Why is there no leader?',
+    changes: 'Why does the leader change?',
+    broken: 'Why is the guarantee broken?',
+    /** @type {(index: number, node?: string, command?: string) => string} */
+    entryName: (index, node, command) => {
+      const entry = node ? `entry ${index} of ${node}` : `entry ${index}`;
+      return command ? `${command} (${entry})` : entry;
+    },
+    committed: (/** @type {string} */ entry) => `Why is ${entry} committed?`,
+    safe: (/** @type {string} */ entry) => `Is ${entry} safe?`,
+    survived: (/** @type {string} */ entry) => `Did ${entry} survive?`,
+    index: 'Entry',
+    node: (/** @type {string} */ node) => `Why is ${node} in this state?`,
+    refusal: (/** @type {string} */ node) => `What did ${node} refuse, and why?`,
+    waits: (/** @type {string} */ client) => `Why does client ${client} wait?`,
+    answered: (/** @type {string} */ client) => `Why did client ${client} get this answer?`,
+    message: 'Why was this message sent?',
+
+    waiting: 'The answer follows at the end of this scene, or when you pause.',
+    withheld: 'Answer the question first.',
+    at: (/** @type {string} */ time, /** @type {number} */ steps) => `At ${time}, event ${steps}:`,
+    trueAt: (/** @type {string} */ time, /** @type {number} */ steps) => `True at ${time}, event ${steps}.`,
+    goThere: 'Go there',
+    cutOff: (/** @type {string} */ node, /** @type {string[]} */ others) =>
+      `${node} is cut off from ${new Intl.ListFormat('en-GB').format(others)}.`,
+    /** A translation has the rules that answers quote, by their English text. @type {Record<string, string>} */
+    quotedRules: {},
+    details: 'Details',
+
+    events: 'What led to this',
+    event: (/** @type {number} */ steps) => `event ${steps}`,
+    show: 'Go to this moment',
+    more: (/** @type {number} */ count) => `${formatCount(count, 'more event')} contributed.`,
+
+    showMe: 'Show me',
+    showMeHint: 'Play this in the Lab, on a branch of its own',
+    stop: 'Stop',
+    /** @type {(name: string, step: number, steps: number) => string} */
+    branch: (name, step, steps) => `New branch “${name}”${steps > 0 ? `, step ${step} of ${steps}` : ''}.`,
+    leaveBranch: 'Back to my branch',
+  },
+
+  /** @type {Record<string, string>} */
+  sections: {
+    all: 'Every server',
+    follower: 'Followers',
+    requestVote: 'RequestVote',
+    candidate: 'Candidates',
+    appendEntries: 'AppendEntries',
+    leader: 'Leaders',
+    state: 'State',
+  },
+
+  /** @type {Record<string, string>} */
+  rules: {
+    apply: 'While commitIndex is ahead of lastApplied, apply the next entry to my state machine.',
+    newerTerm: 'If any request or response has a newer term, make it my currentTerm and become a follower.',
+    respond: 'Answer the requests of candidates and leaders.',
+    followerTimeout:
+      'If my election timer runs out before the current leader sends AppendEntries or I grant a vote, become a candidate.',
+    voteTerm: 'Refuse if its term is older than mine.',
+    vote: 'Grant my vote if votedFor is null or this candidate, and its log is at least as up to date as mine: a later last term, or the same one and no shorter.',
+    startElection:
+      'Start an election: raise currentTerm by one, vote for myself, restart my timer, and send RequestVote to all others.',
+    countVotes: 'With a majority’s votes in this term, become the leader.',
+    leaderFound: 'If a new leader sends AppendEntries, follow it.',
+    candidateTimeout: 'If my timer runs out, start a new election.',
+    appendTerm: 'Refuse if its term is older than mine.',
+    previousEntry: 'Refuse unless I have the entry that comes before the new ones, with the same term.',
+    conflict: 'If one of my entries has another term than the new one at its index, drop it and all after it.',
+    append: 'Append the entries that I lack.',
+    followCommit: 'Raise my commitIndex to leaderCommit, but not past the last entry of this message.',
+    heartbeat: 'Once elected, and whenever idle, send heartbeats.',
+    command: 'Append a client’s command; answer once applied.',
+    sendEntries: 'Send each follower my log from its nextIndex on.',
+    accepted: 'Ignore a response of an older term. Otherwise, if it accepts, update its nextIndex and matchIndex.',
+    rejected: 'If the logs differ, lower its nextIndex and try again.',
+    commit: 'Commit up to a new index N if a majority has matchIndex ≥ N and log[N] is of my currentTerm.',
+  },
+
+  /** Where each group of variables lives, and what they mean. @type {[string, [string, string][]][]} */
+  state: [
+    [
+      'On disk before I answer a request',
+      [
+        ['currentTerm', 'the latest term that I have seen; 0 at first'],
+        ['votedFor', 'who has my vote in this term, or null'],
+        ['log[]', 'commands, each with the term in which a leader received it; the first index is 1'],
+      ],
+    ],
+    [
+      'In memory, 0 at first',
+      [
+        ['commitIndex', 'the last entry that I know to be committed'],
+        ['lastApplied', 'the last entry that I have applied'],
+      ],
+    ],
+    [
+      'In a leader’s memory, new after each election',
+      [
+        ['nextIndex[]', 'the next entry to send to each server; at first one past my last'],
+        ['matchIndex[]', 'the last entry that I know each server to have; 0 at first'],
+      ],
+    ],
+  ],
+
+  /** In the lines of values. */
+  words: {
+    of: (/** @type {number} */ some, /** @type {number} */ all) => `${some} of ${all}`,
+    and: ' and ',
+    needs: (/** @type {string} */ count) => `needs ${count}`,
+    votes: 'votes:',
+    mine: 'mine',
+    drop: 'drop',
+    answer: 'answer',
+    lastIndex: 'last index',
+    missing: (/** @type {number} */ _index, /** @type {number} */ last) => `my log ends at *${last}*`,
+    compacted: (/** @type {number} */ index) => `entry *${index}* is in my snapshot`,
+    start: () => 'the start of every log',
+    noEntries: 'none sent',
+    noneNew: (/** @type {string} */ sent) => `${sent}: none appended`,
+    noneDropped: 'none dropped',
+  },
+
+  /** @satisfies {Record<string, Sentence | Record<string, Sentence>>} */
+  said: {
+    apply: (node, index) => `${node} applies the entries up to ${index}.`,
+    newerTerm: (node, term, follows) => `${node} enters term ${term} as a ${follows ? 'follower' : 'leader'}.`,
+    termAccepted: (node, term) => `${node} accepts a request of term ${term}.`,
+    termRefused: (node, term, own) => `${node} is in term ${own}, and refuses a request of term ${term}.`,
+    vote: {
+      granted: (node, from) => `${node} votes for ${from}.`,
+      taken: (node, from, voted) => `${node} refuses ${from}: in this term it has voted for ${voted}.`,
+      behind: (node, from) => `${node} refuses ${from}, whose log is less up to date.`,
+      refused: (node, from) => `${node} refuses ${from}.`,
+    },
+    previousEntry: {
+      passed: (node) => `${node} accepts the leader’s message.`,
+      missing: (node, index) => `${node} refuses: it has no entry ${index}.`,
+      differs: (node, index, own, term) => `${node} refuses: its entry ${index} is of term ${own}, not ${term}.`,
+    },
+    conflict: (node, index) => `${node} replaces its entries from ${index} on with the leader’s.`,
+    append: (node, first, last) => `${node} appends ${entries(first, last)}.`,
+    followCommit: (node, before, after) => `${node} moves its commitIndex from ${before} to ${after}.`,
+    followerTimeout: (node) => `${node}’s election timer runs out, so it becomes a candidate.`,
+    startElection: (node, term) => `${node} starts an election for term ${term}.`,
+    counts: (node, votes) => `${node} has ${votes} votes, which is not enough.`,
+    wins: (node, votes) => `${node} has ${votes} votes, and becomes the leader.`,
+    leaderFound: (node, from) => `${node} gives up its election and follows ${from}.`,
+    candidateTimeout: (node, term) => `${node} has not won term ${term} in time, and tries the next.`,
+    heartbeat: (node) => `${node} sends heartbeats, so that nobody starts an election.`,
+    command: (node, first, last) => `${node} appends ${entries(first, last)} for a client.`,
+    sendEntries: (node, first, last, to) => `${node} sends ${entries(first, last)} to ${to}.`,
+    accepted: (node, from, index) => `${node} learns that ${from} has the entries up to ${index}.`,
+    knownBefore: (node, from) => `${from} has accepted, but ${node} learns of no new entry.`,
+    rejected: (node, from, next) => `${from} has refused, so ${node} tries again from entry ${next}.`,
+    outdated: (node, from) => `${node} ignores a refusal of ${from} that is out of date.`,
+    commit: {
+      done: (node, index, stored) => `${node} commits up to entry ${index}, which ${stored} servers store.`,
+      oldTerm: (node, index) => `A majority stores entry ${index}, but it is of an earlier term: ${node} must wait.`,
+      waits: (node, index, stored) => `${node} knows entry ${index} to be on ${stored} servers, which is not enough.`,
+    },
+  },
+
+  /** What the simulation does beyond Figure 2. */
+  notes: {
+    bug: 'This server has an injected bug, so it may break rules in ways that these values do not show.',
+    noop: 'A new leader first appends an empty entry of its own term (§8).',
+    preVote: 'In a pre-vote, a server asks whether it could win before it raises its term (dissertation, §9.6).',
+    voteWithheld: 'A server that knows of a working leader refuses candidates without adopting their term (§6).',
+    askAgain: 'A candidate repeats its request to the servers that have not answered (§5.1).',
+    electionLost: 'A candidate that can no longer get a majority becomes a follower at once.',
+    resend: 'The leader assumes that earlier entries were lost, and starts again after matchIndex.',
+    snapshot: 'A snapshot takes the place of applied entries, also for a follower that lacks them (§7).',
+    read: 'This read needs no entry in the log (§8).',
+    redirect:
+      'A server that does not lead passes the request on (dissertation, §6.2), or tells the client to ask another (§8).',
+    checkQuorum: 'A leader that hears from no majority steps down (dissertation, §6.2).',
+    transfer: 'The leader hands over, so this server does not wait for its timer (dissertation, §3.10).',
+    members: 'The members of the cluster change through log entries, and removed servers can be ignored (§6).',
+    operator: 'An operator has given this server a command.',
+    invalid: 'The server refuses a message that no correct server sends.',
+    joint: 'While the members change, both the new and the old ones need a majority (§6).',
+    compacted: 'Entries in a snapshot are committed, so they match every leader’s (§7).',
+    neverLower: 'The minimum is below commitIndex, which never falls.',
+    heartbeat:
+      'Heartbeats leave at fixed intervals, and can carry missing entries. Once the logs match, an empty one starts after matchIndex.',
+    pipeline: 'The leader has raised nextIndex already when it sent the entries (dissertation, §10.2.2).',
+    jumps: 'The leader goes straight to where the refusal says that the logs may match (§5.3).',
+  },
+};
