@@ -81,9 +81,9 @@ impl std::error::Error for ScenarioError {}
 /// Shortens the parts of an error message that are in backticks, since they quote the file and can be of any length.
 fn shorten(why: &str) -> String {
     /// Ten quotations and the text around them.
-    const MOST_PARTS: usize = 21;
+    const MAX_PARTS: usize = 21;
     let mut parts = Vec::new();
-    for (index, part) in why.splitn(MOST_PARTS, '`').enumerate() {
+    for (index, part) in why.splitn(MAX_PARTS, '`').enumerate() {
         // Text outside backticks can be a long list of names, which must stay whole. It is very long only if the file
         // has backticks of its own.
         let is_outside_backticks = index.is_multiple_of(2);

@@ -17,13 +17,13 @@ const CLIENT_MESSAGES: [MessageWord; 2] = [
     MessageWord { name: "answer", shape: Shape::Tag, reply: true, sentence: "A server returns the result." },
 ];
 
-const MOST_MESSAGES: usize = 16;
+const MAX_MESSAGES: usize = 16;
 
 impl<N: Node> Member<N> {
     /// Those of the protocol, and those of clients.
-    const ALL_MESSAGES: &'static [MessageWord; MOST_MESSAGES] = &{
-        assert!(N::MESSAGES.len() + 2 <= MOST_MESSAGES, "`MESSAGES` has more than 14 kinds");
-        let mut all = [MESSAGE; MOST_MESSAGES];
+    const ALL_MESSAGES: &'static [MessageWord; MAX_MESSAGES] = &{
+        assert!(N::MESSAGES.len() + 2 <= MAX_MESSAGES, "`MESSAGES` has more than 14 kinds");
+        let mut all = [MESSAGE; MAX_MESSAGES];
         let mut count = 0;
         while count < N::MESSAGES.len() {
             all[count] = N::MESSAGES[count];

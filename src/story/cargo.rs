@@ -1,7 +1,7 @@
 //! What a message carries that somebody drops, duplicates, delays or delivers. Its event names only its kind.
 
+use super::caption::Caption;
 use super::events::read_command;
-use super::saying::Saying;
 use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::view::MessageCard;
@@ -23,16 +23,16 @@ pub(super) fn picked_messages(cluster: &Playground, since: u64, known: &[Message
     picked
 }
 
-/// Turns the saying about an event into one that names the content of its messages. `fate` is what happens to them.
+/// Turns the caption about an event into one that names the content of its messages. `fate` is what happens to them.
 /// None if there are no words for the content, or if the messages are not copies of one.
-pub(super) fn name_cargo(saying: Saying, fate: &'static str, messages: &[MessageCard]) -> Option<Saying> {
+pub(super) fn name_cargo(caption: Caption, fate: &'static str, messages: &[MessageCard]) -> Option<Caption> {
     let first = messages.first()?;
     let is_copy = |card: &MessageCard| card.from == first.from && card.kind == first.kind && card.label == first.label;
     let have_own_receivers = messages.windows(2).all(|pair| pair[0].to != pair[1].to);
     if !messages.iter().all(is_copy) || !have_own_receivers {
         return None;
     }
-    let saying = saying
+    let caption = caption
         .into_kind("cargo")
         .with("fate", &fate)
         .with("cargo", &cargo_of(first)?)
@@ -40,7 +40,7 @@ pub(super) fn name_cargo(saying: Saying, fate: &'static str, messages: &[Message
         .with("count", &(messages.len() as u64))
         .with("from", &first.from)
         .with_list("to", messages.iter().map(|card| Value::Process(card.to)).collect());
-    Some(saying)
+    Some(caption)
 }
 
 fn cargo_of(card: &MessageCard) -> Option<&'static str> {

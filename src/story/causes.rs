@@ -3,8 +3,8 @@
 //! The protocol reports such a step as a [`Breach`]. Some bugs cause one with every heartbeat, so this file chooses
 //! those that get a scene.
 
+use super::caption::Caption;
 use super::events::read_command;
-use super::saying::Saying;
 use super::situation::{entry_of, epoch_of, node_of};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, View};
@@ -48,13 +48,13 @@ impl Cause {
     }
 
     /// `prior` and `view` are the cluster before and after the step with these events.
-    pub(super) fn saying(&self, events: &[LoggedEvent], prior: &View, view: &View) -> Saying {
+    pub(super) fn caption(&self, events: &[LoggedEvent], prior: &View, view: &View) -> Caption {
         let Breach { kind, other, slot } = self.breach;
         let has_event = |kind| events.iter().any(|event| event.kind == kind);
         let index = slot.unwrap_or(0);
         // The act may have added the entry, or deleted it.
         let entry = entry_of(view, Some(self.node), index).or(entry_of(prior, Some(self.node), index));
-        Saying::new(kind)
+        Caption::new(kind)
             .about(self.node)
             .with_optional("other", other.map(|id| Value::Process(id.into())))
             .with("isOwn", &(other == Some(self.node)))

@@ -4,10 +4,10 @@
 //! and claims no more than that: an injected bug can win or commit without a majority, and then the sentence must not
 //! speak of one.
 
+use super::caption::Caption;
 use super::cargo::name_cargo;
 use super::events::read_command;
 use super::highlights::{Highlight, Rank};
-use super::saying::Saying;
 use super::situation::{entry_of, epoch_of, lacking_majority, node_of, nodes_where, sides};
 use super::stake::{Fate, Stake};
 use crate::kv::{Command, KvError};
@@ -35,53 +35,53 @@ pub(super) struct Bounds<'a> {
 
 impl Highlight {
     /// A person who delivers a message wants to see it arrive, unless it causes greater news.
-    pub(super) fn saying_of_action(&self, bounds: Bounds<'_>) -> Saying {
+    pub(super) fn caption_of_action(&self, bounds: Bounds<'_>) -> Caption {
         let arrival = self.events.iter().find(|event| event.kind == "message-received");
         let delivery = match (arrival, bounds.messages) {
             (Some(arrival), [_]) if self.rank < Rank::Major => {
-                name_cargo(Saying::quote(arrival), "delivered", bounds.messages)
+                name_cargo(Caption::quote(arrival), "delivered", bounds.messages)
             }
             _ => None,
         };
-        delivery.unwrap_or_else(|| self.saying(bounds))
+        delivery.unwrap_or_else(|| self.caption(bounds))
     }
 
-    pub(super) fn saying(&self, bounds: Bounds<'_>) -> Saying {
+    pub(super) fn caption(&self, bounds: Bounds<'_>) -> Caption {
         if let Some(cause) = &self.cause {
-            return cause.saying(&self.events, bounds.prior, &self.view);
+            return cause.caption(&self.events, bounds.prior, &self.view);
         }
         let event = &self.event;
-        let saying = Saying::quote(event);
+        let caption = Caption::quote(event);
         match event.kind {
-            "violation" => self.violation(saying, bounds),
-            "crashed" | "restarted" | "started" | "resumed" => self.node_fault(saying, bounds),
+            "violation" => self.violation(caption, bounds),
+            "crashed" | "restarted" | "started" | "resumed" => self.node_fault(caption, bounds),
             "isolated" => match self.orphaned_write(event.node_named("node"), bounds) {
-                Some(stake) => stake.named_in(saying.into_kind("leader-isolated-early")),
-                None => saying,
+                Some(stake) => stake.named_in(caption.into_kind("leader-isolated-early")),
+                None => caption,
             },
-            "partitioned" => self.partition(saying),
-            "links-cut" | "links-healed" => self.link_fault(saying),
-            "message-lost" => self.cargo("lost", bounds).unwrap_or_else(|| self.loss(saying)),
-            "message-duplicated" => self.cargo("duplicated", bounds).unwrap_or(saying),
-            "message-delayed" => self.cargo("delayed", bounds).unwrap_or(saying),
+            "partitioned" => self.partition(caption),
+            "links-cut" | "links-healed" => self.link_fault(caption),
+            "message-lost" => self.cargo("lost", bounds).unwrap_or_else(|| self.loss(caption)),
+            "message-duplicated" => self.cargo("duplicated", bounds).unwrap_or(caption),
+            "message-delayed" => self.cargo("delayed", bounds).unwrap_or(caption),
             "election-started" | "pre-vote-started" | "prepare-sent" if self.rank == Rank::Minor => {
-                saying.into_kind("asks-in-vain")
+                caption.into_kind("asks-in-vain")
             }
-            "election-started" => self.campaign(saying),
-            "vote-refused" => saying.with("isOwn", &(event.node_named("other") == event.node())),
-            "elected" => self.victory(saying, bounds),
-            "request-sent" => saying.into_kind("client-asks").with_command(&read_command(event.word("request"))),
-            "entry-proposed" => self.proposal(saying, bounds),
-            "entries-removed" => self.removal(saying, bounds.prior),
-            "slot-proposed" => saying.into_kind("proposed").with_command(&read_command(event.word("command"))),
-            "entries-stored" if self.rank >= Rank::Major => saying.into_kind("caught-up"),
-            "entries-stored" if self.rank >= Rank::Minor => self.copies(saying, bounds.after),
-            "entries-committed" => self.decision(bounds).unwrap_or_else(|| self.commit(saying, bounds)),
+            "election-started" => self.campaign(caption),
+            "vote-refused" => caption.with("isOwn", &(event.node_named("other") == event.node())),
+            "elected" => self.victory(caption, bounds),
+            "request-sent" => caption.into_kind("client-asks").with_command(&read_command(event.word("request"))),
+            "entry-proposed" => self.proposal(caption, bounds),
+            "entries-removed" => self.removal(caption, bounds.prior),
+            "slot-proposed" => caption.into_kind("proposed").with_command(&read_command(event.word("command"))),
+            "entries-stored" if self.rank >= Rank::Major => caption.into_kind("caught-up"),
+            "entries-stored" if self.rank >= Rank::Minor => self.copies(caption, bounds.after),
+            "entries-committed" => self.decision(bounds).unwrap_or_else(|| self.commit(caption, bounds)),
             // These outrank the commit that causes them, but not if it is the one that the reader has waited for.
-            "entry-skipped" | "snapshot-taken" => self.decision(bounds).unwrap_or(saying),
-            "request-answered" => self.answer(saying, bounds.cluster),
-            "joint-change-started" | "members-changed" => self.members(saying, bounds.before),
-            _ => saying,
+            "entry-skipped" | "snapshot-taken" => self.decision(bounds).unwrap_or(caption),
+            "request-answered" => self.answer(caption, bounds.cluster),
+            "joint-change-started" | "members-changed" => self.members(caption, bounds.before),
+            _ => caption,
         }
     }
 
@@ -104,10 +104,10 @@ impl Highlight {
         self.event.node().is_some_and(|id| self.quorums() == [NodeSet::EMPTY.with(id)])
     }
 
-    fn violation(&self, saying: Saying, Bounds { prior, cluster, .. }: Bounds<'_>) -> Saying {
+    fn violation(&self, caption: Caption, Bounds { prior, cluster, .. }: Bounds<'_>) -> Caption {
         let invariant = self.event.word("invariant");
         if invariant == "linearizability" {
-            return saying.into_kind("not-linearizable");
+            return caption.into_kind("not-linearizable");
         }
         if invariant == "leader-completeness"
             && let Some(loss) = self.leader_without_write(prior)
@@ -116,11 +116,11 @@ impl Highlight {
         }
         let mut violations = cluster.checks().into_iter().filter_map(|check| check.violation);
         let text = violations.find(|violation| violation.invariant == invariant).map(|violation| violation.text);
-        saying.into_kind("broken").with("text", &text.unwrap_or_default())
+        caption.into_kind("broken").with("text", &text.unwrap_or_default())
     }
 
     /// The node that has just been elected although it lacks a committed write, and the first such write.
-    fn leader_without_write(&self, prior: &View) -> Option<Saying> {
+    fn leader_without_write(&self, prior: &View) -> Option<Caption> {
         let election = self.events.iter().find(|event| event.kind == "elected")?;
         let first_slot = node_of(&self.view, election.node()?)?.first_slot;
         let entries = prior.nodes.iter().flat_map(|card| &card.node.slots);
@@ -128,7 +128,7 @@ impl Highlight {
         let first_shown = first_slot.max((self.view.last_slot + 1).saturating_sub(WINDOW));
         let committed = entries.filter(|entry| entry.committed && entry.index >= first_shown);
         let lost = committed.filter_map(Stake::of).find(|write| !write.is_held_by(&self.view, election.node()))?;
-        Some(lost.named_in(Saying::quote(election).into_kind("leads-without-write")))
+        Some(lost.named_in(Caption::quote(election).into_kind("leads-without-write")))
     }
 
     /// The write at stake, if this node has appended it and was still its leader before the scene.
@@ -140,14 +140,14 @@ impl Highlight {
     }
 
     /// Names the content of the messages that have met this fate, if each of them was picked by somebody.
-    fn cargo(&self, fate: &'static str, bounds: Bounds<'_>) -> Option<Saying> {
+    fn cargo(&self, fate: &'static str, bounds: Bounds<'_>) -> Option<Caption> {
         if self.alike().count() != bounds.messages.len() {
             return None;
         }
-        name_cargo(Saying::quote(&self.event), fate, bounds.messages)
+        name_cargo(Caption::quote(&self.event), fate, bounds.messages)
     }
 
-    fn node_fault(&self, saying: Saying, bounds: Bounds<'_>) -> Saying {
+    fn node_fault(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
         let kind = self.event.kind;
         let subjects = self.subjects();
         if subjects.len() > 1 {
@@ -157,65 +157,65 @@ impl Highlight {
                 "started" => "several-started",
                 _ => "several-resumed",
             };
-            return saying.into_kind(several).with_nodes("nodes", subjects);
+            return caption.into_kind(several).with_nodes("nodes", subjects);
         }
         // A name such as `leader 1` tells the role already, and lost writes are the greater news.
         let card = bounds.before.nodes.iter().find(|card| subjects.contains(card.id));
         let was_leader = card.is_some_and(|card| card.node.role == "leader" && card.name == card.id.to_string());
         if kind != "crashed" || !was_leader || self.event.number("lost") > 0 {
-            return saying;
+            return caption;
         }
         match self.orphaned_write(self.event.node(), bounds) {
-            Some(stake) => stake.named_in(saying.into_kind("leader-crashed-early")),
-            None => saying.into_kind("leader-crashed"),
+            Some(stake) => stake.named_in(caption.into_kind("leader-crashed-early")),
+            None => caption.into_kind("leader-crashed"),
         }
     }
 
     /// The step need not name all nodes, so the sides come from the links. The smallest one is named first.
-    fn partition(&self, saying: Saying) -> Saying {
+    fn partition(&self, caption: Caption) -> Caption {
         let mut sides = sides(&self.view);
-        let saying = saying.into_kind("split").with("sides", &(sides.len() as u64));
+        let caption = caption.into_kind("split").with("sides", &(sides.len() as u64));
         match &mut sides[..] {
             [one, other] => {
                 let order = |side: &NodeSet| (side.len(), side.iter().next());
                 if order(other) < order(one) {
                     std::mem::swap(one, other);
                 }
-                saying.with_nodes("few", *one).with_nodes("rest", *other)
+                caption.with_nodes("few", *one).with_nodes("rest", *other)
             }
-            _ => saying,
+            _ => caption,
         }
     }
 
-    fn link_fault(&self, saying: Saying) -> Saying {
+    fn link_fault(&self, caption: Caption) -> Caption {
         let links: Vec<Value> = self.alike().filter_map(|event| event.values.get("links").cloned()).collect();
         let several = if self.event.kind == "links-cut" { "several-links-cut" } else { "several-links-healed" };
-        if links.len() > 1 { saying.into_kind(several).with_list("links", links) } else { saying }
+        if links.len() > 1 { caption.into_kind(several).with_list("links", links) } else { caption }
     }
 
     /// Names the sender and the receiver only if all lost messages have the same one.
-    fn loss(&self, saying: Saying) -> Saying {
+    fn loss(&self, caption: Caption) -> Caption {
         let shared = |end| {
             let own = self.event.values.get(end);
             let is_shared = self.alike().all(|event| event.values.get(end) == own);
             if is_shared { own.cloned() } else { None }
         };
-        let saying = saying.into_kind("lost").with("count", &(self.alike().count() as u64));
-        saying.with_optional("from", shared("from")).with_optional("to", shared("to"))
+        let caption = caption.into_kind("lost").with("count", &(self.alike().count() as u64));
+        caption.with_optional("from", shared("from")).with_optional("to", shared("to"))
     }
 
-    fn campaign(&self, saying: Saying) -> Saying {
+    fn campaign(&self, caption: Caption) -> Caption {
         let subjects = self.subjects();
         if subjects.len() > 1 {
-            return saying.into_kind("several-ask").with_nodes("nodes", subjects);
+            return caption.into_kind("several-ask").with_nodes("nodes", subjects);
         }
         let epoch = self.event.node().and_then(|id| node_of(&self.view, id)).and_then(epoch_of);
         let rivals =
             nodes_where(&self.view, |card| card.up && card.node.role == "candidate" && epoch_of(&card.node) == epoch);
-        if rivals.minus(subjects).is_empty() { saying } else { saying.into_kind("asks-too") }
+        if rivals.minus(subjects).is_empty() { caption } else { caption.into_kind("asks-too") }
     }
 
-    fn victory(&self, saying: Saying, bounds: Bounds<'_>) -> Saying {
+    fn victory(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
         let event = &self.event;
         let term = Some(self.event.number("term"));
         // A node in a later term no longer shows its vote, so it gets the benefit of the doubt.
@@ -225,22 +225,22 @@ impl Highlight {
         let is_joint = self.quorums().len() > 1;
         let has_counted_majority = is_joint || 2 * event.number("votes") > event.number("of");
         if !has_counted_majority || lacking_majority(self.quorums(), voters).is_some() {
-            return saying;
+            return caption;
         }
         match bounds.stake.as_ref().filter(|stake| stake.fate(&self.view) == Fate::Open) {
             Some(stake) if stake.is_held_by(&self.view, event.node()) => {
-                stake.named_in(saying.into_kind("won-with-write"))
+                stake.named_in(caption.into_kind("won-with-write"))
             }
             Some(stake) => {
                 let is_unknown = stake.is_unknown_to_voters(&self.view, event.node(), event.number("term"));
-                stake.named_in(saying.into_kind("won-without-write")).with("isUnknownToVoters", &is_unknown)
+                stake.named_in(caption.into_kind("won-without-write")).with("isUnknownToVoters", &is_unknown)
             }
-            None => saying.into_kind("won").with("isJoint", &is_joint).with("isAlone", &self.is_alone()),
+            None => caption.into_kind("won").with("isJoint", &is_joint).with("isAlone", &self.is_alone()),
         }
     }
 
     /// A leader appends a request, which may be the client's second attempt at the write at stake.
-    fn proposal(&self, saying: Saying, bounds: Bounds<'_>) -> Saying {
+    fn proposal(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
         let text = self.event.word("command");
         let entry = entry_of(&self.view, self.event.node(), self.event.number("index"));
         let mut requests = self.view.clients.iter().filter_map(|client| client.running.as_ref());
@@ -248,38 +248,38 @@ impl Highlight {
         match (bounds.stake, entry) {
             (Some(stake), Some(entry)) if is_sent_again && stake.is_repeated_by(entry) => {
                 let has_original = stake.is_held_by(&self.view, self.event.node());
-                stake.named_in(saying.into_kind("retry-appended")).with("hasOriginal", &has_original)
+                stake.named_in(caption.into_kind("retry-appended")).with("hasOriginal", &has_original)
             }
-            _ => saying.into_kind("appended").with_command(&read_command(text)),
+            _ => caption.into_kind("appended").with_command(&read_command(text)),
         }
     }
 
     /// Names the write if a follower removes just one.
-    fn removal(&self, saying: Saying, prior: &View) -> Saying {
+    fn removal(&self, caption: Caption, prior: &View) -> Caption {
         let first = self.event.number("first");
-        let Some(entry) = entry_of(prior, self.event.node(), first) else { return saying };
+        let Some(entry) = entry_of(prior, self.event.node(), first) else { return caption };
         // An injected bug can make a follower remove the very entry that it then stores again.
         let is_gone = |write: &Stake| !write.is_held_by(&self.view, self.event.node());
         match Stake::of(entry).filter(is_gone) {
             Some(write) if first == self.event.number("last") => {
-                write.named_in(saying.into_kind("write-removed")).with("isCommitted", &entry.committed)
+                write.named_in(caption.into_kind("write-removed")).with("isCommitted", &entry.committed)
             }
-            _ => saying,
+            _ => caption,
         }
     }
 
     /// Who stores an entry that is not committed, at the end of the scene.
-    fn copies(&self, saying: Saying, after: &View) -> Saying {
+    fn copies(&self, caption: Caption, after: &View) -> Caption {
         let holders = holders(after, &self.event);
         let quorums = quorums_of(after, self.event.node_named("leader"));
-        saying
+        caption
             .into_kind("uncommitted")
             .with_nodes("holders", holders)
             .with_optional("lacking", lacking_majority(quorums, holders).map(Value::Nodes))
             .with("isJoint", &(quorums.len() > 1))
     }
 
-    fn commit(&self, saying: Saying, Bounds { before, cluster, .. }: Bounds<'_>) -> Saying {
+    fn commit(&self, caption: Caption, Bounds { before, cluster, .. }: Bounds<'_>) -> Caption {
         let event = &self.event;
         let last = self.event.number("last");
         let entry = entry_of(&self.view, event.node(), last);
@@ -290,7 +290,7 @@ impl Highlight {
             SlotKind::Empty => "empty",
         });
         let is_refused = matches!(command, Command::Put { .. }) && cluster.refused_slots().contains(&last);
-        saying
+        caption
             .into_kind("committed")
             // A new leader learns only now what the cluster has long committed.
             .with("first", &event.number("first").max(before.committed + 1).min(last))
@@ -302,7 +302,7 @@ impl Highlight {
     }
 
     /// What the commit in this step means for the write at stake, if a later leader decides its fate with it.
-    fn decision(&self, bounds: Bounds<'_>) -> Option<Saying> {
+    fn decision(&self, bounds: Bounds<'_>) -> Option<Caption> {
         let stake = bounds.stake.as_ref().filter(|stake| stake.fate(bounds.prior) == Fate::Open)?;
         let commit = self.events.iter().find(|event| event.kind == "entries-committed")?;
         let term = epoch_of(node_of(&self.view, commit.node()?)?)?;
@@ -316,50 +316,50 @@ impl Highlight {
             Fate::Lost => "write-ruled-out",
             Fate::Open | Fate::Unknown => return None,
         };
-        let saying = Saying::quote(commit).into_kind(kind).with("term", &term);
-        Some(stake.named_in(saying).with("isRetry", &stake.is_repeated_by(last)))
+        let caption = Caption::quote(commit).into_kind(kind).with("term", &term);
+        Some(stake.named_in(caption).with("isRetry", &stake.is_repeated_by(last)))
     }
 
     /// An answer ends its scene, so it is still the last one that its client has got.
-    fn answer(&self, saying: Saying, cluster: &Playground) -> Saying {
+    fn answer(&self, caption: Caption, cluster: &Playground) -> Caption {
         let is_subject = |id| self.event.line.who == Some(Process::Client(id));
         let client = cluster.clients().iter().find(|client| is_subject(client.id));
         let Some((_, command, LastAnswer::Done(outcome), _)) = client.and_then(|client| client.last.as_ref()) else {
-            return saying;
+            return caption;
         };
         let queued = self.view.clients.iter().find(|card| is_subject(card.id)).map_or(0, |card| card.queued);
-        let saying = saying.into_kind("answered").with_command(command).with("queued", &queued);
+        let caption = caption.into_kind("answered").with_command(command).with("queued", &queued);
         match outcome {
-            Ok(None) => saying.with("outcome", &"done"),
-            Ok(Some(value)) => saying.with("outcome", &"found").with("found", &value.to_string()),
-            Err(KvError::KeyExists(_)) => saying.with("outcome", &"exists"),
-            Err(KvError::KeyNotFound(_)) => saying.with("outcome", &"missing"),
+            Ok(None) => caption.with("outcome", &"done"),
+            Ok(Some(value)) => caption.with("outcome", &"found").with("found", &value.to_string()),
+            Err(KvError::KeyExists(_)) => caption.with("outcome", &"exists"),
+            Err(KvError::KeyNotFound(_)) => caption.with("outcome", &"missing"),
         }
     }
 
-    fn members(&self, saying: Saying, before: &View) -> Saying {
-        let Some(node) = self.event.node().and_then(|id| node_of(&self.view, id)) else { return saying };
+    fn members(&self, caption: Caption, before: &View) -> Caption {
+        let Some(node) = self.event.node().and_then(|id| node_of(&self.view, id)) else { return caption };
         match node.quorums[..] {
-            [new, old] => saying.with_nodes("old", old).with_nodes("new", new),
+            [new, old] => caption.with_nodes("old", old).with_nodes("new", new),
             [voters] => {
                 // A joint change ends because both majorities have stored it, or because an operator says so.
                 let both = [&node.quorums, quorums_of(before, self.event.node())].concat();
                 let is_agreed = |event: &LoggedEvent| {
                     event.flag("joint") && lacking_majority(&both, holders(&self.view, event)).is_none()
                 };
-                saying
+                caption
                     .into_kind("new-members")
                     .with("isAgreed", &self.events.iter().any(is_agreed))
                     .with_nodes("voters", voters)
                     .with_optional("learners", (!node.learners.is_empty()).then_some(Value::Nodes(node.learners)))
             }
-            _ => saying,
+            _ => caption,
         }
     }
 }
 
 /// What to say about steps without any event: a request that waits for its turn, or a change that shows only later.
-pub(super) fn silent_steps(Bounds { before, after, cluster, .. }: Bounds<'_>) -> Saying {
+pub(super) fn silent_steps(Bounds { before, after, cluster, .. }: Bounds<'_>) -> Caption {
     let mut clients = after.clients.iter().zip(&before.clients);
     let queuing = clients.find(|(now, earlier)| now.queued > earlier.queued).map(|(client, _)| client.id);
     let request = cluster.script().iter().rev().find_map(|recorded| match &recorded.step {
@@ -367,8 +367,8 @@ pub(super) fn silent_steps(Bounds { before, after, cluster, .. }: Bounds<'_>) ->
         _ => None,
     });
     match request {
-        Some((client, command)) => Saying::new("queued").about(client).with_command(command),
-        None => Saying::new("later"),
+        Some((client, command)) => Caption::new("queued").about(client).with_command(command),
+        None => Caption::new("later"),
     }
 }
 

@@ -18,7 +18,7 @@
 //! ```text
 //!   steps    crash n1 | . . . . timeout n2 | vote vote elected | . . commit | . . . . . .
 //!   scene    action   | future             | future            | future     | future, calm
-//!   saying   leader-  | election-started   | won               | committed  | leads-enough
+//!   caption  leader-  | election-started   | won               | committed  | leads-enough
 //!            crashed
 //! ```
 //!
@@ -32,8 +32,8 @@
 //!
 //! # What a scene says
 //!
-//! No sentence is written here. A scene has a *saying*: a kind with values, like an event, for which `www/core/texts/` has
-//! the words in each language. A master sends the same saying to the phones of its room, which therefore need no wasm.
+//! No sentence is written here. A scene has a *caption*: a kind with values, like an event, for which `www/core/texts/` has
+//! the words in each language. A master sends the same caption to the phones of its room, which therefore need no wasm.
 //!
 //! # What must not change
 //!
@@ -51,19 +51,19 @@
 //! | `causes` | the steps in which an injected bug makes a difference |
 //! | `cargo` | what a message carries that somebody drops or delivers |
 //! | `situation` | how things stand: majorities, leaders, rest |
-//! | `narration`, `saying` | the sentence as data, and the step with which it becomes true |
-//! | `step_sayings` | the same sentences for each event of a step, for the Lab |
+//! | `narration`, `caption` | the sentence as data, and the step with which it becomes true |
+//! | `step_captions` | the same sentences for each event of a step, for the Lab |
 //! | `events`, `task` | what the others ask about an event, and about a task |
 //! | `script_scenes`, `outline` | the scenes and the lines that a script itself has, as data |
 //! | `lecture` | reads the file of a lecture, which joins stories |
 
+mod caption;
 mod cargo;
 mod causes;
 mod describe;
 mod events;
 mod highlights;
 mod narration;
-mod saying;
 mod scenes;
 mod situation;
 mod stake;
@@ -74,7 +74,7 @@ pub(crate) mod lecture;
 pub(crate) mod outline;
 pub(crate) mod script_scenes;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod step_sayings;
+pub(crate) mod step_captions;
 
 pub(crate) use highlights::Memory;
 pub(crate) use scenes::*;

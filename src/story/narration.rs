@@ -5,9 +5,9 @@
 
 use serde::Serialize;
 
+use super::caption::Caption;
 use super::describe::{Bounds, silent_steps};
 use super::highlights::{Highlight, Rank};
-use super::saying::Saying;
 use super::situation::situation;
 use crate::playground::view::DetailedView;
 
@@ -16,20 +16,21 @@ use crate::playground::view::DetailedView;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Narration {
     /// The sentence.
-    pub(crate) saying: Saying,
+    #[serde(rename = "saying")]
+    pub(crate) caption: Caption,
     /// Whether it tells how things stand, which the next scene can make false. What has happened stays true.
     pub(crate) is_state: bool,
     /// How many steps the run has had when the sentence becomes true. None if it stands from the start.
     pub(crate) cue: Option<u64>,
     /// How things stand until the cue, unless that changes on the way.
-    pub(crate) meanwhile: Option<Saying>,
+    pub(crate) meanwhile: Option<Caption>,
 }
 
 impl Narration {
     /// For what a person has done. It is the cause of all that the scene shows, so it needs no cue.
     pub(super) fn of_action(highlight: Option<&Highlight>, bounds: Bounds<'_>) -> Narration {
-        let saying = highlight.map_or_else(|| silent_steps(bounds), |highlight| highlight.saying_of_action(bounds));
-        Narration { saying, is_state: false, cue: None, meanwhile: None }
+        let caption = highlight.map_or_else(|| silent_steps(bounds), |highlight| highlight.caption_of_action(bounds));
+        Narration { caption, is_state: false, cue: None, meanwhile: None }
     }
 
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
@@ -38,7 +39,7 @@ impl Narration {
         // The verdict on a write is what the reader has been waiting for, so it stays when the cluster is at rest.
         let verdict = |view| bounds.stake.as_ref()?.verdict(view, &retries);
         let state = |view| verdict(view).unwrap_or_else(|| situation(view));
-        let states: Vec<Saying> = shown.iter().map(state).collect();
+        let states: Vec<Caption> = shown.iter().map(state).collect();
         let position = match highlight {
             Some(told) => shown.iter().position(|view| view.event_count >= told.event.line.number),
             None => states.iter().rposition(|state| Some(state) != states.last()).map(|last_other| last_other + 1),
@@ -46,9 +47,10 @@ impl Narration {
         // The first view is the end of the scene before.
         let position = position.unwrap_or(0).max(1);
         let cue = shown.get(position).map(|view| view.steps);
-        let holds_until_cue = |first: &&Saying| cue.is_some() && states[..position].iter().all(|state| state == *first);
+        let holds_until_cue =
+            |first: &&Caption| cue.is_some() && states[..position].iter().all(|state| state == *first);
         Narration {
-            saying: highlight.map_or_else(|| state(bounds.after), |highlight| highlight.saying(bounds)),
+            caption: highlight.map_or_else(|| state(bounds.after), |highlight| highlight.caption(bounds)),
             is_state: highlight.is_none_or(|highlight| highlight.rank < Rank::Major),
             cue,
             meanwhile: states.first().filter(holds_until_cue).cloned(),

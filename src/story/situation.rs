@@ -3,7 +3,7 @@
 
 use std::cmp::Reverse;
 
-use super::saying::Saying;
+use super::caption::Caption;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::view::{DetailedView, NodeCard, View};
@@ -87,20 +87,20 @@ pub(super) fn are_nodes_at_rest(view: &View, since: Time) -> bool {
 }
 
 /// How things stand. Of all that is true, it says what stands most in the way of a client.
-pub(super) fn situation(view: &DetailedView) -> Saying {
+pub(super) fn situation(view: &DetailedView) -> Caption {
     let client = waiting_client(view);
     let waiting = client.map(|id| Value::Process(Process::Client(id)));
     let leader = view.running().filter(|card| card.is_leader()).min_by_key(|card| Reverse(epoch_of(&card.node)));
     match (client, leader) {
-        _ if view.running().next().is_none() => Saying::new("none-runs").with_optional("client", waiting),
+        _ if view.running().next().is_none() => Caption::new("none-runs").with_optional("client", waiting),
         _ if is_stuck(view) => no_majority(view).with_optional("client", waiting).with("hasLeader", &leader.is_some()),
-        (Some(client), _) => Saying::new("client-waits").about(client),
+        (Some(client), _) => Caption::new("client-waits").about(client),
         (None, Some(leader)) => leadership(view, leader).about(leader.id),
         (None, None) => without_leader(view),
     }
 }
 
-fn no_majority(view: &DetailedView) -> Saying {
+fn no_majority(view: &DetailedView) -> Caption {
     let all = nodes_where(view, |_| true);
     let count = view.running().count() as u64;
     let needs_plain_majority =
@@ -115,38 +115,38 @@ fn no_majority(view: &DetailedView) -> Saying {
     } else {
         "reach"
     };
-    Saying::new("no-majority").with("cause", &cause).with("running", &count).with("of", &all.len())
+    Caption::new("no-majority").with("cause", &cause).with("running", &count).with("of", &all.len())
 }
 
 /// A protocol with neither logs nor quorums never has a leader, so what matters there is whether the stores agree.
-fn without_leader(view: &View) -> Saying {
+fn without_leader(view: &View) -> Caption {
     if view.last_slot > 0 || view.running().any(|card| !card.node.quorums.is_empty()) {
-        return Saying::new("nobody-leads");
+        return Caption::new("nobody-leads");
     }
     let are_equal = are_all_equal(view.running().map(|card| &card.node.store));
-    Saying::new(if are_equal { "stores-equal" } else { "stores-differ" })
+    Caption::new(if are_equal { "stores-equal" } else { "stores-differ" })
 }
 
 /// How the leader of the highest epoch stands: first against its rivals, then with its followers.
-fn leadership(view: &DetailedView, leader: &NodeCard) -> Saying {
+fn leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
     let other_with =
         |mark| view.running().find(|card| card.id != leader.id && card.node.mark == mark).map(|card| card.id);
     if let Some(old) = other_with(RoleMark::Crown) {
-        return Saying::new("two-lead").with("old", &old);
+        return Caption::new("two-lead").with("old", &old);
     }
     if !view.reaches_quorum(leader.id) {
-        return Saying::new(if view.overtaken_leaders().contains(leader.id) { "believes" } else { "leads-minority" });
+        return Caption::new(if view.overtaken_leaders().contains(leader.id) { "believes" } else { "leads-minority" });
     }
     match other_with(RoleMark::Seeking) {
         Some(seeker) => {
-            Saying::new("leads-despite").with("seeker", &seeker).with("isInVain", &!view.reaches_quorum(seeker))
+            Caption::new("leads-despite").with("seeker", &seeker).with("isInVain", &!view.reaches_quorum(seeker))
         }
         None => following(view, leader),
     }
 }
 
 /// Whom an undisputed leader reaches.
-fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Saying {
+fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Caption {
     let all = nodes_where(view, |_| true);
     let reached = view.reached_by(*id);
     if let [voters] = leader.quorums[..]
@@ -154,22 +154,22 @@ fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Sayin
         // With a lowered quorum, a leader can go on without a majority.
         && Quorum::majority_of(voters).is_met_by(reached)
     {
-        return Saying::new("leads-enough").with("count", &voters.and(reached).len()).with("of", &voters.len());
+        return Caption::new("leads-enough").with("count", &voters.and(reached).len()).with("of", &voters.len());
     }
     if reached != all {
         let members = leader.quorums.iter().copied().fold(leader.learners, NodeSet::or);
         if members.is_empty() || !members.minus(reached).is_empty() {
-            return Saying::new("leads-some").with("count", &reached.without(*id).len());
+            return Caption::new("leads-some").with("count", &reached.without(*id).len());
         }
-        return Saying::new(if members.len() > 1 { "leads-members" } else { "runs-alone" });
+        return Caption::new(if members.len() > 1 { "leads-members" } else { "runs-alone" });
     }
     if all.len() == 1 {
-        return Saying::new("runs-alone");
+        return Caption::new("runs-alone");
     }
     let last_digests = view.nodes.iter().filter_map(|card| card.node.slots.last()).map(|slot| &slot.digest);
     let are_logs_equal =
         are_all_equal(last_digests) && are_all_equal(view.nodes.iter().map(|card| card.node.last_slot));
-    Saying::new(if view.last_slot > 0 && are_logs_equal { "leads-equal" } else { "leads-all" })
+    Caption::new(if view.last_slot > 0 && are_logs_equal { "leads-equal" } else { "leads-all" })
 }
 
 fn are_all_equal<T: PartialEq>(mut items: impl Iterator<Item = T>) -> bool {

@@ -6,8 +6,8 @@
 //!
 //! All of this changes only what scenes say, and never where they end.
 
+use super::caption::Caption;
 use super::events::read_command;
-use super::saying::Saying;
 use super::situation::{entry_of, epoch_of, nodes_where};
 use crate::kv::Command;
 use crate::playground::Playground;
@@ -81,8 +81,8 @@ impl Stake {
     }
 
     /// Names it in a sentence.
-    pub(super) fn named_in(&self, saying: Saying) -> Saying {
-        saying.with_command(&self.command).with("oldTerm", &self.term)
+    pub(super) fn named_in(&self, caption: Caption) -> Caption {
+        caption.with_command(&self.command).with("oldTerm", &self.term)
     }
 
     /// Whether none of the nodes that have voted for the leader of this term has it.
@@ -96,26 +96,26 @@ impl Stake {
     }
 
     /// Its fate with the reason, once that is decided and a later leader is at work.
-    pub(super) fn verdict(&self, view: &DetailedView, retries: &[Retry]) -> Option<Saying> {
+    pub(super) fn verdict(&self, view: &DetailedView, retries: &[Retry]) -> Option<Caption> {
         let leader = working_leader(view).filter(|leader| epoch_of(&leader.node) > Some(self.term))?;
         let mut committed = leader.node.slots.iter().filter(|entry| entry.committed);
-        let saying = match self.fate(view) {
+        let caption = match self.fate(view) {
             Fate::Committed if self.is_held_by(view, Some(leader.id)) => {
                 let is_committed_retry = |retry: &&Retry| {
                     let is_retry = |entry: &Slot| entry.index == retry.slot && entry.epoch.number == retry.epoch;
                     retry.first == self.index && committed.clone().any(is_retry)
                 };
                 let retry = retries.iter().find(is_committed_retry);
-                Saying::new("write-survived")
+                Caption::new("write-survived")
                     .with("isRetried", &retry.is_some())
                     .with("isSkipped", &retry.is_some_and(|retry| retry.is_skipped))
             }
             Fate::Lost => {
-                Saying::new("write-lost").with("isRetried", &committed.any(|entry| self.is_repeated_by(entry)))
+                Caption::new("write-lost").with("isRetried", &committed.any(|entry| self.is_repeated_by(entry)))
             }
             _ => return None,
         };
-        Some(self.named_in(saying.about(leader.id)))
+        Some(self.named_in(caption.about(leader.id)))
     }
 }
 

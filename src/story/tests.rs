@@ -12,7 +12,7 @@ fn played(settings: &str, script: &str) -> Run {
 }
 
 fn kinds(scenes: &[Scene]) -> Vec<&'static str> {
-    scenes.iter().map(|scene| scene.narration.saying.kind).collect()
+    scenes.iter().map(|scene| scene.narration.caption.kind).collect()
 }
 
 #[test]
@@ -66,8 +66,8 @@ fn a_cluster_with_a_lowered_quorum_is_not_said_to_be_stuck() {
         |settings| cut_consequences(&mut played(settings, script)).expect("a replay").pop().expect("a scene");
 
     let correct = last_scene("num_nodes = 4");
-    assert_eq!((correct.narration.saying.kind, correct.ending), ("no-majority", Some(Ending::Stuck)));
+    assert_eq!((correct.narration.caption.kind, correct.ending), ("no-majority", Some(Ending::Stuck)));
     // Two of four servers can commit, but the sentence must not call them a majority either.
     let lowered = last_scene("num_nodes = 4\nbug = 'half_quorum'");
-    assert_eq!((lowered.narration.saying.kind, lowered.ending), ("leads-some", Some(Ending::Calm)));
+    assert_eq!((lowered.narration.caption.kind, lowered.ending), ("leads-some", Some(Ending::Calm)));
 }

@@ -270,7 +270,7 @@ pub struct Playground {
     /// Where `read_steps` has stopped.
     reader: Option<StepReader>,
     /// The same for [`Playground::step_sayings`].
-    saying_reader: Option<crate::story::step_sayings::SayingReader>,
+    caption_reader: Option<crate::story::step_captions::CaptionReader>,
 }
 
 #[wasm_bindgen]
@@ -288,7 +288,7 @@ impl Playground {
             checked: 0,
             is_opening: false,
             reader: None,
-            saying_reader: None,
+            caption_reader: None,
         })
     }
 
@@ -316,7 +316,7 @@ impl Playground {
     fn from_candidates(candidates: Vec<Scenario>) -> Result<Playground, JsValue> {
         let mut run = Run::try_candidates(candidates).map_err(refuse)?;
         run.start_seek(SeekTarget::Opening);
-        Ok(Playground { run, checked: 0, is_opening: true, reader: None, saying_reader: None })
+        Ok(Playground { run, checked: 0, is_opening: true, reader: None, caption_reader: None })
     }
 
     /// Whether a saved scenario has replayed as the same run: 0 if it has or was not saved, 1 if the run is different,

@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use super::{Playground, micros, plain, refuse, text};
 use crate::playground::timeline::Future;
-use crate::story::step_sayings::SayingReader;
+use crate::story::step_captions::CaptionReader;
 use crate::story::{self, AtGoal, BeforeAction, Extent, Memory};
 use crate::types::Time;
 
@@ -117,9 +117,9 @@ impl Playground {
         let number = micros(number)?.0;
         let at = Time(micros(at)?.0);
         let mut reader =
-            SayingReader::before(self.run.cluster(), number, at, self.saying_reader.take()).map_err(refuse)?;
-        let sayings = reader.read(number, at).map_err(refuse)?;
-        self.saying_reader = Some(reader);
-        plain(&sayings)
+            CaptionReader::before(self.run.cluster(), number, at, self.caption_reader.take()).map_err(refuse)?;
+        let captions = reader.read(number, at).map_err(refuse)?;
+        self.caption_reader = Some(reader);
+        plain(&captions)
     }
 }

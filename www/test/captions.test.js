@@ -22,7 +22,7 @@ const eventsOf = (weights) =>
  * @param {[wall: number, weights: string][]} frames
  */
 function captionAfter(frames, isPlaying = true) {
-  /** @type {import('../core/model/captions.js').Caption | undefined} */
+  /** @type {import('../core/model/captions.js').ShownEvent | undefined} */
   let caption;
   for (const [wall, weights] of frames) caption = nextCaption(caption, eventsOf(weights), wall, isPlaying);
   return caption?.event.number;

@@ -294,7 +294,7 @@ impl Show {
             // The scene shows the whole way of the writes, so it tells the request until the answer has arrived.
             if let Some(action) = action {
                 cut.first = from;
-                cut.narration.meanwhile = Some(action.narration.saying);
+                cut.narration.meanwhile = Some(action.narration.caption);
             }
             scene = cut.into();
         });

@@ -6,10 +6,10 @@
 use super::claim::Claim;
 
 /// The main part takes a further claim only if it then has no more words than this, and no more sentences.
-const MOST_WORDS: usize = 70;
-const MOST_SENTENCES: usize = 5;
+const MAX_WORDS: usize = 70;
+const MAX_SENTENCES: usize = 5;
 /// Causes, and futures that the reader can play, may take it up to this length.
-const MOST_WORDS_IF_NEEDED: usize = 80;
+const MAX_WORDS_IF_NEEDED: usize = 80;
 /// An opening that begins with a claim of these kinds tells of the trouble only in its second one.
 const PRELUDES: [&str; 3] = ["leads", "role", "committed"];
 
@@ -41,7 +41,7 @@ pub(super) fn arrange(mut facts: Vec<Claim>, opening: usize, findings: Findings)
         }
     } else {
         // What happened, the rule and the causes are all needed. A fact that only supports them can make room.
-        if !fits(main.iter().chain(&verdict), MOST_WORDS)
+        if !fits(main.iter().chain(&verdict), MAX_WORDS)
             && let Some(index) = supporting_fact(&main)
         {
             facts.insert(0, main.remove(index));
@@ -79,17 +79,17 @@ fn supporting_fact(opening: &[Claim]) -> Option<usize> {
 
 /// Whether the last cause has to become a detail. Two stay whatever their words, since one alone can mislead.
 fn is_overlong(opening: &[Claim], causes: &[Claim]) -> bool {
-    let most_words = if causes.len() > 2 { MOST_WORDS_IF_NEEDED } else { usize::MAX };
+    let most_words = if causes.len() > 2 { MAX_WORDS_IF_NEEDED } else { usize::MAX };
     !fits(opening.iter().chain(causes), most_words)
 }
 
 fn has_room_for(main: &[Claim], next: &Claim) -> bool {
-    let most_words = if next.schedule.is_empty() { MOST_WORDS } else { MOST_WORDS_IF_NEEDED };
+    let most_words = if next.schedule.is_empty() { MAX_WORDS } else { MAX_WORDS_IF_NEEDED };
     fits(main.iter().chain([next]), most_words)
 }
 
 fn fits<'a>(claims: impl Iterator<Item = &'a Claim> + Clone, most_words: usize) -> bool {
     let words: usize = claims.clone().map(Claim::length_in_words).sum();
     let sentences: usize = claims.map(Claim::length_in_sentences).sum();
-    words <= most_words && sentences <= MOST_SENTENCES
+    words <= most_words && sentences <= MAX_SENTENCES
 }

@@ -5,7 +5,7 @@ use raft_playground::playground::explain::Claim;
 use crate::common::clusters::play_script;
 
 /// The most words that an opening may have, so that a cause still fits above the details.
-const MOST_WORDS: usize = 48;
+const MAX_WORDS: usize = 48;
 
 /// The facts about a question at the end of a script whose lines are separated by `;`.
 fn facts(settings: &str, script: &str, question: &str) -> Vec<Claim> {
@@ -30,7 +30,7 @@ fn assert_opens(settings: &str, script: &str, question: &str, expected: &[&str])
     let matches =
         opening.len() == expected.len() && opening.iter().zip(expected).all(|(text, part)| text.contains(part));
     assert!(matches, "`{question}` after `{script}` does not begin with {expected:?}: {texts:#?}");
-    assert!(opening.join(" ").split(' ').count() <= MOST_WORDS, "too long: {opening:#?}");
+    assert!(opening.join(" ").split(' ').count() <= MAX_WORDS, "too long: {opening:#?}");
 }
 
 const THREE: &str = "num_nodes=3";

@@ -4,7 +4,7 @@
 // be read, key events longer than others.
 
 /** @typedef {import('./types.js').EventLine} EventLine */
-/** @typedef {{ event: EventLine, since: number }} Caption `since` is in milliseconds of wall time */
+/** @typedef {{ event: EventLine, since: number }} ShownEvent `since` is in milliseconds of wall time */
 
 /**
  * How long a caption stays before another replaces it, in milliseconds of wall time: `STAYS[current][next]`.
@@ -44,11 +44,11 @@ export const eventsToAnnounce = (events, caption, last) => [
 ];
 
 /**
- * @param {Caption | undefined} current
+ * @param {ShownEvent | undefined} current
  * @param {EventLine[]} events oldest first
  * @param {number} wall
  * @param {boolean} isPlaying while paused, each event replaces the last one at once
- * @returns {Caption | undefined} the same object if nothing changes
+ * @returns {ShownEvent | undefined} the same object if nothing changes
  */
 export function nextCaption(current, events, wall, isPlaying) {
   const last = current?.event.number ?? 0;

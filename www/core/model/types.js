@@ -69,7 +69,7 @@
 /** @typedef {import('../../../src/wasm/wasm.js').ScriptPosition} ScriptPosition */
 /** @typedef {import('../../../src/wasm/wasm.js').Scene} Scene */
 /** @typedef {import('../../../src/wasm/wasm.js').Narration} Narration */
-/** @typedef {import('../../../src/wasm/wasm.js').Saying} Saying */
+/** @typedef {import('../../../src/wasm/wasm.js').Saying} Caption */
 /** @typedef {import('../../../src/wasm/input.js').Operation} Operation */
 /**
  * @typedef {{ client: string, operation: string, key: string, value?: string, to?: string, by?: string }} NewRequest

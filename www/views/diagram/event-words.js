@@ -3,19 +3,19 @@
 // What a sentence claims, such as "a majority votes", depends on the cluster just after the event. So the simulation
 // replays that step on a copy, and since that takes time, its answers are kept.
 
-import { wordSaying } from '../story/words.js';
+import { wordCaption } from '../story/words.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
 /** @typedef {import('../../core/model/types.js').EventLine} EventLine */
-/** @typedef {import('../../core/model/types.js').Saying} Saying */
+/** @typedef {import('../../core/model/types.js').Caption} Caption */
 
 /**
  * What `step_sayings` knows about the events of a step that are more than details.
  *
- * @typedef {object} StepSayings
+ * @typedef {object} StepCaptions
  * @property {number} [main] the number of the event that a scene of this step tells
- * @property {{ number: number, saying: Saying }[]} events
+ * @property {{ number: number, saying: Caption }[]} events
  */
 
 /** More than a session has events, so that a list never pushes out its own rows. */
@@ -24,7 +24,7 @@ const MAX_KEPT = 2000;
 /**
  * The steps that have been read in the current branch of each session, by the keys of their events.
  *
- * @type {WeakMap<Session, { source: string, steps: Map<string, StepSayings> }>}
+ * @type {WeakMap<Session, { source: string, steps: Map<string, StepCaptions> }>}
  */
 const kept = new WeakMap();
 
@@ -40,7 +40,7 @@ function keptSteps(session) {
   const source = `${session.runId} ${session.view.timeline.branch}`;
   const known = kept.get(session);
   if (known?.source === source) return known.steps;
-  /** @type {Map<string, StepSayings>} */
+  /** @type {Map<string, StepCaptions>} */
   const steps = new Map();
   kept.set(session, { source, steps });
   return steps;
@@ -49,7 +49,7 @@ function keptSteps(session) {
 /**
  * @param {Session} session
  * @param {EventLine} event
- * @returns {StepSayings | undefined} undefined for a detail, and while the session travels
+ * @returns {StepCaptions | undefined} undefined for a detail, and while the session travels
  */
 function readStep(session, event) {
   if (event.weight === 'detail') return undefined;
@@ -57,7 +57,7 @@ function readStep(session, event) {
   const steps = keptSteps(session);
   const known = steps.get(keyOf(event));
   if (known) return known;
-  /** @type {StepSayings | undefined} */
+  /** @type {StepCaptions | undefined} */
   const step = session.query((core) => core.step_sayings(number, at));
   if (!step) return undefined;
   for (const each of step.events) steps.set(keyOf({ number: each.number, at, text: each.saying.text }), step);
@@ -77,7 +77,7 @@ function readStep(session, event) {
  */
 export function wordEvent(session, event, language = ENGLISH) {
   const saying = readStep(session, event)?.events.find(({ number }) => number === event.number)?.saying;
-  const words = wordSaying(saying ?? event, session.view);
+  const words = wordCaption(saying ?? event, session.view);
   return language.translate(words.sentence, words.event);
 }
 
@@ -91,7 +91,7 @@ export function wordViolation(session, { invariant, at, text }) {
   const sameTime = session.events.filter((event) => event.kind === 'violation' && event.at === at);
   const event = sameTime.find(({ values }) => values.invariant === invariant);
   if (event) return wordEvent(session, event);
-  return wordSaying({ kind: 'broken', values: { text }, text }, session.view).sentence;
+  return wordCaption({ kind: 'broken', values: { text }, text }, session.view).sentence;
 }
 
 /**

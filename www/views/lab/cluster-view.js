@@ -7,7 +7,7 @@ import { headingOf, menuOf } from '../../core/session/menus.js';
 import { focusedElement } from '../../core/widgets/focus.js';
 import { closeMenu, isMenuOpen, openMenu } from '../../core/widgets/menu.js';
 import { isLargeText } from '../../core/widgets/theme.js';
-import { Caption } from './panels/caption.js';
+import { CaptionPanel } from './panels/caption.js';
 import { Ring } from './ring/ring.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
@@ -64,7 +64,7 @@ export class ClusterView {
     this.#surroundings = surroundings;
     const add = (/** @type {string} */ className) =>
       column.appendChild(Object.assign(document.createElement('div'), { className }));
-    this.#caption = new Caption(add('caption-host'), app);
+    this.#caption = new CaptionPanel(add('caption-host'), app);
     this.#ring = new Ring(
       add('ring-host'),
       { onSelect: (thing) => app.select(thing), onMenu: (thing, at) => this.#openThingMenu(thing, at) },

@@ -7,7 +7,7 @@ import { ENGLISH, plainText } from '../../core/texts/languages.js';
 import { pageNames } from '../../core/texts/names.js';
 import { translateKind } from '../../core/texts/phrases.js';
 
-/** @import { Narration, Saying, View } from '../../core/model/types.js' */
+/** @import { Narration, Caption, View } from '../../core/model/types.js' */
 /** @import { StoryScene } from './scenes.js' */
 
 /**
@@ -25,10 +25,10 @@ const listItem = (item, view) =>
 /**
  * The sentence in English, and the event by which it is translated.
  *
- * @param {Saying} saying
+ * @param {Caption} saying
  * @param {View} view which has the names of the nodes
  */
-export function wordSaying({ kind, who, values: own, text }, view) {
+export function wordCaption({ kind, who, values: own, text }, view) {
   const nameOf = (/** @type {string} */ id) => displayName(view, id);
   const values = { ...own };
   for (const [name, value] of Object.entries(own))
@@ -48,9 +48,9 @@ export function wordSaying({ kind, who, values: own, text }, view) {
  * @returns {Pick<StoryScene, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile'>}
  */
 export const wordScene = ({ saying, is_state: isState, cue, meanwhile }, view, first) => ({
-  ...wordSaying(saying, view),
+  ...wordCaption(saying, view),
   isState,
   // A room can show fewer steps than its scene has.
   cue: cue && Math.max(1, cue - first),
-  meanwhile: meanwhile && wordSaying(meanwhile, view),
+  meanwhile: meanwhile && wordCaption(meanwhile, view),
 });

@@ -10,7 +10,7 @@ use crate::types::{MessageId, NodeId, Span};
 const HOLD: Span = Span::secs(1_000);
 
 /// One more message releases the oldest.
-const MOST_HELD: usize = 24;
+const MAX_HELD: usize = 24;
 
 impl<P: Protocol> Fault<'_, P> {
     pub(super) fn hold_or_release(&mut self) -> Option<()> {
@@ -86,7 +86,7 @@ impl<P: Protocol> Fault<'_, P> {
     fn hold(&mut self, id: MessageId) -> Option<()> {
         self.take(Step::Delay(id, HOLD))?;
         self.run.aimed.held.push(id);
-        if self.run.aimed.held.len() > MOST_HELD {
+        if self.run.aimed.held.len() > MAX_HELD {
             let oldest = self.run.aimed.held.remove(0);
             self.take(Step::Deliver(oldest))?;
         }

@@ -10,7 +10,7 @@ use crate::sim::Step;
 use crate::types::{NodeId, Span, Spread};
 
 /// An answer suggests no more options than this.
-const MOST_OPTIONS: usize = 2;
+const MAX_OPTIONS: usize = 2;
 /// The time that one change of members gets before the next one.
 const CHANGE_OF_MEMBERS: Span = Span::secs(1);
 /// Timeouts are tried so many times as long.
@@ -71,7 +71,7 @@ pub(super) fn helpful_options(
     let mut advice = Vec::new();
     for values_to_try in [switch_values, timeout_values] {
         for (option, normal) in options.iter().zip(normal_options) {
-            if option.safety || advice.len() == MOST_OPTIONS {
+            if option.safety || advice.len() == MAX_OPTIONS {
                 continue;
             }
             let remedy = |value: String| Remedy::Option { name: option.name, value };

@@ -8,7 +8,7 @@ use crate::protocol::{Sentence, claim, listed};
 use crate::sim::Step;
 
 /// A sentence lists at most so many steps of a repair.
-const MOST_LISTED: usize = 3;
+const MAX_LISTED: usize = 3;
 
 /// The place of a cause or a remedy in an answer. Its word is the value `place` of the claim.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,7 +67,7 @@ fn undone_cause(naming: String, cause: &Cause, place: Place) -> Sentence {
     let schedules = SCHEDULES;
     let repair = repair_steps(&cause.faults);
     let steps = repair.join(", ");
-    let is_short = repair.len() <= MOST_LISTED;
+    let is_short = repair.len() <= MAX_LISTED;
     if !place.tells_result(&cause.finding) {
         let how = if is_short { format!(", which {} repairs", quoted(&repair)) } else { String::new() };
         return claim!("cause-undone"(steps, agreed, failing, schedules, place = place.word()), "{}{}.", naming, how);

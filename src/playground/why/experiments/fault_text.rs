@@ -9,7 +9,7 @@ use crate::sim::{DiskOp, Drift, Links, Rule, Step, describe_change, links_name};
 use crate::types::{MessageId, NodeId, NodeSet, Process, Time};
 
 /// A cause that consists of many faults names those after the first only if that takes no more words than this.
-const MOST_WORDS: usize = 12;
+const MAX_WORDS: usize = 12;
 
 pub(super) struct FaultText<'a> {
     pub normal: &'a Normal<'a>,
@@ -123,7 +123,7 @@ impl FaultText<'_> {
             format!("the crash of {}", listed(nodes))
         } else if others.is_empty() {
             phrase(first)
-        } else if others.len() == 1 || rest.split(' ').count() <= MOST_WORDS {
+        } else if others.len() == 1 || rest.split(' ').count() <= MAX_WORDS {
             format!("{}, together with {rest}", phrase(first))
         } else {
             format!("{}, together with {} more faults", phrase(first), others.len())

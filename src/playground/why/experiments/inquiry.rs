@@ -17,7 +17,7 @@ use crate::sim::Step;
 use crate::types::Time;
 
 /// A run can have had any number of faults. So many are tried, the most suspect and the latest ones.
-const MOST_FAULTS: usize = 40;
+const MAX_FAULTS: usize = 40;
 
 /// What the experiments have shown about a bad outcome.
 #[derive(Default)]
@@ -251,6 +251,6 @@ fn check_by_replay(mut repairable: Vec<Cause>, BadReplay { runner, faults }: &mu
 
 fn most_suspect(mut faults: Vec<Fault>, goal: Goal) -> Vec<Fault> {
     faults.sort_by_key(|fault| (fault.class.rank(goal), Reverse(fault.when.map(|when| when.at))));
-    faults.truncate(MOST_FAULTS);
+    faults.truncate(MAX_FAULTS);
     faults
 }

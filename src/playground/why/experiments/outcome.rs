@@ -1,7 +1,7 @@
 //! Which bad outcome a question may be about. The controls of the experiments then show whether it is bad.
 
 use super::Subject;
-use super::goal::{Demand, Goal, Leadership, MOST_LAG, RequestId};
+use super::goal::{Demand, Goal, Leadership, MAX_LAG, RequestId};
 use super::plan::{Design, PlannedStep, REPLAYED_STEPS, Replay};
 use crate::kv::Command;
 use crate::playground::timeline::RecordedStep;
@@ -176,7 +176,7 @@ impl Designer<'_> {
         // A replay can commit fewer entries than the run did.
         let replay = |deadline: Time| self.replay(Goal::CatchesUp { node, slot: 1, since: now }, deadline);
         let first_missed = self.facts.commit_event(machine.committed + 1);
-        let is_far_behind = first_missed.is_none_or(|index| self.facts.record.events[index].at + MOST_LAG < now);
+        let is_far_behind = first_missed.is_none_or(|index| self.facts.record.events[index].at + MAX_LAG < now);
         let past = if is_far_behind { vec![replay(now)] } else { Vec::new() };
         Some(SuspectedOutcome {
             is_expected: machine.takes_requests,

@@ -6,9 +6,9 @@ use super::plan::Change;
 use super::runner::{Finding, Runner, SCHEDULES};
 
 /// An answer names no more causes than this.
-const MOST_CAUSES: usize = 3;
+const MAX_CAUSES: usize = 3;
 /// So many faults are tried in pairs, the most suspect ones.
-const MOST_PAIRED: usize = 8;
+const MAX_PAIRED: usize = 8;
 
 /// One fault, or several that have to be undone together.
 pub(super) struct Cause {
@@ -68,7 +68,7 @@ impl Suspects<'_> {
     pub(super) fn test(&self, runner: &mut Runner<'_>) -> Vec<Cause> {
         let mut causes: Vec<Cause> = Vec::new();
         for fault in &self.faults {
-            let wanted = if fault.class == Class::Background { 1 } else { MOST_CAUSES };
+            let wanted = if fault.class == Class::Background { 1 } else { MAX_CAUSES };
             if causes.iter().filter(|cause| cause.is_credible()).count() >= wanted {
                 break;
             }
@@ -86,7 +86,7 @@ pub(super) fn worth_naming(mut causes: Vec<Cause>) -> Vec<Cause> {
     let mut others = causes.split_off(causes.len().min(1));
     others.retain(|cause| !cause.is_doubtful() || (cause.is_essential && cause.is_unrefuted()));
     causes.append(&mut others);
-    causes.truncate(MOST_CAUSES);
+    causes.truncate(MAX_CAUSES);
     causes
 }
 
@@ -191,7 +191,7 @@ pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Opt
 /// The pairs of the first few faults, those of the earliest first.
 fn pairs<'f>(faults: &[&'f Fault]) -> Vec<[&'f Fault; 2]> {
     let mut pairs = Vec::new();
-    for (index, second) in faults.iter().enumerate().take(MOST_PAIRED) {
+    for (index, second) in faults.iter().enumerate().take(MAX_PAIRED) {
         pairs.extend(faults[..index].iter().map(|first| [*first, *second]));
     }
     pairs

@@ -11,7 +11,7 @@ use crate::sim::{SEED, Step};
 use crate::types::{Span, Time};
 
 /// The steps of a replay wait at most so long in all for their triggers, which may never come.
-const MOST_DELAY: Span = Span::secs(1);
+const MAX_DELAY: Span = Span::secs(1);
 
 /// Makes another schedule: the copy goes on with this seed after so many steps of the schedule.
 #[derive(Clone, Copy)]
@@ -152,7 +152,7 @@ impl Trial {
             return Ok(());
         }
         let due = self.copy.now();
-        let latest = (planned.when.at + MOST_DELAY).min(self.watch.limit());
+        let latest = (planned.when.at + MAX_DELAY).min(self.watch.limit());
         while self.verdict.is_none() && !trigger.has_happened(&*self.copy) {
             let has_stepped = self.step_schedule(latest, budget)?;
             if !has_stepped {

@@ -11,7 +11,7 @@ use super::trace::{Look, Trace};
 /// A leader has settled, and a node has caught up, if that holds for so long.
 pub(super) const CALM: Span = Span::secs(2);
 /// A node that keeps up learns of each commit within this time.
-pub(super) const MOST_LAG: Span = Span::millis(500);
+pub(super) const MAX_LAG: Span = Span::millis(500);
 
 /// The time for which a node has led without a break.
 #[derive(Clone, Copy, Debug)]

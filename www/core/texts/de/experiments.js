@@ -3,7 +3,7 @@
 /** @import { Kinds, Values } from '../phrases.js' */
 
 /** A sentence lists at most so many faults, or steps of a repair. */
-const MOST_LISTED = 3;
+const MAX_LISTED = 3;
 
 /** @type {Record<string, string>} */
 const LEAD_INS = {
@@ -101,7 +101,7 @@ export const faults = Object.fromEntries(
 function nameCause(values) {
   const names = /** @type {string[]} */ (values.faults);
   const leadIn = (values.doubtful ? DOUBTFUL_LEAD_INS : LEAD_INS)[`${values.place}`];
-  if (names.length > MOST_LISTED) return `${leadIn} eine Reihe von ${names.length} Störungen, zuerst ${names[0]}`;
+  if (names.length > MAX_LISTED) return `${leadIn} eine Reihe von ${names.length} Störungen, zuerst ${names[0]}`;
   return `${leadIn} ${names.join(' und dazu ')}`;
 }
 
@@ -111,7 +111,7 @@ const quoteSteps = ({ steps }) => `\`${String(steps).replaceAll(', ', '`, `')}\`
 /** @param {Values} values */
 function undoneCause(values) {
   const cause = nameCause(values);
-  const isShort = String(values.steps).split(', ').length <= MOST_LISTED;
+  const isShort = String(values.steps).split(', ').length <= MAX_LISTED;
   const isFirst = values.place === 'main' || values.place === 'first';
   if (!isFirst) return isShort ? `${cause}; ${quoteSteps(values)} behebt das.` : `${cause}.`;
   return `${cause}: Nach ${isShort ? quoteSteps(values) : 'der Reparatur'} {why}.`;

@@ -21,10 +21,10 @@ import { withCode } from '../../../core/widgets/code.js';
  */
 const errorDuration = (error) => 3000 + 70 * error.length;
 
-export class Caption {
+export class CaptionPanel {
   #host;
   #app;
-  /** @type {import('../../../core/model/captions.js').Caption | undefined} */
+  /** @type {import('../../../core/model/captions.js').ShownEvent | undefined} */
   #caption;
   /** The event that it tells, of the same step as that of `#caption`. @type {EventLine | undefined} */
   #event;

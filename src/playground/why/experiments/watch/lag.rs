@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::ops::Range;
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{CALM, MOST_LAG, Success, Verdict};
+use crate::playground::why::experiments::goal::{CALM, MAX_LAG, Success, Verdict};
 use crate::types::{NodeId, Time};
 
 /// The commit of a slot, or the moment at which the node knew of it.
@@ -46,7 +46,7 @@ impl LagWatch {
             self.committed = committed;
             self.recent.push_back(Commit { slot: committed, at: now });
         }
-        while let Some(oldest) = self.recent.front().filter(|oldest| oldest.at + MOST_LAG < now) {
+        while let Some(oldest) = self.recent.front().filter(|oldest| oldest.at + MAX_LAG < now) {
             self.overdue = oldest.slot;
             self.recent.pop_front();
         }

@@ -4,7 +4,7 @@ use raft_playground::check::RequestRow;
 use raft_playground::playground::explain::Claim;
 use raft_playground::types::{NodeId, Span, Time};
 
-use super::super::outcomes::{CALM, MOST_LAG, duration_of, has_succeeded, is_get, result_of};
+use super::super::outcomes::{CALM, MAX_LAG, duration_of, has_succeeded, is_get, result_of};
 use super::super::trace::Trace;
 use super::flaw::{Check, Flaw};
 use super::same_request::is_probe;
@@ -40,7 +40,7 @@ fn catches_up(trace: &mut Trace, node: NodeId, deadline: Time) -> bool {
     let start = trace.now();
     trace.run_until(deadline + CALM);
     let mut in_time = trace.looks.iter().filter(|look| (start..=deadline).contains(&look.at));
-    in_time.any(|look| look.known_by(node) >= look.committed && trace.keeps_up(node, look.at, MOST_LAG))
+    in_time.any(|look| look.known_by(node) >= look.committed && trace.keeps_up(node, look.at, MAX_LAG))
 }
 
 /// Whether a copy that runs on from the question reaches the goal that a claim is about.
@@ -103,7 +103,7 @@ fn has_gone_wrong(subject: &Subject, question: &str, claim: &Claim, copy: &Playe
     let end = copy.trace.now().max(subject.now + CALM);
     Ok(if claim.has("slot") {
         let node: NodeId = claim.value("node");
-        comes_true(&mut control, end, |trace| trace.is_behind(node, trace.last(), MOST_LAG))
+        comes_true(&mut control, end, |trace| trace.is_behind(node, trace.last(), MAX_LAG))
     } else {
         own.last().leader.is_none() || comes_true(&mut control, end, |trace| trace.first_lost_lead().is_some())
     })

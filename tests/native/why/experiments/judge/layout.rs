@@ -6,9 +6,9 @@ use super::flaw::{Check, Flaw};
 use super::subject::Subject;
 use super::values::ClaimValues;
 
-const MOST_SENTENCES: usize = 5;
+const MAX_SENTENCES: usize = 5;
 /// If the answer names a cause. It aims at about 60.
-const MOST_WORDS: usize = 80;
+const MAX_WORDS: usize = 80;
 
 /// These tell how the search went, but have no script of their own.
 const ABOUT_THE_SEARCH: [&str; 4] = ["persists", "no-cause", "budget-spent", "schedules-agree"];
@@ -54,10 +54,10 @@ fn check_counts(above_details: &[Claim]) -> Result<(), Flaw> {
 
 fn check_length(above_details: &[Claim]) -> Result<(), Flaw> {
     let sentences: usize = above_details.iter().map(|claim| claim.text.split_terminator(". ").count()).sum();
-    Check::Length.require(sentences <= MOST_SENTENCES, format!("{sentences} sentences stand above the details"))?;
+    Check::Length.require(sentences <= MAX_SENTENCES, format!("{sentences} sentences stand above the details"))?;
     let words: usize = above_details.iter().map(|claim| claim.text.split_whitespace().count()).sum();
     let names_cause = above_details.iter().any(Claim::is_cause);
-    Check::Length.require(words <= MOST_WORDS || !names_cause, format!("{words} words stand above the details"))
+    Check::Length.require(words <= MAX_WORDS || !names_cause, format!("{words} words stand above the details"))
 }
 
 fn check_coherence(subject: &Subject, claims: &[Claim]) -> Result<(), Flaw> {

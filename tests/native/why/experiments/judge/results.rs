@@ -4,7 +4,7 @@ use raft_playground::check::RequestRow;
 use raft_playground::playground::explain::{Claim, Experiment};
 use raft_playground::types::{NodeId, Span, Time};
 
-use super::super::outcomes::{CALM, MOST_LAG, duration_of, has_succeeded, is_get, result_of};
+use super::super::outcomes::{CALM, MAX_LAG, duration_of, has_succeeded, is_get, result_of};
 use super::super::trace::Trace;
 use super::flaw::{Check, Flaw};
 use super::subject::{PlayedScript, Subject};
@@ -123,7 +123,7 @@ impl Evidence<'_> {
             .require(known >= self.claim.value("slot"), format!("at {at} it knows only slot {known}"))?;
         let end = self.trace.now();
         Check::OutcomeLasts.require(end + ROUNDING >= at + CALM, format!("the script ends at {end}"))?;
-        Check::OutcomeLasts.require(self.trace.keeps_up(node, at + ROUNDING, MOST_LAG), "it falls behind again")?;
+        Check::OutcomeLasts.require(self.trace.keeps_up(node, at + ROUNDING, MAX_LAG), "it falls behind again")?;
         Ok(at)
     }
 

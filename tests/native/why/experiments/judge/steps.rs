@@ -10,7 +10,7 @@ use super::subject::{PlayedScript, PlayedStep, Subject};
 use super::values::ClaimValues;
 
 /// How long the steps of a replay about a wrong result may wait for the events that they followed in the run.
-const MOST_DELAY: Span = Span::secs(1);
+const MAX_DELAY: Span = Span::secs(1);
 
 pub(super) fn check(
     subject: &Subject,
@@ -96,7 +96,7 @@ fn expected_steps<'a>(subject: &'a Subject, claim: &Claim, experiment: &Experime
         // People write whole milliseconds, so any other time is that of an event, which `when` has waited for.
         let has_waited = !original.when.at.0.is_multiple_of(1000);
         if has_waited && is_about_correctness {
-            delay = MOST_DELAY;
+            delay = MAX_DELAY;
         }
         let is_named = experiment.faults.iter().any(|fault| is_step_of(fault, original));
         // A replay of a long run cannot go back to an early fault, and repairs it where it begins.

@@ -30,7 +30,7 @@ use crate::common::random::Random;
 use crate::common::settings::settings;
 
 /// A plot that gives no run in so many attempts is faulty.
-const MOST_ATTEMPTS: usize = 2000;
+const MAX_ATTEMPTS: usize = 2000;
 /// Shorter than the shortest backoff of a client, so no retry goes unseen.
 const LOOK_EVERY: Span = Span::millis(15);
 
@@ -75,7 +75,7 @@ impl Case {
         let index = usize::try_from(seed).expect("a small seed") % kind.plots.len();
         let salt = kind.name.bytes().fold(0, |salt: u64, byte| salt.wrapping_mul(31).wrapping_add(byte.into()));
         let mut random = Random::new((salt ^ (seed << 1)) | 1);
-        for _ in 0..MOST_ATTEMPTS {
+        for _ in 0..MAX_ATTEMPTS {
             let draft = Draft::draw(&kind.plots[index], &mut random);
             if let Some(case) = draft.keep(&mut random) {
                 return case;

@@ -3,7 +3,7 @@
 use raft_playground::check::RequestRow;
 use raft_playground::types::{ClientId, NodeId, Span, Time};
 
-use super::super::outcomes::{CALM, MOST_LAG, duration_of, has_succeeded, is_get, result_of};
+use super::super::outcomes::{CALM, MAX_LAG, duration_of, has_succeeded, is_get, result_of};
 use super::super::trace::Trace;
 use crate::common::random::Random;
 
@@ -198,12 +198,12 @@ impl Examination {
         if trace.last().leader.is_none() {
             return Verdict::Unclear;
         }
-        if !trace.is_behind(self.node, trace.last(), MOST_LAG) {
+        if !trace.is_behind(self.node, trace.last(), MAX_LAG) {
             trace.run_until(self.asked + CALM);
-            return Verdict::healthy_if(trace.keeps_up(self.node, self.asked, MOST_LAG));
+            return Verdict::healthy_if(trace.keeps_up(self.node, self.asked, MAX_LAG));
         }
         trace.run_until(self.asked + AFTERMATH);
-        Verdict::wrong(!trace.keeps_up(self.node, self.asked + CALM, MOST_LAG))
+        Verdict::wrong(!trace.keeps_up(self.node, self.asked + CALM, MAX_LAG))
     }
 
     /// A question about what has gone wrong in a run that has come to that moment.

@@ -9,8 +9,8 @@ use crate::types::{NodeSet, Process};
 
 /// What a scene says, in no language. `www/core/texts/en/narration.js` has the English for each kind.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct Saying {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Saying"))]
+pub(crate) struct Caption {
     /// Selects the sentence: `leader-crashed`. The kinds of events are among these.
     pub(crate) kind: &'static str,
     /// The subject, if the sentence has one.
@@ -22,7 +22,7 @@ pub(crate) struct Saying {
     text: String,
 }
 
-/// A value of a [`Saying`].
+/// A value of a [`Caption`].
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(untagged)]
 enum Detail {
@@ -30,7 +30,7 @@ enum Detail {
     List(Vec<Value>),
 }
 
-/// The values of a [`Saying`], by name.
+/// The values of a [`Caption`], by name.
 #[derive(Clone, PartialEq, Debug)]
 struct Details(Vec<(&'static str, Detail)>);
 
@@ -40,50 +40,50 @@ impl Serialize for Details {
     }
 }
 
-impl Saying {
-    pub(super) fn new(kind: &'static str) -> Saying {
-        Saying { kind, who: None, values: Details(Vec::new()), text: String::new() }
+impl Caption {
+    pub(super) fn new(kind: &'static str) -> Caption {
+        Caption { kind, who: None, values: Details(Vec::new()), text: String::new() }
     }
 
     /// Says just what an event says.
-    pub(super) fn quote(event: &LoggedEvent) -> Saying {
+    pub(super) fn quote(event: &LoggedEvent) -> Caption {
         let values = event.values.iter().map(|(name, value)| (name, Detail::One(value.clone()))).collect();
-        Saying { kind: event.kind, who: event.line.who, values: Details(values), text: event.line.event.text.clone() }
+        Caption { kind: event.kind, who: event.line.who, values: Details(values), text: event.line.event.text.clone() }
     }
 
     /// Another sentence with the same subject and values.
-    pub(super) fn into_kind(self, kind: &'static str) -> Saying {
-        Saying { kind, ..self }
+    pub(super) fn into_kind(self, kind: &'static str) -> Caption {
+        Caption { kind, ..self }
     }
 
-    pub(super) fn about(self, who: impl Into<Process>) -> Saying {
-        Saying { who: Some(who.into()), ..self }
+    pub(super) fn about(self, who: impl Into<Process>) -> Caption {
+        Caption { who: Some(who.into()), ..self }
     }
 
-    pub(super) fn with(self, name: &'static str, value: &dyn Part) -> Saying {
+    pub(super) fn with(self, name: &'static str, value: &dyn Part) -> Caption {
         self.with_detail(name, Detail::One(value.value()))
     }
 
     /// A value that is missing is `false`, which the words can test.
-    pub(super) fn with_optional(self, name: &'static str, value: Option<Value>) -> Saying {
+    pub(super) fn with_optional(self, name: &'static str, value: Option<Value>) -> Caption {
         self.with_detail(name, Detail::One(value.unwrap_or(Value::Bool(false))))
     }
 
-    pub(super) fn with_nodes(self, name: &'static str, nodes: NodeSet) -> Saying {
+    pub(super) fn with_nodes(self, name: &'static str, nodes: NodeSet) -> Caption {
         self.with_optional(name, Some(Value::Nodes(nodes)))
     }
 
-    pub(super) fn with_list(self, name: &'static str, items: Vec<Value>) -> Saying {
+    pub(super) fn with_list(self, name: &'static str, items: Vec<Value>) -> Caption {
         self.with_detail(name, Detail::List(items))
     }
 
     /// Adds the values `verb`, `key` and `value`.
-    pub(super) fn with_command(self, command: &Command) -> Saying {
+    pub(super) fn with_command(self, command: &Command) -> Caption {
         let [key, value] = [command.key(), command.value()].map(|word| word.map(|word| Value::text(word)));
         self.with("verb", &command.op()).with_optional("key", key).with_optional("value", value)
     }
 
-    fn with_detail(mut self, name: &'static str, detail: Detail) -> Saying {
+    fn with_detail(mut self, name: &'static str, detail: Detail) -> Caption {
         self.values.0.retain(|(known, _)| *known != name);
         self.values.0.push((name, detail));
         self

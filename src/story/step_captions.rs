@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
+use super::caption::Caption;
 use super::cargo::picked_messages;
 use super::describe::Bounds;
 use super::highlights::{Highlight, Memory, Rank, Telling};
-use super::saying::Saying;
 use super::situation::story_view;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
@@ -18,24 +18,25 @@ const MAX_REPLAY: Span = Span::secs(20);
 
 /// The events of a step that are more than details.
 #[derive(Serialize)]
-pub(crate) struct StepSayings {
+pub(crate) struct StepCaptions {
     /// The number of the event that a scene of this step would tell.
     main: Option<u64>,
     /// In order.
-    events: Vec<EventSaying>,
+    events: Vec<EventCaption>,
 }
 
 /// What to say about an event.
 #[derive(Serialize)]
-pub(crate) struct EventSaying {
+pub(crate) struct EventCaption {
     /// The number of the event.
     number: u64,
     /// The sentence.
-    saying: Saying,
+    #[serde(rename = "saying")]
+    caption: Caption,
 }
 
 /// A copy of a branch. A new copy replays from a checkpoint, so events that are read in order share one.
-pub(crate) struct SayingReader {
+pub(crate) struct CaptionReader {
     copy: Playground,
     /// The id of the branch and the number of its recorded steps. While both stay, the copy goes on as the branch does.
     source: (u32, usize),
@@ -43,7 +44,7 @@ pub(crate) struct SayingReader {
     event_count: u64,
 }
 
-impl SayingReader {
+impl CaptionReader {
     /// A reader that has not passed the event `number` at the time `at`: `last`, if it is shortly before.
     pub(crate) fn before(cluster: &Playground, number: u64, at: Time, last: Option<Self>) -> Result<Self, Refused> {
         let branch = cluster.current_branch();
@@ -51,12 +52,12 @@ impl SayingReader {
         let is_shortly_before = |last: &Self| last.event_count < number && at < last.copy.moment().at + MAX_REPLAY;
         match last {
             Some(last) if last.source == source && is_shortly_before(&last) => Ok(last),
-            _ => Ok(SayingReader { copy: cluster.copy_at(0)?, source, event_count: 0 }),
+            _ => Ok(CaptionReader { copy: cluster.copy_at(0)?, source, event_count: 0 }),
         }
     }
 
     /// Replays up to the step that logs the event `number` at the time `at`.
-    pub(crate) fn read(&mut self, number: u64, at: Time) -> Result<StepSayings, Refused> {
+    pub(crate) fn read(&mut self, number: u64, at: Time) -> Result<StepCaptions, Refused> {
         if self.copy.moment().at < at {
             self.copy.seek_time(Time(at.0 - 1))?;
         }
@@ -73,7 +74,7 @@ impl SayingReader {
     }
 }
 
-fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedView) -> StepSayings {
+fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedView) -> StepCaptions {
     let mut events = cluster.logged_events(before.event_count);
     events.retain(|event| !event.is_detail());
     let memory = Memory::new(after);
@@ -88,10 +89,10 @@ fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedVi
         highlight.events.extend(events.iter().filter(|other| other.kind != event.kind).cloned());
         // A scene counts the copies of such an entry, which tells how things stand and not what this node has done.
         let is_state = highlight.rank == Rank::Uncommitted;
-        let saying = if is_state { Saying::quote(event) } else { highlight.saying(bounds) };
-        Some(EventSaying { number: event.line.number, saying })
+        let caption = if is_state { Caption::quote(event) } else { highlight.caption(bounds) };
+        Some(EventCaption { number: event.line.number, caption })
     };
-    StepSayings {
+    StepCaptions {
         main: find(events.clone()).map(|highlight| highlight.event.line.number),
         events: events.iter().filter_map(describe).collect(),
     }
