@@ -12,9 +12,8 @@ use crate::drive::replay::TimedStep;
 use crate::playground::settings::Settings;
 use crate::playground::{self, AnyFaultRun};
 use crate::protocol::{Bug, Need};
-use crate::rng::{Purpose, Rng};
 use crate::scenario::{Condition, Line, Scenario, ScriptAction, Wait};
-use crate::sim::faults::{Draws, FaultConfig, FaultKind};
+use crate::sim::faults::{Draws, FaultConfig, FaultKind, Stream};
 use crate::sim::{Links, Refused, Rule, Step};
 use crate::types::{Span, Time};
 
@@ -80,7 +79,7 @@ impl SwarmConfig {
             return Ok((Settings { seed, traffic: true, ..fixed }, faults));
         }
 
-        let mut rng = SeedRng { rng: Rng::new(seed), count: 0 };
+        let mut rng = SeedRng(Draws::new(seed, Stream::SwarmSettings));
         let breaks_liveness = bug.is_some_and(|bug| bug.breaks == LIVENESS);
         if breaks_liveness && can_have_one_fast_node(&fixed.protocol) && rng.below(2) == 0 {
             make_one_node_fast(&mut fixed)?;
@@ -169,8 +168,7 @@ pub(crate) type StartFn = fn(&SwarmConfig, u64) -> Result<SeedRun, Refused>;
 /// Gives a run each variant of its protocol with a probability of one sixth, unless it contradicts an option that is
 /// set. In half of the runs, puts overwrite.
 fn add_variants(seed: u64, settings: &mut Settings) -> Result<(), Refused> {
-    // The streams below belong to the plan, to `SeedRng`, to the partial partition and to the aimed faults.
-    let mut draws = Draws::new(seed, 4);
+    let mut draws = Draws::new(seed, Stream::SwarmVariants);
     const OVERWRITE: &[(&str, &str)] = &[("overwrite", "true")];
     let variants = playground::swarm_variants(&settings.protocol)?.iter().map(|variant| (*variant, 6));
     for (variant, one_in) in variants.chain([(OVERWRITE, 2)]) {
@@ -349,15 +347,11 @@ impl FailedSeed {
 }
 
 /// The random numbers of a seed, apart from those that choose its faults.
-struct SeedRng {
-    rng: Rng,
-    count: u64,
-}
+struct SeedRng(Draws);
 
 impl SeedRng {
     fn below(&mut self, bound: u64) -> u64 {
-        self.count += 1;
-        self.rng.below(Purpose::Fault, [self.count, 1], bound)
+        self.0.below(bound)
     }
 
     fn index(&mut self, length: usize) -> usize {

@@ -18,10 +18,6 @@ pub type PlannedStep = (Time, Step);
 /// Options and values that operators may set, see [`Protocol::FUZZED_OPTIONS`].
 type Options<'a> = &'a [(&'static str, &'static str)];
 
-/// The streams of [`Draws`] that this file uses. Swarms use 1 and 4, and aimed faults use 3, 5 and higher ones.
-const PLAN_STREAM: u64 = 0;
-const PARTITION_STREAM: u64 = 2;
-
 /// The least time between two moments with faults, in milliseconds.
 const MIN_GAP_MS: u64 = 10;
 /// Each plan picks one of these, and adds a random time below it to each gap.
@@ -215,7 +211,7 @@ impl FaultConfig {
 ///
 /// Each draw advances the sequence, so adding, removing or reordering one changes the plan of every seed.
 fn draw_plan(seed: u64, mut nodes: u8, options: Options<'_>, end: Time, config: &FaultConfig) -> Vec<PlannedStep> {
-    let mut draws = Draws::new(seed, PLAN_STREAM);
+    let mut draws = Draws::new(seed, Stream::Plan);
     let max_nodes = nodes.saturating_add(MAX_NEW_NODES).min(MAX_NODES);
     let extra_gaps = if config.rapid { RAPID_EXTRA_GAPS_MS } else { EXTRA_GAPS_MS };
     let extra_gap = extra_gaps[draws.index(extra_gaps.len())];
@@ -340,7 +336,7 @@ pub(crate) fn repair_steps(nodes: u8) -> Vec<Step> {
 /// Some links are cut, in one or both directions, and a minority of the nodes may crash or be paused. One of the
 /// `client_endpoints`, the hub, stays connected to a majority. Whether it can lead also depends on the logs.
 pub fn partial_partition(seed: u64, nodes: u8, client_endpoints: &[NodeId]) -> Vec<Step> {
-    let mut draws = Draws::new(seed, PARTITION_STREAM);
+    let mut draws = Draws::new(seed, Stream::PartialPartition);
     if !draws.one_in(3) || client_endpoints.is_empty() {
         return Vec::new();
     }
@@ -394,6 +390,19 @@ fn draw_minority(draws: &mut Draws, nodes: u8, hub: NodeId) -> NodeSet {
     minority
 }
 
+/// The independent sequences of random numbers that a seed provides. Renumbering one changes the run of every seed.
+#[derive(Clone, Copy)]
+#[repr(u8)]
+pub(crate) enum Stream {
+    Plan = 0,
+    SwarmSettings = 1,
+    PartialPartition = 2,
+    /// The kinds and times of aimed faults. Each fault then draws from [`Draws::at`].
+    AimedPlan = 3,
+    SwarmVariants = 4,
+    StarPartition = 5,
+}
+
 /// A sequence of random numbers. Each depends only on the seed, the stream, and how many were drawn before it.
 pub(crate) struct Draws {
     rng: Rng,
@@ -402,9 +411,14 @@ pub(crate) struct Draws {
 }
 
 impl Draws {
-    /// The streams of a seed are independent. A plan has stream 0.
-    pub(crate) fn new(seed: u64, stream: u64) -> Draws {
-        Draws { rng: Rng::new(seed), stream, count: 0 }
+    pub(crate) fn new(seed: u64, stream: Stream) -> Draws {
+        Draws { rng: Rng::new(seed), stream: stream as u64, count: 0 }
+    }
+
+    /// The stream of the fault at this time, which therefore keeps its numbers when shrinking removes other faults.
+    /// The time must be at least 256 µs, because lower numbers are reserved for [`Stream`].
+    pub(crate) fn at(seed: u64, time: Time) -> Draws {
+        Draws { rng: Rng::new(seed), stream: time.0, count: 0 }
     }
 
     /// An integer from 0 to `bound - 1`.

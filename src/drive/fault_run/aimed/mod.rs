@@ -14,7 +14,7 @@ pub(super) use star::star;
 
 use crate::drive::fault_run::FaultRun;
 use crate::protocol::Protocol;
-use crate::sim::faults::{Draws, FaultConfig, FaultKind};
+use crate::sim::faults::{Draws, FaultConfig, FaultKind, Stream};
 use crate::sim::{Cluster, Step, schedule};
 use crate::types::{MessageId, NodeId, NodeSet, Span, Time};
 
@@ -53,10 +53,6 @@ const KINDS: [Kind; 12] = [
     Kind::Skew,
 ];
 
-/// The stream of random numbers for what is drawn ahead. A fault has the stream of its moment, which is higher, so it
-/// keeps its numbers when shrinking removes other faults.
-const STREAM: u64 = 3;
-
 /// Aimed faults end so long before the planned ones, which leaves them no chance to undo a repair.
 const MARGIN: Span = Span::millis(1);
 
@@ -86,7 +82,7 @@ impl<P: Protocol> FaultRun<P> {
     pub(crate) fn aim(&mut self, config: &FaultConfig) {
         let cluster = &self.checked.cluster;
         let end = self.plan.end;
-        let mut draws = Draws::new(cluster.setup().seed, STREAM);
+        let mut draws = Draws::new(cluster.setup().seed, Stream::AimedPlan);
         // Without this kind, the plan may end with nodes that stay down, and the others must be a majority.
         let changes_members = P::VOCABULARY.can_add_nodes && config.has(FaultKind::Members);
         self.aimed.kinds.clear();
@@ -125,7 +121,7 @@ impl<P: Protocol> FaultRun<P> {
     /// Carries out the aimed fault whose moment has come.
     pub(super) fn inject_aimed_fault(&mut self) {
         let Some(moment) = self.aimed.moments.pop() else { return };
-        let mut draws = Draws::new(self.checked.cluster.setup().seed, moment.0);
+        let mut draws = Draws::at(self.checked.cluster.setup().seed, moment);
         let is_last = moment == last_moment(self.plan.end);
         let kind = if is_last { Some(Kind::Interrupt) } else { draws.pick(self.aimed.kinds.iter().copied()) };
         let Some(kind) = kind else { return };

@@ -1,15 +1,12 @@
 //! The worst partial partition in which a cluster must still make progress. Random cuts hardly ever lead to it.
 
-use crate::sim::faults::Draws;
+use crate::sim::faults::{Draws, Stream};
 use crate::sim::{Links, Step};
 use crate::types::{NodeId, NodeSet};
 
-/// The stream of random numbers, which is that of no other part of a run.
-const STREAM: u64 = 5;
-
 /// For one seed in three: cuts all links between nodes, except those from one of the `endpoints` to a bare majority.
 pub(in crate::drive::fault_run) fn star(seed: u64, nodes: u8, endpoints: &[NodeId]) -> Option<Vec<Step>> {
-    let mut draws = Draws::new(seed, STREAM);
+    let mut draws = Draws::new(seed, Stream::StarPartition);
     let hub = *draws.pick(endpoints)?;
     if !draws.one_in(3) {
         return None;
