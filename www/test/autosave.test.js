@@ -6,7 +6,7 @@ import { App } from '../core/session/app.js';
 import { AutosaveStore } from '../core/session/autosave-store.js';
 import { KEY } from '../core/session/saved-run.js';
 import { Autosave } from '../core/session/autosave.js';
-import { Player } from '../core/session/player.js';
+import { Player } from '../core/session/session-player.js';
 import { Scenes } from '../views/story/scenes.js';
 import { Session } from '../core/session/session.js';
 import { fakeStorage } from './fake-storage.js';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { explain } from '../core/session/explain.js';
 import { Future } from '../views/why/future.js';
-import { Player } from '../core/session/player.js';
+import { Player } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { MAX_LETTERS, electionLines, entryLines } from '../teaching/lecture/answers.js';
 import { loadLanguage } from '../core/texts/languages.js';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { headingOf, stageMenuOf } from '../core/session/menus.js';
-import { Player } from '../core/session/player.js';
+import { Player } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { thingLabel } from '../core/model/labels.js';
 import { WORDINGS } from '../core/model/message-words.js';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { App } from '../core/session/app.js';
-import { Player } from '../core/session/player.js';
+import { Player } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { Autoplay } from '../views/story/autoplay.js';
 import { LiveScenes } from '../views/story/live-scenes.js';

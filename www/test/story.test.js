@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { App } from '../core/session/app.js';
-import { Player } from '../core/session/player.js';
+import { Player } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { Quiz, reasonFor } from '../views/story/quiz.js';

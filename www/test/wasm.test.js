@@ -6,7 +6,7 @@ import { App } from '../core/session/app.js';
 import { AutosaveStore } from '../core/session/autosave-store.js';
 import { Autosave } from '../core/session/autosave.js';
 import { openAsBranch } from '../core/session/open-as-branch.js';
-import { Player } from '../core/session/player.js';
+import { Player } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { play, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';

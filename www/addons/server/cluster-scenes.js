@@ -15,7 +15,7 @@
 import { frameOf } from '../../views/stage/frame.js';
 import { ABSENT, formatMicros, isLeader, situation, termOf } from './news.js';
 
-/** @import { Card, Event, Flight, Timeline } from './timeline.js' */
+/** @import { Card, Event, Flight, Timeline } from './causal-order.js' */
 /** @typedef {import('../../views/stage/frame.js').Frame & { cards: Card[] }} Frame */
 /**
  * `note` says how the scene differs from real time.

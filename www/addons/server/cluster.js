@@ -4,7 +4,7 @@
 // the nodes make of it. The program asks each node for the steps since its last report, and passes the answers on
 // (report.d.ts). They then take this way to the same stage that plays stories:
 //
-//   nodes.json ──▶ timeline.js ──▶ news.js ──▶ scenes.js ──▶ stage/
+//   nodes.json ──▶ causal-order.js ──▶ news.js ──▶ scenes.js ──▶ stage/
 //   reports        one order       sentences   frames
 //
 // Two loops share the timeline. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a
@@ -20,7 +20,7 @@ import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
 import { applyTheme } from '../../core/widgets/theme.js';
 import { ABSENT, formatNumber } from './news.js';
 import { firstNews, nextScene } from './cluster-scenes.js';
-import { Timeline } from './timeline.js';
+import { Timeline } from './causal-order.js';
 
 /** News waits for one more poll before it shows, so a kill should not wait long for two of them. */
 const POLL_MS = 150;

@@ -11,7 +11,7 @@
 
 import { frameEntry } from '../../views/stage/frame.js';
 
-/** @import { Card, Event } from './timeline.js' */
+/** @import { Card, Event } from './causal-order.js' */
 /** @typedef {NonNullable<Card['node']>} NodeView */
 
 /**

@@ -3,7 +3,7 @@
 // docs/upgrading/renames.md lists what could not be kept.
 
 import { Clock } from './clock.js';
-import { Player } from './player.js';
+import { Player } from './session-player.js';
 import { Session } from './session.js';
 import { StepLog } from './step-log.js';
 import { parseOptions } from './url-options.js';

@@ -3,7 +3,7 @@
 
 import { App } from '../../core/session/app.js';
 import { actionWithKey } from '../../core/session/menus.js';
-import { Player } from '../../core/session/player.js';
+import { Player } from '../../core/session/session-player.js';
 import { isAccepted } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';

@@ -3,7 +3,7 @@
 // The Lab and all dialogs load when the user opens them first.
 
 import { App } from '../../core/session/app.js';
-import { Player } from '../../core/session/player.js';
+import { Player } from '../../core/session/session-player.js';
 import { Session } from '../../core/session/session.js';
 import { parseOptions } from '../../core/session/url-options.js';
 import { loadWasm } from '../../core/session/wasm.js';

@@ -26,7 +26,7 @@ export class Camera {
   #window;
   /** The moment that it has followed last. */
   #followed = '';
-  /** The position at the left edge; see history.js. */
+  /** The position at the left edge; see step-graph.js. */
   left = 0;
   /** From the left edge to the right one. */
   span = 450_000;
@@ -93,7 +93,7 @@ export class Camera {
    * @param {boolean} how.hasJumped whether the history has just started anew, so that `left` means nothing
    */
   #place({ step, time, end, isMoving }, { follows, hasJumped }) {
-    const history = /** @type {import('./history.js').History} */ (this.history);
+    const history = /** @type {import('./step-graph.js').History} */ (this.history);
     const { first, last } = history;
     const { span } = this;
     const isInHistory = step >= first.number && step <= last.number;
@@ -126,7 +126,7 @@ export class Camera {
    * @returns {boolean} whether it has read something
    */
   #read({ end }, isBehind) {
-    const before = /** @type {import('./history.js').History} */ (this.history);
+    const before = /** @type {import('./step-graph.js').History} */ (this.history);
     const left = this.left - MARGIN * this.span;
     const right = this.left + (1 + MARGIN) * this.span;
     const [first, last] = [left, right].map((x) => before.momentAt(x).step);

@@ -4,8 +4,8 @@
 import { clientName } from '../../core/model/names.js';
 import { round, textAt, textWidth } from '../stage/text.js';
 
-/** @typedef {import('./history.js').History} History */
-/** @typedef {import('./history.js').Step} Step */
+/** @typedef {import('./step-graph.js').History} History */
+/** @typedef {import('./step-graph.js').Step} Step */
 /** @typedef {import('../../core/widgets/svg.js').Shape} Shape */
 /** @typedef {import('../../core/widgets/svg.js').Mark & { transform: string, opacity: number }} Mark */
 /** @typedef {Pick<import('./camera.js').Camera, 'left' | 'span' | 'now' | 'end'>} Viewpoint */
@@ -25,7 +25,7 @@ import { round, textAt, textWidth } from '../stage/text.js';
  * @property {{ epoch: string, main_timer?: string }} vocabulary
  * @property {boolean} showsHeartbeats
  * @property {import('../stage/frame.js').FrameNode[]} [heads] at the playhead, where they know more than a lane
- * @property {import('./history.js').Causes} [causes] of the selected step, if there is one
+ * @property {import('./step-graph.js').Causes} [causes] of the selected step, if there is one
  */
 
 export const TEXT = 12;
@@ -86,7 +86,7 @@ export class Canvas {
     const clientWidths = options.clients.map((id) => textWidth(this.clientName(id), TEXT) + 28);
     /** The width of the strip on the left, which has the heads and the names and does not scroll. */
     this.gutter = Math.round(Math.max(MIN_GUTTER, nodeWidth, ...clientWidths));
-    /** The pixels for each unit of position; see history.js. */
+    /** The pixels for each unit of position; see step-graph.js. */
     this.scale = (options.width - this.gutter) / camera.span;
   }
 

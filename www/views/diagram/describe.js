@@ -40,7 +40,7 @@ function tellMainEvent(session, weightiest, events, language) {
 /**
  * What arrives or fires, and the most important thing that follows from it.
  *
- * @param {import('./history.js').Step} step
+ * @param {import('./step-graph.js').Step} step
  * @param {Session} session
  * @param {Language} language
  */

@@ -14,7 +14,7 @@ import { GROUND, MIN_LANE, TEXT, TOP } from './canvas.js';
 import { describeStep, formatTime } from './describe.js';
 import { LAYERS, drawDiagram } from './picture.js';
 
-/** @typedef {import('./history.js').Step} Step */
+/** @typedef {import('./step-graph.js').Step} Step */
 
 /**
  * @typedef {object} Host
@@ -26,7 +26,7 @@ import { LAYERS, drawDiagram } from './picture.js';
  *   one
  */
 
-/** The length of a pixel in positions (see history.js): at first, and the limits. */
+/** The length of a pixel in positions (see step-graph.js): at first, and the limits. */
 const FIRST_ZOOM = 600;
 const MIN_ZOOM = 600 / 32;
 const MAX_ZOOM = 600 * 4;

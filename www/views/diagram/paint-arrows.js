@@ -6,12 +6,12 @@ import { frameMessage } from '../stage/frame.js';
 import { drawMessage } from '../stage/message-shapes.js';
 import { round } from '../stage/text.js';
 import { PEN, UNIT } from './canvas.js';
-import { lastUpTo } from './history.js';
+import { lastUpTo } from './step-graph.js';
 import { halfThickness } from './paint-lanes.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./canvas.js').Target} Target */
-/** @typedef {import('./history.js').Arrow} Arrow */
+/** @typedef {import('./step-graph.js').Arrow} Arrow */
 /** @typedef {import('../../core/widgets/svg.js').Shape} Shape */
 
 /** How much an arrow stands out. Lower ranks are painted first, and so get the room for their labels first. */
@@ -71,7 +71,7 @@ function isShown({ camera: { left, span }, options: { showsHeartbeats, causes } 
 
 /**
  * @param {Arrow} arrow
- * @param {import('./history.js').Causes | undefined} causes of the selected step
+ * @param {import('./step-graph.js').Causes | undefined} causes of the selected step
  */
 function rankOf(arrow, causes) {
   if (!causes) return RANK.normal;
@@ -81,7 +81,7 @@ function rankOf(arrow, causes) {
 
 /**
  * @param {Arrow} arrow
- * @param {import('./history.js').Causes | undefined} causes of the selected step
+ * @param {import('./step-graph.js').Causes | undefined} causes of the selected step
  * @param {{ hasRoom: boolean }} diagram whether it has few enough arrows to label them all
  */
 function deservesLabel(arrow, causes, { hasRoom }) {
@@ -100,7 +100,7 @@ function deservesLabel(arrow, causes, { hasRoom }) {
  *
  * @param {Canvas} canvas
  * @param {string} id
- * @param {import('./history.js').Step} step
+ * @param {import('./step-graph.js').Step} step
  */
 function halfThicknessAt({ history }, id, step) {
   const periods = history.lanes.get(id);

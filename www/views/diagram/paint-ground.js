@@ -8,7 +8,7 @@ import { GROUND, TEXT } from './canvas.js';
 import { formatTime } from './describe.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
-/** @typedef {import('./history.js').Step} Step */
+/** @typedef {import('./step-graph.js').Step} Step */
 
 const CHIP_HEIGHT = 18;
 /** From the surface of the ground down to a chip. */
@@ -48,7 +48,7 @@ export function paintGround(canvas, steps) {
 /**
  * `3: x=7`, or `3–5` for several entries.
  *
- * @param {import('./history.js').Commit} commit
+ * @param {import('./step-graph.js').Commit} commit
  */
 function commitText({ first, last, slot }) {
   if (first < last) return `${first}–${last}`;
@@ -59,7 +59,7 @@ function commitText({ first, last, slot }) {
  * A chip in the ground, with a line up to the node that committed. Without room for its text, the chip is a tick.
  *
  * @param {Canvas} canvas
- * @param {import('./history.js').Commit} commit
+ * @param {import('./step-graph.js').Commit} commit
  */
 function paintCommit(canvas, commit) {
   const { step, last, slot } = commit;
@@ -108,7 +108,7 @@ function paintTime(canvas, key, text, x) {
 }
 
 /**
- * Steps that share one time are drawn apart (see history.js). A bracket below them says that no time passes there.
+ * Steps that share one time are drawn apart (see step-graph.js). A bracket below them says that no time passes there.
  *
  * @param {Canvas} canvas
  * @param {Step[]} steps

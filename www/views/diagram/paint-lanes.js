@@ -5,10 +5,10 @@ import { HEAD_RADIUS } from '../stage/layout.js';
 import { drawClient, drawHead, headClass } from '../stage/shapes.js';
 import { round, textAt, textWidth } from '../stage/text.js';
 import { BASELINE, PEN, TEXT } from './canvas.js';
-import { lastUpTo } from './history.js';
+import { lastUpTo } from './step-graph.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
-/** @typedef {import('./history.js').Period} Period */
+/** @typedef {import('./step-graph.js').Period} Period */
 /** @typedef {import('../../core/model/types.js').NodeCard} NodeCard */
 /** @typedef {{ shade: string, x: number, width: number }} Segment a part of a lane on screen */
 

@@ -4,7 +4,7 @@ import { round, textWidth } from '../stage/text.js';
 import { TEXT, TOP } from './canvas.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
-/** @typedef {import('./history.js').Step} Step */
+/** @typedef {import('./step-graph.js').Step} Step */
 
 const CRASHES = ['crashed', 'write-torn', 'panicked'];
 const BOLT = 'M2 -9L-5 2H0L-2 9L5 -2H0Z';

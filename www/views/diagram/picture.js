@@ -2,7 +2,7 @@
 // committed. The files paint-*.js draw these parts on one canvas.js.
 
 import { Canvas, TOP } from './canvas.js';
-import { lastUpTo } from './history.js';
+import { lastUpTo } from './step-graph.js';
 import { paintArrows } from './paint-arrows.js';
 import { paintGround } from './paint-ground.js';
 import { paintClientLane, paintNodeLane } from './paint-lanes.js';
@@ -15,7 +15,7 @@ export const LAYERS = ['lanes', 'arrows', 'notes', 'cover', 'heads', 'ground', '
 const LEFT_OVERSCAN = 0.25;
 
 /**
- * @param {import('./history.js').History} history
+ * @param {import('./step-graph.js').History} history
  * @param {import('./canvas.js').Viewpoint} camera
  * @param {import('./canvas.js').Options} options
  */

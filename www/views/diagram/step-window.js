@@ -1,9 +1,9 @@
 // Keeps the part of a run in memory that the diagram shows. It reads a little in each frame, so neither a long run nor
 // a jump makes the page stutter.
 
-import { History } from './history.js';
+import { History } from './step-graph.js';
 
-/** @typedef {import('./history.js').ReadStep} ReadStep */
+/** @typedef {import('./step-graph.js').ReadStep} ReadStep */
 /** @typedef {import('../../core/model/types.js').View} View */
 /**
  * Steps with the whole cluster before them: a history can begin here.

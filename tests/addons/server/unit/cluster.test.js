@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextScene } from '../../../../www/addons/server/cluster-scenes.js';
-import { Timeline } from '../../../../www/addons/server/timeline.js';
+import { Timeline } from '../../../../www/addons/server/causal-order.js';
 import { animate } from '../../../../www/views/stage/animation.js';
 
 const MARKS = { leader: 'crown', follower: 'plain', candidate: 'seeking', 'pre-candidate': 'seeking' };
