@@ -9,7 +9,7 @@ import { chromium } from '@playwright/test';
 import { browsers } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { App } from '../www/core/session/app.js';
-import { Player } from '../www/core/session/session-player.js';
+import { SessionPlayer } from '../www/core/session/session-player.js';
 import { Session } from '../www/core/session/session.js';
 import { questionsAt } from '../www/views/why/questions.js';
 import { LiveScenes } from '../www/views/story/live-scenes.js';
@@ -38,7 +38,7 @@ const WHOLE_BUDGET = {
  */
 async function listCases({ name, text }) {
   const session = new Session(wasm, {});
-  const app = new App(session, new Player(session, false));
+  const app = new App(session, new SessionPlayer(session, false));
   await app.open('open', text, { isPaused: true });
   const scenes = new LiveScenes(app);
   const cases = [];

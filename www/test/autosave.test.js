@@ -6,7 +6,7 @@ import { App } from '../core/session/app.js';
 import { AutosaveStore } from '../core/session/autosave-store.js';
 import { KEY } from '../core/session/saved-run.js';
 import { Autosave } from '../core/session/autosave.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Scenes } from '../views/story/scenes.js';
 import { Session } from '../core/session/session.js';
 import { fakeStorage } from './fake-storage.js';
@@ -20,7 +20,7 @@ import { shippedScenarios } from './shipped-scenarios.js';
  */
 async function openTab(storage, own) {
   const session = new Session(wasm, {});
-  const app = new App(session, new Player(session));
+  const app = new App(session, new SessionPlayer(session));
   const tabStorage = own ?? fakeStorage();
   const autosave = new Autosave(app, new AutosaveStore(() => storage), new AutosaveStore(() => tabStorage));
   const error = await autosave.restore(own !== undefined);

@@ -12,8 +12,8 @@ import { contradictions } from './stories.js';
 const folder = new URL('../../src/host/bug_runs/', import.meta.url);
 const isCause = ({ event }) => event.kind.startsWith('bug-');
 
-async function tell({ name, text }, most) {
-  const { session, scenes } = await openNarrated(text, most);
+async function tell({ name, text }, maxScenes) {
+  const { session, scenes } = await openNarrated(text, maxScenes);
   const told = { name, scenes: [...scenes.earlier, scenes.current], violation: session.view.violation };
   session.close();
   return told;

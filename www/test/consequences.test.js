@@ -50,8 +50,8 @@ test('every scene of a shipped story ends in the state that its sentence describ
 test('a scenario without sentences comes in several scenes, which are short, true and also German', async () => {
   for (const { name, text } of shippedScenarios.filter((scenario) => !/^say /m.test(scenario.text))) {
     const { session, scenes, move } = await openStage(text);
-    const most = session.view.traffic ? 5 : 60;
-    for (assertReadable(scenes.current); !scenes.isOver && scenes.number < most; assertReadable(scenes.current)) {
+    const maxScenes = session.view.traffic ? 5 : 60;
+    for (assertReadable(scenes.current); !scenes.isOver && scenes.number < maxScenes; assertReadable(scenes.current)) {
       const { sentence, to } = scenes.current;
       await move(() => scenes.next());
       assert.equal(scenes.current.from, to);

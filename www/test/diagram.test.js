@@ -35,8 +35,8 @@ function readAll(session) {
   const end = session.view.timeline.end_steps;
   window.jumpTo(end >> 1);
   while (window.readEarlier(end) || window.readLater(end, 0));
-  assert.equal(window.history.steps.length, end + 1);
-  return window.history;
+  assert.equal(window.graph.steps.length, end + 1);
+  return window.graph;
 }
 
 const optionsOf = ({ vocabulary }, { clients }) => ({
@@ -44,10 +44,10 @@ const optionsOf = ({ vocabulary }, { clients }) => ({
   clients: [...clients],
 });
 
-function draw(session, history, options = {}) {
-  const { x } = history.last;
+function draw(session, graph, options = {}) {
+  const { x } = graph.last;
   const camera = { left: 0, span: x * 1.1, now: x, end: x };
-  return drawDiagram(history, camera, { ...optionsOf(session, history), ...options }).marks;
+  return drawDiagram(graph, camera, { ...optionsOf(session, graph), ...options }).marks;
 }
 
 /** n1 leads, commits x=7 and crashes, and another node is elected. */
@@ -71,23 +71,23 @@ for (const { protocol } of wasm.protocols()) {
       60,
     );
     const { hash } = session.view;
-    const history = readAll(session);
+    const graph = readAll(session);
     assert.equal(session.view.hash, hash);
-    assert.ok(history.arrows.some(({ loss }) => loss) && history.arrows.some(({ end, loss }) => end && !loss));
+    assert.ok(graph.arrows.some(({ loss }) => loss) && graph.arrows.some(({ end, loss }) => end && !loss));
     /** For each process, the last step of each process that it has heard of. */
     const clocks = {};
     const sentWith = new Map();
-    for (const step of history.steps) {
+    for (const step of graph.steps) {
       await session.seekStep(step.number);
       const { messages, nodes, now } = session.view;
       assert.equal(step.at, now);
       const flying = messages.filter(({ lost }) => lost === undefined).map(({ id }) => id);
-      const open = history.arrows.filter(
+      const open = graph.arrows.filter(
         ({ start, end }) => start.number <= step.number && !(end?.number <= step.number),
       );
       assert.deepEqual(open.map(({ message }) => message.id).sort(), flying.sort());
       for (const { id, up, paused, node } of nodes) {
-        const { card } = history.lanes.get(id).findLast(({ start }) => start.number <= step.number);
+        const { card } = graph.lanes.get(id).findLast(({ start }) => start.number <= step.number);
         assert.deepEqual([card.up, card.paused, card.node.role, card.node.epoch], [up, paused, node.role, node.epoch]);
       }
       const heard = step.arrow && !step.arrow.loss ? sentWith.get(step.arrow.message.id) : {};
@@ -98,24 +98,24 @@ for (const { protocol } of wasm.protocols()) {
       }
       for (const { id, from } of messages) if (!sentWith.has(id)) sentWith.set(id, clocks[from] ?? { [from]: 0 });
       if (step.who.length !== 1) continue;
-      const { upTo } = history.causesOf(step);
+      const { upTo } = graph.causesOf(step);
       assert.deepEqual(Object.fromEntries([...upTo].map(([id, { number }]) => [id, number])), clocks[step.who[0]]);
     }
-    assert.doesNotMatch(JSON.stringify(draw(session, history)), /NaN|undefined|Infinity/);
+    assert.doesNotMatch(JSON.stringify(draw(session, graph)), /NaN|undefined|Infinity/);
   });
 }
 
 test('the crash of a leader is no cause of the next election, but its last heartbeat is', async () => {
   const session = await failOver();
-  const history = readAll(session);
-  const find = (kind) => history.steps.findLast(({ events }) => events.some((event) => event.kind === kind));
+  const graph = readAll(session);
+  const find = (kind) => graph.steps.findLast(({ events }) => events.some((event) => event.kind === kind));
   const crash = find('crashed');
   const elected = find('elected');
-  const causes = history.causesOf(elected);
+  const causes = graph.causesOf(elected);
   assert.ok(causes.upTo.get('n1').number < crash.number && crash.number < elected.number);
   const heartbeats = (options) => {
-    const keys = draw(session, history, options).map(({ key }) => key);
-    return history.arrows.filter(({ message, isHeartbeat }) => isHeartbeat && keys.includes(`arrow ${message.id}`));
+    const keys = draw(session, graph, options).map(({ key }) => key);
+    return graph.arrows.filter(({ message, isHeartbeat }) => isHeartbeat && keys.includes(`arrow ${message.id}`));
   };
   assert.deepEqual(heartbeats({}), []);
   const shown = heartbeats({ causes });
@@ -128,28 +128,26 @@ test('the crash of a leader is no cause of the next election, but its last heart
     /^[\d.]+ ms: (n\d) receives RequestVoteReply from n\d\. A majority votes for \1, so it leads term \d/,
   );
   assert.deepEqual(
-    history.commits.map(({ slot }) => slot.kind),
+    graph.commits.map(({ slot }) => slot.kind),
     ['empty', 'command', 'empty'],
   );
 });
 
 test('an election gets more room than the silence before it, and the times below both are true', async () => {
   const session = await failOver();
-  const history = readAll(session);
-  const find = (kind) => history.steps.findLast(({ events }) => events.some((event) => event.kind === kind));
+  const graph = readAll(session);
+  const find = (kind) => graph.steps.findLast(({ events }) => events.some((event) => event.kind === kind));
   const crash = find('crashed');
-  const timeout = history.steps.findLast((step) => step.timerStart);
+  const timeout = graph.steps.findLast((step) => step.timerStart);
   const elected = find('elected');
   assert.ok(timeout.at - crash.at > 4 * (elected.at - timeout.at));
   assert.ok(elected.x - timeout.x > timeout.x - crash.x);
-  const camera = { left: crash.x, span: 450_000, now: elected.x, end: history.last.x };
-  const { marks, gutter, scale } = drawDiagram(history, camera, optionsOf(session, history));
+  const camera = { left: crash.x, span: 450_000, now: elected.x, end: graph.last.x };
+  const { marks, gutter, scale } = drawDiagram(graph, camera, optionsOf(session, graph));
   const times = marks.filter(({ key }) => key.startsWith('time '));
   assert.ok(times.length >= 4);
   for (const { key, transform } of times.slice(1)) {
-    const { time } = history.momentAt(
-      camera.left + (parseFloat(transform.slice('translate('.length)) - gutter) / scale,
-    );
+    const { time } = graph.momentAt(camera.left + (parseFloat(transform.slice('translate('.length)) - gutter) / scale);
     assert.ok(Math.abs(time - Number(key.slice('time '.length))) < 100, key);
   }
 });
@@ -158,17 +156,17 @@ test('where all steps share one time, each still lies to the right of its causes
   const session = createSession();
   await session.open(shippedScenarios.find(({ name }) => name === 'figure_8_overwritten').text);
   for (let i = 0; i < 11; i += 1) await session.travel('scene');
-  const history = readAll(session);
-  assert.ok(history.last.at === 0 && history.arrows.length > 50);
-  for (const { start, end } of history.arrows) assert.ok(!end || end.x - start.x >= 10_000);
-  for (const step of history.steps) assert.equal(history.momentAt(step.x).step, step);
-  assert.ok(draw(session, history).some(({ content }) => content.includes('all at 0 ms')));
+  const graph = readAll(session);
+  assert.ok(graph.last.at === 0 && graph.arrows.length > 50);
+  for (const { start, end } of graph.arrows) assert.ok(!end || end.x - start.x >= 10_000);
+  for (const step of graph.steps) assert.equal(graph.momentAt(step.x).step, step);
+  assert.ok(draw(session, graph).some(({ content }) => content.includes('all at 0 ms')));
 });
 
 /** Draws frames until the camera has read what it needs. */
 function settle(camera, { view }) {
   while (camera.update({ step: view.steps, time: view.now, end: view.timeline.end_steps, isMoving: false }));
-  return camera.history;
+  return camera.graph;
 }
 
 test('of a long run, only the steps in sight are read', async () => {
@@ -176,20 +174,20 @@ test('of a long run, only the steps in sight are read', async () => {
   const camera = new Camera(session);
   for (const time of [60e6, 40e6, 0, 20e6]) {
     await session.seekTime(time);
-    const history = settle(camera, session);
-    assert.ok(history.steps.length < 600, `${history.steps.length} steps`);
+    const graph = settle(camera, session);
+    assert.ok(graph.steps.length < 600, `${graph.steps.length} steps`);
     assert.ok(camera.left <= camera.now && camera.now < camera.left + camera.span);
-    assert.ok(Math.abs(history.momentAt(camera.now).time - time) <= 1 || time === 60e6);
-    assert.ok(camera.left >= 0, 'the history reaches the left edge');
+    assert.ok(Math.abs(graph.momentAt(camera.now).time - time) <= 1 || time === 60e6);
+    assert.ok(camera.left >= 0, 'the graph reaches the left edge');
   }
   for (let i = 0; i < 22; i += 1) {
     camera.left += camera.span;
     assert.ok(settle(camera, session).steps.length <= MAX_STEPS + 16);
   }
   assert.equal(camera.now, -Infinity);
-  const { first, last } = camera.history;
+  const { first, last } = camera.graph;
   const expected = 20e6 + (21.3 * camera.span * (last.at - first.at)) / last.x;
-  const { time } = camera.history.momentAt(camera.left);
+  const { time } = camera.graph.momentAt(camera.left);
   assert.ok(Math.abs(time - expected) < 400_000, `the left edge is at ${time}, not at ${expected}`);
 });
 

@@ -38,11 +38,11 @@ async function tellRun(session) {
   return told;
 }
 
-function readHistory(session) {
+function readGraph(session) {
   const window = new StepWindow(session);
   window.jumpTo(0);
   while (window.readLater(session.view.steps, 0));
-  return window.history;
+  return window.graph;
 }
 
 for (const [protocol, sizes] of [['raft'], ['multi_paxos', { num_leaders: 2 }], ['viewstamped']]) {
@@ -50,14 +50,14 @@ for (const [protocol, sizes] of [['raft'], ['multi_paxos', { num_leaders: 2 }], 
     const session = new Session(wasm, { protocol, seed: 1, ...sizes });
     const told = await tellRun(session);
     assert.ok(told.length >= 10, `${told.length} scenes`);
-    const history = readHistory(session);
+    const graph = readGraph(session);
     for (const { sentence, step } of told) {
-      const { events } = history.step(step);
+      const { events } = graph.step(step);
       const rows = events.map((event) => wordEvent(session, event));
       assert.ok(rows.includes(sentence), `${sentence} is not among: ${rows.join(' ')}`);
       const { event } = nextCaption(undefined, events, 0, false);
       assert.equal(wordEvent(session, mainEventOf(session, event, events)), sentence);
-      assert.ok(describeStep(history.step(step), session, ENGLISH).endsWith(sentence), sentence);
+      assert.ok(describeStep(graph.step(step), session, ENGLISH).endsWith(sentence), sentence);
     }
   });
 }

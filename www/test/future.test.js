@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { explain } from '../core/session/explain.js';
 import { Future } from '../views/why/future.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { MAX_LETTERS, electionLines, entryLines } from '../teaching/lecture/answers.js';
 import { loadLanguage } from '../core/texts/languages.js';
@@ -37,7 +37,7 @@ async function lonelyLeader(session) {
 
 async function ask(prepare) {
   const session = new Session(wasm, { seed: 1 });
-  const app = new App(session, new Player(session));
+  const app = new App(session, new SessionPlayer(session));
   const slot = await prepare(session);
   const { claims, origin } = explain(session, `entry ${slot}`);
   const futureOf = (kind) =>
@@ -112,7 +112,7 @@ for (const [prepare, name, isPast, isGood] of [
 ]) {
   test(`an experiment plays from where it leaves the run, without its heartbeats: ${prepare.name}`, async () => {
     const [session, question] = await prepare();
-    const app = new App(session, new Player(session));
+    const app = new App(session, new SessionPlayer(session));
     const { claims, origin } = explain(session, question);
     const asked = session.view;
     const [own] = session.branches();

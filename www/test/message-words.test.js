@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { headingOf, stageMenuOf } from '../core/session/menus.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { thingLabel } from '../core/model/labels.js';
 import { WORDINGS } from '../core/model/message-words.js';
@@ -85,7 +85,7 @@ test('a German wording has the values of the English one', () => {
 function inEveryProtocol(visit) {
   for (const { protocol } of wasm.protocols()) {
     const session = new Session(wasm, { protocol, seed: 1 });
-    const app = new App(session, new Player(session, false));
+    const app = new App(session, new SessionPlayer(session, false));
     for (const step of ['put c1 x 5', 'get c1 x', 'put c1 x 6', 'get c1 y', 'delete c1 x', 'crash n1']) {
       apply(session, step);
       for (let i = 0; i < 40; i += 1) {

@@ -24,14 +24,14 @@ export function assertWorded({ sentence, event }) {
  * @param {string} text
  * @param {number} [most] how many scenes are told at most
  */
-export async function openNarrated(text, most = 100) {
+export async function openNarrated(text, maxScenes = 100) {
   const session = new Session(wasm, {});
   assert.equal(await session.open(text), undefined);
   const scenes = new Scenes(session);
   await (session.view.steps === 0 ? scenes.next() : scenes.catchUp());
   // A run that makes no progress ends with a failed `expect`.
   let failure;
-  while (failure === undefined && !scenes.isOver && scenes.number < most) failure = await scenes.next();
+  while (failure === undefined && !scenes.isOver && scenes.number < maxScenes) failure = await scenes.next();
 
   const inFlight = () => session.view.messages.filter(({ lost }) => lost === undefined);
 

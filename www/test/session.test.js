@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { actionWithKey } from '../core/session/menus.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { parseOptions } from '../core/session/url-options.js';
 import { formatReport } from '../core/dialogs/failure.js';
@@ -14,7 +14,7 @@ import { wasm } from './packages.js';
 
 function createApp(settings = {}, exported = wasm) {
   const session = new Session(exported, settings);
-  return new App(session, new Player(session));
+  return new App(session, new SessionPlayer(session));
 }
 
 /** Plays frame by frame at the speed of real time. */

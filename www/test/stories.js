@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { App } from '../core/session/app.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { Autoplay } from '../views/story/autoplay.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
@@ -15,7 +15,7 @@ export const textOf = (name) => shippedScenarios.find((scenario) => scenario.nam
 /** The stage without its picture: it has the same scenes, and decides as the page does which of them follow. */
 export async function openStage(text) {
   const session = new Session(wasm, {});
-  const app = new App(session, new Player(session, false));
+  const app = new App(session, new SessionPlayer(session, false));
   assert.ok(await app.open('open', text, { isPaused: true }), app.feedback('open'));
   const scenes = new LiveScenes(app);
   const errors = [];

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { App } from '../core/session/app.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { Quiz, reasonFor } from '../views/story/quiz.js';
@@ -23,7 +23,7 @@ const recorded = (name) => new RecordedScenes(unpackRecording(JSON.parse(read(`.
 
 async function live(text) {
   const session = new Session(wasm, {});
-  const app = new App(session, new Player(session, false));
+  const app = new App(session, new SessionPlayer(session, false));
   assert.ok(await app.open('open', text, { isPaused: true }), app.feedback('open'));
   const scenes = new LiveScenes(app);
   await scenes.next();

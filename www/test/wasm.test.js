@@ -6,7 +6,7 @@ import { App } from '../core/session/app.js';
 import { AutosaveStore } from '../core/session/autosave-store.js';
 import { Autosave } from '../core/session/autosave.js';
 import { openAsBranch } from '../core/session/open-as-branch.js';
-import { Player } from '../core/session/session-player.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { play, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -82,7 +82,7 @@ test('a changed story is the same run after a reload, and from its link', async 
   const items = new Map();
   const store = new AutosaveStore(() => ({ getItem: (key) => items.get(key) ?? null, setItem: items.set.bind(items) }));
   store.save(session.exportBranches());
-  assert.equal(await new Autosave(new App(session, new Player(session)), store, store).restore(true), undefined);
+  assert.equal(await new Autosave(new App(session, new SessionPlayer(session)), store, store).restore(true), undefined);
   assert.deepEqual([session.view.hash, session.script()], [hash, text]);
   assert.equal(await session.open(text), undefined);
   assert.deepEqual([session.view.hash, session.notice], [hash, undefined]);
@@ -142,7 +142,7 @@ test('the scenario of a run with a bug opens as it was', async () => {
 
 test('injecting a bug keeps the run with its branches', () => {
   const session = new Session(wasm, { seed: 4 });
-  const app = new App(session, new Player(session));
+  const app = new App(session, new SessionPlayer(session));
   session.runUntil(900_000);
   session.apply('crash n1');
   session.seekTime(500_000);
@@ -167,7 +167,7 @@ test('injecting a bug keeps the run with its branches', () => {
 
 test('a run whose script has expectations becomes a branch', async () => {
   const session = new Session(wasm, { seed: 3 });
-  const app = new App(session, new Player(session));
+  const app = new App(session, new SessionPlayer(session));
   assert.equal(session.apply('crash n1'), undefined);
   const text = session.script().replace(/crash n1\n/, 'crash n1\nexpect down n1\n');
   const branch = await openAsBranch(app, 'find', { name: 'found', text });

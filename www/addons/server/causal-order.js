@@ -87,7 +87,7 @@ function keepingCommits(node, old) {
   return { ...node, slots };
 }
 
-export class Timeline {
+export class CausalOrder {
   /** What has not been shown yet. */
   events = /** @type {Event[]} */ ([]);
   /** The nodes after the last event. */

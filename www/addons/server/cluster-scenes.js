@@ -15,7 +15,7 @@
 import { frameOf } from '../../views/stage/frame.js';
 import { ABSENT, formatMicros, isLeader, situation, termOf } from './news.js';
 
-/** @import { Card, Event, Flight, Timeline } from './causal-order.js' */
+/** @import { Card, Event, Flight, CausalOrder } from './causal-order.js' */
 /** @typedef {import('../../views/stage/frame.js').Frame & { cards: Card[] }} Frame */
 /**
  * `note` says how the scene differs from real time.
@@ -131,7 +131,7 @@ function sampleScene(events, cards) {
 /**
  * The first news that gets a scene of its own.
  *
- * @param {Timeline} timeline
+ * @param {CausalOrder} timeline
  * @returns {Event | undefined}
  */
 export function firstNews({ events }) {
@@ -144,7 +144,7 @@ export function firstNews({ events }) {
 /**
  * Takes the next scene out of the timeline.
  *
- * @param {Timeline} timeline
+ * @param {CausalOrder} timeline
  * @returns {ReplayScene | undefined} none if it must wait
  */
 export function nextScene(timeline) {

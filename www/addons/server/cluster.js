@@ -20,7 +20,7 @@ import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
 import { applyTheme } from '../../core/widgets/theme.js';
 import { ABSENT, formatNumber } from './news.js';
 import { firstNews, nextScene } from './cluster-scenes.js';
-import { Timeline } from './causal-order.js';
+import { CausalOrder } from './causal-order.js';
 
 /** News waits for one more poll before it shows, so a kill should not wait long for two of them. */
 const POLL_MS = 150;
@@ -57,7 +57,7 @@ const player = new ScenePlayer(find('.stage'), { onSelect() {}, onMenu() {} }, n
   onFrame: (frame) => listNodes(/** @type {import('./cluster-scenes.js').Frame} */ (frame)),
 });
 
-let timeline = new Timeline();
+let timeline = new CausalOrder();
 /** When the scene on the stage has had its time, by `performance.now()`. */
 let nextSceneAt = 0;
 /** A sample of the traffic only fills the time, so news interrupts it. */
@@ -128,7 +128,7 @@ function advance() {
 
 /** The nodes stop recording while nobody asks, so after a pause their reports do not continue the timeline. */
 function beginAnew() {
-  timeline = new Timeline();
+  timeline = new CausalOrder();
   nextSceneAt = 0;
 }
 

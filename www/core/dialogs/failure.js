@@ -4,7 +4,7 @@ import { html, nothing, render } from 'lit-html';
 import { copyText } from '../widgets/clipboard.js';
 
 /** @typedef {import('../session/app.js').App} App */
-/** @typedef {import('../session/step-log.js').Failure} Failure */
+/** @typedef {import('../session/step-log.js').PanicReport} PanicReport */
 
 /**
  * A word for a shell, quoted if necessary.
@@ -16,7 +16,7 @@ const quote = (word) => (/^[\w=.:#-]+$/.test(word) ? word : `'${word.replaceAll(
 /**
  * A failure for a bug report, with the command that repeats it.
  *
- * @param {Failure} failure
+ * @param {PanicReport} failure
  */
 export function formatReport({ message, at, settings, steps, scenario }) {
   const header = `Raft Playground stopped at ${at}us: ${message}`;
@@ -45,7 +45,7 @@ export function formatReport({ message, at, settings, steps, scenario }) {
   ].join('\n');
 }
 
-/** The failure that each host shows. @type {WeakMap<HTMLElement, Failure>} */
+/** The failure that each host shows. @type {WeakMap<HTMLElement, PanicReport>} */
 const shown = new WeakMap();
 
 /**

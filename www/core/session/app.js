@@ -19,7 +19,7 @@ import { whenReady } from './time-slice.js';
 /** @typedef {import('./panels.js').PanelName} PanelName */
 /** @typedef {import('./panels.js').PanelRequests} PanelRequests */
 /** @typedef {import('./panels.js').PlainPanelName} PlainPanelName */
-/** @typedef {import('./session-player.js').Player} Player */
+/** @typedef {import('./session-player.js').SessionPlayer} SessionPlayer */
 /** @typedef {import('../model/types.js').Settings} Settings */
 /** @typedef {import('../model/labels.js').Thing} Thing */
 /** @typedef {import('../model/thing-actions.js').Action} Action */
@@ -100,7 +100,7 @@ export class App {
 
   /**
    * @param {Session} session
-   * @param {Player} player
+   * @param {SessionPlayer} player
    */
   constructor(session, player) {
     this.session = session;

@@ -3,7 +3,7 @@
 // docs/upgrading/renames.md lists what could not be kept.
 
 import { Clock } from './clock.js';
-import { Player } from './session-player.js';
+import { SessionPlayer } from './session-player.js';
 import { Session } from './session.js';
 import { StepLog } from './step-log.js';
 import { parseOptions } from './url-options.js';
@@ -158,7 +158,7 @@ StepLog.prototype.failure = function (error, view, settings) {
 };
 
 extend(
-  Player,
+  SessionPlayer,
   {
     playing: 'isPlaying',
     join: 'addSession',

@@ -1,5 +1,5 @@
 // How an action on a session ended. The app passes a tagged `Result` around, while the released methods of `Session`
-// and `Player` return an `ErrorText`. The two functions at the end of this file convert between them.
+// and `SessionPlayer` return an `ErrorText`. The two functions at the end of this file convert between them.
 
 /** @typedef {{ status: 'done' }} Done */
 

@@ -31,7 +31,7 @@ const linePause = (speed) => Math.min(MAX_LINE_PAUSE, Math.max(MIN_LINE_PAUSE, L
  */
 const pairOf = (step, other) => `${step}\n${other.view.timeline.undo}`;
 
-export class Player {
+export class SessionPlayer {
   clock = new Clock();
   /** Called if a run cannot continue. @type {((error: string) => void) | undefined} */
   onError;

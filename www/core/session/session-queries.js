@@ -41,7 +41,7 @@ export class SessionQueries {
   scriptPosition = NO_SCRIPT;
   /** A warning about the run that was opened last. @type {string | undefined} */
   notice;
-  /** Set after a panic. @type {import('./step-log.js').Failure | undefined} */
+  /** Set after a panic. @type {import('./step-log.js').PanicReport | undefined} */
   failure;
   /** What the simulation has thrown last. @type {any} */
   lastError;

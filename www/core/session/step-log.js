@@ -10,7 +10,7 @@ import { momentText } from '../model/selectors.js';
 /**
  * What is left after a panic.
  *
- * @typedef {object} Failure
+ * @typedef {object} PanicReport
  * @property {string} message
  * @property {number} at the virtual time
  * @property {Settings} settings
@@ -60,7 +60,7 @@ export class StepLog {
    * @param {unknown} error
    * @param {View} view
    * @param {Settings} settings
-   * @returns {Failure}
+   * @returns {PanicReport}
    */
   failure(error, view, settings) {
     const message = errorMessage(error);

@@ -3,7 +3,7 @@
 
 import { App } from '../../core/session/app.js';
 import { actionWithKey } from '../../core/session/menus.js';
-import { Player } from '../../core/session/session-player.js';
+import { SessionPlayer } from '../../core/session/session-player.js';
 import { isAccepted } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
@@ -81,7 +81,7 @@ export class LiveRun {
     const wasm = await loadWasm();
     const { settings, speed, errors } = attributes.read(wasm, panelNames);
     const session = started ?? new Session(wasm, settings);
-    const app = new App(session, new Player(session, !prefersStillness()));
+    const app = new App(session, new SessionPlayer(session, !prefersStillness()));
     const run = new LiveRun(context, panelNames, app);
     run.#settings = JSON.stringify(settings);
     app.player.clock.speed = speed;

@@ -3,7 +3,7 @@
 // The Lab and all dialogs load when the user opens them first.
 
 import { App } from '../../core/session/app.js';
-import { Player } from '../../core/session/session-player.js';
+import { SessionPlayer } from '../../core/session/session-player.js';
 import { Session } from '../../core/session/session.js';
 import { parseOptions } from '../../core/session/url-options.js';
 import { loadWasm } from '../../core/session/wasm.js';
@@ -64,7 +64,7 @@ export async function start(wasm, { stage, door, resumes, earlyKeys }) {
   if (document.documentElement.dataset.view === 'break') query.delete('bug');
   const options = parseOptions((name) => query.get(name), wasm, []);
   const session = new Session(wasm, options.settings);
-  const player = new Player(session, !prefersStillness());
+  const player = new SessionPlayer(session, !prefersStillness());
   player.clock.speed = options.speed;
   const app = new App(session, player);
   // Only scripts use the old names, and the browser's console tells their authors of a failed request.

@@ -40,8 +40,8 @@ export class Camera {
     this.#window = new StepWindow(session);
   }
 
-  get history() {
-    return this.#window.history;
+  get graph() {
+    return this.#window.graph;
   }
 
   /** False after another run has opened, until its first steps are read. */
@@ -71,8 +71,8 @@ export class Camera {
     const moment = `${playhead.step} ${playhead.time}`;
     const follows = moment !== this.#followed || this.#window.isOutdated;
     const hasJumped = follows && this.#window.jumpTo(playhead.step);
-    if (!this.history || this.#window.isOutdated) return false;
-    // Reading changes the history, and so the place. Both take turns until the view is filled or the time is up.
+    if (!this.graph || this.#window.isOutdated) return false;
+    // Reading changes the graph, and so the place. Both take turns until the view is filled or the time is up.
     for (let isFirst = true; ; isFirst = false) {
       const { first, last } = this.#place(playhead, { follows, hasJumped: hasJumped && isFirst });
       const isBehind = follows && playhead.step > last.number;
@@ -90,16 +90,16 @@ export class Camera {
    * @param {Playhead} playhead
    * @param {object} how
    * @param {boolean} how.follows whether the playhead has moved, so that the view has to keep it in sight
-   * @param {boolean} how.hasJumped whether the history has just started anew, so that `left` means nothing
+   * @param {boolean} how.hasJumped whether the graph has just started anew, so that `left` means nothing
    */
   #place({ step, time, end, isMoving }, { follows, hasJumped }) {
-    const history = /** @type {import('./step-graph.js').History} */ (this.history);
-    const { first, last } = history;
+    const graph = /** @type {import('./step-graph.js').StepGraph} */ (this.graph);
+    const { first, last } = graph;
     const { span } = this;
-    const isInHistory = step >= first.number && step <= last.number;
-    // Until the history has caught up with the playhead, its last step stands in for it.
-    const now = isInHistory ? history.position(time, history.step(step)) : last.x;
-    if (isInHistory || follows) this.now = now;
+    const isInGraph = step >= first.number && step <= last.number;
+    // Until the graph has caught up with the playhead, its last step stands in for it.
+    const now = isInGraph ? graph.position(time, graph.step(step)) : last.x;
+    if (isInGraph || follows) this.now = now;
     else this.now = step < first.number ? -Infinity : Infinity;
     this.end = Math.max(last.x, now);
 
@@ -115,18 +115,18 @@ export class Camera {
     // The view goes neither far beyond the end of the run nor before its start. In a short run, the start wins.
     if (last.number >= end) this.left = Math.min(this.left, this.end - MAX_SHARE * span);
     if (first.number === 0) this.left = Math.max(this.left, 0);
-    return history;
+    return graph;
   }
 
   /**
-   * Reads one batch of steps: toward the playhead first, and otherwise where the view reaches beyond the history.
+   * Reads one batch of steps: toward the playhead first, and otherwise where the view reaches beyond the graph.
    *
    * @param {Playhead} playhead
-   * @param {boolean} isBehind whether the history ends before the playhead that the view follows
+   * @param {boolean} isBehind whether the graph ends before the playhead that the view follows
    * @returns {boolean} whether it has read something
    */
   #read({ end }, isBehind) {
-    const before = /** @type {import('./step-graph.js').History} */ (this.history);
+    const before = /** @type {import('./step-graph.js').StepGraph} */ (this.graph);
     const left = this.left - MARGIN * this.span;
     const right = this.left + (1 + MARGIN) * this.span;
     const [first, last] = [left, right].map((x) => before.momentAt(x).step);
@@ -136,7 +136,7 @@ export class Camera {
       (right > before.last.x && this.#window.readLater(end, first.number));
     // Positions count from the first step, which may be another one now.
     const anchor = isBehind ? before.step(before.last.number) : last;
-    this.left += (this.history?.step(anchor.number).x ?? 0) - anchor.x;
+    this.left += (this.graph?.step(anchor.number).x ?? 0) - anchor.x;
     return hasRead;
   }
 }

@@ -4,7 +4,7 @@
 import { clientName } from '../../core/model/names.js';
 import { round, textAt, textWidth } from '../stage/text.js';
 
-/** @typedef {import('./step-graph.js').History} History */
+/** @typedef {import('./step-graph.js').StepGraph} StepGraph */
 /** @typedef {import('./step-graph.js').Step} Step */
 /** @typedef {import('../../core/widgets/svg.js').Shape} Shape */
 /** @typedef {import('../../core/widgets/svg.js').Mark & { transform: string, opacity: number }} Mark */
@@ -60,16 +60,16 @@ export class Canvas {
   #ys;
 
   /**
-   * @param {History} history
+   * @param {StepGraph} graph
    * @param {Viewpoint} camera
    * @param {Options} options
    */
-  constructor(history, camera, options) {
-    this.history = history;
+  constructor(graph, camera, options) {
+    this.graph = graph;
     this.camera = camera;
     this.options = options;
 
-    const ids = [...options.clients, ...history.lanes.keys()];
+    const ids = [...options.clients, ...graph.lanes.keys()];
     /** The upper edge of the ground. */
     this.floor = options.height - GROUND;
     this.laneHeight = Math.min(MAX_LANE, (this.floor - TOP) / ids.length);
@@ -78,7 +78,7 @@ export class Canvas {
     this.#ys = new Map(ids.map((id, i) => [id, Math.round(top + (i + 0.55) * this.laneHeight)]));
 
     this.headRadius = Math.min(MAX_HEAD_RADIUS, this.laneHeight * 0.31);
-    const names = [...history.lanes.values()].map(([{ card }]) => options.translate(card.name));
+    const names = [...graph.lanes.values()].map(([{ card }]) => options.translate(card.name));
     this.hasNamesBeside =
       this.headRadius < MIN_RADIUS_FOR_NAME || names.some((name) => name.length > MAX_LETTERS_ON_HEAD);
     const nameWidth = this.hasNamesBeside ? Math.max(...names.map((name) => textWidth(name, TEXT))) + 8 : 0;

@@ -118,16 +118,16 @@ export class Diagram {
     const playhead = this.#host.playhead();
     camera.zoom((width - (this.#picture?.gutter ?? 0)) * this.#zoom);
     if (camera.update(playhead) || playhead.isMoving) this.update();
-    const { history } = camera;
-    if (!history || !camera.isCurrent) return;
+    const { graph } = camera;
+    if (!graph || !camera.isCurrent) return;
     if (this.#runId !== app.session.runId) this.#clients.clear();
     if (this.#runId !== app.session.runId || playhead.isMoving) this.#isLit = false;
     this.#runId = app.session.runId;
-    for (const id of history.clients) this.#clients.add(id);
-    const step = history.step(playhead.step);
-    const causes = this.#isLit && step.number === playhead.step ? history.causesOf(step) : undefined;
+    for (const id of graph.clients) this.#clients.add(id);
+    const step = graph.step(playhead.step);
+    const causes = this.#isLit && step.number === playhead.step ? graph.causesOf(step) : undefined;
     const before = this.#picture;
-    this.#picture = drawDiagram(history, camera, {
+    this.#picture = drawDiagram(graph, camera, {
       width,
       height,
       causes,
@@ -141,7 +141,7 @@ export class Diagram {
     // The span of the camera depends on the gutter, which is known only now.
     if (this.#picture.gutter !== before?.gutter) this.update();
     this.#renderer.render(this.#picture.marks, this.#size);
-    const minHeight = `${(TOP + GROUND + MIN_LANE * (this.#clients.size + history.lanes.size)) / TEXT}em`;
+    const minHeight = `${(TOP + GROUND + MIN_LANE * (this.#clients.size + graph.lanes.size)) / TEXT}em`;
     if (this.#figure.style.minHeight !== minHeight) this.#figure.style.minHeight = minHeight;
     const sentence = causes ? this.#describe(step) : '';
     // A screen reader would never finish while time runs.
@@ -299,12 +299,12 @@ export class Diagram {
   #release(event) {
     const isClick = this.#drag?.hasMoved === false;
     this.#drag = undefined;
-    const { history, isCurrent } = this.#camera;
-    if (!isClick || !history || !isCurrent) return;
+    const { graph, isCurrent } = this.#camera;
+    if (!isClick || !graph || !isCurrent) return;
     const { step, position } = this.#find(event);
     if (step) return void this.#select(step.number);
     this.deselect();
-    const moment = history.momentAt(position);
+    const moment = graph.momentAt(position);
     this.#host.seek(moment.step.number, moment.time > moment.step.at ? moment.time : undefined);
   }
 
@@ -325,17 +325,16 @@ export class Diagram {
 
   /** @param {KeyboardEvent} event */
   #handleKey(event) {
-    const { history } = this.#camera;
-    if (!history || event.ctrlKey || event.altKey || event.metaKey) return;
+    const { graph } = this.#camera;
+    if (!graph || event.ctrlKey || event.altKey || event.metaKey) return;
     const { step, end } = this.#host.playhead();
-    const shown = history.steps.filter(({ isQuiet }) => !isQuiet || this.#showsHeartbeats).map(({ number }) => number);
+    const shown = graph.steps.filter(({ isQuiet }) => !isQuiet || this.#showsHeartbeats).map(({ number }) => number);
     // Among heartbeats, the keys go to the end of what has been read, and on from there.
     /** @type {Record<string, () => unknown>} */
     const actions = {
-      ArrowRight: () => this.#select(shown.find((each) => each > step) ?? history.last.number),
-      ArrowLeft: () =>
-        this.#select(shown.filter((each) => each < step).at(-1) ?? Math.max(0, history.first.number - 1)),
-      ArrowUp: () => this.#select(history.step(step).arrow?.start.number ?? step),
+      ArrowRight: () => this.#select(shown.find((each) => each > step) ?? graph.last.number),
+      ArrowLeft: () => this.#select(shown.filter((each) => each < step).at(-1) ?? Math.max(0, graph.first.number - 1)),
+      ArrowUp: () => this.#select(graph.step(step).arrow?.start.number ?? step),
       Home: () => this.#select(0),
       End: () => this.#select(end),
       Enter: () => (this.#isLit ? this.deselect() : this.#select(step)),

@@ -76,8 +76,8 @@ function readStep(session, event) {
  * @param {Pick<import('../../core/texts/languages.js').Language, 'translate'>} [language]
  */
 export function wordEvent(session, event, language = ENGLISH) {
-  const saying = readStep(session, event)?.events.find(({ number }) => number === event.number)?.saying;
-  const words = wordCaption(saying ?? event, session.view);
+  const caption = readStep(session, event)?.events.find(({ number }) => number === event.number)?.saying;
+  const words = wordCaption(caption ?? event, session.view);
   return language.translate(words.sentence, words.event);
 }
 

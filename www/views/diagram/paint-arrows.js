@@ -36,7 +36,7 @@ const OPEN_OVERHANG = 20;
 /** @param {Canvas} canvas */
 export function paintArrows(canvas) {
   const { causes, width } = canvas.options;
-  const arrows = canvas.history.arrows.filter((arrow) => isShown(canvas, arrow));
+  const arrows = canvas.graph.arrows.filter((arrow) => isShown(canvas, arrow));
   arrows.sort((a, b) => rankOf(a, causes) - rankOf(b, causes));
   const prominent = arrows.filter((arrow) => rankOf(arrow, causes) !== RANK.pale);
   const hasRoom = prominent.length * ROOM_FOR_LABELS < width;
@@ -102,8 +102,8 @@ function deservesLabel(arrow, causes, { hasRoom }) {
  * @param {string} id
  * @param {import('./step-graph.js').Step} step
  */
-function halfThicknessAt({ history }, id, step) {
-  const periods = history.lanes.get(id);
+function halfThicknessAt({ graph }, id, step) {
+  const periods = graph.lanes.get(id);
   if (!periods) return 0;
   return halfThickness(periods[lastUpTo(periods, ({ start }) => start.number, step.number)].card);
 }
@@ -120,7 +120,7 @@ function lineOf(canvas, { message: { from, to, arrives }, start, end, loss }) {
   const x1 = canvas.x(start.x);
   const y1 = canvas.y(from) + direction * halfThicknessAt(canvas, from, start);
   if (!end) {
-    const x2 = Math.max(canvas.x(canvas.history.position(arrives)), canvas.x(canvas.camera.end) + OPEN_OVERHANG);
+    const x2 = Math.max(canvas.x(canvas.graph.position(arrives)), canvas.x(canvas.camera.end) + OPEN_OVERHANG);
     return { step: start, x1, y1, x2, y2: canvas.y(to) - direction * OPEN_GAP };
   }
   // A message to a node that is down reaches its lane, and is lost there.

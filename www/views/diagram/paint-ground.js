@@ -27,16 +27,16 @@ const MIN_TIME_SPACING = 60;
  * @param {Step[]} steps those in view
  */
 export function paintGround(canvas, steps) {
-  const { history, camera, floor, gutter } = canvas;
+  const { graph, camera, floor, gutter } = canvas;
   const { width, words } = canvas.options;
   // These two hide whatever reaches into the gutter or into the ground.
   canvas.add({ layer: 'cover', key: 'gutter' }, [['rect', { class: 'sky', width: gutter, height: floor }]]);
   canvas.add({ layer: 'cover', key: 'ground', y: floor }, [['rect', { class: 'soil', width, height: GROUND }]]);
 
-  const commits = history.commits.filter(({ step }) => step.x >= camera.left && step.x <= camera.left + camera.span);
+  const commits = graph.commits.filter(({ step }) => step.x >= camera.left && step.x <= camera.left + camera.span);
   for (const commit of commits) paintCommit(canvas, commit);
   const hasRoomForWord = commits.length === 0 || canvas.x(commits[0].step.x) > textWidth(words.committed, TEXT) + 10;
-  if (hasRoomForWord && history.commits.length > 0) {
+  if (hasRoomForWord && graph.commits.length > 0) {
     const word = textAt('on-soil start', words.committed, 0, 17, TEXT);
     canvas.add({ layer: 'ground', key: 'committed', x: 6, y: floor }, [word]);
   }
@@ -155,16 +155,16 @@ function roundInterval(minimum) {
  * @param {Set<number>} bracketedTimes which are written already
  */
 function paintRoundTimes(canvas, step, bracketedTimes) {
-  const { history, camera } = canvas;
-  const next = history.step(step.number + 1);
+  const { graph, camera } = canvas;
+  const next = graph.step(step.number + 1);
   const isLast = next === step;
   // The length of a microsecond here, in positions.
-  const stretch = isLast ? history.pace.stretch : (next.x - step.x) / (next.at - step.at);
+  const stretch = isLast ? graph.pace.stretch : (next.x - step.x) / (next.at - step.at);
   const until = isLast ? step.at + (camera.end - step.x) / stretch + 1 : next.at;
   if (until === step.at) return;
   const interval = roundInterval(MIN_TIME_SPACING / canvas.scale / stretch);
   for (let time = Math.ceil(step.at / interval) * interval; time < until; time += interval) {
-    const position = history.position(time, step);
+    const position = graph.position(time, step);
     const isInView = position >= camera.left && position <= camera.left + camera.span;
     if (isInView && !bracketedTimes.has(time)) paintTime(canvas, `time ${time}`, formatTime(time), canvas.x(position));
   }

@@ -15,19 +15,19 @@ export const LAYERS = ['lanes', 'arrows', 'notes', 'cover', 'heads', 'ground', '
 const LEFT_OVERSCAN = 0.25;
 
 /**
- * @param {import('./step-graph.js').History} history
+ * @param {import('./step-graph.js').StepGraph} graph
  * @param {import('./canvas.js').Viewpoint} camera
  * @param {import('./canvas.js').Options} options
  */
-export function drawDiagram(history, camera, options) {
+export function drawDiagram(graph, camera, options) {
   const { left, span } = camera;
-  const stepIndexAt = (/** @type {number} */ position) => lastUpTo(history.steps, (step) => step.x, position);
-  const steps = history.steps.slice(stepIndexAt(left - span * LEFT_OVERSCAN), stepIndexAt(left + span) + 1);
+  const stepIndexAt = (/** @type {number} */ position) => lastUpTo(graph.steps, (step) => step.x, position);
+  const steps = graph.steps.slice(stepIndexAt(left - span * LEFT_OVERSCAN), stepIndexAt(left + span) + 1);
 
   // The order matters: a label is left out if an earlier one has taken its room.
-  const canvas = new Canvas(history, camera, options);
+  const canvas = new Canvas(graph, camera, options);
   for (const id of options.clients) paintClientLane(canvas, id);
-  for (const periods of history.lanes.values()) paintNodeLane(canvas, periods);
+  for (const periods of graph.lanes.values()) paintNodeLane(canvas, periods);
   for (const step of steps) paintStep(canvas, step);
   paintArrows(canvas);
   paintGround(canvas, steps);

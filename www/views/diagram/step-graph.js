@@ -32,7 +32,7 @@
 /**
  * @typedef {object} Arrow
  * @property {MessageCard} message
- * @property {Step} start the first step of the history if it was sent before
+ * @property {Step} start the first step of the graph if it was sent before
  * @property {Step} [end] missing while it is on its way
  * @property {string} [loss] why it did not arrive: `down`, `cut`, `random` or `manual`
  * @property {boolean} isHeartbeat or the answer to one. Not if something else that the diagram shows follows from it.
@@ -56,8 +56,8 @@ const GAPS = { step: 300, process: 5_000, arrow: 14_000, change: 30_000 };
 /**
  * The length of a microsecond, and the longest distance between two steps: while messages are on their way, and else.
  */
-const BUSY = { stretch: 4, most: 60_000 };
-const QUIET = { stretch: 0.35, most: 120_000 };
+const BUSY = { stretch: 4, maxGap: 60_000 };
+const QUIET = { stretch: 0.35, maxGap: 120_000 };
 
 /** These events name the receiver of a message, which notices nothing. */
 const UNNOTICED = ['message-lost', 'message-held'];
@@ -103,7 +103,7 @@ export function lastUpTo(items, key, value) {
   return low;
 }
 
-export class History {
+export class StepGraph {
   /** @type {Step[]} */
   steps;
   /** In the order of their sending. @type {Arrow[]} */
@@ -215,8 +215,8 @@ export class History {
    * @param {number} time
    */
   #lengthUntil(time) {
-    const { stretch, most } = this.pace;
-    return Math.min(Math.ceil((time - this.last.at) * stretch), most);
+    const { stretch, maxGap } = this.pace;
+    return Math.min(Math.ceil((time - this.last.at) * stretch), maxGap);
   }
 
   /**

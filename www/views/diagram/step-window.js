@@ -1,12 +1,12 @@
 // Keeps the part of a run in memory that the diagram shows. It reads a little in each frame, so neither a long run nor
 // a jump makes the page stutter.
 
-import { History } from './step-graph.js';
+import { StepGraph } from './step-graph.js';
 
 /** @typedef {import('./step-graph.js').ReadStep} ReadStep */
 /** @typedef {import('../../core/model/types.js').View} View */
 /**
- * Steps with the whole cluster before them: a history can begin here.
+ * Steps with the whole cluster before them: a graph can begin here.
  *
  * @typedef {{ start: View, steps: ReadStep[] }} Chunk
  */
@@ -23,8 +23,8 @@ export class StepWindow {
   #chunks = [];
   /** The run and its branch. A branch only grows, so what was read stays true. */
   #source = '';
-  /** @type {History | undefined} */
-  history;
+  /** @type {StepGraph | undefined} */
+  graph;
 
   /** @param {import('../../core/session/session.js').Session} session */
   constructor(session) {
@@ -46,30 +46,29 @@ export class StepWindow {
 
   #rebuild() {
     const session = this.#session;
-    const history = new History(this.#chunks[0].start, session.vocabulary.main_timer, 'isReal' in session);
-    for (const { steps } of this.#chunks) for (const step of steps) history.add(step);
-    this.history = history;
+    const graph = new StepGraph(this.#chunks[0].start, session.vocabulary.main_timer, 'isReal' in session);
+    for (const { steps } of this.#chunks) for (const step of steps) graph.add(step);
+    this.graph = graph;
   }
 
   get #currentSource() {
     return `${this.#session.runId} ${this.#session.view.timeline.branch}`;
   }
 
-  /** Whether the history belongs to another run or branch than the current one. */
+  /** Whether the graph belongs to another run or branch than the current one. */
   get isOutdated() {
     return this.#source !== this.#currentSource;
   }
 
   /**
-   * Starts again just before a step, unless that is in the history or soon after it.
+   * Starts again just before a step, unless that is in the graph or soon after it.
    *
    * @param {number} step
    * @returns {boolean} whether it did
    */
   jumpTo(step) {
-    const { history } = this;
-    if (history && !this.isOutdated && step >= history.first.number && step <= history.last.number + CHUNK)
-      return false;
+    const { graph } = this;
+    if (graph && !this.isOutdated && step >= graph.first.number && step <= graph.last.number + CHUNK) return false;
     const from = Math.max(0, step - FORWARDS);
     const chunk = this.#read(from, step - from);
     if (!chunk) return false;
@@ -87,16 +86,16 @@ export class StepWindow {
    * @returns {boolean} whether there were any
    */
   readLater(end, keep) {
-    const { history } = this;
-    if (!history || this.isOutdated || history.last.number >= end) return false;
-    const isFull = history.steps.length >= MAX_STEPS;
+    const { graph } = this;
+    if (!graph || this.isOutdated || graph.last.number >= end) return false;
+    const isFull = graph.steps.length >= MAX_STEPS;
     if (isFull && this.#chunks[1].start.steps > keep) return false;
-    const read = this.#read(history.last.number, Math.min(FORWARDS, end - history.last.number));
+    const read = this.#read(graph.last.number, Math.min(FORWARDS, end - graph.last.number));
     if (!read?.steps.length) return false;
     const last = this.#chunks[this.#chunks.length - 1];
     if (last.steps.length < CHUNK) last.steps.push(...read.steps);
     else this.#chunks.push(read);
-    for (const step of read.steps) history.add(step);
+    for (const step of read.steps) graph.add(step);
     if (isFull) {
       // Half of what may go, so that this is rare.
       const spare = this.#chunks.filter(({ start }) => start.steps <= keep).length - 1;
@@ -113,12 +112,12 @@ export class StepWindow {
    * @returns {boolean} whether there were any
    */
   readEarlier(keep) {
-    const { history } = this;
-    if (!history || this.isOutdated || history.first.number === 0) return false;
-    const isFull = history.steps.length >= MAX_STEPS;
+    const { graph } = this;
+    if (!graph || this.isOutdated || graph.first.number === 0) return false;
+    const isFull = graph.steps.length >= MAX_STEPS;
     if (isFull && this.#chunks[this.#chunks.length - 1].start.steps < keep) return false;
-    const from = Math.max(0, history.first.number - BACKWARDS);
-    const read = this.#read(from, history.first.number - from);
+    const from = Math.max(0, graph.first.number - BACKWARDS);
+    const read = this.#read(from, graph.first.number - from);
     if (!read) return false;
     this.#chunks = [read, ...this.#chunks.filter(({ start }) => !isFull || start.steps < keep)];
     this.#rebuild();

@@ -25,7 +25,7 @@ const listItem = (item, view) =>
 /**
  * The sentence in English, and the event by which it is translated.
  *
- * @param {Caption} saying
+ * @param {Caption} caption
  * @param {View} view which has the names of the nodes
  */
 export function wordCaption({ kind, who, values: own, text }, view) {

@@ -88,10 +88,10 @@ class TopicReader {
       case 'partitioned':
       case 'links-cut':
       case 'links-healed':
-        return this.#turnTo(this.#entryAtStake ?? LEADER);
+        return this.#turnTo(this.#lastUndecidedEntry ?? LEADER);
       case 'restarted':
       case 'resumed':
-        return this.#turnTo(this.#entryAtStake ?? { question: `node ${who}` });
+        return this.#turnTo(this.#lastUndecidedEntry ?? { question: `node ${who}` });
     }
   }
 
@@ -101,7 +101,7 @@ class TopicReader {
     this.#overdueClient = '';
   }
 
-  get #entryAtStake() {
+  get #lastUndecidedEntry() {
     const proposal = this.#undecided.at(-1);
     return proposal && about(proposal);
   }

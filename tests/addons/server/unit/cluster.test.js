@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextScene } from '../../../../www/addons/server/cluster-scenes.js';
-import { Timeline } from '../../../../www/addons/server/causal-order.js';
+import { CausalOrder } from '../../../../www/addons/server/causal-order.js';
 import { animate } from '../../../../www/views/stage/animation.js';
 
 const MARKS = { leader: 'crown', follower: 'plain', candidate: 'seeking', 'pre-candidate': 'seeking' };
@@ -33,7 +33,7 @@ function view(role, term, last = 1, committed = last, { members = IDS, snapshot 
 
 /** Three nodes that n1 leads. Each step of a poll is `[node, milliseconds, view, received, ...sent]`. */
 function watch(skews = {}) {
-  const timeline = new Timeline();
+  const timeline = new CausalOrder();
   const views = { n1: view('leader', 1), n2: view('follower', 1), n3: view('follower', 1) };
   const states = {};
   const message = (id) => {

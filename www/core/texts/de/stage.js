@@ -29,7 +29,7 @@ export const texts = {
     undo: 'Rückgängig',
     restart: 'Noch einmal',
     stuck: 'Sackgasse? Drücke „Rückgängig“ oder „Noch einmal“.',
-    used: (step, used, most) => `${step}: ${used} von ${most}`,
+    used: (step, used, max) => `${step}: ${used} von ${max}`,
     steps: {
       steps: 'Schritte',
       crash: 'Abstürze',

@@ -43,8 +43,8 @@ export const texts = {
     undo: 'Undo',
     restart: 'Start again',
     stuck: 'Stuck? Undo, or start again.',
-    used: (/** @type {string} */ step, /** @type {number} */ used, /** @type {number} */ most) =>
-      `${step}: ${used} of ${most}`,
+    used: (/** @type {string} */ step, /** @type {number} */ used, /** @type {number} */ max) =>
+      `${step}: ${used} of ${max}`,
     /** What a limit counts. @type {Record<string, string>} */
     steps: {
       steps: 'steps',

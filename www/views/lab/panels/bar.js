@@ -13,7 +13,7 @@ import { keyLabel } from '../../../core/widgets/keys.js';
 import { closeMenu, openButtonMenu } from '../../../core/widgets/menu.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { headFrame } from '../ring/scene.js';
-import { Timeline } from './timeline.js';
+import { TimelineSlider } from './timeline.js';
 
 /** @typedef {import('../../../core/session/commands.js').CommandName} CommandName */
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -50,7 +50,7 @@ export class Bar {
     this.#pageMenu = pageMenu;
     this.#tracks.own.append(this.#timelineHost);
     const seekTime = (/** @type {number} */ time) => travelAndShow(app, this.#stage, () => app.seekTime(time));
-    if (hasTimeline) this.#timeline = new Timeline(this.#timelineHost, app, this.#time, seekTime);
+    if (hasTimeline) this.#timeline = new TimelineSlider(this.#timelineHost, app, this.#time, seekTime);
   }
 
   /**

@@ -41,7 +41,7 @@ const MARK_PATHS = {
   violation: 'M0-12.5 5.5 0 0 12.5-5.5 0Z',
 };
 
-export class Timeline {
+export class TimelineSlider {
   #app;
   #host;
   #time;

@@ -58,7 +58,7 @@ export const texts = {
   rest: 'The run goes on to its end.',
   emptyRun: 'Nothing has happened in the current run yet. Let it run first, or record a story.',
   added: (/** @type {string} */ title, /** @type {number} */ part) => `“${title}” is part ${part}.`,
-  full: (/** @type {number} */ most) => `A lecture can have at most ${most} parts. Remove one first.`,
+  full: (/** @type {number} */ max) => `A lecture can have at most ${max} parts. Remove one first.`,
   start: 'Start',
   save: 'Save as a file',
   copyLink: 'Copy a link',
