@@ -5,11 +5,11 @@
 //! speak of one.
 
 use super::caption::Caption;
-use super::cargo::name_cargo;
 use super::events::read_command;
 use super::highlights::{Highlight, Rank};
+use super::payload::name_cargo;
 use super::situation::{entry_of, epoch_of, lacking_majority, node_of, nodes_where, sides};
-use super::stake::{Fate, Stake};
+use super::tracked_write::{Fate, Stake};
 use crate::kv::{Command, KvError};
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;

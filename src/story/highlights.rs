@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::causes::Cause;
 use super::situation::{entry_of, node_of};
-use super::stake::{Fate, Stake};
+use super::tracked_write::{Fate, Stake};
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, View};
@@ -75,7 +75,7 @@ pub(super) enum Telling {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Memory {
     /// The topics that have been told since the last fault or the last new leader.
-    // `stake` keeps its write here, too, and for longer. A master stores this list, so its format need not change.
+    // `tracked_write` keeps its write here, too, and for longer. A master stores this list, so its format need not change.
     pub(crate) told: Vec<String>,
     /// How many entries were committed at the last fault. A node that stores one of these is catching up.
     pub(crate) committed: u64,

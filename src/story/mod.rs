@@ -47,9 +47,9 @@
 //! | `scenes` | where a scene ends; begin here |
 //! | `highlights` | the ranks of events, and the memory |
 //! | `describe` | what to say about a highlight |
-//! | `stake` | whether a write survives the loss of its leader, and why |
+//! | `tracked_write` | whether a write survives the loss of its leader, and why |
 //! | `causes` | the steps in which an injected bug makes a difference |
-//! | `cargo` | what a message carries that somebody drops or delivers |
+//! | `payload` | what a message carries that somebody drops or delivers |
 //! | `situation` | how things stand: majorities, leaders, rest |
 //! | `narration`, `caption` | the sentence as data, and the step with which it becomes true |
 //! | `step_captions` | the same sentences for each event of a step, for the Lab |
@@ -58,16 +58,16 @@
 //! | `lecture` | reads the file of a lecture, which joins stories |
 
 mod caption;
-mod cargo;
 mod causes;
 mod describe;
 mod events;
 mod highlights;
 mod narration;
+mod payload;
 mod scenes;
 mod situation;
-mod stake;
 mod task;
+mod tracked_write;
 
 pub(crate) mod lecture;
 #[cfg(any(test, target_arch = "wasm32"))]

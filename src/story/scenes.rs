@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use super::cargo::picked_messages;
 use super::describe::Bounds;
 use super::highlights::{Highlight, Memory, Rank, Telling};
 use super::narration::Narration;
+use super::payload::picked_messages;
 use super::situation::{are_nodes_at_rest, has_hopeful_candidate, is_stuck, story_view, waiting_client};
 use super::task;
 use crate::playground::Playground;

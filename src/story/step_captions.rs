@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::caption::Caption;
-use super::cargo::picked_messages;
 use super::describe::Bounds;
 use super::highlights::{Highlight, Memory, Rank, Telling};
+use super::payload::picked_messages;
 use super::situation::story_view;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
