@@ -61,7 +61,7 @@ function pursue(action) {
           invited_click: () => find('.sentence')?.textContent?.includes('crashes'),
           second_leader: () => find('.stage .head.crashed') && find('.stage .head.crown'),
         }
-      : { other_first_action: () => document.documentElement.dataset.door === 'told' }),
+      : { other_first_action: () => document.documentElement.dataset.frontPage === 'told' }),
   };
   const open = Object.entries(goals);
   /** @type {Record<string, Cost>} */

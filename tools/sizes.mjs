@@ -18,7 +18,7 @@ import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
  * the size.
  */
 const LIMITS = {
-  'until the front door moves': 17_800,
+  'until the front page moves': 17_800,
   'until the invited click plays': 79_000,
   'until the first story moves': 80_700,
   'until any other first action': 757_000,
@@ -123,12 +123,12 @@ if (!existsSync(join(folder, 'index.html'))) {
   fail(`${join(folder, 'index.html')} is missing: run ./build.sh build first.`);
 } else {
   const page = readFileSync(join(folder, 'index.html'), 'utf8');
-  const door = ['index.html', ...[...page.matchAll(BLOCKING)].map(([, name]) => name)];
+  const firstPaint = ['index.html', ...[...page.matchAll(BLOCKING)].map(([, name]) => name)];
   visit('main.js', atOnce);
-  const player = [...atOnce].filter((name) => !door.includes(name));
+  const player = [...atOnce].filter((name) => !firstPaint.includes(name));
   visit('index.html', atOnce);
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, later);
-  const simulation = [...atOnce].filter((name) => !door.includes(name) && !player.includes(name));
+  const simulation = [...atOnce].filter((name) => !firstPaint.includes(name) && !player.includes(name));
   // Files of the element have similar names, so the player must name this one.
   /** @type {Set<string>} */
   const loaded = new Set();
@@ -138,8 +138,8 @@ if (!existsSync(join(folder, 'index.html'))) {
   if (!page.includes('data-tracks') || !story.some((name) => name.startsWith(FIRST_STORY)))
     fail('no recording was found, so the count is too small.');
   if (!simulation.some((name) => name.endsWith('.wasm'))) fail('no wasm was found, so the count is too small.');
-  const first = printFiles(door);
-  check('until the front door moves', first);
+  const first = printFiles(firstPaint);
+  check('until the front page moves', first);
   const second = first + printFiles(player);
   check('until the invited click plays', second);
   check('until the first story moves', second + printFiles(story));

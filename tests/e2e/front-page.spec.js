@@ -24,7 +24,7 @@ async function openEarly(page) {
 test('it moves without its modules, keeps a click, and elects a leader by itself', async ({ page }) => {
   const arrive = await openEarly(page);
   await expect(page.getByRole('heading', { name: /^Raft: how five servers/ })).toBeVisible();
-  const heartbeat = page.locator('.door-recording .wide .message').first();
+  const heartbeat = page.locator('.hero-recording .wide .message').first();
   const start = await heartbeat.getAttribute('transform');
   await expect(heartbeat).not.toHaveAttribute('transform', start);
   await page.locator('.head.crown:visible').dblclick();
@@ -103,8 +103,8 @@ for (const [name, viewport, hasTouch] of [
     test('it starts paused for reduced motion, and nothing shifts when the live run takes over', async ({ page }) => {
       const arrive = await openEarly(page);
       await expect(button(page, 'Play')).toBeVisible();
-      const recorded = await readBoxes(page, '.door-recording');
-      await expect(page.locator('.door-recording')).not.toHaveAttribute('data-time');
+      const recorded = await readBoxes(page, '.hero-recording');
+      await expect(page.locator('.hero-recording')).not.toHaveAttribute('data-time');
       await arrive();
       await waitFrames(page, 2);
       const live = await readBoxes(page, '.stage-figure');

@@ -81,7 +81,7 @@ test('the front page goes on below the cluster, and does not wait for the simula
   await page.route('**/raft_bg.wasm', () => {});
   await page.goto('/', { waitUntil: 'domcontentloaded' });
   await expect(page.getByRole('heading', { name: 'Stories' })).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('.door-recording')).toHaveCount(0);
+  await expect(page.locator('.hero-recording')).toHaveCount(0);
   expect(requested.filter((url) => /front-|overview/.test(url))).toEqual([]);
   await page.mouse.wheel(0, 300);
   await expect(page.locator('.front .cards a')).toHaveCount(4);

@@ -12,7 +12,7 @@ import { parse } from 'smol-toml';
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { makeBook, practiceScript, prepareBook } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
-import { withDoor } from './first-screen.mjs';
+import { withFirstScreen } from './first-screen.mjs';
 import { frontPage } from '../site/front-page.mjs';
 import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
 import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
@@ -512,10 +512,10 @@ export async function bundle(from, to, development) {
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
     const isDevelopment = development !== undefined;
     const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment, bookIsPrepared });
-    let page = await withDoor(await readFile(join(from, 'shell/startup/index.html'), 'utf8'));
+    let page = await withFirstScreen(await readFile(join(from, 'shell/startup/index.html'), 'utf8'));
     if (!development) {
       await copyAllProtocols(fresh);
-      const recording = await (await import('./first-picture.mjs')).recordDoor(from);
+      const recording = await (await import('./first-picture.mjs')).recordFirstPicture(from);
       page = page
         .replace('<!-- preload -->', () => preloads(metafile, firstScripts(from)))
         .replace('<!-- recording -->', () => recording);

@@ -1,4 +1,4 @@
-// Records what the front door shows until the modules of the page have loaded: a round of heartbeats of its real run,
+// Records what the front page shows until the modules of the page have loaded: a round of heartbeats of its real run,
 // as SVG with keyframes. www/shell/front-page/recording.js plays it, again and again.
 import { NUMBER, TRANSFORMS } from '../../www/shell/front-page/recording.js';
 import { animate } from '../../www/views/stage/animation.js';
@@ -8,10 +8,10 @@ import { layoutScene } from '../../www/views/stage/layout.js';
 import { paintHints } from '../../www/views/stage/paint-hints.js';
 import { LAYERS, drawPicture } from '../../www/views/stage/picture.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
-import { doorTexts } from '../../www/shell/front-page/texts.js';
+import { frontPageTexts } from '../../www/shell/front-page/texts.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
 import { LANGUAGES } from '../shared/languages.mjs';
-import { recordFrontDoor } from './recordings.mjs';
+import { recordFrontPage } from './recordings.mjs';
 import { openWasm } from '../shared/simulation.mjs';
 
 /** @typedef {import('../../www/views/stage/picture.js').Mark} Mark */
@@ -137,14 +137,14 @@ function drawPiece({ mark, shapes, spans, tracks }) {
  * @param {string} from the page's sources
  * @returns {Promise<string>} HTML with a picture for wide screens, and one for tall ones
  */
-export async function recordDoor(from) {
-  const { scenes, epoch } = await recordFrontDoor(await openWasm(from));
+export async function recordFirstPicture(from) {
+  const { scenes, epoch } = await recordFrontPage(await openWasm(from));
   const [{ frames }] = scenes;
   const look = { paintMore: paintHints, isSteady: true, showsClient: true, hasLabels: true };
   const animation = animate(frames, look);
   const variants = (await Promise.all(LANGUAGES.map(loadLanguage))).flatMap(({ tag, translate }) =>
     [false, true].map((isTouch) => {
-      const callout = doorTexts(tag).callouts.crash(isTouch);
+      const callout = frontPageTexts(tag).callouts.crash(isTouch);
       const classes = `if-${tag} if-${isTouch ? 'touch' : 'mouse'}`;
       return { classes, options: { ...look, callout, translate, epochWord: translate(epoch) } };
     }),
@@ -167,6 +167,6 @@ export async function recordDoor(from) {
     const attributes = { class: name, viewBox: `0 0 ${room.width} ${room.height}`, 'aria-hidden': 'true' };
     return element('svg', attributes, content.join(''));
   });
-  const words = LANGUAGES.map((tag) => `<p class="visually-hidden if-${tag}">${doorTexts(tag).picture}</p>`);
-  return `<div class="door-recording" data-duration="${Math.round(animation.duration)}">${words.join('')}${pictures.join('')}</div>`;
+  const words = LANGUAGES.map((tag) => `<p class="visually-hidden if-${tag}">${frontPageTexts(tag).picture}</p>`);
+  return `<div class="hero-recording" data-duration="${Math.round(animation.duration)}">${words.join('')}${pictures.join('')}</div>`;
 }

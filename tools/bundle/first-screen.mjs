@@ -1,7 +1,7 @@
-// What index.html shows before its modules have loaded, once for each language: the header, and the front door around
+// What index.html shows before its modules have loaded, once for each language: the header, and the hero section around
 // its figure.
 import { nothing } from 'lit-html';
-import { doorTexts } from '../../www/shell/front-page/texts.js';
+import { frontPageTexts } from '../../www/shell/front-page/texts.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { speedChoices } from '../../www/views/story/buttons.js';
 import { actionBar } from '../../www/core/widgets/action-bar.js';
@@ -38,9 +38,9 @@ function toHtml(value) {
 }
 
 /** @param {string} tag of a language */
-async function doorIn(tag) {
+async function heroIn(tag) {
   const { texts } = await loadLanguage(tag);
-  const words = doorTexts(tag);
+  const words = frontPageTexts(tag);
   const run = () => {};
   const actions = /** @type {const} */ (['crash', 'write', 'split']).map((name) => {
     const [label, short] = texts.things[name];
@@ -51,11 +51,11 @@ async function doorIn(tag) {
   const bar = (/** @type {boolean} */ isPlaying) => {
     const time = { position: '', isPlaying, back: undefined, togglePlay: run, next: run, speed };
     const content = toHtml(actionBar({ actions, time, tools, openMenu: run }, texts));
-    return `<div class="stage-controls door-bar if-${isPlaying ? 'running' : 'paused'}">${content}</div>`;
+    return `<div class="stage-controls hero-bar if-${isPlaying ? 'running' : 'paused'}">${content}</div>`;
   };
   return [
-    `<div class="door" lang="${tag}"><h1>${words.line}</h1><p class="door-wait">${texts.wait}</p>`,
-    `<p class="door-hint"><a href="?show=sessions">${words.resume}</a><span>${words.drag}</span></p>`,
+    `<div class="hero" lang="${tag}"><h1>${words.line}</h1><p class="hero-wait">${texts.wait}</p>`,
+    `<p class="hero-hint"><a href="?show=sessions">${words.resume}</a><span>${words.drag}</span></p>`,
     `${bar(true)}${bar(false)}</div>`,
   ].join('');
 }
@@ -67,9 +67,9 @@ function headerIn(tag) {
 }
 
 /** @param {string} page the source of index.html */
-export async function withDoor(page) {
-  const doors = await Promise.all(LANGUAGES.map(doorIn));
+export async function withFirstScreen(page) {
+  const heroes = await Promise.all(LANGUAGES.map(heroIn));
   return page
     .replace('<!-- header -->', () => LANGUAGES.map(headerIn).join(''))
-    .replace('<!-- door -->', () => doors.join(''));
+    .replace('<!-- hero -->', () => heroes.join(''));
 }

@@ -28,15 +28,15 @@ export const recordedLanguages = { ${TRANSLATIONS.map((tag) => `'${tag}': () => 
 `;
 
 /**
- * index.html has the header, the front door and the words of its recording in every language, and these rules show one.
- * A door shows only once something follows it: if the browser painted a part of it while reading index.html, the rest
+ * index.html has the header, the hero section and the words of its recording in every language, and these rules show one.
+ * A hero shows only once something follows it: if the browser painted a part of it while reading index.html, the rest
  * would shift that part.
  *
  * @param {string} tag
  */
-const doorStyles = (
+const heroStyles = (
   tag,
-) => `[data-door][data-view='stage'][lang='${tag}'] .stage-page .door[lang='${tag}']:nth-last-child(n + 2) { display: block; }
+) => `[data-front-page][data-view='stage'][lang='${tag}'] .stage-page .hero[lang='${tag}']:nth-last-child(n + 2) { display: block; }
 :root:not([lang='${tag}']) body.playground :is(.if-${tag}, .site-header[lang='${tag}']) { display: none; }
 `;
 
@@ -45,7 +45,7 @@ export async function writeLanguageFiles(from) {
   await mkdir(join(from, 'pkg'), { recursive: true });
   const write = (/** @type {string} */ name, /** @type {string} */ text) => writeFile(join(from, 'pkg', name), text);
   await write('languages.js', `export const LANGUAGES = ${JSON.stringify(LANGUAGES)};\n`);
-  await write('door-languages.css', LANGUAGES.map(doorStyles).join(''));
+  await write('hero-languages.css', LANGUAGES.map(heroStyles).join(''));
   await write('recorded-languages.js', recordedLoaders);
   for (const tag of TRANSLATIONS) {
     await write(`sentences-${tag}.js`, sentencesModule(Object.values(await readStoryTexts(from, tag))));

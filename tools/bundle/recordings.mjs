@@ -1,4 +1,4 @@
-// Records the stories that come with the page, and its front door, so that a figure can play them without the
+// Records the stories that come with the page, and its front page, so that a figure can play them without the
 // simulation.
 //
 // A recording is plain JSON: the frames of each scene, as www/views/stage/frame.js describes them.
@@ -62,13 +62,13 @@ export async function recordStories(from, to) {
 export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n`;
   await writeFile(join(to, 'index.js'), module);
   await writeFile(
-    join(to, 'front-door.js'),
-    `export const recording = ${packRecording(await recordFrontDoor(wasm))};\n`,
+    join(to, 'front-page.js'),
+    `export const recording = ${packRecording(await recordFrontPage(wasm))};\n`,
   );
 }
 
 /** What the player needs of a scene that no script has told. */
-const DOOR_FIELDS = /** @type {const} */ ([
+const FRONT_PAGE_FIELDS = /** @type {const} */ ([
   'sentence',
   'event',
   'isState',
@@ -89,7 +89,7 @@ const DOOR_FIELDS = /** @type {const} */ ([
  * @param {Wasm} wasm
  * @returns {Promise<Recording>}
  */
-export async function recordFrontDoor(wasm) {
+export async function recordFrontPage(wasm) {
   const session = new Session(wasm, {});
   const live = new Scenes(session);
   /** @type {any[]} */
@@ -97,7 +97,7 @@ export async function recordFrontDoor(wasm) {
   let error = await session.open(RUN);
   while (error === undefined && (scenes.length < 2 || !live.isSettled)) {
     error = await (scenes.length === 0 ? playRound(live) : playCrashScene(session, live));
-    scenes.push(Object.fromEntries(DOOR_FIELDS.map((name) => [name, live.current?.[name]])));
+    scenes.push(Object.fromEntries(FRONT_PAGE_FIELDS.map((name) => [name, live.current?.[name]])));
   }
   if (error !== undefined || !scenes[0].isIdle)
     throw new Error(`cannot record the front page’s cluster: ${error ?? 'it never becomes idle'}`);

@@ -83,7 +83,7 @@ export async function writeOffers(edition, to) {
   /** @type {import('../../www/shell/startup/offers.js').Catalog} */
   const catalog = {
     label: words.label,
-    door: [storyOffer(edition, first), lessonOffers[0]],
+    frontPage: [storyOffer(edition, first), lessonOffers[0]],
     stories: stories.map((story) => ({ name: story.name, title: story.title, offers: offersAfter(story) })),
   };
   await writeFile(join(to, `offers-${tag}.json`), JSON.stringify(catalog));

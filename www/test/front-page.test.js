@@ -1,4 +1,4 @@
-// What the build makes for the front door: its recording.
+// What the build makes for the front page: its recording.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { parse } from 'smol-toml';
-import { recordFrontDoor } from '../../tools/bundle/recordings.mjs';
+import { recordFrontPage } from '../../tools/bundle/recordings.mjs';
 import { LANGUAGES } from '../../tools/shared/languages.mjs';
 import { readRecording } from '../../tools/shared/picture.mjs';
 import { openWasm } from '../../tools/shared/simulation.mjs';
@@ -56,17 +56,20 @@ test('a story offers the lesson that shows it or links to it, in the language of
   assert.equal(linksAfter(english, 'read_index')[1], './learn/partition.html');
   assert.deepEqual(linksAfter(english, 'wiped_disk'), ['?story=older_disk']);
   assert.deepEqual(
-    english.door.map(({ href }) => href),
+    english.frontPage.map(({ href }) => href),
     ['?story=election', './learn/one-server.html'],
   );
   assert.deepEqual(
-    german.door.map(({ label }) => label.replace(/\d\d/, '#')),
+    german.frontPage.map(({ label }) => label.replace(/\d\d/, '#')),
     ['Nächste Geschichte', 'Lektion 1 · # Min.'],
   );
 });
 
 test('every page that is offered exists', () => {
-  const offers = LANGUAGES.map(catalogIn).flatMap(({ door, stories }) => [door, stories.map(({ offers }) => offers)]);
+  const offers = LANGUAGES.map(catalogIn).flatMap(({ frontPage, stories }) => [
+    frontPage,
+    stories.map(({ offers }) => offers),
+  ]);
   const pages = offers.flat(2).filter(({ href }) => !href.startsWith('?'));
   assert.ok(pages.length > 50);
   for (const { href } of pages) assert.ok(existsSync(`dist/${href}`), href);
@@ -130,7 +133,7 @@ test('so it does for a link to its end', async (t) => {
 });
 
 test('the front page waits until the election after the crash has been told', async () => {
-  const scenes = new RecordedScenes(await recordFrontDoor(wasm));
+  const scenes = new RecordedScenes(await recordFrontPage(wasm));
   for (; !scenes.isOver; scenes.next()) assert.equal(isCalmAfterElection(resting(scenes)), false);
   assert.equal(isCalmAfterElection(resting(scenes)), true);
 });

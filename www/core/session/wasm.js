@@ -2,7 +2,7 @@
 //
 // There are two packages, made from one source. `raft` is that of the page: it runs every protocol, reads files,
 // injects bugs and answers questions, and it is built for size. `fast` adds the searches, the exercises and the readers
-// of histories, is built for speed, and loads only in a worker. Until `raft` has arrived, stories and the front door
+// of histories, is built for speed, and loads only in a worker. Until `raft` has arrived, stories and the front page
 // play recordings.
 
 import init, * as exported from '../../pkg/raft/raft.js';

@@ -1,25 +1,25 @@
-// The front door: the stage with a cluster that keeps running, where a callout invites a click that crashes the leader
+// The front page: the stage with a cluster that keeps running, where a callout invites a click that crashes the leader
 // or restarts a node.
 //
-// On a slow phone the simulation arrives seconds after the page, so the door shows the same run from three sources in
+// On a slow phone the simulation arrives seconds after the page, so the front page shows the same run from three sources in
 // turn:
 //
 // 1. index.html alone plays a round of heartbeats, and keeps the visitor's clicks (recording.js).
 // 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and the crash of the
-//    leader with the election after it. So the click that the door invites needs no simulation. Every other action
+//    leader with the election after it. So the click that the front page invites needs no simulation. Every other action
 //    waits for it.
 // 3. The live run plays the same steps up to the scene on screen, and takes over.
 //
-// The door ends when another run opens. styles/door.css reads its state from `data-door` of the root: `loading` or
+// The front page ends when another run opens. styles/front-page.css reads its state from `data-front-page` of the root: `loading` or
 // `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
 
-import { recording } from '../../pkg/recordings/front-door.js';
+import { recording } from '../../pkg/recordings/front-page.js';
 import { paintHints } from '../../views/stage/paint-hints.js';
 import { RecordedScenes } from '../../views/story/recorded-scenes.js';
 import { unpackRecording } from '../../views/story/recording.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { RUN, playCrashScene, playRound } from './run.js';
-import { doorTexts } from './texts.js';
+import { frontPageTexts } from './texts.js';
 
 /** @typedef {import('../../views/story/live-scenes.js').LiveScenes} LiveScenes */
 
@@ -28,12 +28,12 @@ const root = document.documentElement;
 /** Whether the cluster stands still: because the visitor has paused it, or prefers reduced motion. */
 const isPaused = () => root.hasAttribute('data-paused');
 
-export class Door {
+export class FrontPage {
   #stage;
   /** Set once the live run is on the stage. @type {LiveScenes | undefined} */
   #live;
   #controller = new AbortController();
-  /** Undefined while the door opens its run. @type {number | undefined} */
+  /** Undefined while the front page opens its run. @type {number | undefined} */
   #runId;
   /** @type {import('../../views/stage/animation.js').Look} */
   #look = {};
@@ -56,7 +56,7 @@ export class Door {
   async playRecording() {
     if (!recording) return;
     const scenes = new RecordedScenes(unpackRecording(/** @type {any} */ (recording)));
-    const picture = /** @type {HTMLElement | null} */ (document.querySelector('.door-recording'));
+    const picture = /** @type {HTMLElement | null} */ (document.querySelector('.hero-recording'));
     this.#stage.look = { ...this.#lookOf(scenes), startsAt: Number(picture?.dataset.time ?? 0) };
     // Reduced motion needs no pause, which would also keep the consequences of a click from playing.
     if (isPaused() && !prefersStillness()) this.#stage.freeze();
@@ -149,8 +149,8 @@ export class Door {
 
   /** The stage's own bar takes over the speed and the focus from that of index.html. */
   #replaceBar() {
-    const focused = document.activeElement?.closest('.door-bar [data-do]')?.getAttribute('data-do');
-    for (const bar of document.querySelectorAll('.door-bar')) {
+    const focused = document.activeElement?.closest('.hero-bar [data-do]')?.getAttribute('data-do');
+    for (const bar of document.querySelectorAll('.hero-bar')) {
       const speed = Number(bar.querySelector('select')?.value);
       if (speed !== 1) this.#stage.speed = speed;
       bar.remove();
@@ -229,7 +229,7 @@ export class Door {
     }
   }
 
-  /** Whether the run on screen is that of the door. */
+  /** Whether the run on screen is that of the front page. */
   get isOpen() {
     const { runId } = this.#live?.app.session ?? {};
     return !this.#controller.signal.aborted && (runId === undefined || (this.#runId ?? runId) === runId);
@@ -242,7 +242,7 @@ export class Door {
 
   /** For the header, once the run is the visitor's own. */
   get title() {
-    return this.isChanged || root.dataset.view !== 'stage' ? doorTexts(root.lang).title : '';
+    return this.isChanged || root.dataset.view !== 'stage' ? frontPageTexts(root.lang).title : '';
   }
 
   /** @param {LiveScenes} live */
@@ -261,7 +261,7 @@ export class Door {
   #lookOf({ current, number, isSettled }) {
     // The Lab and Break it show the same run, but invite nothing.
     if (root.dataset.view !== 'stage') return { showsClient: true };
-    const words = doorTexts(root.lang).callouts;
+    const words = frontPageTexts(root.lang).callouts;
     const isTouch = matchMedia('(pointer: coarse)').matches;
     const calloutNode = this.#stage.frameForActions?.nodes.find(({ isUp }) => !isUp)?.id;
     const callout = calloutNode ? words.restart(isTouch, calloutNode) : words.crash(isTouch);
@@ -282,7 +282,7 @@ export class Door {
       this.#look = look;
       stage.look = look;
     }
-    root.dataset.door = stage.scenes.number > 1 ? 'told' : 'running';
+    root.dataset.frontPage = stage.scenes.number > 1 ? 'told' : 'running';
     this.#hasSplit ||= Boolean(stage.scenes.current?.frames.at(-1)?.cuts.length);
     root.toggleAttribute('data-hint', look.calloutNode !== undefined && !this.#hasSplit);
     if (!this.#live) return;
@@ -298,6 +298,6 @@ export class Door {
     if (this.#controller.signal.aborted) return;
     this.#controller.abort();
     Object.assign(this.#stage, { keepsRunning: false, look: {} }).pause();
-    delete root.dataset.door;
+    delete root.dataset.frontPage;
   }
 }

@@ -1,5 +1,5 @@
 // Plays the recording that tools/bundle/first-picture.mjs has put into index.html, and keeps the visitor's clicks,
-// until door.js takes over. This is a part of first-paint.js, so the two share only attributes of the document.
+// until front-page.js takes over. This is a part of first-paint.js, so the two share only attributes of the document.
 //
 // SVG's own animations would need no script, but they begin only when the whole page has loaded.
 
@@ -71,22 +71,22 @@ function play(recording) {
 
 export function playRecording() {
   const root = document.documentElement;
-  root.dataset.door = 'loading';
+  root.dataset.frontPage = 'loading';
   root.toggleAttribute('data-paused', prefersStillness());
   const begin = () => {
     // The browser may still be reading the recording. These buttons come after it.
     if (!document.querySelector('.stage + .stage-controls')) return void requestAnimationFrame(begin);
-    const recording = document.querySelector('.door-recording');
+    const recording = document.querySelector('.hero-recording');
     if (recording instanceof HTMLElement) play(recording);
   };
   requestAnimationFrame(begin);
   document.addEventListener('click', ({ target, detail }) => {
     const action = /** @type {Element} */ (target).closest('[data-do]')?.getAttribute('data-do');
-    if (!action || action === 'back' || root.dataset.door !== 'loading') return;
+    if (!action || action === 'back' || root.dataset.frontPage !== 'loading') return;
     if (action === 'play') {
       const state = root.toggleAttribute('data-paused') ? 'paused' : 'running';
       // The bar of that state has taken the place of this one.
-      const button = document.querySelector(`.door[lang="${root.lang}"] .if-${state} [data-do="play"]`);
+      const button = document.querySelector(`.hero[lang="${root.lang}"] .if-${state} [data-do="play"]`);
       if (detail === 0) /** @type {HTMLElement | null} */ (button)?.focus();
     }
     // An impatient visitor clicks again, and means the same.

@@ -1,4 +1,4 @@
-// The run of the front door. The build records its scenes, and the page makes the same ones live, with the same
+// The run of the front page. The build records its scenes, and the page makes the same ones live, with the same
 // functions.
 
 /** The heartbeat is half of the shortest election timeout, as in Raft §9.3, so that the timers drain visibly. */

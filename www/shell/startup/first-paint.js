@@ -32,6 +32,6 @@ root.dataset.view = view === 'lab' || view === 'break' ? view : 'stage';
 root.toggleAttribute('data-headless', view === 'lab' && !/\b(header|all)\b/.test(query.get('panels') ?? 'all'));
 if (!opensRun && !query.has('view')) {
   root.toggleAttribute('data-saved', hasSavedRun());
-  if (resumesRun()) root.dataset.door = 'restoring';
+  if (resumesRun()) root.dataset.frontPage = 'restoring';
   else playRecording();
 }

@@ -37,7 +37,7 @@ export function showTitle(title) {
  * @returns {'lab' | 'break' | 'teach' | 'stories' | undefined}
  */
 function currentPlace(query) {
-  const { view, door: isFrontPage, lecture } = root.dataset;
+  const { view, frontPage: isFrontPage, lecture } = root.dataset;
   if (view === 'lab' || view === 'break') return view;
   if (lecture || query.has('record')) return 'teach';
   return isFrontPage ? undefined : 'stories';

@@ -54,11 +54,11 @@ export function load() {
  * @param {Wasm} wasm
  * @param {object} page what main.js has started
  * @param {import('../../views/story/player.js').StoryPlayer} page.stage
- * @param {import('../front-page/front-page.js').Door} [page.door]
+ * @param {import('../front-page/front-page.js').FrontPage} [page.frontPage]
  * @param {boolean} page.resumes whether the tab's own run opens again
  * @param {AbortController} page.earlyKeys ends when the app takes the keys
  */
-export async function start(wasm, { stage, door, resumes, earlyKeys }) {
+export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   const query = new URLSearchParams(location.search);
   // Break it opens the run of its bug by itself.
   if (document.documentElement.dataset.view === 'break') query.delete('bug');
@@ -79,14 +79,14 @@ export async function start(wasm, { stage, door, resumes, earlyKeys }) {
   showFailures(app);
   addThemeCommands(app);
 
-  const views = new Views(app, stage, door, () => sharedRuns.hasUnreadLink);
+  const views = new Views(app, stage, frontPage, () => sharedRuns.hasUnreadLink);
   const { place } = views;
   const dialogs = new Dialogs(app, place);
   /** @type {SharedRuns} */
   const sharedRuns = new SharedRuns(app, place);
   const openAddress = async () => {
-    // The front door restores nothing, so it does not wait for the autosave.
-    const opening = door && !resumes ? views.start({ isFresh: true }) : undefined;
+    // The front page restores nothing, so it does not wait for the autosave.
+    const opening = frontPage && !resumes ? views.start({ isFresh: true }) : undefined;
     const autosave = await (dialogs.autosave = Promise.resolve(opening).then(() => loadAutosave(app, place)));
     const { runId } = session;
     const error = await autosave.restore(resumes, place.id === undefined);

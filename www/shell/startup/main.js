@@ -1,7 +1,7 @@
-// The page: plays the front door or a story from its recording, until live-page.js has loaded and has started the
+// The page: plays the front page or a story from its recording, until live-page.js has loaded and has started the
 // cluster.
 
-import { Door } from '../front-page/front-page.js';
+import { FrontPage } from '../front-page/front-page.js';
 import { errorMessage } from '../../core/model/format.js';
 import { loadFrontLater } from '../../site/pages/front.js';
 import { createStage, playRecording } from './stage-page.js';
@@ -48,8 +48,8 @@ async function openPage() {
   if (getComputedStyle(find('stage-page')).position === 'static') await loadFirstStyles();
   /** Whether the tab's own run opens again. */
   const resumes = resumesRun();
-  if (dataset.door !== 'loading') document.querySelector('.door-recording')?.remove();
-  if (!dataset.door) for (const door of document.querySelectorAll('.door')) door.remove();
+  if (dataset.frontPage !== 'loading') document.querySelector('.hero-recording')?.remove();
+  if (!dataset.frontPage) for (const hero of document.querySelectorAll('.hero')) hero.remove();
   recedeWhenIdle(() => dataset.lecture === 'projector' || isFullScreen());
   // A button that was clicked gives the focus back, as core/widgets/keyboard.js has it later: the next key is a shortcut.
   const leaveButton = (/** @type {MouseEvent} */ { detail, target }) =>
@@ -65,13 +65,13 @@ async function openPage() {
     return live;
   });
   loadOffersLater(stage);
-  const door = dataset.door ? new Door(stage) : undefined;
-  const startRecording = () => (door ? door.playRecording() : playRecording(stage, earlyKeys.signal));
+  const frontPage = dataset.frontPage ? new FrontPage(stage) : undefined;
+  const startRecording = () => (frontPage ? frontPage.playRecording() : playRecording(stage, earlyKeys.signal));
   // A reload opens the run of this tab, and not the start of the story.
   const recording = resumes ? undefined : startRecording();
   /** @type {Promise<import('../../views/story/live-scenes.js').LiveScenes>} */
   const live = Promise.all([loaded, recording])
-    .then(([{ wasm, start }]) => start(wasm, { stage, door, resumes, earlyKeys }))
+    .then(([{ wasm, start }]) => start(wasm, { stage, frontPage, resumes, earlyKeys }))
     .catch(failToLoad);
   loadFrontLater(live);
   await live.catch(async (error) => {

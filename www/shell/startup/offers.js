@@ -19,7 +19,7 @@ import { hasStoryEnded, isCalmAfterElection } from './story-end.js';
 /**
  * @typedef {object} Catalog all offers in one language
  * @property {string} label names them for screen readers
- * @property {Offer[]} door those of the front page
+ * @property {Offer[]} frontPage those of the front page
  * @property {{ name: string, title: string, offers: Offer[] }[]} stories with their English titles
  */
 
@@ -54,7 +54,7 @@ export class Offers {
   /** It is there before the offers are, or screen readers would not announce them. */
   #region = Object.assign(document.createElement('div'), { className: 'offers' });
   /** The front page and a story never turn into each other without a reload. */
-  #isDoor = root.dataset.door !== undefined;
+  #isFrontPage = root.dataset.frontPage !== undefined;
   /** @type {Catalog | undefined} */
   #catalog;
   #isRequested = false;
@@ -68,7 +68,7 @@ export class Offers {
     this.#page = page;
     this.#region.setAttribute('aria-live', 'polite');
     // In both places, Tab reaches the offers right after the bar.
-    if (this.#isDoor) document.querySelector('.front')?.prepend(this.#region);
+    if (this.#isFrontPage) document.querySelector('.front')?.prepend(this.#region);
     else page.append(this.#region);
     // The stage tells that an action has to wait just before it notes that action.
     stage.subscribe(() => queueMicrotask(() => this.#update()));
@@ -80,13 +80,13 @@ export class Offers {
     const isOnStage = root.dataset.view === 'stage' && stage.isVisible && !root.dataset.lecture;
     const isOccupied = stage.hasWaitingChange || stage.answer !== undefined;
     if (!isOnStage || isOccupied) return false;
-    if (!this.#isDoor) return hasStoryEnded(stage);
-    return root.dataset.door !== undefined && isCalmAfterElection(stage);
+    if (!this.#isFrontPage) return hasStoryEnded(stage);
+    return root.dataset.frontPage !== undefined && isCalmAfterElection(stage);
   }
 
   /** @param {Catalog} catalog */
-  #offersIn({ door, stories }) {
-    if (this.#isDoor) return door;
+  #offersIn({ frontPage, stories }) {
+    if (this.#isFrontPage) return frontPage;
     const { scenes } = this.#stage;
     const name = new URLSearchParams(location.search).get('story') ?? FIRST_STORY;
     // The address alone is not enough: it stays while Break it opens other runs.

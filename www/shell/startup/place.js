@@ -17,7 +17,7 @@ import {
 /**
  * What the page shows.
  *
- * @typedef {{ view: string, isDoor: boolean, story?: { name: string, scene?: string }, isFresh: boolean }} Shown
+ * @typedef {{ view: string, isFrontPage: boolean, story?: { name: string, scene?: string }, isFresh: boolean }} Shown
  */
 
 const root = document.documentElement;
@@ -110,14 +110,16 @@ export class Place {
   update() {
     if (this.#runId === undefined || this.#isLeaving || !this.#id || currentEntry()?.id !== this.#id) return;
     const { runId, settings, scenario } = this.#app.session;
-    const { view, isDoor, story, isFresh } = this.#describe();
+    const { view, isFrontPage, story, isFresh } = this.#describe();
     let url = new URL(location.href);
     if (view !== this.#view) {
       this.save();
-      this.#push((url = withOptions(url, { view: isDoor && view === 'stage' ? undefined : view, bug: undefined })));
+      this.#push(
+        (url = withOptions(url, { view: isFrontPage && view === 'stage' ? undefined : view, bug: undefined })),
+      );
     }
     // A lecture and Break it open one run after the other, and their address stays.
-    const isOtherRun = runId !== this.#runId && !isDoor && !root.dataset.lecture && view !== 'break';
+    const isOtherRun = runId !== this.#runId && !isFrontPage && !root.dataset.lecture && view !== 'break';
     if (isOtherRun) {
       const lasting = LASTING.map((name) => [name, url.searchParams.get(name) ?? undefined]);
       url = withOptions(pageUrl(), { ...Object.fromEntries(lasting), view });

@@ -42,7 +42,7 @@ export class Views {
   #lectureFile;
   /** @type {import('../../teaching/lecture/questions.js').Questions | undefined} */
   #questions;
-  #door;
+  #frontPage;
   #page = find('stage-page');
   /**
    * The shipped story that runs, unless the user has changed it.
@@ -54,11 +54,11 @@ export class Views {
   /**
    * @param {App} app
    * @param {import('../../views/story/player.js').StoryPlayer} stage with a recording, or still empty
-   * @param {import('../front-page/front-page.js').Door | undefined} door
+   * @param {import('../front-page/front-page.js').FrontPage | undefined} frontPage
    * @param {() => boolean} hasUnreadLink
    */
-  constructor(app, stage, door, hasUnreadLink) {
-    this.#door = door;
+  constructor(app, stage, frontPage, hasUnreadLink) {
+    this.#frontPage = frontPage;
     this.#app = app;
     this.#stage = stage;
     this.#scenes = new LiveScenes(app);
@@ -151,7 +151,7 @@ export class Views {
 
   /** @param {boolean} isFresh */
   async #openAddress(isFresh) {
-    if (this.#door) return this.#door.goLive(this.#scenes, { isRestored: !isFresh });
+    if (this.#frontPage) return this.#frontPage.goLive(this.#scenes, { isRestored: !isFresh });
     const story = this.#query.get('story');
     if (this.#stage.scenes !== this.#scenes) return this.#continueRecording(story ?? FIRST_STORY);
     const view = this.#current;
@@ -217,7 +217,7 @@ export class Views {
     await this.#show('stage');
     const file = text ?? (name ? await fetchLecture(name) : undefined);
     if (isNewerLecture(file, this.#app.session.wasm)) return this.#refuse(NEWER.lecture);
-    this.#door?.close();
+    this.#frontPage?.close();
     const source = { name, text: file, warning, presenter, projector };
     this.#lecture = await openLecture(this.#app, this.#stage, this.#page, source);
     this.#lectureFile = file;
@@ -355,7 +355,7 @@ export class Views {
 
   async #startOver() {
     const { session } = this.#app;
-    if (this.#door?.isOpen) await this.#door.startOver(this.#scenes);
+    if (this.#frontPage?.isOpen) await this.#frontPage.startOver(this.#scenes);
     else if (this.#story?.runId === session.runId) await this.#openStory(this.#story.name);
     else if (session.scenario.lines.length === 0) await this.#app.start(session.settings);
     else if (this.#stage.isVisible) await this.#stage.showScene();
@@ -365,7 +365,7 @@ export class Views {
   get #title() {
     const { translate } = this.#stage.language;
     const { scenes } = this.#stage;
-    if (this.#door?.isOpen) return this.#door.title;
+    if (this.#frontPage?.isOpen) return this.#frontPage.title;
     if (this.#lecture?.lecture) return translate(this.#lecture.lecture.title);
     const { scenario, vocabulary } = this.#app.session;
     // A title can give away the answer to a question.
@@ -379,12 +379,12 @@ export class Views {
    */
   #describe(hasUnreadLink) {
     const view = this.#current;
-    const isDoor = this.#door?.isOpen ?? false;
+    const isFrontPage = this.#frontPage?.isOpen ?? false;
     const name = this.#story?.runId === this.#app.session.runId ? this.#story.name : undefined;
     const scene = this.#visibleStory && this.#scenes.current?.hasLines ? this.#scenes.id : undefined;
-    const isUnchanged = isDoor ? !this.#door?.isChanged : scene !== undefined;
+    const isUnchanged = isFrontPage ? !this.#frontPage?.isChanged : scene !== undefined;
     const isFresh = hasUnreadLink || (view === 'stage' && isUnchanged);
-    return { view, isDoor, story: name ? { name, scene } : undefined, isFresh };
+    return { view, isFrontPage, story: name ? { name, scene } : undefined, isFresh };
   }
 
   /** @param {boolean} isVisible */

@@ -1,4 +1,4 @@
-// The scenes of a shipped story, or of the front door, without the simulation, from the recording that
+// The scenes of a shipped story, or of the front page, without the simulation, from the recording that
 // tools/bundle/recordings.mjs has made.
 
 import { routeLabel } from '../../core/model/names.js';

@@ -4,7 +4,7 @@
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 /**
- * `question` comes after the scene. The front door records more of a live scene than a story does.
+ * `question` comes after the scene. The front page records more of a live scene than a story does.
  *
  * @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./scenes.js').StoryScene>}
  *   RecordedScene

@@ -1,4 +1,4 @@
-// The words of the front door, in German.
+// The words of the front page, in German.
 
 /** @type {typeof import('./en.js').texts} */
 export const texts = {

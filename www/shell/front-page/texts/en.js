@@ -1,4 +1,4 @@
-// The words of the front door, in English.
+// The words of the front page, in English.
 
 export const texts = {
   /** What the cluster offers. */
