@@ -103,11 +103,11 @@ impl FaultPlan {
 /// The time between the end of the faults and the start of the liveness check, if links stay cut.
 const SETTLE: Span = Span::secs(1);
 
-/// Crashes or isolates random nodes for good, at most so many.
-fn remove_nodes(seed: u64, nodes: u8, most: u8) -> Vec<Step> {
+/// Crashes or isolates random nodes for good, up to `max_count` of them.
+fn remove_nodes(seed: u64, nodes: u8, max_count: u8) -> Vec<Step> {
     let draw = |what: u64, bound: u64| Rng::new(seed).below(Purpose::Fault, [0, 100 + what], bound);
-    let most = u64::from(most);
-    let mut count = if draw(0, 2) == 0 { most } else { draw(1, most + 1) };
+    let max_count = u64::from(max_count);
+    let mut count = if draw(0, 2) == 0 { max_count } else { draw(1, max_count + 1) };
     let mut steps = Vec::new();
     for id in NodeId::all(nodes) {
         // Selection sampling: each set of `count` nodes is equally likely.

@@ -82,8 +82,8 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     for client in 1..=CLIENTS {
         for _ in 0..draw.between(0, u64::from(level.min(2))) {
             // The number of running servers stays close to a majority, so that each crash matters.
-            let most = if level == 3 { majority + 1 } else { majority };
-            let target = usize::try_from(draw.between(majority - 1, most)).ok()?;
+            let max_target = if level == 3 { majority + 1 } else { majority };
+            let target = usize::try_from(draw.between(majority - 1, max_target)).ok()?;
             draw.shuffle(&mut up);
             draw.shuffle(&mut down);
             if target < up.len() {

@@ -96,13 +96,13 @@ impl Fault {
 
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let nodes = if level == 1 { 3 } else { 5 };
-    let most_affected = usize::from(level) + 1;
+    let max_affected = usize::from(level) + 1;
     let (goal, sentence) = draw.pick_once(&GOALS);
     let mut faults: Vec<Fault> = Vec::new();
     while faults.len() < 4 {
         let mut ids: Vec<NodeId> = NodeId::all(nodes).collect();
         draw.shuffle(&mut ids);
-        ids.truncate(draw.place(most_affected) + 1);
+        ids.truncate(draw.place(max_affected) + 1);
         // The affected nodes either all crash or are all cut off. At the highest level, some may do each.
         let cut = if level == 3 { draw.place(ids.len() + 1) } else { ids.len() * draw.place(2) };
         let (cut_off, crashed) = ids.split_at(cut);

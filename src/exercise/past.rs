@@ -15,15 +15,15 @@ fn is_up_to_date(candidate: &[u64], voter: &[u64]) -> bool {
     (candidate.last(), candidate.len()) >= (voter.last(), voter.len())
 }
 
-/// In each term, a node that can win leads. It adds up to `most_new` entries, and some nodes get some of its log.
-pub(super) fn draw_past(draw: &mut Draw, nodes: usize, terms: u64, most_new: u64) -> Past {
+/// In each term, a node that can win leads. It adds up to `max_new` entries, and some nodes get some of its log.
+pub(super) fn draw_past(draw: &mut Draw, nodes: usize, terms: u64, max_new: u64) -> Past {
     let mut logs: Vec<Vec<u64>> = vec![Vec::new(); nodes];
     let mut leaders = Vec::new();
     for term in 1..=terms {
         let votes = |candidate: &usize| logs.iter().filter(|voter| is_up_to_date(&logs[*candidate], voter)).count();
         let winners: Vec<usize> = (0..nodes).filter(|candidate| votes(candidate) * 2 > nodes).collect();
         let leader = draw.pick(&winners);
-        for _ in 0..draw.between(0, most_new) {
+        for _ in 0..draw.between(0, max_new) {
             logs[leader].push(term);
         }
         let sent = logs[leader].clone();

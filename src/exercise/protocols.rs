@@ -138,8 +138,8 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let servers = draw.pick(if level == 2 { &[4, 5, 6] } else { &[3, 4, 5] });
     let all = NodeSet::first(servers);
     let half = all.len() / 2;
-    let most = all.len() - 1;
-    let mut side = draw.subset(all, half, most);
+    let all_but_one = all.len() - 1;
+    let mut side = draw.subset(all, half, all_but_one);
     if level == 3 {
         return Some(draw_read(draw, servers, side));
     }
@@ -149,7 +149,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
         if level == 2 {
             // Each protocol gets a case near its own limit.
             side = match protocol {
-                Protocol::TwoPhaseCommit => draw.subset(all, most, most + 1),
+                Protocol::TwoPhaseCommit => draw.subset(all, all_but_one, all_but_one + 1),
                 Protocol::Eventual => draw.subset(all, 1, half),
                 _ => draw.subset(all, half, half + 1),
             };

@@ -94,8 +94,8 @@ struct Timer {
 fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let servers = if level == 2 { draw.between(3, 5) } else { draw.between(5, 7) };
     let servers = u8::try_from(servers).ok()?;
-    let most_down = if level == 2 { 1 } else { 3 };
-    let down = u8::try_from(draw.between(1, most_down)).ok()?;
+    let max_down = if level == 2 { 1 } else { 3 };
+    let down = u8::try_from(draw.between(1, max_down)).ok()?;
     let up: Vec<u8> = (down + 1..=servers).collect();
     let mut order = up.clone();
     draw.shuffle(&mut order);

@@ -27,15 +27,15 @@ impl Playground {
         self.timeline.seek_time(at)
     }
 
-    /// Like [`Playground::seek`], but simulates at most `most` events per call. Returns whether the run is there; call
+    /// Like [`Playground::seek`], but simulates at most `limit` events per call. Returns whether the run is there; call
     /// it again until it is.
     ///
     /// # Errors
     ///
     /// As [`Playground::seek`].
     #[doc(hidden)]
-    pub fn seek_slice(&mut self, steps: u64, most: u64) -> Result<bool, Refused> {
-        self.timeline.seek_slice(steps, most)
+    pub fn seek_slice(&mut self, steps: u64, limit: u64) -> Result<bool, Refused> {
+        self.timeline.seek_slice(steps, limit)
     }
 
     /// Like [`Playground::seek_time`], but in slices as [`Playground::seek_slice`].
@@ -44,8 +44,8 @@ impl Playground {
     ///
     /// As [`Playground::seek_time`].
     #[doc(hidden)]
-    pub fn seek_time_slice(&mut self, at: Time, most: u64) -> Result<bool, Refused> {
-        self.timeline.seek_time_slice(at, most)
+    pub fn seek_time_slice(&mut self, at: Time, limit: u64) -> Result<bool, Refused> {
+        self.timeline.seek_time_slice(at, limit)
     }
 
     /// Removes everything after `end` from the current branch, and all but the first `lines` played lines of the

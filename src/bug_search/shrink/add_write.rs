@@ -115,7 +115,7 @@ fn with_new_write(run: &FailingRun, Placement { position, leader, follower }: Pl
 /// for another client.
 fn request_write(run: &mut FailingRun, leader: NodeId) -> Option<Vec<Action>> {
     let sizes = cluster_sizes(&run.settings);
-    let clients = sizes.iter().find(|size| size.name == "num_clients" && size.value < size.most)?;
+    let clients = sizes.iter().find(|size| size.name == "num_clients" && size.value < size.max)?;
     let client = ClientId(u8::try_from(clients.value + 1).ok()?);
     run.settings = run.settings.clone().with("num_clients", clients.value + 1);
     // A read can miss only a write of its own key.

@@ -10,8 +10,8 @@ use crate::types::NodeId;
 pub(in crate::bug_search) struct Size {
     pub(in crate::bug_search) name: &'static str,
     pub(in crate::bug_search) value: u64,
-    pub(in crate::bug_search) least: u64,
-    pub(in crate::bug_search) most: u64,
+    pub(in crate::bug_search) min: u64,
+    pub(in crate::bug_search) max: u64,
 }
 
 /// The sizes of a cluster, clients included.
@@ -20,8 +20,8 @@ pub(in crate::bug_search) fn cluster_sizes(settings: &Settings) -> Vec<Size> {
     let size = |kind: &ProcessKind| Size {
         name: kind.name,
         value: settings.chosen(kind.name).unwrap_or(u64::from(kind.value)),
-        least: u64::from(kind.min),
-        most: u64::from(kind.max),
+        min: u64::from(kind.min),
+        max: u64::from(kind.max),
     };
     card.counts.iter().map(size).collect()
 }

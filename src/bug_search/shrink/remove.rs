@@ -98,7 +98,7 @@ fn without_node(run: &FailingRun, index: usize) -> Option<FailingRun> {
         (index as u64) < end
     })?;
     // Given commit indexes and members rely on all nodes.
-    if kind.value <= kind.least || run.settings.environment.gives_more_than_disks() {
+    if kind.value <= kind.min || run.settings.environment.gives_more_than_disks() {
         return None;
     }
     let renumber = Renumber::WithoutNode(NodeId(u8::try_from(index + 1).ok()?));
@@ -117,7 +117,7 @@ pub(super) fn remove_client(run: &FailingRun, at: usize) -> Option<Candidate> {
     if removed >= count {
         return None;
     }
-    if clients.value <= clients.least || other > removed {
+    if clients.value <= clients.min || other > removed {
         return Some(Candidate::Skip);
     }
     let id = |index: usize| ClientId(u8::try_from(index + 1).unwrap_or(u8::MAX));

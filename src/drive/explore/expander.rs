@@ -22,7 +22,7 @@ pub(super) struct Shared<'a> {
 
 /// Why the search cannot go on.
 #[derive(Debug)]
-pub(super) enum Failure {
+pub(super) enum ExpansionError {
     /// The last of these moves from the root breaks an invariant.
     Broken(Vec<Move>),
     /// The simulation did not reach the state that was expected.
@@ -36,7 +36,7 @@ pub(super) struct Expansions {
     /// The successors of all these states, one state after another.
     pub successors: Vec<Successor>,
     /// What happened in the last state.
-    pub failure: Option<Failure>,
+    pub failure: Option<ExpansionError>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -106,7 +106,7 @@ impl Expander {
         id: u32,
         tried: &mut usize,
         successors: &mut Vec<Successor>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), ExpansionError> {
         self.rebuild(shared, simulator, id)?;
         for (move_index, place) in (0..).zip(0..self.frames[self.len - 1].moves.len()) {
             *tried += 1;
@@ -124,7 +124,12 @@ impl Expander {
     }
 
     /// Makes a state the last frame.
-    fn rebuild(&mut self, shared: Shared<'_>, simulator: &mut dyn Simulator, mut id: u32) -> Result<(), Failure> {
+    fn rebuild(
+        &mut self,
+        shared: Shared<'_>,
+        simulator: &mut dyn Simulator,
+        mut id: u32,
+    ) -> Result<(), ExpansionError> {
         // Climb the tree to the deepest ancestor that is already on the path. At the latest, that is the root.
         let mut depth = usize::from(shared.tree.entry(id).depth);
         self.route.clear();
@@ -140,14 +145,14 @@ impl Expander {
         // Descend again, and add a frame for each state.
         while let Some((id, move_index)) = self.route.pop() {
             let parent = &self.frames[self.len - 1];
-            let next = *parent.moves.get(usize::from(move_index)).ok_or(Failure::Diverged)?;
+            let next = *parent.moves.get(usize::from(move_index)).ok_or(ExpansionError::Diverged)?;
             match shared.memo.recall(&parent.outline, next, &mut self.next.messages) {
                 Recalled::Core(core) => self.next.core.copy_from(core),
                 Recalled::Unknown if self.simulate(shared, simulator, next)? => {
                     simulator.save(shared.space);
                     self.saved += 1;
                 }
-                Recalled::Unknown | Recalled::Impossible => return Err(Failure::Diverged),
+                Recalled::Unknown | Recalled::Impossible => return Err(ExpansionError::Diverged),
             }
             if self.frames.len() == self.len {
                 self.frames.push(Frame::default());
@@ -168,7 +173,12 @@ impl Expander {
     }
 
     /// Simulates a move of the last frame, and outlines the result in `self.next`. Returns whether it is possible.
-    fn simulate(&mut self, shared: Shared<'_>, simulator: &mut dyn Simulator, next: Move) -> Result<bool, Failure> {
+    fn simulate(
+        &mut self,
+        shared: Shared<'_>,
+        simulator: &mut dyn Simulator,
+        next: Move,
+    ) -> Result<bool, ExpansionError> {
         let space = shared.space;
         let from = &self.frames[self.len - 1].outline;
         self.simulated += (self.len - self.saved) as u64 + 1;
@@ -176,13 +186,13 @@ impl Expander {
         if self.saved < self.len {
             // The memo has supplied the last frames, so the simulator must catch up with them first.
             for depth in self.saved..self.len {
-                simulator.apply(space, self.move_to(depth)).map_err(|_| Failure::Diverged)?;
+                simulator.apply(space, self.move_to(depth)).map_err(|_| ExpansionError::Diverged)?;
                 simulator.save(space);
             }
             simulator.outline(space, &mut self.next);
             // If it arrives elsewhere, the memo was wrong or the protocol is not deterministic.
             if self.next.core.key() != from.core.key() || self.next.messages != from.messages {
-                return Err(Failure::Diverged);
+                return Err(ExpansionError::Diverged);
             }
             self.saved = self.len;
         }
@@ -198,7 +208,7 @@ impl Expander {
                     path.push(self.move_to(depth));
                 }
                 path.push(next);
-                return Err(Failure::Broken(path));
+                return Err(ExpansionError::Broken(path));
             }
         };
         shared.memo.learn(from, next, to);

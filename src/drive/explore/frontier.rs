@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::bounds::Bounds;
-use super::expander::{Expansions, Failure, Successor};
+use super::expander::{ExpansionError, Expansions, Successor};
 use super::visited::{Entry, Fingerprints, ROOT, Tree};
 
 /// All that changes when expanded states are added. Other threads can read the [`Tree`] meanwhile.
@@ -23,7 +23,7 @@ pub(super) struct Frontier {
     pub depth: u16,
     /// Whether the limit of states is reached.
     pub is_full: bool,
-    pub failure: Option<Failure>,
+    pub failure: Option<ExpansionError>,
 }
 
 impl Frontier {

@@ -55,7 +55,7 @@ pub use bounds::Bounds;
 pub use crate::compat::explore::*;
 
 use bounds::SearchSpace;
-use expander::{Expander, Expansions, Failure, Shared};
+use expander::{Expander, ExpansionError, Expansions, Shared};
 use frontier::Frontier;
 use memo::Memo;
 use moves::Move;
@@ -320,8 +320,8 @@ impl<P: Explorable> Explorer<P> {
             self.status = Status::Full;
         }
         match self.frontier.failure.take() {
-            Some(Failure::Broken(path)) => self.report(&path),
-            Some(Failure::Diverged) => {
+            Some(ExpansionError::Broken(path)) => self.report(&path),
+            Some(ExpansionError::Diverged) => {
                 assert!(self.memo.is_on(), "a protocol must be deterministic, but the same moves had other effects");
                 // The hashes of the protocol leave out something that matters, so the memo may have been wrong.
                 self.memo = Memo::default();

@@ -79,17 +79,17 @@ fn supporting_fact(opening: &[Claim]) -> Option<usize> {
 
 /// Whether the last cause has to become a detail. Two stay whatever their words, since one alone can mislead.
 fn is_overlong(opening: &[Claim], causes: &[Claim]) -> bool {
-    let most_words = if causes.len() > 2 { MAX_WORDS_IF_NEEDED } else { usize::MAX };
-    !fits(opening.iter().chain(causes), most_words)
+    let max_words = if causes.len() > 2 { MAX_WORDS_IF_NEEDED } else { usize::MAX };
+    !fits(opening.iter().chain(causes), max_words)
 }
 
 fn has_room_for(main: &[Claim], next: &Claim) -> bool {
-    let most_words = if next.schedule.is_empty() { MAX_WORDS } else { MAX_WORDS_IF_NEEDED };
-    fits(main.iter().chain([next]), most_words)
+    let max_words = if next.schedule.is_empty() { MAX_WORDS } else { MAX_WORDS_IF_NEEDED };
+    fits(main.iter().chain([next]), max_words)
 }
 
-fn fits<'a>(claims: impl Iterator<Item = &'a Claim> + Clone, most_words: usize) -> bool {
+fn fits<'a>(claims: impl Iterator<Item = &'a Claim> + Clone, max_words: usize) -> bool {
     let words: usize = claims.clone().map(Claim::length_in_words).sum();
     let sentences: usize = claims.map(Claim::length_in_sentences).sum();
-    words <= most_words && sentences <= MAX_SENTENCES
+    words <= max_words && sentences <= MAX_SENTENCES
 }

@@ -89,11 +89,11 @@ impl<P: Protocol> Fault<'_, P> {
         let client = self.any_client()?.into();
         let node = self.any_node().into();
         let links = self.draws.links(self.cluster().count());
-        let most_lost = self.draws.pick([0, 0, 60])?;
+        let max_loss = self.draws.pick([0, 0, 60])?;
         let step = match self.draws.below(4) {
             0 => Step::Cut(Links::One(client, node)),
             1 => Step::Cut(Links::One(node, client)),
-            _ => Step::Rule(links, Rule::Loss(self.draws.ratio(most_lost))),
+            _ => Step::Rule(links, Rule::Loss(self.draws.ratio(max_loss))),
         };
         self.take(step)
     }

@@ -13,7 +13,7 @@ use crate::types::{NodeId, Time};
 pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<Sentence> {
     Some(match (trial.success()?, trial.goal) {
         (&Success::Leads { node, elected }, Goal::Leadership(goal)) if is_replay => {
-            tell_replayed_reign(trial, goal, node, elected)
+            tell_replayed_leadership(trial, goal, node, elected)
         }
         (&Success::Leads { node, elected: Some(elected) }, _) => reason!(
             "takes-lead"(node, after = rounded(elected.since(now)), held = rounded(trial.moment().at.since(elected))),
@@ -35,7 +35,7 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<
     })
 }
 
-fn tell_replayed_reign(trial: &Trial, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
+fn tell_replayed_leadership(trial: &Trial, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
     // A node can lead from the start of a run, but one that leads where a later replay starts was elected before.
     let since = elected.or((trial.start_steps == 0).then_some(Time::START));
     let end = trial.moment().at;

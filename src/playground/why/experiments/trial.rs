@@ -138,11 +138,11 @@ impl Trial {
     /// run, even if steps of the schedule are due at the same time.
     pub(super) fn wait_for(&mut self, planned: &PlannedStep, budget: &Budget) -> Result<(), OutOfSteps> {
         let steps_between = usize::try_from(planned.before - self.planned_until).unwrap_or(0);
-        let most_scheduled = match planned.when.steps {
+        let max_scheduled = match planned.when.steps {
             Some(_) => self.scheduled_until_then + steps_between,
             None => usize::MAX,
         };
-        self.run_to(planned.when.at + self.delay, most_scheduled, budget)
+        self.run_to(planned.when.at + self.delay, max_scheduled, budget)
     }
 
     /// Keeps the order of events on which a wrong result depends. Other goals are about time, so their steps stay put.
@@ -281,11 +281,11 @@ impl Trial {
     }
 
     /// Follows the schedule to the time `at`, or until the outcome is known. Steps that are due at this very time are
-    /// taken only until the schedule has had `most_scheduled` in all.
-    fn run_to(&mut self, at: Time, most_scheduled: usize, budget: &Budget) -> Result<(), OutOfSteps> {
+    /// taken only until the schedule has had `max_scheduled` in all.
+    fn run_to(&mut self, at: Time, max_scheduled: usize, budget: &Budget) -> Result<(), OutOfSteps> {
         while self.verdict.is_none() {
             let limit = self.watch.limit();
-            let has_enough = self.timing.len() >= most_scheduled;
+            let has_enough = self.timing.len() >= max_scheduled;
             let last_due = if has_enough { at.0.checked_sub(1).map(Time) } else { Some(at) };
             if let Some(due) = last_due
                 && self.step_schedule(due.min(limit), budget)?

@@ -15,7 +15,7 @@ use crate::types::{MessageId, Process, Span};
 const NOTABLE_PART: u64 = 3;
 
 /// A way in which an attempt fails.
-struct Failure {
+struct AttemptFailure {
     /// The kind of its line in the event list.
     event: &'static str,
     /// The value `how` of its claim.
@@ -28,15 +28,20 @@ struct Failure {
 
 const TIMED_OUT: &str = "request-timed-out";
 /// The most telling one comes first.
-const FAILURES: [Failure; 3] = [
-    Failure { event: TIMED_OUT, name: "timed-out", clause: "did not answer in time", mechanism: Mechanism::Retry },
-    Failure {
+const ATTEMPT_FAILURES: [AttemptFailure; 3] = [
+    AttemptFailure {
+        event: TIMED_OUT,
+        name: "timed-out",
+        clause: "did not answer in time",
+        mechanism: Mechanism::Retry,
+    },
+    AttemptFailure {
         event: "request-throttled",
         name: "throttled",
         clause: "was overloaded",
         mechanism: Mechanism::BackPressure,
     },
-    Failure {
+    AttemptFailure {
         event: "request-rejected",
         name: "rejected",
         clause: "did not know which node was leading",
@@ -195,7 +200,7 @@ impl Explainer<'_> {
         }
 
         let (failure, (index, line)) =
-            FAILURES.iter().find_map(|failure| Some((failure, last_line(failure.event)?)))?;
+            ATTEMPT_FAILURES.iter().find_map(|failure| Some((failure, last_line(failure.event)?)))?;
         let Value::Process(node) = *line.values.get("node")? else { return None };
         self.events.push(index);
         // A name without a number, such as `server`, needs an article.

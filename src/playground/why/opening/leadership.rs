@@ -210,18 +210,18 @@ impl Explainer<'_> {
     fn rule_for_takeover(&self, won: &Attempt, before: NodeId) -> Option<Claim> {
         let earlier = || self.record.attempts.iter().take_while(|attempt| attempt.event < won.event);
         let last_win = earlier().filter(|attempt| attempt.step == LeadAttempt::Won).last();
-        let reign = last_win.map_or(0, |attempt| attempt.event)..=won.event;
-        let loss = self.record.leaders_gone.iter().find(|loss| loss.node == before && reign.contains(&loss.event));
+        let tenure = last_win.map_or(0, |attempt| attempt.event)..=won.event;
+        let loss = self.record.leaders_gone.iter().find(|loss| loss.node == before && tenure.contains(&loss.event));
         let challenger = self.last_stretch().iter().find(|attempt| {
             let is_before_loss = loss.is_none_or(|loss| attempt.event < loss.event);
-            attempt.challenge.is_some() && reign.contains(&attempt.event) && is_before_loss
+            attempt.challenge.is_some() && tenure.contains(&attempt.event) && is_before_loss
         });
         // The links and disks are known only as they are now, which says nothing about a stretch that has ended.
         let timing = || if self.is_over(self.last_stretch()) { None } else { self.rule_for_timing() };
 
         let until = challenger.map_or(won.event, |challenger| challenger.event);
         let resigns = |event: &Event| event.has("leader-retired") && event.who.contains(&before.into());
-        if self.record.events[*reign.start()..until].iter().any(resigns) {
+        if self.record.events[*tenure.start()..until].iter().any(resigns) {
             return self.rule_for(Mechanism::RemovedLeader);
         }
 
@@ -231,7 +231,7 @@ impl Explainer<'_> {
                 return Some(rule);
             }
             // In some protocols, the winner joins a change that another node has begun.
-            let is_start = |attempt: &&Attempt| attempt.step == LeadAttempt::Started && reign.contains(&attempt.event);
+            let is_start = |attempt: &&Attempt| attempt.step == LeadAttempt::Started && tenure.contains(&attempt.event);
             let starts = || self.record.attempts.iter().filter(is_start);
             let start = starts().rfind(|start| start.node == won.node).or_else(|| starts().next())?;
             if self.record.events[start.event].is_election_for("transfer") {

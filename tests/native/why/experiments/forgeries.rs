@@ -107,7 +107,7 @@ fn the_judge_rejects_a_replay_that_differs_from_the_run_in_more_than_its_cause()
 }
 
 #[test]
-fn the_judge_rejects_a_reign_that_began_at_another_time() {
+fn the_judge_rejects_a_tenure_that_began_at_another_time() {
     let election = Specimen::new("", "0 timeout n1; 3000 timeout n2; 3400", "changes");
     let mut later = Specimen::new("", "20 timeout n1; 3000 timeout n2; 3400", "changes");
     let later_values = cause(&mut later.answer).values.clone();

@@ -15,7 +15,7 @@ pub(super) const MAX_LAG: Span = Span::millis(500);
 
 /// The time for which a node has led without a break.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Reign {
+pub(super) struct Tenure {
     pub(super) node: NodeId,
     pub(super) since: Time,
     /// How many steps the run had had when it began.
@@ -49,14 +49,14 @@ fn precedes(first: &RequestRow, second: &RequestRow) -> bool {
 }
 
 impl Trace {
-    /// The reign of the leader at the end.
-    pub(super) fn last_reign(&self) -> Option<Reign> {
+    /// The tenure of the leader at the end.
+    pub(super) fn last_tenure(&self) -> Option<Tenure> {
         let leader = self.last().leader?;
         let first = self.looks.iter().rev().take_while(|look| look.leader == Some(leader)).last()?;
-        Some(Reign { node: leader.node, since: first.at, first_step: first.steps })
+        Some(Tenure { node: leader.node, since: first.at, first_step: first.steps })
     }
 
-    /// When the leader at the end took the lead, counting as part of its reign any time for which it was paused.
+    /// When the leader at the end took the lead, counting as part of its tenure any time for which it was paused.
     pub(super) fn last_election(&self) -> Option<Time> {
         let leader = self.last().leader?;
         let unchallenged = self.looks.iter().rev().take_while(|look| look.leader.is_none_or(|other| other == leader));

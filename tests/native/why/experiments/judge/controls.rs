@@ -14,7 +14,7 @@ use super::values::ClaimValues;
 /// Every experiment waits at least so long for its good outcome.
 const PATIENCE: Span = Span::secs(5);
 /// How long a leader has to last to refute a claim. With long timeouts, "Why?" asks for more than [`CALM`].
-const LONG_REIGN: Span = Span::secs(15);
+const LONG_TENURE: Span = Span::secs(15);
 /// A control goes on in such slices, so that it can stop as soon as its outcome is known.
 const SLICE: Span = Span::millis(50);
 
@@ -32,8 +32,8 @@ fn comes_true(trace: &mut Trace, deadline: Time, condition: impl Fn(&Trace) -> b
 fn settles(trace: &mut Trace, deadline: Time) -> bool {
     trace.run_until(deadline);
     let leader = trace.last().leader;
-    let is_deposed = |trace: &Trace| trace.last_reign().is_none_or(|reign| reign.since > deadline);
-    leader.is_some() && !comes_true(trace, deadline + LONG_REIGN, is_deposed)
+    let is_deposed = |trace: &Trace| trace.last_tenure().is_none_or(|tenure| tenure.since > deadline);
+    leader.is_some() && !comes_true(trace, deadline + LONG_TENURE, is_deposed)
 }
 
 fn catches_up(trace: &mut Trace, node: NodeId, deadline: Time) -> bool {

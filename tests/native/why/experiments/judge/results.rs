@@ -128,20 +128,20 @@ impl Evidence<'_> {
     }
 
     fn lead(&self, experiment: &Experiment) -> Result<Time, Flaw> {
-        let reign = self.trace.last_reign().filter(|reign| reign.node == self.claim.value("node"));
-        let reign = reign.ok_or_else(|| Check::StatedResult.fails("it does not lead at the end"))?;
+        let tenure = self.trace.last_tenure().filter(|tenure| tenure.node == self.claim.value("node"));
+        let tenure = tenure.ok_or_else(|| Check::StatedResult.fails("it does not lead at the end"))?;
         let end = self.trace.now();
         let stated = self.stated_time();
         let lasts_from = |start: Time| {
             Check::OutcomeLasts.require(start + CALM <= end + ROUNDING, format!("it is shown only up to {end}"))
         };
         let leads_by =
-            |at: Time| Check::StatedResult.require(reign.since <= at, format!("it leads from {}", reign.since));
+            |at: Time| Check::StatedResult.require(tenure.since <= at, format!("it leads from {}", tenure.since));
         match &self.claim.text_of("why")[..] {
             "takes-lead" => {
-                require_time("it takes the lead", reign.since, stated)?;
-                require_time("the script ends", end, reign.since + self.claim.value::<Span>("held"))?;
-                lasts_from(reign.since)?;
+                require_time("it takes the lead", tenure.since, stated)?;
+                require_time("the script ends", end, tenure.since + self.claim.value::<Span>("held"))?;
+                lasts_from(tenure.since)?;
             }
             "keeps-lead" => {
                 leads_by(self.subject.now)?;
@@ -152,12 +152,12 @@ impl Evidence<'_> {
                 let elected = self.trace.last_election().expect("a node leads");
                 require_time("it takes the lead", elected, self.claim.value("since"))?;
                 require_time("the script ends", end, stated)?;
-                lasts_from(reign.since)?;
+                lasts_from(tenure.since)?;
             }
             _ => {
                 leads_by(stated)?;
                 Check::StatedResult.require(stated <= end, format!("the script ends at {end}"))?;
-                let led_before_replay = reign.first_step <= experiment.shared_steps;
+                let led_before_replay = tenure.first_step <= experiment.shared_steps;
                 if !led_before_replay {
                     lasts_from(stated)?;
                 }

@@ -129,7 +129,7 @@ impl Examination {
             return Verdict::healthy_if(trace.first_lost_lead().is_none());
         }
         trace.run_until(self.asked + AFTERMATH);
-        let has_settled = trace.last_reign().is_some_and(|reign| reign.since + CALM <= trace.now());
+        let has_settled = trace.last_tenure().is_some_and(|tenure| tenure.since + CALM <= trace.now());
         Verdict::wrong(!has_settled)
     }
 
