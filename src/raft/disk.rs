@@ -186,8 +186,8 @@ impl Durable for Disk {
             Write::Compact { snapshot, .. } | Write::Install { snapshot, .. } => snapshot.checksum(),
             Write::Entries { term, after, entries } => {
                 // At least the last entry is incomplete, or the write would not be torn.
-                let most_complete = entries.len().saturating_sub(1);
-                let complete = usize::try_from(whole).unwrap_or(0).min(most_complete);
+                let max_complete = entries.len().saturating_sub(1);
+                let complete = usize::try_from(whole).unwrap_or(0).min(max_complete);
                 if complete > 0 {
                     self.enter_term(*term);
                     self.log.replace_after(*after, &entries[..complete]);

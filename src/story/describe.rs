@@ -7,9 +7,9 @@
 use super::caption::Caption;
 use super::events::read_command;
 use super::highlights::{Highlight, Rank};
-use super::payload::name_cargo;
+use super::payload::name_payload;
 use super::situation::{entry_of, epoch_of, lacking_majority, node_of, nodes_where, sides};
-use super::tracked_write::{Fate, Stake};
+use super::tracked_write::{Fate, TrackedWrite};
 use crate::kv::{Command, KvError};
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
@@ -28,7 +28,7 @@ pub(super) struct Bounds<'a> {
     pub(super) after: &'a DetailedView,
     pub(super) cluster: &'a Playground,
     /// The write that the story follows.
-    pub(super) stake: &'a Option<Stake>,
+    pub(super) tracked_write: &'a Option<TrackedWrite>,
     /// The messages that somebody has dropped, duplicated, delayed or delivered in the scene.
     pub(super) messages: &'a [MessageCard],
 }
@@ -39,7 +39,7 @@ impl Highlight {
         let arrival = self.events.iter().find(|event| event.kind == "message-received");
         let delivery = match (arrival, bounds.messages) {
             (Some(arrival), [_]) if self.rank < Rank::Major => {
-                name_cargo(Caption::quote(arrival), "delivered", bounds.messages)
+                name_payload(Caption::quote(arrival), "delivered", bounds.messages)
             }
             _ => None,
         };
@@ -56,14 +56,14 @@ impl Highlight {
             "violation" => self.violation(caption, bounds),
             "crashed" | "restarted" | "started" | "resumed" => self.node_fault(caption, bounds),
             "isolated" => match self.orphaned_write(event.node_named("node"), bounds) {
-                Some(stake) => stake.named_in(caption.into_kind("leader-isolated-early")),
+                Some(write) => write.named_in(caption.into_kind("leader-isolated-early")),
                 None => caption,
             },
             "partitioned" => self.partition(caption),
             "links-cut" | "links-healed" => self.link_fault(caption),
-            "message-lost" => self.cargo("lost", bounds).unwrap_or_else(|| self.loss(caption)),
-            "message-duplicated" => self.cargo("duplicated", bounds).unwrap_or(caption),
-            "message-delayed" => self.cargo("delayed", bounds).unwrap_or(caption),
+            "message-lost" => self.payload("lost", bounds).unwrap_or_else(|| self.loss(caption)),
+            "message-duplicated" => self.payload("duplicated", bounds).unwrap_or(caption),
+            "message-delayed" => self.payload("delayed", bounds).unwrap_or(caption),
             "election-started" | "pre-vote-started" | "prepare-sent" if self.rank == Rank::Minor => {
                 caption.into_kind("asks-in-vain")
             }
@@ -127,24 +127,25 @@ impl Highlight {
         // What the leader has in its snapshot, or before the part of its log that the view shows, cannot be compared.
         let first_shown = first_slot.max((self.view.last_slot + 1).saturating_sub(WINDOW));
         let committed = entries.filter(|entry| entry.committed && entry.index >= first_shown);
-        let lost = committed.filter_map(Stake::of).find(|write| !write.is_held_by(&self.view, election.node()))?;
+        let lost =
+            committed.filter_map(TrackedWrite::of).find(|write| !write.is_held_by(&self.view, election.node()))?;
         Some(lost.named_in(Caption::quote(election).into_kind("leads-without-write")))
     }
 
-    /// The write at stake, if this node has appended it and was still its leader before the scene.
-    fn orphaned_write<'a>(&self, id: Option<NodeId>, bounds: Bounds<'a>) -> Option<&'a Stake> {
-        let stake = bounds.stake.as_ref()?;
+    /// The tracked write, if this node has appended it and was still its leader before the scene.
+    fn orphaned_write<'a>(&self, id: Option<NodeId>, bounds: Bounds<'a>) -> Option<&'a TrackedWrite> {
+        let write = bounds.tracked_write.as_ref()?;
         let card = bounds.prior.nodes.get(id?.index())?;
-        let was_its_leader = card.is_leader() && epoch_of(&card.node) == Some(stake.term());
-        (was_its_leader && stake.fate(&self.view) == Fate::Open).then_some(stake)
+        let was_its_leader = card.is_leader() && epoch_of(&card.node) == Some(write.term());
+        (was_its_leader && write.fate(&self.view) == Fate::Open).then_some(write)
     }
 
     /// Names the content of the messages that have met this fate, if each of them was picked by somebody.
-    fn cargo(&self, fate: &'static str, bounds: Bounds<'_>) -> Option<Caption> {
+    fn payload(&self, fate: &'static str, bounds: Bounds<'_>) -> Option<Caption> {
         if self.alike().count() != bounds.messages.len() {
             return None;
         }
-        name_cargo(Caption::quote(&self.event), fate, bounds.messages)
+        name_payload(Caption::quote(&self.event), fate, bounds.messages)
     }
 
     fn node_fault(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
@@ -166,7 +167,7 @@ impl Highlight {
             return caption;
         }
         match self.orphaned_write(self.event.node(), bounds) {
-            Some(stake) => stake.named_in(caption.into_kind("leader-crashed-early")),
+            Some(write) => write.named_in(caption.into_kind("leader-crashed-early")),
             None => caption.into_kind("leader-crashed"),
         }
     }
@@ -227,28 +228,28 @@ impl Highlight {
         if !has_counted_majority || lacking_majority(self.quorums(), voters).is_some() {
             return caption;
         }
-        match bounds.stake.as_ref().filter(|stake| stake.fate(&self.view) == Fate::Open) {
-            Some(stake) if stake.is_held_by(&self.view, event.node()) => {
-                stake.named_in(caption.into_kind("won-with-write"))
+        match bounds.tracked_write.as_ref().filter(|write| write.fate(&self.view) == Fate::Open) {
+            Some(write) if write.is_held_by(&self.view, event.node()) => {
+                write.named_in(caption.into_kind("won-with-write"))
             }
-            Some(stake) => {
-                let is_unknown = stake.is_unknown_to_voters(&self.view, event.node(), event.number("term"));
-                stake.named_in(caption.into_kind("won-without-write")).with("isUnknownToVoters", &is_unknown)
+            Some(write) => {
+                let is_unknown = write.is_unknown_to_voters(&self.view, event.node(), event.number("term"));
+                write.named_in(caption.into_kind("won-without-write")).with("isUnknownToVoters", &is_unknown)
             }
             None => caption.into_kind("won").with("isJoint", &is_joint).with("isAlone", &self.is_alone()),
         }
     }
 
-    /// A leader appends a request, which may be the client's second attempt at the write at stake.
+    /// A leader appends a request, which may be the client's second attempt at the tracked write.
     fn proposal(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
         let text = self.event.word("command");
         let entry = entry_of(&self.view, self.event.node(), self.event.number("index"));
         let mut requests = self.view.clients.iter().filter_map(|client| client.running.as_ref());
         let is_sent_again = requests.any(|request| request.text == text && request.attempts > 1);
-        match (bounds.stake, entry) {
-            (Some(stake), Some(entry)) if is_sent_again && stake.is_repeated_by(entry) => {
-                let has_original = stake.is_held_by(&self.view, self.event.node());
-                stake.named_in(caption.into_kind("retry-appended")).with("hasOriginal", &has_original)
+        match (bounds.tracked_write, entry) {
+            (Some(write), Some(entry)) if is_sent_again && write.is_repeated_by(entry) => {
+                let has_original = write.is_held_by(&self.view, self.event.node());
+                write.named_in(caption.into_kind("retry-appended")).with("hasOriginal", &has_original)
             }
             _ => caption.into_kind("appended").with_command(&read_command(text)),
         }
@@ -259,8 +260,8 @@ impl Highlight {
         let first = self.event.number("first");
         let Some(entry) = entry_of(prior, self.event.node(), first) else { return caption };
         // An injected bug can make a follower remove the very entry that it then stores again.
-        let is_gone = |write: &Stake| !write.is_held_by(&self.view, self.event.node());
-        match Stake::of(entry).filter(is_gone) {
+        let is_gone = |write: &TrackedWrite| !write.is_held_by(&self.view, self.event.node());
+        match TrackedWrite::of(entry).filter(is_gone) {
             Some(write) if first == self.event.number("last") => {
                 write.named_in(caption.into_kind("write-removed")).with("isCommitted", &entry.committed)
             }
@@ -301,23 +302,23 @@ impl Highlight {
             .with_optional("lacking", lacking_majority(self.quorums(), holders(&self.view, event)).map(Value::Nodes))
     }
 
-    /// What the commit in this step means for the write at stake, if a later leader decides its fate with it.
+    /// What the commit in this step means for the tracked write, if a later leader decides its fate with it.
     fn decision(&self, bounds: Bounds<'_>) -> Option<Caption> {
-        let stake = bounds.stake.as_ref().filter(|stake| stake.fate(bounds.prior) == Fate::Open)?;
+        let write = bounds.tracked_write.as_ref().filter(|write| write.fate(bounds.prior) == Fate::Open)?;
         let commit = self.events.iter().find(|event| event.kind == "entries-committed")?;
         let term = epoch_of(node_of(&self.view, commit.node()?)?)?;
         let last = entry_of(&self.view, commit.node(), commit.number("last"))?;
         let has_majority = lacking_majority(self.quorums(), holders(&self.view, commit)).is_none();
-        if !has_majority || last.epoch.number != term || term <= stake.term() {
+        if !has_majority || last.epoch.number != term || term <= write.term() {
             return None;
         }
-        let kind = match stake.fate(&self.view) {
+        let kind = match write.fate(&self.view) {
             Fate::Committed => "write-committed-late",
             Fate::Lost => "write-ruled-out",
             Fate::Open | Fate::Unknown => return None,
         };
         let caption = Caption::quote(commit).into_kind(kind).with("term", &term);
-        Some(stake.named_in(caption).with("isRetry", &stake.is_repeated_by(last)))
+        Some(write.named_in(caption).with("isRetry", &write.is_repeated_by(last)))
     }
 
     /// An answer ends its scene, so it is still the last one that its client has got.

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::causes::Cause;
 use super::situation::{entry_of, node_of};
-use super::tracked_write::{Fate, Stake};
+use super::tracked_write::{Fate, TrackedWrite};
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, View};
@@ -98,27 +98,27 @@ impl Memory {
         }
     }
 
-    pub(super) fn stake(&self) -> Option<Stake> {
-        self.told.iter().find_map(|topic| Stake::from_topic(topic))
+    pub(super) fn tracked_write(&self) -> Option<TrackedWrite> {
+        self.told.iter().find_map(|topic| TrackedWrite::from_topic(topic))
     }
 
-    fn set_stake(&mut self, stake: Option<Stake>) {
-        self.told.retain(|topic| Stake::from_topic(topic).is_none());
-        self.told.extend(stake.as_ref().map(Stake::topic));
+    fn set_tracked_write(&mut self, write: Option<TrackedWrite>) {
+        self.told.retain(|topic| TrackedWrite::from_topic(topic).is_none());
+        self.told.extend(write.as_ref().map(TrackedWrite::topic));
     }
 
-    /// See [`Stake::choose`].
-    pub(super) fn follow_stake(&mut self, cluster: &Playground, before: &DetailedView, after: &DetailedView) {
-        self.set_stake(Stake::choose(self.stake(), cluster, before, after));
+    /// See [`TrackedWrite::choose`].
+    pub(super) fn track_write(&mut self, cluster: &Playground, before: &DetailedView, after: &DetailedView) {
+        self.set_tracked_write(TrackedWrite::choose(self.tracked_write(), cluster, before, after));
     }
 
     pub(super) fn remember(&mut self, Highlight { event, topic, view, cause, .. }: &Highlight) {
-        let mut stake = self.stake();
+        let mut write = self.tracked_write();
         if event.is_fault() {
             self.told = vec![event.kind.to_string()];
             self.committed = view.committed;
             // The story has moved on from a write whose fate is decided.
-            stake.take_if(|stake| stake.fate(view) != Fate::Open);
+            write.take_if(|write| write.fate(view) != Fate::Open);
         } else if event.line.event.landmark == Some(Landmark::Leader) {
             // Attempts to lead are news again once one has succeeded.
             self.told.clear();
@@ -128,7 +128,7 @@ impl Memory {
         if let Some(cause) = cause {
             self.add(&cause.topic);
         }
-        self.set_stake(stake);
+        self.set_tracked_write(write);
     }
 }
 

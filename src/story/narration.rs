@@ -35,9 +35,9 @@ impl Narration {
 
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
     pub(super) fn new(highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Narration {
-        let retries = if bounds.stake.is_some() { bounds.cluster.retries() } else { Vec::new() };
+        let retries = if bounds.tracked_write.is_some() { bounds.cluster.retries() } else { Vec::new() };
         // The verdict on a write is what the reader has been waiting for, so it stays when the cluster is at rest.
-        let verdict = |view| bounds.stake.as_ref()?.verdict(view, &retries);
+        let verdict = |view| bounds.tracked_write.as_ref()?.verdict(view, &retries);
         let state = |view| verdict(view).unwrap_or_else(|| situation(view));
         let states: Vec<Caption> = shown.iter().map(state).collect();
         let position = match highlight {

@@ -25,7 +25,7 @@ pub(super) fn picked_messages(cluster: &Playground, since: u64, known: &[Message
 
 /// Turns the caption about an event into one that names the content of its messages. `fate` is what happens to them.
 /// None if there are no words for the content, or if the messages are not copies of one.
-pub(super) fn name_cargo(caption: Caption, fate: &'static str, messages: &[MessageCard]) -> Option<Caption> {
+pub(super) fn name_payload(caption: Caption, fate: &'static str, messages: &[MessageCard]) -> Option<Caption> {
     let first = messages.first()?;
     let is_copy = |card: &MessageCard| card.from == first.from && card.kind == first.kind && card.label == first.label;
     let have_own_receivers = messages.windows(2).all(|pair| pair[0].to != pair[1].to);
@@ -35,7 +35,7 @@ pub(super) fn name_cargo(caption: Caption, fate: &'static str, messages: &[Messa
     let caption = caption
         .into_kind("cargo")
         .with("fate", &fate)
-        .with("cargo", &cargo_of(first)?)
+        .with("cargo", &payload_of(first)?)
         .with_command(&read_command(&first.label))
         .with("count", &(messages.len() as u64))
         .with("from", &first.from)
@@ -43,7 +43,7 @@ pub(super) fn name_cargo(caption: Caption, fate: &'static str, messages: &[Messa
     Some(caption)
 }
 
-fn cargo_of(card: &MessageCard) -> Option<&'static str> {
+fn payload_of(card: &MessageCard) -> Option<&'static str> {
     let says_yes = card.sign == Some(Sign::Plus);
     let has_command = read_command(&card.label) != Command::Noop;
     Some(match card.kind {

@@ -131,13 +131,13 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
     let breach = if after.steps == before.view.steps + 1 { cluster.breach() } else { None };
     let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full)
         .map(|highlight| highlight.with_breach(breach, &memory, Telling::Full));
-    memory.follow_stake(cluster, &before.view, &after);
+    memory.track_write(cluster, &before.view, &after);
     let bounds = Bounds {
         before: &before.view,
         prior: &before.view,
         after: &after,
         cluster,
-        stake: &memory.stake(),
+        tracked_write: &memory.tracked_write(),
         messages: &picked_messages(cluster, before.view.steps, &before.messages),
     };
     let narration = Narration::of_action(highlight.as_ref(), bounds);
@@ -436,13 +436,13 @@ impl Draft {
         let prior = highlight.and_then(|told| shown.iter().rfind(|view| view.steps < told.view.steps));
         let is_about_message = highlight.is_some_and(|told| told.event.kind.starts_with("message-"));
         let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
-        self.memory.follow_stake(cluster, &self.before, after);
+        self.memory.track_write(cluster, &self.before, after);
         let bounds = Bounds {
             before: &self.before,
             prior: prior.unwrap_or(&self.before),
             after,
             cluster,
-            stake: &self.memory.stake(),
+            tracked_write: &self.memory.tracked_write(),
             messages: &picked_messages(cluster, self.before.steps, &in_flight),
         };
         let narration = Narration::new(highlight, bounds, &shown);
@@ -459,6 +459,6 @@ pub(crate) fn narrate(cluster: &Playground, shown: &[DetailedView], events: Vec<
     let before = shown.first()?;
     let after = shown.last()?;
     let highlight = Highlight::find(events, after.clone(), &Memory::new(before), Telling::Full);
-    let bounds = Bounds { before, prior: before, after, cluster, stake: &None, messages: &[] };
+    let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &[] };
     Some(Narration::new(highlight.as_ref(), bounds, shown))
 }

@@ -82,7 +82,7 @@ fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedVi
     let is_about_message = events.iter().any(|event| event.kind.starts_with("message-"));
     let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
     let messages = picked_messages(cluster, before.steps, &in_flight);
-    let bounds = Bounds { before, prior: before, after, cluster, stake: &None, messages: &messages };
+    let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &messages };
     let describe = |event: &LoggedEvent| {
         let mut highlight = find(vec![event.clone()])?;
         // Events of its own kind would share its sentence, but here each has one.

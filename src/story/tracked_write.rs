@@ -1,4 +1,4 @@
-//! The write at stake: a client's entry that was not committed when its leader crashed or lost its majority.
+//! The tracked write: a client's entry that was not committed when its leader crashed or lost its majority.
 //!
 //! Raft promises nothing about such an entry. It survives if the next leader has it and commits an entry of its own
 //! term after it (§5.4.2), and it is lost if a leader without it commits. Either way the client sends its request
@@ -16,17 +16,18 @@ use crate::protocol::view::{Retry, Slot};
 use crate::types::NodeId;
 
 /// A story remembers the write as a topic that begins like this, because a lost one is soon in no log any more.
+/// Rooms store their topics on disk, so the prefix must stay.
 const TOPIC: &str = "stake ";
 
 /// An entry with a put or a delete. Its index and its term identify it.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Stake {
+pub(super) struct TrackedWrite {
     index: u64,
     term: u64,
     command: Command,
 }
 
-/// What has become of a [`Stake`].
+/// What has become of a [`TrackedWrite`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Fate {
     /// It is not committed, but the committed entries do not rule that out.
@@ -38,12 +39,12 @@ pub(super) enum Fate {
     Unknown,
 }
 
-impl Stake {
+impl TrackedWrite {
     /// None unless the entry is a write.
-    pub(super) fn of(entry: &Slot) -> Option<Stake> {
+    pub(super) fn of(entry: &Slot) -> Option<TrackedWrite> {
         let command = read_command(&entry.text);
         let is_write = matches!(command, Command::Put { .. } | Command::Delete { .. });
-        is_write.then_some(Stake { index: entry.index, term: entry.epoch.number, command })
+        is_write.then_some(TrackedWrite { index: entry.index, term: entry.epoch.number, command })
     }
 
     fn is(&self, entry: &Slot) -> bool {
@@ -130,12 +131,12 @@ fn working_leader(view: &DetailedView) -> Option<&NodeCard> {
 }
 
 /// Which write a story follows, from scene to scene.
-impl Stake {
+impl TrackedWrite {
     /// None if the topic is about something else.
-    pub(super) fn from_topic(topic: &str) -> Option<Stake> {
+    pub(super) fn from_topic(topic: &str) -> Option<TrackedWrite> {
         let (index, rest) = topic.strip_prefix(TOPIC)?.split_once(' ')?;
         let (term, command) = rest.split_once(' ')?;
-        Some(Stake { index: index.parse().ok()?, term: term.parse().ok()?, command: read_command(command) })
+        Some(TrackedWrite { index: index.parse().ok()?, term: term.parse().ok()?, command: read_command(command) })
     }
 
     pub(super) fn topic(&self) -> String {
@@ -144,17 +145,17 @@ impl Stake {
 
     /// Chooses the write to follow, for a scene between these views. A story follows only one, up to its verdict.
     pub(super) fn choose(
-        followed: Option<Stake>,
+        followed: Option<TrackedWrite>,
         cluster: &Playground,
         before: &DetailedView,
         after: &DetailedView,
-    ) -> Option<Stake> {
+    ) -> Option<TrackedWrite> {
         // With a broken guarantee, being committed no longer settles anything.
         if cluster.settings().protocol != "raft" || after.violation.is_some() {
             return None;
         }
-        let was_open = |stake: &Stake| stake.fate(before) == Fate::Open;
-        let is_decided_now = followed.as_ref().is_some_and(|stake| was_open(stake) && stake.fate(after) != Fate::Open);
+        let was_open = |write: &TrackedWrite| write.fate(before) == Fate::Open;
+        let is_decided_now = followed.as_ref().is_some_and(|write| was_open(write) && write.fate(after) != Fate::Open);
         if is_decided_now {
             return followed;
         }
@@ -163,13 +164,13 @@ impl Stake {
         let is_retry = |entry: &Slot| retries.iter().any(|it| it.slot == entry.index && it.epoch == entry.epoch.number);
         // A crash can take an entry with it that was not on disk yet, so the logs before the scene count, too.
         let entries = all_entries(before).chain(all_entries(after)).filter(|it| !it.committed && !is_retry(it));
-        let is_in_doubt = |stake: &Stake| was_open(stake) && stake.is_orphaned(after);
-        let in_doubt = entries.filter_map(Stake::of).chain(followed.clone()).filter(is_in_doubt);
+        let is_in_doubt = |write: &TrackedWrite| was_open(write) && write.is_orphaned(after);
+        let in_doubt = entries.filter_map(TrackedWrite::of).chain(followed.clone()).filter(is_in_doubt);
         // If two entries have the same value, it would be confusing to hear that a leader lacks one while it has the
         // other.
         let leader = working_leader(after).map(|leader| leader.id);
         let chosen = in_doubt
-            .min_by_key(|stake| (!stake.is_held_by(after, leader), Some(stake) != followed.as_ref(), stake.index));
+            .min_by_key(|write| (!write.is_held_by(after, leader), Some(write) != followed.as_ref(), write.index));
         chosen.or(followed)
     }
 }

@@ -1,5 +1,5 @@
 //! What a node of Raft knows, and what it has to decide in a step. The core reports the rules that it has applied
-//! (`raft/fired.rs`), so nothing here judges a message: the values of those rules only tell how much is at stake.
+//! (`raft/fired.rs`), so nothing here judges a message: the values of those rules only tell how hard the choice is.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -90,7 +90,7 @@ impl Question {
 
 /// How much of a choice a decision is, the greatest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Stakes {
+pub(super) enum Difficulty {
     /// Something speaks against yes, whatever the node then does: an old term, a vote for another node, a log that is
     /// longer or later, an entry that is missing or would be overwritten, or copies that may not count.
     Contested,
@@ -112,12 +112,12 @@ impl Records<'_> {
         self.values(rule).is_some_and(|values| values.last() == Some(&1))
     }
 
-    /// The stakes of a decision, and the values that tell it from others of its node, kind and term.
-    fn weigh(&self, kind: DecisionKind, from: u64) -> Option<(Stakes, Vec<u64>)> {
+    /// The difficulty of a decision, and the values that tell it from others of its node, kind and term.
+    fn weigh(&self, kind: DecisionKind, from: u64) -> Option<(Difficulty, Vec<u64>)> {
         if let Some(&[term, own, _]) = self.values(Rule::VoteTerm).or(self.values(Rule::AppendTerm))
             && term < own
         {
-            return Some((Stakes::Contested, vec![own]));
+            return Some((Difficulty::Contested, vec![own]));
         }
         let (is_contested, is_idle, facts) = match kind {
             DecisionKind::Vote => {
@@ -144,12 +144,12 @@ impl Records<'_> {
                 (!is_idle && !is_plain, is_idle, vec![n, commits, is_idle.into()])
             }
         };
-        let stakes = match (is_contested, is_idle) {
-            (true, _) => Stakes::Contested,
-            (false, true) => Stakes::Idle,
-            (false, false) => Stakes::Plain,
+        let difficulty = match (is_contested, is_idle) {
+            (true, _) => Difficulty::Contested,
+            (false, true) => Difficulty::Idle,
+            (false, false) => Difficulty::Plain,
         };
-        Some((stakes, facts))
+        Some((difficulty, facts))
     }
 }
 
@@ -165,7 +165,7 @@ pub(super) struct Decided {
     pub(super) is_yes: bool,
     /// The report of this message alone.
     pub(super) rules: Vec<u64>,
-    pub(super) stakes: Stakes,
+    pub(super) difficulty: Difficulty,
     /// It is the same if the node has the same decision again.
     pub(super) case: String,
 }
@@ -200,14 +200,23 @@ impl Decided {
             (DecisionKind::Commit, records.passes(Rule::Commit))
         };
         let [node, from, _] = *records.values(Rule::Input)? else { return None };
-        let (stakes, facts) = records.weigh(kind, from)?;
+        let (difficulty, facts) = records.weigh(kind, from)?;
         let node = NodeId(node.try_into().ok()?);
         let from = NodeId(from.try_into().ok()?);
         let message = cluster.transition().delivered.into_iter().next()?;
         let question = Question::new(kind, from, &message);
         let step = cluster.steps();
         let case = format!("{node} {kind:?} {} {facts:?}", question.term);
-        Some(Decided { step, node, message: message.id, question, is_yes, rules: report[..end].to_vec(), stakes, case })
+        Some(Decided {
+            step,
+            node,
+            message: message.id,
+            question,
+            is_yes,
+            rules: report[..end].to_vec(),
+            difficulty,
+            case,
+        })
     }
 
     /// Its kind and its term, which the receivers of one broadcast have in common.

@@ -146,9 +146,9 @@ impl Definitions {
         }
 
         if !changed.is_empty() && next.size() > MAX_HISTORY_BYTES {
-            let most = MAX_HISTORY_BYTES / MB;
+            let max_megabytes = MAX_HISTORY_BYTES / MB;
             return Err(format!(
-                "the stored revisions would exceed the limit of {most} MB: remove a definition with `steer`"
+                "the stored revisions would exceed the limit of {max_megabytes} MB: remove a definition with `steer`"
             ));
         }
         Ok((next, applied))

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{ClientResult, Failure};
+use super::{ClientResult, RequestError};
 use crate::protocol::AdminCommand;
 use crate::raft::Hosted;
 use crate::types::{NodeId, NodeSet};
@@ -31,10 +31,10 @@ impl Goal {
         let members = core.committed_members();
         if members.all().is_empty() {
             // A joining node can get here if its leader is of an earlier release. It would take everybody for removed.
-            return Some(Err(Failure::Unavailable));
+            return Some(Err(RequestError::Unavailable));
         }
         let is_last_voter = |id| members.voters == NodeSet::EMPTY.with(id);
-        let refused = |why| Some(Err(Failure::Refused(why)));
+        let refused = |why| Some(Err(RequestError::Refused(why)));
         let is_reached = match self {
             Goal::Learner(id) | Goal::Removed(id) if is_last_voter(id) => {
                 return refused(format!("{id} is the last voter: add another one first"));
@@ -79,14 +79,14 @@ impl Goal {
     }
 
     /// The error for a goal that wasn't reached within [`GOAL_TIME`].
-    pub(super) fn unfinished(self) -> Failure {
+    pub(super) fn unfinished(self) -> RequestError {
         let (id, state, need) = match self {
             Goal::Voter(id) => (id, "a voter", "it is running and can catch up with the log"),
             Goal::Learner(id) => (id, "a learner", "a majority of the other voters is running"),
             Goal::Removed(id) => (id, "removed", "a majority of the other voters is running"),
             Goal::Leader(id) => (id, "the leader", "it is running and can catch up with the log"),
         };
-        Failure::Unfinished(format!(
+        RequestError::Unfinished(format!(
             "{id} is still not {state} after {} s: make sure that {need}, then try again",
             GOAL_TIME.as_secs()
         ))

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
-use super::{ClientResult, Failure, IfExists, WITH_ID};
+use super::{ClientResult, IfExists, RequestError, WITH_ID};
 use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
 use crate::types::Text;
@@ -74,12 +74,12 @@ impl Executed {
     /// The response to `request`, which is either the executed write or another one with the same request ID.
     pub(super) fn answer(self, request: &Request) -> ClientResult {
         if digest(request) != self.digest {
-            return Err(Failure::IdReused);
+            return Err(RequestError::IdReused);
         }
         // Each command can fail in only one way, so the error doesn't have to be stored.
         match &request.command {
-            Command::Put { key, .. } if !self.is_ok => Err(Failure::Store(KvError::KeyExists(key.clone()))),
-            Command::Delete { key } if !self.is_ok => Err(Failure::Store(KvError::KeyNotFound(key.clone()))),
+            Command::Put { key, .. } if !self.is_ok => Err(RequestError::Store(KvError::KeyExists(key.clone()))),
+            Command::Delete { key } if !self.is_ok => Err(RequestError::Store(KvError::KeyNotFound(key.clone()))),
             _ => Ok(None),
         }
     }
@@ -112,7 +112,7 @@ impl Machine {
     pub(super) fn get(&self, key: &Text) -> ClientResult {
         let Lookup { hash, position, exists } = self.find(key);
         if !exists {
-            return Err(Failure::Store(KvError::KeyNotFound(key.clone())));
+            return Err(RequestError::Store(KvError::KeyNotFound(key.clone())));
         }
         Ok(Some(self.stores[shard(hash)][position].value.clone()))
     }

@@ -126,7 +126,7 @@ impl IfExists {
 
 /// Why a request has not succeeded.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Failure {
+pub(crate) enum RequestError {
     Store(KvError),
     /// The request ID belongs to another command.
     IdReused,
@@ -141,6 +141,6 @@ pub(crate) enum Failure {
 }
 
 /// What a client gets: the value of a get, nothing for any other success, or a failure.
-pub(crate) type ClientResult = Result<Option<Text>, Failure>;
+pub(crate) type ClientResult = Result<Option<Text>, RequestError>;
 /// Where a client waits for its result.
 pub(crate) type Reply = tokio::sync::oneshot::Sender<ClientResult>;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::goals::Goal;
-use super::{Failure, READS, REQUEST_TIME, Reply};
+use super::{READS, REQUEST_TIME, Reply, RequestError};
 use crate::kv::{Command, Read, Request};
 use crate::types::{Term, Text};
 
@@ -82,7 +82,7 @@ impl Reads {
         let is_over = |read: &mut Waiting| now >= read.arrived + REQUEST_TIME || read.reply.is_closed();
         for reads in [&mut self.current, &mut self.next] {
             for read in reads.extract_if(.., is_over) {
-                drop(read.reply.send(Err(Failure::Unavailable)));
+                drop(read.reply.send(Err(RequestError::Unavailable)));
             }
         }
     }

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use super::machine::Machine;
 use super::storage::Files;
-use super::{Failure, Reply};
+use super::{Reply, RequestError};
 use crate::raft::{Base, Entry, Hosted, Members, Snapshot};
 use crate::types::{LogIndex, NodeId, NodeSet};
 
@@ -123,7 +123,9 @@ impl Snapshots {
         }
         let problem = format!("{id} is taking a snapshot, but has been waiting for its disk for {waited:.1?}");
         for wanted in self.wanted.drain(..) {
-            drop(wanted.reply.send(Err(Failure::Unfinished(format!("{problem}: check the disk, then try again")))));
+            drop(
+                wanted.reply.send(Err(RequestError::Unfinished(format!("{problem}: check the disk, then try again")))),
+            );
         }
         if now < wait.next_warning {
             return None;

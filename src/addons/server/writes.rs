@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::machine::Executed;
-use super::{Failure, REQUEST_TIME, Reply, WITH_ID};
+use super::{REQUEST_TIME, Reply, RequestError, WITH_ID};
 use crate::kv::Request;
 use crate::types::{ClientId, Term};
 
@@ -97,7 +97,7 @@ impl Writes {
                 write.sent = None;
             }
             if now >= write.arrived + REQUEST_TIME {
-                let failure = if write.sent.is_some() { Failure::Unknown } else { Failure::Unavailable };
+                let failure = if write.sent.is_some() { RequestError::Unknown } else { RequestError::Unavailable };
                 drop(write.reply.send(Err(failure)));
                 continue;
             }

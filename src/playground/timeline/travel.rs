@@ -59,15 +59,15 @@ impl<M: RunState> Timeline<M> {
         self.seek_slice(steps, u64::MAX).map(drop)
     }
 
-    /// Like [`Timeline::seek`], but simulates at most `most` events per call. Returns whether the run is there; call it
-    /// again until it is.
+    /// Like [`Timeline::seek`], but simulates at most `max_events` events per call. Returns whether the run is there;
+    /// call it again until it is.
     ///
     /// # Errors
     ///
     /// As [`Timeline::seek`].
-    pub fn seek_slice(&mut self, steps: u64, most: u64) -> Result<bool, Refused> {
+    pub fn seek_slice(&mut self, steps: u64, max_events: u64) -> Result<bool, Refused> {
         self.restore_checkpoint(self.present.steps() < steps, |kept| kept.steps() + LOGGED_STEPS <= steps);
-        for _ in 0..most {
+        for _ in 0..max_events {
             if self.present.steps() >= steps {
                 break;
             }
@@ -93,9 +93,9 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// As [`Timeline::seek_time`].
-    pub fn seek_time_slice(&mut self, at: Time, most: u64) -> Result<bool, Refused> {
+    pub fn seek_time_slice(&mut self, at: Time, max_events: u64) -> Result<bool, Refused> {
         self.restore_checkpoint(self.present.now() <= at, |kept| kept.now() + LOGGED_SPAN <= at);
-        for _ in 0..most {
+        for _ in 0..max_events {
             if !self.replay_next(|run| run.now() + LOGGED_SPAN < at, at)? {
                 self.advance_clock(at)?;
                 return Ok(true);

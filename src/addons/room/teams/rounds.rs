@@ -1,7 +1,7 @@
 //! Chooses the decisions for which the class stops, and gathers them into rounds.
 //!
-//! A round takes the time of the whole class, so only a real choice begins one: a [`Stakes::Contested`] decision that
-//! the class has not had, or the first [`Stakes::Plain`] one of its kind in a term. The other nodes that get such a
+//! A round takes the time of the whole class, so only a real choice begins one: a [`Difficulty::Contested`] decision that
+//! the class has not had, or the first [`Difficulty::Plain`] one of its kind in a term. The other nodes that get such a
 //! message decide along, which also keeps a question from giving its answer away.
 //!
 //! The decisions of a round are independent: each is of another node, its message is already in flight when the round
@@ -10,7 +10,7 @@
 use std::collections::BTreeSet;
 
 use super::node_of;
-use crate::addons::room::decisions::{Decided, Stakes};
+use crate::addons::room::decisions::{Decided, Difficulty};
 use crate::addons::room::wire::Card;
 use crate::playground::Playground;
 
@@ -70,10 +70,10 @@ impl Planner<'_> {
 
     /// Whether the class has to stop for this decision.
     fn is_due(&self, decided: &Decided, asked: &BTreeSet<String>, cluster: &Playground) -> bool {
-        let is_new = match decided.stakes {
-            Stakes::Contested => !asked.contains(&decided.case),
-            Stakes::Plain => !asked.contains(&decided.topic()),
-            Stakes::Idle => false,
+        let is_new = match decided.difficulty {
+            Difficulty::Contested => !asked.contains(&decided.case),
+            Difficulty::Plain => !asked.contains(&decided.topic()),
+            Difficulty::Idle => false,
         };
         is_new && (self.teams.contains(&decided.node.index()) || self.teams.iter().any(|team| is_out(*team, cluster)))
     }
@@ -109,7 +109,7 @@ impl Planner<'_> {
         let is_free = |team: &usize| gathered.iter().all(|(decided, _)| decided.node.index() != *team);
         let mut free: Vec<usize> = self.teams.iter().copied().filter(is_free).collect();
         free.sort_by_cached_key(|team| is_out(*team, held));
-        gathered.sort_by_key(|(decided, _)| decided.stakes);
+        gathered.sort_by_key(|(decided, _)| decided.difficulty);
         let seated = gathered.into_iter().filter_map(|(decided, card)| {
             let team = self.teams.get(&decided.node.index()).copied().or_else(|| free.pop())?;
             Some(Seated { decided, card, team })

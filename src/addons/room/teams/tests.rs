@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::*;
-use crate::addons::room::decisions::Stakes;
+use crate::addons::room::decisions::Difficulty;
 use crate::addons::room::definitions::Definitions;
 use crate::addons::room::tests::{send, steer};
 use crate::addons::room::{Room, Sender};
@@ -180,8 +180,8 @@ fn each_refusal_rejection_and_overwrite_is_asked_once() {
             run.seek(run.steps() + 1).expect("a recorded step");
             let Some(it) = Decided::in_last_step(&run) else { continue };
             let is_refusal = !it.is_yes && it.question.kind != wire::DecisionKind::Commit;
-            assert!(!is_refusal || it.stakes == Stakes::Contested, "{name}: {}", it.case);
-            if it.stakes == Stakes::Contested && seen.insert(it.case.clone()) {
+            assert!(!is_refusal || it.difficulty == Difficulty::Contested, "{name}: {}", it.case);
+            if it.difficulty == Difficulty::Contested && seen.insert(it.case.clone()) {
                 let times = asked.iter().filter(|one| one.rules == it.rules && one.question == it.question).count();
                 assert_eq!(times, 1, "{name}: {}", it.case);
             }

@@ -2,7 +2,7 @@
 
 use super::put;
 use crate::addons::server::machine::Machine;
-use crate::addons::server::{ClientResult, Failure, WITHOUT_ID};
+use crate::addons::server::{ClientResult, RequestError, WITHOUT_ID};
 use crate::kv::{Command, KvError, Request, Store};
 use crate::rng::StableHasher;
 use crate::types::Text;
@@ -43,10 +43,10 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
     let first = put(0, "a", "1");
     assert_eq!(answer(&mut machine, &first), Ok(None));
     for other in [put(0, "a", "2"), put(0, "b", "1"), first.clone().for_store(true)] {
-        assert_eq!(answer(&mut machine, &other), Err(Failure::IdReused));
+        assert_eq!(answer(&mut machine, &other), Err(RequestError::IdReused));
     }
     machine = skip(&machine, 999_999);
-    for (id, expected) in [(1, Ok(None)), (2, Err(Failure::Store(KvError::KeyExists("a".into()))))] {
+    for (id, expected) in [(1, Ok(None)), (2, Err(RequestError::Store(KvError::KeyExists("a".into()))))] {
         machine.apply(&put(id << 32, "a", "1"));
         assert_eq!(answer(&mut machine, &first), expected);
     }
@@ -69,8 +69,8 @@ fn a_full_shard_answers_as_the_store_of_the_simulation() {
         let value = n.to_string().into();
         let command = if kind % 3 == 0 { Command::Delete { key } } else { Command::Put { key, value } };
         let request = Request::new(WITHOUT_ID, n, command).for_store(kind % 3 == 1);
-        assert_eq!(answer(&mut machine, &request), store.execute(&request).map_err(Failure::Store));
-        keys.iter().for_each(|key| assert_eq!(machine.get(key), store.get(key).map_err(Failure::Store)));
+        assert_eq!(answer(&mut machine, &request), store.execute(&request).map_err(RequestError::Store));
+        keys.iter().for_each(|key| assert_eq!(machine.get(key), store.get(key).map_err(RequestError::Store)));
         assert_eq!(machine.keys(), store.iter().len());
     }
 }

@@ -7,7 +7,7 @@ use tokio::sync::oneshot;
 use super::folder::Memory;
 use super::put;
 use crate::addons::server::snapshots::SnapshotJob;
-use crate::addons::server::{Batch, ClientResult, Failure, Flushed, Identity, Replica, Settings, Storage};
+use crate::addons::server::{Batch, ClientResult, Flushed, Identity, Replica, RequestError, Settings, Storage};
 use crate::raft::{Base, Entry, Members, Snapshot, Write};
 use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
 
@@ -68,7 +68,7 @@ fn a_snapshot_that_is_stuck_is_reported_and_fails_its_request() {
     assert!(answer.try_recv().is_err() && node.warnings.is_empty());
     node.run(6);
     let problem = "n1 is taking a snapshot, but has been waiting for its disk for 10.";
-    assert!(matches!(answer.try_recv(), Ok(Err(Failure::Unfinished(why))) if why.starts_with(problem)));
+    assert!(matches!(answer.try_recv(), Ok(Err(RequestError::Unfinished(why))) if why.starts_with(problem)));
     assert!(matches!(&node.warnings[..], [warning] if warning.starts_with(problem)), "{:?}", node.warnings);
 
     node.finish_snapshot();

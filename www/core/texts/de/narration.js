@@ -68,7 +68,7 @@ function lost(values) {
  *
  * @type {Record<string, [string, string]>}
  */
-const CARGOES = {
+const PAYLOADS = {
   copy: ['Die Kopie von #', 'Die Kopien von #'],
   request: ['Die Anfrage # von {from}', 'Die Anfragen # von {from}'],
   command: ['Die Nachricht # von {from}', 'Die Nachrichten # von {from}'],
@@ -94,10 +94,10 @@ const FATES = {
 };
 
 /** @param {Values} values */
-function cargo(values) {
+function payload(values) {
   const number = values.count === 1 ? 0 : 1;
   const content = { put: '{key}={value}', get: '„{key} lesen“' }[`${values.verb}`] ?? '„{key} löschen“';
-  const subject = CARGOES[`${values.cargo}`][number].replace('#', content);
+  const subject = PAYLOADS[`${values.cargo}`][number].replace('#', content);
   if (values.fate === 'delivered') return `${subject} erreicht {to}.`;
   const preposition = ['copy', 'no-op', 'members', 'vote'].includes(`${values.cargo}`) ? 'für' : 'an';
   return `${subject} ${preposition} {to} ${FATES[`${values.fate}`][number]}.`;
@@ -187,7 +187,7 @@ export const narration = {
   'several-links-healed': 'Die Verbindungen {links} funktionieren wieder.',
   lost: ({ count, from, to }) =>
     `${count === 1 ? 'Eine Nachricht' : '{count} Nachrichten'}${from ? ' von {from}' : ''}${to ? ' an {to}' : ''} ${count === 1 ? 'geht' : 'gehen'} verloren.`,
-  cargo,
+  cargo: payload,
   later: 'Das wirkt sich erst später aus.',
   'not-linearizable': 'Nicht linearisierbar: Keine Reihenfolge der Anfragen erklärt alle Antworten.',
   broken: ({ invariant }) => `Die Garantie „${String(invariant).replaceAll('-', ' ')}“ ist verletzt.`,

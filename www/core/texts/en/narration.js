@@ -75,7 +75,7 @@ function lost(values) {
  *
  * @type {Record<string, string>}
  */
-const CARGOES = {
+const PAYLOADS = {
   entries: 'the message(s) with entries from {from}',
   heartbeat: '{from}’s heartbeat(s)',
   acknowledgment: '{from}’s acknowledgment(s)',
@@ -89,7 +89,7 @@ const CARGOES = {
 };
 
 /** @param {Values} values */
-function cargo(values) {
+function payload(values) {
   const isOne = values.count === 1;
   const copies = isOne ? 'the copy' : 'the copies';
   const withContent = {
@@ -99,7 +99,7 @@ function cargo(values) {
     request: `{from}’s request(s) for ${command(values)}`,
     command: `{from}’s message(s) with ${command(values)}`,
   };
-  const noun = { ...CARGOES, ...withContent }[`${values.cargo}`] ?? '';
+  const noun = { ...PAYLOADS, ...withContent }[`${values.cargo}`] ?? '';
   const subject = noun.replace('(s)', isOne ? '' : 's');
   if (values.fate === 'delivered') return `${subject} reaches {to}.`;
   const preposition = ['copy', 'no-op', 'members', 'vote'].includes(`${values.cargo}`) ? 'for' : 'to';
@@ -223,7 +223,7 @@ export const narration = {
   'message-received': '{who} receives {message} from {from}.',
   'timer-triggered': 'The {timer} timer of {who} runs out.',
   'admin-command-received': 'An operator gives {who} the command `{command}`.',
-  cargo,
+  cargo: payload,
   later: 'This takes effect later.',
   'not-linearizable': 'Linearizability is broken: no order of the requests explains all answers.',
   broken: 'A guarantee is broken: {text}',

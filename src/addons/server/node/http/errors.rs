@@ -8,7 +8,7 @@ use axum::http::header::{CONTENT_TYPE, WWW_AUTHENTICATE};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
 
-use crate::addons::server::{Failure, REQUEST_TIME};
+use crate::addons::server::{REQUEST_TIME, RequestError};
 use crate::kv::KvError;
 
 pub(super) fn json_response(json: &impl std::fmt::Display) -> Response {
@@ -49,8 +49,8 @@ impl IntoResponse for Error {
     }
 }
 
-impl From<Failure> for Error {
-    fn from(failure: Failure) -> Error {
+impl From<RequestError> for Error {
+    fn from(failure: RequestError) -> Error {
         Error::of(failure, None)
     }
 }
@@ -61,7 +61,7 @@ impl Error {
     }
 
     pub(super) fn refused_peer(why: String, refused_by: Value) -> Error {
-        Error { refused_by: Some(refused_by), ..Failure::Refused(why).into() }
+        Error { refused_by: Some(refused_by), ..RequestError::Refused(why).into() }
     }
 
     /// For a write with a condition that the store has checked: if the store has refused it, the condition was false.
@@ -71,31 +71,31 @@ impl Error {
     }
 
     /// The response for a failure. `obstacle` is why the node cannot serve, if it knows; it explains a timeout.
-    pub(super) fn of(failure: Failure, obstacle: Option<String>) -> Error {
+    pub(super) fn of(failure: RequestError, obstacle: Option<String>) -> Error {
         let no_majority = || format!("this node could not reach a majority within {} s", REQUEST_TIME.as_secs());
         let timed_out = |consequence| format!("{}, {consequence}", obstacle.unwrap_or_else(no_majority));
         match failure {
-            Failure::Store(error @ KvError::KeyExists(_)) => {
+            RequestError::Store(error @ KvError::KeyExists(_)) => {
                 Error::new(StatusCode::CONFLICT, "key-exists", error.to_string())
             }
-            Failure::Store(error) => Error::new(StatusCode::NOT_FOUND, "key-not-found", error.to_string()),
-            Failure::IdReused => {
+            RequestError::Store(error) => Error::new(StatusCode::NOT_FOUND, "key-not-found", error.to_string()),
+            RequestError::IdReused => {
                 let why =
                     "this request ID belongs to another write, so nothing was changed: use a unique ID for each write";
                 Error::new(StatusCode::UNPROCESSABLE_ENTITY, "id-reused", why.into())
             }
-            Failure::Unavailable => {
+            RequestError::Unavailable => {
                 let why = timed_out("and this request changed nothing: try another node, or see /v1/status");
                 Error::new(StatusCode::SERVICE_UNAVAILABLE, "unavailable", why)
             }
-            Failure::Unknown => {
+            RequestError::Unknown => {
                 let why = timed_out(
                     "so the write may or may not be applied: it is safe to retry only if it was sent with ?id=…",
                 );
                 Error::new(StatusCode::GATEWAY_TIMEOUT, "unknown", why)
             }
-            Failure::Refused(why) => Error::new(StatusCode::CONFLICT, "refused", why),
-            Failure::Unfinished(why) => Error::new(StatusCode::GATEWAY_TIMEOUT, "unfinished", why),
+            RequestError::Refused(why) => Error::new(StatusCode::CONFLICT, "refused", why),
+            RequestError::Unfinished(why) => Error::new(StatusCode::GATEWAY_TIMEOUT, "unfinished", why),
         }
     }
 }

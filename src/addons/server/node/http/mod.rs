@@ -31,7 +31,7 @@ use tokio::time::timeout;
 
 use super::peers::PROTOCOL;
 use super::running::Node;
-use crate::addons::server::{Failure, Goal, IfExists, Replica, Reply, RequestKind};
+use crate::addons::server::{Goal, IfExists, Replica, Reply, RequestError, RequestKind};
 use crate::kv::Command;
 use crate::types::{NodeId, excerpt};
 use errors::{Error, invalid, json_response};
@@ -149,7 +149,9 @@ fn membership_goal(node: &Node, name: &str, query: &str) -> Result<Goal, Error> 
     let id: NodeId = name.parse().map_err(invalid)?;
     let [learner] = parameters(query, ["learner"])?;
     if !node.peers.addresses().contains_key(&id) {
-        return Err(Failure::Refused(format!("{id} has not contacted this node: start it with --join first")).into());
+        return Err(
+            RequestError::Refused(format!("{id} has not contacted this node: start it with --join first")).into()
+        );
     }
     Ok(if flag(learner)? { Goal::Learner(id) } else { Goal::Voter(id) })
 }
@@ -217,7 +219,7 @@ async fn ask(node: &Node, submit: impl FnOnce(&mut Replica, Reply, Instant)) -> 
     let (reply, result) = oneshot::channel();
     node.replica.input(|replica, now| submit(replica, reply, now));
     // If the channel is dropped without a result, nobody can say whether the request took effect.
-    match result.await.unwrap_or(Err(Failure::Unknown)) {
+    match result.await.unwrap_or(Err(RequestError::Unknown)) {
         Ok(Some(value)) => Ok(json_response(&json!({ "ok": true, "value": value }))),
         Ok(None) => Ok(json_response(&r#"{"ok":true}"#)),
         Err(failure) => Err(Error::of(failure, node.replica.lock().obstacle(Instant::now()))),

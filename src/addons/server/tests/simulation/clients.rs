@@ -10,7 +10,7 @@ use super::Checked;
 use super::checker::require;
 use super::world::World;
 use crate::addons::server::tests::Dice;
-use crate::addons::server::{ClientResult, Failure, IfExists, REQUEST_TIME};
+use crate::addons::server::{ClientResult, IfExists, REQUEST_TIME, RequestError};
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
 use crate::kv::{Command, KvError};
 use crate::rng::StableHasher;
@@ -82,7 +82,7 @@ impl Clients {
             };
             let answer = match attempt.answer.try_recv() {
                 Err(TryRecvError::Empty) if !is_due => continue,
-                answer => answer.unwrap_or(Err(Failure::Unknown)),
+                answer => answer.unwrap_or(Err(RequestError::Unknown)),
             };
             let attempt = client.attempt.take().unwrap();
             client.due = world.now + world.dice.about(pause.unwrap_or_default());
@@ -113,7 +113,8 @@ impl Clients {
     ) -> Checked {
         let began = world.now;
         let answer = self.call(world, id, command.clone())?;
-        let is_served = !matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) && world.now <= began + limit;
+        let is_served =
+            !matches!(answer, Err(RequestError::Unavailable | RequestError::Unknown)) && world.now <= began + limit;
         require(is_served, || format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began))
     }
 
@@ -172,10 +173,10 @@ impl Clients {
         world.reach(format!("answer: {}", kind(&answer)));
         self.clock += 1;
         match (&answer, &request.returned) {
-            (Err(Failure::Unavailable), _) => {}
-            (Err(Failure::Unknown), _) => request.may_apply = true,
-            (Err(Failure::IdReused), _) if reuses_id => {}
-            (Ok(_) | Err(Failure::Store(_)), None) => request.returned = Some((self.clock, answer)),
+            (Err(RequestError::Unavailable), _) => {}
+            (Err(RequestError::Unknown), _) => request.may_apply = true,
+            (Err(RequestError::IdReused), _) if reuses_id => {}
+            (Ok(_) | Err(RequestError::Store(_)), None) => request.returned = Some((self.clock, answer)),
             (_, Some((_, first))) if *first == answer && !reuses_id => world.reach("repeated answer"),
             _ => return Err(format!("{request:?} gets {answer:?}")),
         }
@@ -217,13 +218,13 @@ pub(super) fn kind(answer: &ClientResult) -> &'static str {
     match answer {
         Ok(Some(_)) => "value",
         Ok(None) => "ok",
-        Err(Failure::Store(KvError::KeyExists(_))) => "key exists",
-        Err(Failure::Store(KvError::KeyNotFound(_))) => "key not found",
-        Err(Failure::IdReused) => "ID reused",
-        Err(Failure::Unavailable) => "unavailable",
-        Err(Failure::Unknown) => "unknown",
-        Err(Failure::Refused(_)) => "refused",
-        Err(Failure::Unfinished(_)) => "unfinished",
+        Err(RequestError::Store(KvError::KeyExists(_))) => "key exists",
+        Err(RequestError::Store(KvError::KeyNotFound(_))) => "key not found",
+        Err(RequestError::IdReused) => "ID reused",
+        Err(RequestError::Unavailable) => "unavailable",
+        Err(RequestError::Unknown) => "unknown",
+        Err(RequestError::Refused(_)) => "refused",
+        Err(RequestError::Unfinished(_)) => "unfinished",
     }
 }
 
@@ -237,7 +238,7 @@ fn operation(request: &Request) -> Operation<Action, Outcome> {
     let outcome = |answer| match answer {
         Ok(Some(value)) => Outcome::Value(value),
         Ok(None) => Outcome::Done,
-        Err(Failure::Store(KvError::KeyExists(_))) => Outcome::Mismatch,
+        Err(RequestError::Store(KvError::KeyExists(_))) => Outcome::Mismatch,
         Err(_) => Outcome::NotFound,
     };
     let returned = request.returned.clone().map(|(time, answer)| (time, outcome(answer)));

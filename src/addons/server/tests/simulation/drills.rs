@@ -10,7 +10,7 @@ use super::clients::{Clients, KEYS, PROMPT_TIME, any_put};
 use super::world::World;
 use super::{Checked, SECOND};
 use crate::addons::server::goals::GOAL_TIME;
-use crate::addons::server::{ClientResult, Failure, Folder, Goal, IfExists, REQUEST_TIME};
+use crate::addons::server::{ClientResult, Folder, Goal, IfExists, REQUEST_TIME, RequestError};
 use crate::kv::Command;
 use crate::raft::Hosted;
 use crate::types::{NodeId, NodeSet};
@@ -68,7 +68,7 @@ impl Drill<'_> {
 
     fn expect_unavailable(&mut self, id: NodeId) -> Checked {
         let answer = self.clients.call(self.world, id, self.get_or_put())?;
-        require(answer == Err(Failure::Unavailable), || format!("{id} cannot serve, but answers {answer:?}"))
+        require(answer == Err(RequestError::Unavailable), || format!("{id} cannot serve, but answers {answer:?}"))
     }
 
     fn pursue(&mut self, id: NodeId, goal: Goal, limit: Duration) -> Checked<ClientResult> {
@@ -208,7 +208,7 @@ fn removal(drill: &mut Drill<'_>) -> Checked {
     drill.world.run_for(SECOND)?;
     require(drill.world.node(removed).sent_frames == before, || format!("{removed} still sends frames"))?;
     let answer = drill.clients.call(drill.world, removed, any_put(drill.world))?;
-    require(answer == Err(Failure::Unavailable), || format!("{removed} answers a write with {answer:?}"))
+    require(answer == Err(RequestError::Unavailable), || format!("{removed} answers a write with {answer:?}"))
 }
 
 /// The answer means that the snapshot is on the disk. No earlier one has left a file behind.

@@ -15,7 +15,7 @@ use super::releases::Release;
 use super::world::World;
 use super::{Checked, NODES};
 use crate::addons::server::tests::Dice;
-use crate::addons::server::{ClientResult, Failure, Goal};
+use crate::addons::server::{ClientResult, Goal, RequestError};
 use crate::types::{NodeId, NodeSet};
 
 #[derive(Clone, Copy, Debug)]
@@ -73,7 +73,7 @@ impl Operator {
         let is_due = world.now >= self.due;
         match self.answer.as_mut().map(oneshot::Receiver::try_recv) {
             None | Some(Err(TryRecvError::Empty)) if !is_due => return Ok(()),
-            Some(answer) => self.finish(world, &answer.unwrap_or(Err(Failure::Unknown)))?,
+            Some(answer) => self.finish(world, &answer.unwrap_or(Err(RequestError::Unknown)))?,
             None if self.tasks.is_empty() => {
                 let tasks = self.plan(world);
                 if may_start_tasks {
@@ -173,7 +173,7 @@ impl Operator {
                     Goal::Removed(id) | Goal::Leader(id) => (self.voters.without(id), self.learners.without(id)),
                 };
             }
-            (Task::Reach(goal), Err(Failure::Refused(why))) => return Err(format!("{goal:?} is refused: {why}")),
+            (Task::Reach(goal), Err(RequestError::Refused(why))) => return Err(format!("{goal:?} is refused: {why}")),
             (Task::Reach(_), _) => return Ok(()),
             (Task::Try(Goal::Removed(id)), Ok(_)) => return Err(format!("the last voter {id} is removed")),
             _ => {}

@@ -7,7 +7,7 @@ use super::{Checked, MILLISECOND, NODES, SECOND};
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::formats::frames;
 use crate::addons::server::wire::{Frame, Trailer};
-use crate::addons::server::{Failure, Goal, Packet, Settings};
+use crate::addons::server::{Goal, Packet, RequestError, Settings};
 use crate::kv::Command;
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
@@ -26,7 +26,7 @@ impl Stage {
         self.world.network.split(set(&[N2, N3]));
         let answer = self.get(N2)?;
         self.clients.judge(&self.world)?;
-        assert_eq!(answer, Err(Failure::Unavailable));
+        assert_eq!(answer, Err(RequestError::Unavailable));
         self.world.network.split(NodeSet::EMPTY);
         self.world.run_for(3 * SECOND)?;
         assert!(self.get(N2)?.unwrap().unwrap().starts_with("new"));

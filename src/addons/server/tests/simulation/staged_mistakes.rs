@@ -7,7 +7,7 @@ use super::mistakes::check_agreement;
 use super::stage::{N1, N2, N3, N4, Stage, set, settings};
 use super::world::Without;
 use crate::addons::server::wire::{Frame, Prefix};
-use crate::addons::server::{Batch, Failure, Folder, Goal, Packet};
+use crate::addons::server::{Batch, Folder, Goal, Packet, RequestError};
 use crate::raft::{Log, Write};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
@@ -197,7 +197,7 @@ fn a_node_that_knows_no_members_does_not_take_everybody_for_removed() {
     let mut stage = Stage::new(settings(), Without::Nothing, N1);
     stage.world.join(N4).unwrap();
     let answer = Goal::Removed(N2).answer(&stage.world.replica(N4).unwrap().core);
-    assert_eq!(answer, Some(Err(Failure::Unavailable)));
+    assert_eq!(answer, Some(Err(RequestError::Unavailable)));
 }
 
 #[test]

@@ -17,7 +17,7 @@ use crate::addons::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::Memory;
 use crate::addons::server::{
-    Batch, ClientResult, Failure, Flushed, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage,
+    Batch, ClientResult, Flushed, Identity, Packet, QUIET_TIME, Replica, Reply, RequestError, Settings, Storage,
 };
 use crate::raft::Disk;
 use crate::rng::StableHasher;
@@ -309,7 +309,7 @@ impl World {
             match answer.borrow_mut().try_recv() {
                 Err(TryRecvError::Empty) if self.now < end => self.step(end - self.now)?,
                 Err(TryRecvError::Empty) => return Err(format!("no answer comes within {limit:?}")),
-                answer => return Ok(answer.unwrap_or(Err(Failure::Unknown))),
+                answer => return Ok(answer.unwrap_or(Err(RequestError::Unknown))),
             }
         }
     }
