@@ -107,7 +107,7 @@ impl Playground {
         &**self.timeline.present()
     }
 
-    fn typed<P: Protocol>(&self) -> Option<&ObservedRun<P>> {
+    pub(crate) fn typed<P: Protocol>(&self) -> Option<&ObservedRun<P>> {
         (self.present() as &dyn Any).downcast_ref()
     }
 
