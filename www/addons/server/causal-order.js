@@ -18,7 +18,7 @@
 //
 // The sending may never be reported, because a busy node leaves steps out and a killed one takes its record with it. So
 // a receipt waits only for a few polls, and then goes on without its message. The result is a list of events, each with
-// the state of the whole cluster before and after it. news.js finds their sentences, and scenes.js takes them out of
+// the state of the whole cluster before and after it. news.js finds their sentences, and cluster-scenes.js takes them out of
 // the list.
 
 import { frameMessage } from '../../views/stage/frame.js';

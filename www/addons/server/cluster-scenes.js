@@ -1,4 +1,4 @@
-// Cuts the timeline into scenes that a person can follow.
+// Cuts the causal order into scenes that a person can follow.
 //
 // A real election takes milliseconds, and a scene takes seconds. So the page replays the cluster far more slowly than
 // it runs, and must leave things out to keep up with it. A scene begins with an event that has news, and lasts until
@@ -131,7 +131,7 @@ function sampleScene(events, cards) {
 /**
  * The first news that gets a scene of its own.
  *
- * @param {CausalOrder} timeline
+ * @param {CausalOrder} order
  * @returns {Event | undefined}
  */
 export function firstNews({ events }) {
@@ -142,14 +142,14 @@ export function firstNews({ events }) {
 }
 
 /**
- * Takes the next scene out of the timeline.
+ * Takes the next scene out of the causal order.
  *
- * @param {CausalOrder} timeline
+ * @param {CausalOrder} order
  * @returns {ReplayScene | undefined} none if it must wait
  */
-export function nextScene(timeline) {
-  const { events, cards, polls } = timeline;
-  const first = firstNews(timeline);
+export function nextScene(order) {
+  const { events, cards, polls } = order;
+  const first = firstNews(order);
   if (!first?.news) return sampleScene(events.splice(0), cards);
   // What follows from it may be in the next reports. Anything later than those is unlikely to belong to it.
   const isFromLatestPoll = first.poll === polls;

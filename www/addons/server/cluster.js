@@ -4,10 +4,10 @@
 // the nodes make of it. The program asks each node for the steps since its last report, and passes the answers on
 // (report.d.ts). They then take this way to the same stage that plays stories:
 //
-//   nodes.json ──▶ causal-order.js ──▶ news.js ──▶ scenes.js ──▶ stage/
-//   reports        one order       sentences   frames
+//   nodes.json ──▶ causal-order.js ──▶ news.js ──▶ cluster-scenes.js ──▶ stage/
+//   reports        one order           sentences   frames
 //
-// Two loops share the timeline. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a
+// Two loops share the causal order. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a
 // reader. The page asks and no node pushes, so a slow or closed page never holds a node up.
 
 import { html, render } from 'lit-html';
@@ -57,7 +57,7 @@ const player = new ScenePlayer(find('.stage'), { onSelect() {}, onMenu() {} }, n
   onFrame: (frame) => listNodes(/** @type {import('./cluster-scenes.js').Frame} */ (frame)),
 });
 
-let timeline = new CausalOrder();
+let order = new CausalOrder();
 /** When the scene on the stage has had its time, by `performance.now()`. */
 let nextSceneAt = 0;
 /** A sample of the traffic only fills the time, so news interrupts it. */
@@ -95,7 +95,7 @@ function paintMore(canvas) {
   const width = canvas.units(columnWidth);
   for (const node of [...canvas.nodes.values()].filter(({ isUp }) => !isUp)) {
     const transform = canvas.at(canvas.heads.get(node.id)?.x ?? 0, headY + radius);
-    // The stage writes a role only below a node that is up, and scenes.js has put the reason in its place.
+    // The stage writes a role only below a node that is up, and cluster-scenes.js has put the reason in its place.
     const draw = () => drawRole({ ...node, isUp: true, mark: 'absent' }, width, canvas.pen);
     canvas.add({ key: `absent ${node.id}`, layer: 'paths', transform, content: node.role + width, draw });
   }
@@ -112,8 +112,8 @@ function say(text) {
 function advance() {
   const now = performance.now();
   if (player.isMoving && !showsSample) nextSceneAt = Math.max(nextSceneAt, now + REST_MS);
-  const isDue = now >= nextSceneAt || (showsSample && firstNews(timeline) !== undefined);
-  const scene = timeline.polls > 0 && isDue ? nextScene(timeline) : undefined;
+  const isDue = now >= nextSceneAt || (showsSample && firstNews(order) !== undefined);
+  const scene = order.polls > 0 && isDue ? nextScene(order) : undefined;
   if (!scene) return;
 
   nextSceneAt = now + SCENE_MS;
@@ -126,9 +126,9 @@ function advance() {
   say(scene.sentence);
 }
 
-/** The nodes stop recording while nobody asks, so after a pause their reports do not continue the timeline. */
+/** The nodes stop recording while nobody asks, so after a pause their reports do not continue the causal order. */
 function beginAnew() {
-  timeline = new CausalOrder();
+  order = new CausalOrder();
   nextSceneAt = 0;
 }
 
@@ -136,10 +136,10 @@ async function poll() {
   try {
     if (document.hidden) beginAnew();
     else {
-      const response = await fetch(`nodes.json?${timeline.times}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+      const response = await fetch(`nodes.json?${order.times}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
       // The sentence of index.html stays, which says how to start a cluster.
       if (response.status === 404 && !hasAnswered) return;
-      timeline.add((await response.json()).nodes);
+      order.add((await response.json()).nodes);
       hasAnswered = true;
     }
   } catch {
@@ -147,7 +147,7 @@ async function poll() {
     delete page.dataset.live;
     if (hasAnswered) say('The cluster command is not responding. This page will resume when it is back.');
   }
-  setTimeout(poll, timeline.polls > 0 ? POLL_MS : RETRY_MS);
+  setTimeout(poll, order.polls > 0 ? POLL_MS : RETRY_MS);
 }
 
 applyTheme(undefined);

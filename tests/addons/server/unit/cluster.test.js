@@ -33,7 +33,7 @@ function view(role, term, last = 1, committed = last, { members = IDS, snapshot 
 
 /** Three nodes that n1 leads. Each step of a poll is `[node, milliseconds, view, received, ...sent]`. */
 function watch(skews = {}) {
-  const timeline = new CausalOrder();
+  const order = new CausalOrder();
   const views = { n1: view('leader', 1), n2: view('follower', 1), n3: view('follower', 1) };
   const states = {};
   const message = (id) => {
@@ -42,7 +42,7 @@ function watch(skews = {}) {
     return { id, to, shape: SHAPES[kind], reply: kind === 'yes', ...label, epoch: null };
   };
   const poll = (steps = [], { gaps = false } = {}) => {
-    const timeOf = (id, millis) => 1e9 + 1000 * (timeline.polls * 150 + millis + (skews[id] ?? 0));
+    const timeOf = (id, millis) => 1e9 + 1000 * (order.polls * 150 + millis + (skews[id] ?? 0));
     const reportOf = (id) => {
       if (states[id]) return { id, address: '', state: states[id], detail: 'the secret is wrong' };
       const own = steps.filter(([node]) => node === id);
@@ -53,13 +53,13 @@ function watch(skews = {}) {
       const detail = { time: timeOf(id, 149), pid: 1, node: views[id], steps: recorded, has_gaps: gaps };
       return { id, address: '', state: 'up', detail };
     };
-    timeline.add(Object.keys(views).map(reportOf));
+    order.add(Object.keys(views).map(reportOf));
   };
   /** All scenes up to the first without news. */
   const scenes = () => {
     for (let i = 0; i < 2; i++) poll();
-    const found = [nextScene(timeline)];
-    while (!found.at(-1).isSample) found.push(nextScene(timeline));
+    const found = [nextScene(order)];
+    while (!found.at(-1).isSample) found.push(nextScene(order));
     return found;
   };
   poll();
