@@ -39,6 +39,7 @@ export function findCardMistakes(html, { scenario, scenes, start, hasQuestions }
   if (!hasQuestions) {
     return cardLinesOf(html).map((id) => `the card for scene ${id} needs the attribute "questions" on ${scenario}.`);
   }
+
   const names = scenes.map(({ name }) => name);
   const ids = sceneIds(names);
   const stops = [...html.matchAll(STOP)].map((match) => {
@@ -46,23 +47,28 @@ export function findCardMistakes(html, { scenario, scenes, start, hasQuestions }
     const target = card ?? link;
     return { isCard: card !== undefined, target, position: findScene(names, target), offset: match.index };
   });
+  const cards = stops.filter(({ isCard }) => isCard);
+
   const mistakes = [];
-  for (const { isCard, target, position, offset } of stops) {
-    if (!isCard) continue;
+  const figureOffset = html.indexOf('<raft-playground ');
+  for (const { target, position, offset } of cards) {
     if (!scenes[position - 1]?.question)
       mistakes.push(`a card refers to scene ${target}, but ${scenario} has no question there.`);
-    if (offset < html.indexOf('<raft-playground ')) mistakes.push(`put the card for scene ${target} after its figure.`);
+    if (offset < figureOffset) mistakes.push(`put the card for scene ${target} after its figure.`);
   }
+
   for (const [at, { question }] of scenes.entries()) {
     const position = at + 1;
     if (!question || position < start) continue;
+
     const asked = `the question after scene ${ids[at]} of ${scenario}`;
-    const [card, secondCard] = stops.filter((stop) => stop.isCard && stop.position === position);
+    const [card, secondCard] = cards.filter((stop) => stop.position === position);
     if (secondCard) mistakes.push(`${asked} has two cards.`);
     if (!card) {
       mistakes.push(`${asked} has no card: write <p data-question="${ids[at]}"></p> before the text that answers it.`);
       continue;
     }
+
     // The question's own scene gives nothing away, because the figure hides its verdicts there.
     const spoiler = stops.find((stop) => stop.offset < card.offset && stop.position > position);
     if (!spoiler) continue;

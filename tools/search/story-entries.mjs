@@ -28,6 +28,7 @@ export function storyEntries({ stories, words, wasm, link, translate }, lessons)
   const asked = askedIn(lessons);
   /** @type {Map<string, string>} */
   const protocols = new Map(wasm.protocols().map((/** @type {any} */ { protocol, title }) => [protocol, title]));
+
   return stories.map(({ name, title, theme, keywords, story, protocol, scenes }) => {
     const protocolTitle = protocols.get(protocol) ?? protocol;
     const isProtocolClear = protocol === 'raft' || title.includes(protocolTitle);
@@ -36,16 +37,19 @@ export function storyEntries({ stories, words, wasm, link, translate }, lessons)
       words.themes[theme] ?? theme,
       scenes > 0 ? words.scenes(scenes) : words.unnarrated,
     ];
+
     const description = story.replace(/\s+/g, ' ').replaceAll('`', '');
+    const isSpoiler = asked.has(name);
     const isTranslated = translate(title) !== title;
     const [cardTitle, cardLine] = words.cards[/** @type {keyof typeof words.cards} */ (name)] ?? [];
+
     return {
       kind: 'story',
       href: link(`story=${name}`).replaceAll('&amp;', '&'),
       title: translate(title),
       context: [...new Set(facts)].filter(Boolean).join(' · '),
-      text: asked.has(name) ? '' : description,
-      unshown: [asked.has(name) && description, cardLine, protocolTitle].filter(Boolean).join('\n'),
+      text: isSpoiler ? '' : description,
+      unshown: [isSpoiler && description, cardLine, protocolTitle].filter(Boolean).join('\n'),
       topic: [...keywords.split(',', MAIN_KEYWORDS), cardTitle].filter(Boolean).join(', '),
       keywords: [keywords, isTranslated && title].filter(Boolean).join(', '),
       english: isTranslated ? ['text'] : ['title', 'text'],

@@ -65,11 +65,12 @@ export function menuHeading(thing, view, vocabulary, { fields = [], translate = 
   if (message) return messageHeading(message, view, vocabulary, { fields, translate });
   const card = thing.kind === 'node' ? view.nodes.find(({ id }) => id === thing.id) : undefined;
   if (!card) return { title: translate(thingName(thing, view)), facts: translate(thingLabel(thing, view, vocabulary)) };
-  const facts = [
-    ...(card.paused ? ['paused'] : []),
-    ...(card.isolated ? ['isolated'] : []),
-    ...nodeFacts(card, vocabulary),
-  ];
+
+  const facts = [];
+  if (card.paused) facts.push('paused');
+  if (card.isolated) facts.push('isolated');
+  facts.push(...nodeFacts(card, vocabulary));
+
   return {
     title: translate(nodeSentence(card, vocabulary)),
     facts: translate([facts.join(', '), peersLabel(card, vocabulary)].filter(Boolean).join('. ')),

@@ -58,21 +58,28 @@ export function entryLines(claims, { translate }) {
 export function electionLines(claims, { tag, translate }) {
   const say = (/** @type {AnswerClaim} */ claim) => translate(claim.text, [claim]);
   const texts = lectureTexts(tag);
+
   const lines = [];
   for (const [at, claim] of claims.entries()) {
     if (!(claim.kind in ELECTION_VERDICTS)) continue;
     const { node, slow } = claim.values;
     const wins = ELECTION_VERDICTS[claim.kind] && !slow;
     const reason = firstReason(claim, claims[at + 1]);
-    const otherRefusers = claims
-      .filter((other) => other !== reason && other.kind === 'would-refuse' && other.values.node === node)
+    const sentences = [`${node}: ${texts.questions[wins ? 'yes' : 'no']}.`, reason ? say(reason) : ''];
+
+    const aboutNode = claims.filter(({ values }) => values.node === node);
+    const otherRefusers = aboutNode
+      .filter((other) => other !== reason && other.kind === 'would-refuse')
       .map(({ values }) => String(values.who));
-    const alsoRefuse = otherRefusers.length > 0 ? ` ${texts.alsoRefuse(otherRefusers)}` : '';
-    const rival = claims.find((other) => other.kind === 'would-be-beaten' && other.values.node === node);
-    const beaten = rival && rival !== reason ? ` ${say(rival)}` : '';
-    lines.push(`${node}: ${texts.questions[wins ? 'yes' : 'no']}. ${reason ? say(reason) : ''}${alsoRefuse}${beaten}`);
+    if (otherRefusers.length > 0) sentences.push(texts.alsoRefuse(otherRefusers));
+
+    const rival = aboutNode.find(({ kind }) => kind === 'would-be-beaten');
+    if (rival && rival !== reason) sentences.push(say(rival));
+    lines.push(sentences.join(' '));
   }
-  return [...lines, ...claims.filter(({ kind }) => kind === 'entries-under-way').map(say)];
+
+  const caveats = claims.filter(({ kind }) => kind === 'entries-under-way');
+  return [...lines, ...caveats.map(say)];
 }
 
 /**

@@ -180,11 +180,15 @@ export class Lecture {
    */
   get shippedScene() {
     if (!this.#place || this.isInterrupted || this.#hash !== this.#lastHash) return undefined;
+
     const { lecture, part } = this.#place;
     const isStory = (/** @type {LoadedPart} */ { slide }) => !slide;
-    const nearest = lecture.parts.slice(Math.max(0, part)).find(isStory) ?? lecture.parts.filter(isStory).at(-1);
+    const upcoming = lecture.parts.slice(Math.max(0, part));
+    const nearest = upcoming.find(isStory) ?? lecture.parts.filter(isStory).at(-1);
     if (!nearest?.story) return undefined;
-    return { story: nearest.story, scene: nearest.scene_ids[this.isPage ? 0 : this.#scenes.number - 1] };
+
+    const sceneIndex = this.isPage ? 0 : this.#scenes.number - 1;
+    return { story: nearest.story, scene: nearest.scene_ids[sceneIndex] };
   }
 
   /**
@@ -197,14 +201,20 @@ export class Lecture {
    */
   hiddenIn(scene, number) {
     if (this.isPage) return 'nothing';
+
+    const partQuestions = this.#part?.questions ?? [];
+    /** @type {Question[]} */
+    const questions = scene.isScripted ? partQuestions.filter(({ after }) => after === number) : [];
+    if (scene.question) questions.push(scene.question);
+
     const poll = pollOn(this.#stage);
-    const own = scene.isScripted ? (this.#part?.questions ?? []).filter(({ after }) => after === number) : [];
-    const all = scene.question ? [...own, scene.question] : own;
     const isOpen = (/** @type {Question} */ { text }) => isUnanswered(poll) && poll?.text === text;
     // A story that answers a question from the audience asks nothing, unless the lecturer opens its question.
     const isAhead = (/** @type {Question} */ { text }) => this.#part !== undefined && !this.#revealed.has(text);
-    const unanswered = all.filter((question) => isOpen(question) || isAhead(question));
-    return hiddenFor(unanswered, { showsAnswer: this.#isRevealing || poll?.graded?.is_now === false });
+    const unanswered = questions.filter((question) => isOpen(question) || isAhead(question));
+
+    const showsAnswer = this.#isRevealing || poll?.graded?.is_now === false;
+    return hiddenFor(unanswered, { showsAnswer });
   }
 
   /** A title can give away any question of its part, so it is hidden until the last one has had its answer. */

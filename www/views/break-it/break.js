@@ -214,13 +214,17 @@ class BreakView {
     const runChooser = this.#runChooser;
     const error = this.#app.feedback('bugs');
     if (error) return html`<span class="error" role="alert">${error}</span>`;
+
+    // The search has the strip to itself, unless the run on the stage needs a label.
+    const runLabel = this.#describeShownRun();
+    const drawProgress = runLabel ? backgroundProgress : searchProgress;
     const hasSearch = search.subject || search.error;
-    const shown = this.#describeShownRun();
-    if (!shown) return hasSearch ? searchProgress(search) : html`<span>${this.#hint()}</span>`;
+    const status = hasSearch ? drawProgress(search) : html`<span>${this.#hint()}</span>`;
+    if (!runLabel) return status;
+
     const offer = html`<button type="button" @click=${() => runChooser.playFound()}>Play it</button>`;
-    const aside = hasSearch ? backgroundProgress(search) : html`<span>${this.#hint()}</span>`;
-    return html`<strong role="status">${shown}</strong>
-      <span class="break-row strip-aside">${aside}${runChooser.hasOffer ? offer : nothing}</span>`;
+    return html`<strong role="status">${runLabel}</strong>
+      <span class="break-row strip-aside">${status}${runChooser.hasOffer ? offer : nothing}</span>`;
   }
 
   /** Undefined unless the run on the stage could be mistaken for the one that the search works on. */

@@ -52,15 +52,17 @@ function describeLostWrite(view, [claim]) {
   const firstMissing = claim.slot;
   if (!leader?.node.epoch || firstMissing === undefined) return undefined;
   const { slots, first_slot: first, last_slot: last, epoch } = leader.node;
-  // A view has only the end of a long log, and the leader may have a write in the rest.
-  const isLogComplete = slots.length === last - first + 1;
-  const known = [...slots.map(contentText), ...appliedWrites(leader)];
-  const logged = view.nodes
+
+  const committedSlots = view.nodes
     .flatMap(({ node }) => node.slots)
     .filter(({ index, committed, content }) => committed && index >= firstMissing && content?.type === 'put');
-  const ahead = view.nodes.filter(({ node }) => node.applied >= firstMissing);
-  const committed = [...logged.map(contentText), ...ahead.flatMap(appliedWrites)];
-  const write = isLogComplete && committed.find((text) => !known.includes(text));
+  const nodesAhead = view.nodes.filter(({ node }) => node.applied >= firstMissing);
+  const committedWrites = [...committedSlots.map(contentText), ...nodesAhead.flatMap(appliedWrites)];
+
+  // A view has only the end of a long log, and the leader may have a write in the rest.
+  const isLogComplete = slots.length === last - first + 1;
+  const leaderWrites = [...slots.map(contentText), ...appliedWrites(leader)];
+  const write = isLogComplete && committedWrites.find((text) => !leaderWrites.includes(text));
   return `${leader.id} leads term ${epoch.number} without ${write || `entry ${firstMissing}`}, which is committed.`;
 }
 
@@ -69,25 +71,33 @@ function describeLostWrite(view, [claim]) {
  * @param {Claim[]} claims
  */
 function describeStaleRead(view, [answered, committed]) {
-  const reader = cardOf(view, answered);
-  const isAnswered = (/** @type {string} */ client) =>
-    view.messages.some(({ from, to }) => from === reader?.id && to === client);
-  const reads = view.clients.filter(({ id, running }) => running?.content?.type === 'get' && isAnswered(id));
-  const keys = new Set(reads.map(({ running }) => running && keyOf(running)));
+  const server = cardOf(view, answered);
+  if (!server) return undefined;
+
+  const hasReplyInFlight = (/** @type {string} */ client) =>
+    view.messages.some(({ from, to }) => from === server.id && to === client);
+  const readers = view.clients.filter(({ id, running }) => running?.content?.type === 'get' && hasReplyInFlight(id));
+  const keys = new Set(readers.map(({ running }) => running && keyOf(running)));
   // The claims do not tell which of several reads is the stale one.
-  if (!reader || keys.size !== 1) return undefined;
+  if (keys.size !== 1) return undefined;
   const [key] = keys;
-  const isDue = (/** @type {number} */ index) => index > (answered.slot ?? 0) && index <= (committed.slot ?? 0);
-  const missed = view.nodes.flatMap((card) =>
+
+  // A write in a log may have been refused, so it counts only if it has reached that node's store.
+  const seenUpTo = answered.slot ?? 0;
+  const committedUpTo = committed.slot ?? 0;
+  const laterWrites = view.nodes.flatMap((card) =>
     card.node.slots
-      .filter(({ index, content }) => isDue(index) && content?.type === 'put' && content.key === key)
+      .filter(({ index }) => seenUpTo < index && index <= committedUpTo)
+      .filter(({ content }) => content?.type === 'put' && content.key === key)
       .map(contentText)
-      .filter((write) => appliedWrites(card).includes(write) && !appliedWrites(reader).includes(write)),
+      .filter((write) => appliedWrites(card).includes(write)),
   );
-  if (missed.length === 0) return undefined;
-  const [, oldValue] = reader.node.store?.find(([stored]) => stored === key) ?? [];
+  const missed = laterWrites.find((write) => !appliedWrites(server).includes(write));
+  if (missed === undefined) return undefined;
+
+  const [, oldValue] = server.node.store?.find(([stored]) => stored === key) ?? [];
   const answer = oldValue === undefined ? 'has no value' : `is ${oldValue}`;
-  return `${reader.id} answers that ${key} ${answer}, although ${missed[0]} was committed before the read.`;
+  return `${server.id} answers that ${key} ${answer}, although ${missed} was committed before the read.`;
 }
 
 /**

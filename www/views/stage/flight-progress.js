@@ -62,13 +62,17 @@ function destinationOf(canvas, flight, from) {
 export function progressOf(canvas, flight) {
   const { time, options } = canvas;
   const { message, start, end, isResumed } = flight;
-  const flownAt = (/** @type {number} */ at) => ease(clamp((at - start) / Math.max(end - start, 1)));
+
   const pin = options.pins?.[message.id];
   const rest = isResumed ? restingPlaces(canvas).atStart.get(flight) : undefined;
   const from = pin ?? rest ?? TAKE_OFF;
   const to = destinationOf(canvas, flight, from);
+
+  // A pinned message continues from its pin, so the rest of its flight is rescaled to run from 0 to 1.
+  const flownAt = (/** @type {number} */ at) => ease(clamp((at - start) / Math.max(end - start, 1)));
   const flownBefore = pin ? flownAt(pin.at) : 0;
   const flown = flownBefore < 1 ? clamp((flownAt(time) - flownBefore) / (1 - flownBefore)) : 1;
+
   return {
     share: mix(from.share, to.share, flown),
     isSmall: flown === 0 ? from.isSmall : to.isSmall,
@@ -109,11 +113,13 @@ export function pinMessages(canvas) {
   const { animation, time, options } = canvas;
   const pins = { ...options.pins };
   if (animation.isCrowded) return pins;
+
   const shares = sharesOf(canvas);
   const isLanding = (/** @type {Flight} */ { isWaiting, end }) => !isWaiting && time >= end;
   const flights = animation.flights.filter((flight) => isInFlight(canvas, flight) && !isLanding(flight));
   // Those with words choose first, so that drawing a frozen picture again leaves them where they are.
   flights.sort((a, b) => Number(progressOf(canvas, a).isSmall) - Number(progressOf(canvas, b).isSmall));
+
   for (const [flight, place] of placeMessages(canvas, flights, ({ message }) => shares[message.id])) {
     const { id } = flight.message;
     const { isSmall, growth } = progressOf(canvas, flight);

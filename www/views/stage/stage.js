@@ -320,11 +320,14 @@ export class Stage {
    */
   #keepFocus(gone) {
     const things = this.#things;
-    const same = things.find(({ thing }) => JSON.stringify(thing) === JSON.stringify(gone.thing));
-    const message = gone.thing?.kind === 'message' ? gone.thing.id : undefined;
-    const movesOn = message !== undefined && (this.#standsStill || this.#renderer.drawn.has(`lost ${message}`));
-    const next = same ?? (movesOn ? things.find(({ thing }) => thing?.kind === 'message') : undefined);
-    const element = next && this.#renderer.elementOf(next.key);
+    let successor = things.find(({ thing }) => JSON.stringify(thing) === JSON.stringify(gone.thing));
+
+    if (!successor && gone.thing?.kind === 'message') {
+      const wasDropped = this.#renderer.drawn.has(`lost ${gone.thing.id}`);
+      if (this.#standsStill || wasDropped) successor = things.find(({ thing }) => thing?.kind === 'message');
+    }
+
+    const element = successor && this.#renderer.elementOf(successor.key);
     (element ?? this.#svg).focus({ preventScroll: true });
   }
 

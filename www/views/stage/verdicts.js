@@ -112,11 +112,12 @@ export function animationEvidence(animation, hidden) {
 export function evidenceLabel(thing, { nodes }, epochWord) {
   if (thing.kind !== 'node' && thing.kind !== 'entry') return undefined;
   const node = nodes.find(({ id }) => id === thing.id);
-  const entry = thing.kind === 'entry' ? node?.entries.find(({ index }) => index === thing.index) : undefined;
-  const subject = thing.kind === 'node' ? node : entry;
-  if (!node || !subject) return '';
-  const state = node.isUp ? node.role : 'crashed';
-  const parts = entry ? [`${node.id}: entry ${entry.index}`, entry.text] : [node.name, state];
-  if (subject.epoch?.text) parts.push(`${epochWord} ${subject.epoch.text}`);
-  return parts.filter(Boolean).join(', ');
+  if (!node) return '';
+
+  /** @type {(name: string, detail: string | undefined, epoch: string | undefined) => string} */
+  const label = (name, detail, epoch) => [name, detail, epoch && `${epochWord} ${epoch}`].filter(Boolean).join(', ');
+  if (thing.kind === 'node') return label(node.name, node.isUp ? node.role : 'crashed', node.epoch?.text);
+
+  const entry = node.entries.find(({ index }) => index === thing.index);
+  return entry ? label(`${node.id}: entry ${entry.index}`, entry.text, entry.epoch?.text) : '';
 }

@@ -47,17 +47,35 @@ export class Navigation {
     return !this.#display.isBeforeCue && !this.#playhead.isStopped && !hasTask && !sequence && !answer;
   }
 
+  /** Does one thing per press: whatever is unfinished on screen comes before the next scene. */
   async #next() {
     const player = this.#player;
     const { answer, sequence } = player;
     const { quiz, isOn: hasQuestions } = this.#questions;
     player.skipReading();
-    if (sequence) await sequence.next();
-    else if (answer?.question === 'open') this.#source.live?.app.show('ask-audience');
-    else if (answer && !answer.question) player.showAnswer();
-    else if (player.isMoving) player.finishMotion();
-    else if (quiz && !quiz.isChecked) player.pause();
-    else if (!hasQuestions || !(await this.#questions.ask())) await this.nextScene();
+
+    // A lecture decides for itself what comes next.
+    if (sequence) {
+      await sequence.next();
+      return;
+    }
+
+    const awaitsAudience = answer?.question === 'open';
+    if (awaitsAudience) {
+      this.#source.live?.app.show('ask-audience');
+      return;
+    }
+
+    // Without an argument, `showAnswer` brings back the caption that the answer has replaced.
+    const showsPlainAnswer = answer && !answer.question;
+    if (showsPlainAnswer) return player.showAnswer();
+    if (player.isMoving) return player.finishMotion();
+
+    // The next scene could give the answer away, so the scene's question comes first.
+    const awaitsReader = quiz && !quiz.isChecked;
+    if (awaitsReader) return player.pause();
+    const hasOpenedQuiz = hasQuestions && (await this.#questions.ask());
+    if (!hasOpenedQuiz) await this.nextScene();
   }
 
   /** @returns {Promise<void>} */

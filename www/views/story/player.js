@@ -338,10 +338,13 @@ export class StoryPlayer {
   get isAtEnd() {
     const { scenes } = this;
     const isLastScene = scenes.isOver && scenes.number === scenes.names.length;
-    const isChanged = knownTotal(scenes) === undefined;
-    const asks = this.#questions.isOn && scenes.current?.question !== undefined;
-    const goesOn = this.keepsRunning || this.hasTask || this.sequence !== undefined;
-    return isLastScene && !isChanged && !this.isMoving && !asks && !goesOn && !this.#answer;
+    const isRunChanged = knownTotal(scenes) === undefined;
+    if (!isLastScene || isRunChanged) return false;
+
+    const hasQuestion = this.#questions.isOn && scenes.current?.question !== undefined;
+    const isSceneDone = !this.isMoving && !hasQuestion && !this.#answer;
+    const continuesAfterStory = this.keepsRunning || this.hasTask || this.sequence !== undefined;
+    return isSceneDone && !continuesAfterStory;
   }
 
   /** Whether the picture has yet to reach the end of its scene. It may be frozen. */

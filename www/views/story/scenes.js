@@ -458,25 +458,33 @@ export class Scenes {
     const hadScene = this.current !== undefined;
     const hasSwitched = hadScene && timeline.branch !== this.#branch;
     if (!hasSwitched && this.isInsideScene && !this.isBehind) return undefined;
+
     const hasMoved = hasSwitched || this.isBehind;
     this.#innerStep = undefined;
     if (hasSwitched) this.#followBranch();
     this.#branch = timeline.branch;
     if (hasMoved && this.#enterKnownScene()) return undefined;
+
     // The user went back in the Lab, to a step that no scene shows.
     if (steps < (this.current?.to ?? 0)) this.#keep(({ to }) => to <= steps);
     const { current } = this;
-    if (current && steps === current.to) return void (current.now = now);
+    if (current && steps === current.to) {
+      current.now = now;
+      return undefined;
+    }
     if (steps === 0 && !hadScene) return undefined;
+
     // These steps come from elsewhere, where the user may have seen all of them.
     this.#seenUpTo = timeline.end_steps;
     const isByHand = timeline.undo !== undefined;
     if (current?.now === now && isByHand && timeline.live) return this.#addAction(current);
+
     const lastLine = outline.lines[scriptPosition.next - 1];
     // A saved run has the steps of the user in this form.
     const endsWithSavedStep = lastLine?.wait === 'at' && lastLine.kind === 'step';
     const isStory = outline.scenes[0]?.line < scriptPosition.next && !endsWithSavedStep;
     if (isStory && !current && !isByHand) return this.#addScripted(0, 0);
+
     let error = await seekTo(session, { to: Math.max(current?.to ?? 0, steps - MAX_RETOLD), now: 0 });
     const isScripted = !current && !isByHand;
     do error ??= this.#addPast(steps, now, { isScripted });
@@ -486,26 +494,41 @@ export class Scenes {
 
   /** Keeps what the scenes have in common with the branch that the session has switched to. */
   #followBranch() {
-    const session = this.#session;
-    const { steps, now, timeline } = session.view;
-    const enteredAt = this.#branchEnteredAt;
+    const { steps, timeline } = this.#session.view;
+    const oldBranchEnteredAt = this.#branchEnteredAt;
     this.#branchEnteredAt = steps;
-    const isUndone = (/** @type {Interruption} */ { step, endSteps }) =>
-      step === steps && endSteps === timeline.end_steps && timeline.redo;
-    const undone = this.#interruptions.filter(isUndone).at(-1);
+
+    // Undo returns to the run as it was before an action, so the scenes that the action discarded fit again.
+    const matchesRun = (/** @type {Interruption} */ { step, endSteps }) =>
+      step === steps && endSteps === timeline.end_steps;
+    const undone = timeline.redo ? this.#interruptions.filter(matchesRun).at(-1) : undefined;
     if (undone) {
       this.#scenes = [...undone.scenes];
       this.#current = undone.current;
       this.#seenUpTo = undone.seenUpTo;
       return;
     }
+
     this.#seenUpTo = timeline.end_steps;
-    const common = this.#countCommonSteps(enteredAt);
-    const cut = this.#scenes.findIndex(({ frames, to }) => frames[0].step < common && common < to);
-    if (cut < 0 || steps < common) return this.#keep(({ to }) => to <= common);
-    // The branches part in the middle of a scene, as after Redo.
-    this.#current = cut;
-    seekTo(session, { to: common, now: 0 }, Infinity);
+    this.#cutScenesAt(this.#countCommonSteps(oldBranchEnteredAt));
+  }
+
+  /**
+   * Forgets what the scenes show after the point at which two branches part.
+   *
+   * @param {number} forkStep how many steps the branches share
+   */
+  #cutScenesAt(forkStep) {
+    const session = this.#session;
+    const { steps, now } = session.view;
+    const splitScene = this.#scenes.findIndex(({ frames, to }) => frames[0].step < forkStep && forkStep < to);
+    const isBeforeFork = steps < forkStep;
+    if (splitScene < 0 || isBeforeFork) return this.#keep(({ to }) => to <= forkStep);
+
+    // The branches part in the middle of a scene, as after Redo. A scene is cut at the session's position, so the
+    // session visits the fork and then returns.
+    this.#current = splitScene;
+    seekTo(session, { to: forkStep, now: 0 }, Infinity);
     this.#setScenes(this.#scenesUpToSession());
     seekTo(session, { to: steps, now }, Infinity);
   }
@@ -538,6 +561,7 @@ export class Scenes {
     const shows = (/** @type {StoryScene} */ { frames, to }) => frames[0].step <= steps && steps <= to;
     let index = this.#scenes.findIndex(shows);
     if (index < 0) return false;
+
     // Scenes without steps share their moment with the one before, and the reader has passed them.
     while (index < this.#current && this.#scenes[index + 1].to === steps) index += 1;
     this.#current = index;
@@ -548,6 +572,7 @@ export class Scenes {
       scene.now = now;
       return true;
     }
+
     // `hash` and `isOver` need to know the end of the scene.
     seekTo(session, scene, Infinity);
     this.moveTo(steps);

@@ -101,14 +101,18 @@ function wordReasons({ claims, chain, details_from: detailsFrom }, { view }, lan
     const next = claims[index + 1];
     const nextIsVisible = index + 1 !== detailsFrom;
     if (nextIsVisible && isRestatedBy(claim, next)) return [];
+
+    // Two claims about one cut share a sentence, which the first of them carries.
     if (areOneCut(claims[index - 1], claim)) return [];
     let text = say(claim.text, claim, language);
     if (areOneCut(claim, next)) {
       const others = /** @type {string[]} */ (claim.values.nodes).map((id) => displayName(view, id));
       text = rulesTexts(language.tag).why.cutOff(displayName(view, String(claim.values.node)), others);
     }
+
     const link = claim.kind === 'event' ? chain.find(({ steps }) => steps === claim.values.steps) : undefined;
-    return { claim, text, section: claim.section, link, isDetail: index >= detailsFrom || addsLittle(claim, claims) };
+    const isDetail = index >= detailsFrom || addsLittle(claim, claims);
+    return { claim, text, section: claim.section, link, isDetail };
   });
 }
 

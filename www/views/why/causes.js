@@ -192,25 +192,29 @@ export class Causes {
     const words = this.#words;
     if (isWaiting) return html`<p class="muted">${words.waiting}</p>`;
     if (!reply?.answer || !reply.worded) return html`<p class="error">${withCode(reply?.error ?? '')}</p>`;
+
     const { claims, origin } = reply.answer;
     const { reasons } = reply.worded;
     const list = (/** @type {Reason[]} */ some) =>
       html`<ul class="reasons">
         ${some.map((reason) => this.#reason(reason, claims.indexOf(reason.claim)))}
       </ul>`;
+
+    const mainReasons = reasons.filter(({ isDetail }) => !isDetail);
     const details = reasons.filter(({ isDetail }) => isDetail);
     const folded = html`<details class="more-reasons">
       <summary>${words.details}</summary>
       ${list(details)}
     </details>`;
+
+    const wordMoment = isOutdated ? words.trueAt : words.at;
     const goBack = html`<button type="button" @click=${() => this.#inquiry.visit(origin.steps)}>
       ${words.goThere}
     </button>`;
     return html`<p class="moment muted">
-        ${(isOutdated ? words.trueAt : words.at)(formatMoment(origin.at), origin.steps)}
-        ${isOutdated ? goBack : nothing}
+        ${wordMoment(formatMoment(origin.at), origin.steps)} ${isOutdated ? goBack : nothing}
       </p>
-      ${list(reasons.filter(({ isDetail }) => !isDetail))} ${details.length > 0 ? folded : nothing}`;
+      ${list(mainReasons)} ${details.length > 0 ? folded : nothing}`;
   }
 
   /**

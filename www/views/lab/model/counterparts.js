@@ -22,13 +22,17 @@ const SERVER = /\bn\d+\b/g;
  */
 export function counterpartStep(step, own, other, stopped) {
   if (!ABOUT_SERVERS.test(step)) return { step };
+
   const ownLeader = findLeader(own)?.id;
   const otherLeader = findLeader(other)?.id;
   const pairs = new Map(stopped);
+  // No server has the empty ID, so a leader without a counterpart counts as missing below.
   if (ownLeader && !pairs.has(ownLeader)) pairs.set(ownLeader, otherLeader ?? '');
   if (step.startsWith('partition ')) return partitionStep(step, own, other, pairs);
+
   const missing = step.match(SERVER)?.find((id) => !hasServer(other, counterpartOf(id, pairs)));
   if (missing === undefined) return { step: step.replace(SERVER, (id) => counterpartOf(id, pairs)) };
+
   const reason = missing === ownLeader ? 'There is no leader here' : `No server has the role of ${missing} here`;
   return { error: `${reason}, so nothing happens.` };
 }

@@ -84,8 +84,11 @@ export class CaptionPanel {
       this.#event = undefined;
       this.#violation = undefined;
     }
+
     const { violation } = session.view;
-    this.#violation = violation && (this.#violation ?? wordViolation(session, violation));
+    if (violation) this.#violation ??= wordViolation(session, violation);
+    else this.#violation = undefined;
+
     const caption = nextCaption(this.#caption, session.events, wall, player.isPlaying);
     if (caption && caption !== this.#caption) this.#event = mainEventOf(session, caption.event, session.events);
     this.#caption = caption;
