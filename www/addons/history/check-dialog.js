@@ -81,6 +81,7 @@ class CheckDialog {
   /** What the worker does, while that may take long. */
   #work = '';
   #message = '';
+  #isCancelled = false;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -108,6 +109,7 @@ class CheckDialog {
   #ask(request, work = '') {
     this.#work = work;
     this.#message = '';
+    this.#isCancelled = false;
     this.#job.start('historyFile', { size: WINDOW_SIZE, ...request });
   }
 
@@ -131,6 +133,7 @@ class CheckDialog {
     this.#job.terminate();
     this.#work = '';
     this.#message = 'Cancelled.';
+    this.#isCancelled = true;
     this.#render();
   }
 
@@ -187,10 +190,6 @@ class CheckDialog {
         </p>`,
       this.#body,
     );
-  }
-
-  get #isCancelled() {
-    return this.#message === 'Cancelled.';
   }
 
   /** @param {Input} input */
