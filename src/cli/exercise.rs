@@ -123,10 +123,10 @@ impl ExerciseCommand {
         let with_levels = |kind| levels.clone().map(move |level| (kind, level));
         let wanted: Vec<(AnyKind, u8)> = self.kinds_or_all().into_iter().flat_map(with_levels).collect();
         let count = self.count;
-        let most = MAX_EXPORTED / wanted.len();
-        if !(1..=most).contains(&count) {
+        let max_count = MAX_EXPORTED / wanted.len();
+        if !(1..=max_count).contains(&count) {
             return Err(Refused(format!(
-                "invalid `--count {count}`: expected 1 to {most} variants per kind and level, \
+                "invalid `--count {count}`: expected 1 to {max_count} variants per kind and level, \
                  because an export is limited to {MAX_EXPORTED} questions"
             )));
         }

@@ -96,11 +96,11 @@ impl Shrink {
 
 /// Refuses a run that could use up the memory before the shrinker's first slice.
 pub(crate) fn check_length(steps: u64, max_bytes: u64) -> Result<(), Refused> {
-    let most = max_bytes / BYTES_PER_STEP;
+    let max_steps = max_bytes / BYTES_PER_STEP;
     let megabytes = max_bytes / MB;
-    if steps > most {
+    if steps > max_steps {
         let why = format!("a run of {steps} steps is too long to shrink in {megabytes} MB of memory");
-        return Err(Refused(format!("{why}: the limit is {most} steps")));
+        return Err(Refused(format!("{why}: the limit is {max_steps} steps")));
     }
     Ok(())
 }

@@ -347,10 +347,10 @@ fn run_seed(config: &SwarmConfig, seed: u64, should_stop: &dyn Fn() -> bool) -> 
 fn thread_count(span: Span, max_bytes: u64) -> Result<usize, Refused> {
     let plan = (span.0 / Span::secs(1).0).max(1) * PLAN_BYTES_PER_SECOND;
     if plan > max_bytes {
-        let most = Span::secs(max_bytes / PLAN_BYTES_PER_SECOND);
+        let max_span = Span::secs(max_bytes / PLAN_BYTES_PER_SECOND);
         let megabytes = max_bytes / memory::MB;
         return Err(Refused(format!(
-            "`--for {span}` is too long to plan its faults in {megabytes} MB of memory: the limit is {most}"
+            "`--for {span}` is too long to plan its faults in {megabytes} MB of memory: the limit is {max_span}"
         )));
     }
     let wanted = std::env::var("RAYON_NUM_THREADS").ok().and_then(|count| count.parse().ok());

@@ -23,14 +23,14 @@ pub(crate) fn megabytes(text: &str) -> Result<u64, String> {
 }
 
 /// Reads `90`, `90s` or `1.5 min` as whole seconds.
-pub(crate) fn seconds(text: &str, most: u64) -> Result<u64, String> {
+pub(crate) fn seconds(text: &str, max_seconds: u64) -> Result<u64, String> {
     const SECOND: Span = Span::secs(1);
     let span = match text.parse::<u64>() {
         Ok(count) => Span(count.saturating_mul(SECOND.0)),
         Err(_) => text.parse()?,
     };
-    if !span.0.is_multiple_of(SECOND.0) || span > Span::secs(most) {
-        return Err(format!("expected a whole number of seconds, up to {most}"));
+    if !span.0.is_multiple_of(SECOND.0) || span > Span::secs(max_seconds) {
+        return Err(format!("expected a whole number of seconds, up to {max_seconds}"));
     }
     Ok(span.0 / SECOND.0)
 }

@@ -29,22 +29,22 @@ pub(super) fn remove_needless(
     conflict
 }
 
-/// The least count for which `is_true` holds. It must hold for `most`, which is not tested, and for every count between
-/// the least and that.
+/// The least count for which `is_true` holds. It must hold for `max_count`, which is not tested, and for every count
+/// between the least and that.
 ///
 /// This is a galloping search, which needs few tests if `guess` is close: it moves away from the guess in strides that
 /// double, and continues as a binary search once it has passed the result.
-pub(super) fn least_count(most: usize, guess: usize, mut is_true: impl FnMut(usize) -> bool) -> usize {
+pub(super) fn least_count(max_count: usize, guess: usize, mut is_true: impl FnMut(usize) -> bool) -> usize {
     // The result is in `low..=high`.
     let mut low = 0;
-    let mut high = most;
-    let mut probe = guess.min(most.saturating_sub(1));
+    let mut high = max_count;
+    let mut probe = guess.min(max_count.saturating_sub(1));
     let mut stride = 1_usize;
     while low < high {
         if !(low..high).contains(&probe) {
             probe = low.midpoint(high);
             // Such a stride always leaves the range, so each further probe is a midpoint too.
-            stride = most;
+            stride = max_count;
         }
         if is_true(probe) {
             high = probe;
@@ -53,7 +53,7 @@ pub(super) fn least_count(most: usize, guess: usize, mut is_true: impl FnMut(usi
             low = probe + 1;
             probe += stride;
         }
-        stride = most.min(2 * stride);
+        stride = max_count.min(2 * stride);
     }
     low
 }

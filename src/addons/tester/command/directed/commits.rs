@@ -158,7 +158,7 @@ pub(super) fn stale_heartbeat(network: &mut Network<'_>) -> Result<(), Stop> {
 
 /// A leader loses entries that one follower has acknowledged, and is elected again. Those acknowledgments say nothing
 /// about its new log, so they must not count toward a majority for a new entry.
-pub(super) fn second_reign(network: &mut Network<'_>) -> Result<(), Stop> {
+pub(super) fn reelected_leader(network: &mut Network<'_>) -> Result<(), Stop> {
     let old = network.settle()?;
     let followers = network.others(old.node);
     let partner = followers[0];

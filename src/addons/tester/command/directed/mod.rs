@@ -52,7 +52,7 @@ pub(super) const CASES: &[Case] = &[
     Case::directed("falling-term", votes::falling_term, "refusals arrive after their terms have passed")
         .needing(&[Need::Votes]),
     Case::directed("stale-heartbeat", commits::stale_heartbeat, "a follower with old entries hears of a commit"),
-    Case::directed("second-reign", commits::second_reign, "a leader is elected again with another log")
+    Case::directed("second-reign", commits::reelected_leader, "a leader is elected again with another log")
         .among(5)
         .needing(&[Need::Entries]),
 ];
