@@ -54,7 +54,9 @@ pub(super) fn attempt(case: Case, setup: &Setup, first_number: usize, patience: 
     };
     // The processes must end before their folder is removed.
     drop(nodes);
-    let result = TestResult { case, verdict, attempts: 1, time: start.elapsed(), record, observed, chance: None };
+
+    let time = start.elapsed();
+    let result = TestResult { case, verdict, first_number, attempts: 1, time, record, observed, chance: None };
     match doubt {
         Some(doubt) => result.into_question(doubt),
         None => result,

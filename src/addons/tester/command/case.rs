@@ -35,10 +35,18 @@ pub(super) struct Case {
     pub(super) nodes: usize,
     pub(super) steps: Steps,
     pub(super) needs: &'static [Need],
+    /// Whether the test has the adapter call `Snapshot`. The summary reports on these tests together.
+    pub(super) takes_snapshots: bool,
 }
 
-pub(super) const CALM: Case =
-    Case { name: "calm", about: "clients write and read through every node", nodes: 3, steps: Steps::Calm, needs: &[] };
+pub(super) const CALM: Case = Case {
+    name: "calm",
+    about: "clients write and read through every node",
+    nodes: 3,
+    steps: Steps::Calm,
+    needs: &[],
+    takes_snapshots: false,
+};
 
 impl Case {
     /// A directed test with three nodes.
@@ -47,7 +55,7 @@ impl Case {
         steps: fn(&mut Network<'_>) -> Result<(), Stop>,
         about: &'static str,
     ) -> Case {
-        Case { name, about, nodes: 3, steps: Steps::Directed(steps), needs: &[] }
+        Case { name, about, nodes: 3, steps: Steps::Directed(steps), needs: &[], takes_snapshots: false }
     }
 
     pub(super) const fn among(self, nodes: usize) -> Case {
@@ -56,6 +64,10 @@ impl Case {
 
     pub(super) const fn needing(self, needs: &'static [Need]) -> Case {
         Case { needs, ..self }
+    }
+
+    pub(super) const fn taking_snapshots(self) -> Case {
+        Case { takes_snapshots: true, ..self }
     }
 
     pub(super) fn is_calm(&self) -> bool {

@@ -27,11 +27,22 @@ fn test_json(result: &TestResult) -> Value {
     json!({
         "name": result.case.name,
         "nodes": result.record.nodes.len(),
-        "verdict": result.verdict.name().replace(' ', "_"),
+        "verdict": verdict_json(&result.verdict),
         "reason": result.reason(),
         "attempts": result.attempts,
         "milliseconds": result.time.as_millis(),
     })
+}
+
+fn verdict_json(verdict: &Verdict) -> &'static str {
+    match verdict {
+        Verdict::Passed => "passed",
+        Verdict::Failed => "failed",
+        Verdict::Question(_) => "question",
+        Verdict::Missed(_) | Verdict::Unusable(_) => "inconclusive",
+        Verdict::NotJudged(_) => "not_judged",
+        Verdict::NotRun => "not_run",
+    }
 }
 
 fn finding_json(result: &TestResult) -> Option<Value> {

@@ -48,7 +48,7 @@ impl OverallVerdict {
 }
 
 impl Verdict {
-    pub(super) fn name(&self) -> &'static str {
+    fn label(&self) -> &'static str {
         match self {
             Verdict::Passed => "passed",
             Verdict::Failed => "failed",
@@ -75,7 +75,7 @@ impl TestResult {
     /// Its line in the table that is printed while the tests run.
     pub(super) fn line(&self) -> String {
         let case = self.case;
-        let verdict = self.verdict.name();
+        let verdict = self.verdict.label();
         let time = seconds(self.time);
         let nodes = if case.is_random() { format!(", {} nodes", self.record.nodes.len()) } else { String::new() };
         let again = if self.attempts > 1 { format!(" (attempt {})", self.attempts) } else { String::new() };

@@ -29,6 +29,8 @@ pub(super) enum Verdict {
 pub(super) struct TestResult {
     pub(super) case: Case,
     pub(super) verdict: Verdict,
+    /// The number in the name of the first node.
+    pub(super) first_number: usize,
     pub(super) attempts: u32,
     pub(super) time: Duration,
     /// Its events are dropped if it will not be saved.
@@ -60,12 +62,14 @@ pub(super) struct Observations {
 impl TestResult {
     /// The result of a test that has not started any node.
     pub(super) fn without_run(case: Case, verdict: Verdict, setup: &Setup) -> TestResult {
+        let first_number = setup.names.first();
         TestResult {
             case,
             verdict,
+            first_number,
             attempts: 0,
             time: Duration::ZERO,
-            record: setup.new_record(case, setup.names.first()),
+            record: setup.new_record(case, first_number),
             observed: Observations::default(),
             chance: None,
         }

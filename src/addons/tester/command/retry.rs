@@ -52,7 +52,7 @@ pub(super) fn run_with_retries(case: Case, setup: &Setup, machine: &Machine) -> 
 /// A node that the program can't address never catches up, so wrong names can also make a test miss its situation.
 /// Returns a run with names from `n0` if one passes.
 fn pass_with_other_names(missed: &TestResult, setup: &Setup) -> Option<TestResult> {
-    if setup.names.are_fixed() || missed.record.nodes[0] != "n1" {
+    if setup.names.are_fixed() || missed.first_number != 1 {
         return None;
     }
     let mut runs = (0..CALM_ATTEMPTS).map(|_| attempt(missed.case, setup, 0, Patience::Short));
@@ -91,6 +91,7 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
         runs
     };
     let (again, runs_from_zero) = at_once(repeat_with_same_names, try_names_from_zero);
+
     let has_always_recurred = is_like_wrong_names(&again);
     let has_found_something_else = again.verdict == Verdict::Failed && !has_always_recurred;
     let was_only_slow = was_stuck && !has_always_recurred;
@@ -124,7 +125,7 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
 
 /// Whether this result may be due to names from `n1`, so that names from `n0` have to be tried.
 fn may_be_due_to_names(result: &TestResult, setup: &Setup) -> bool {
-    let began_with_n1 = result.record.nodes[0] == "n1";
+    let began_with_n1 = result.first_number == 1;
     // Another wait for a program that never answers would only delay the error message.
     let has_timed_out = matches!(result.verdict, Verdict::Unusable(_)) && result.time > INIT_TIMEOUT / 2;
     !setup.names.are_fixed() && began_with_n1 && is_like_wrong_names(result) && !has_timed_out

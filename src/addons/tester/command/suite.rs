@@ -25,6 +25,7 @@ const RANDOM: Case = Case {
     nodes: 3,
     steps: Steps::Random(Duration::ZERO),
     needs: &[],
+    takes_snapshots: false,
 };
 
 /// All tests, in the order in which they start.

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::case::Case;
 use super::proof::one_line;
 use super::report::{OverallVerdict, Report, seconds};
 use super::result::{TestResult, Verdict};
@@ -11,12 +10,6 @@ use crate::addons::tester::referee::{Kind, Rule};
 /// A status with more unknown values than this probably holds free text, which would flood the summary.
 const MAX_STATUSES: usize = 5;
 const MIT_REMINDER: &str = "If this is coursework, your course's rules on tools apply.";
-
-impl Case {
-    fn takes_snapshots(&self) -> bool {
-        self.name.starts_with("snapshot-")
-    }
-}
 
 impl Report {
     pub(super) fn summary(&self) -> String {
@@ -41,15 +34,29 @@ impl Report {
 
     /// Such as "4 tests passed, 1 failed, 16 unfinished".
     fn counts(&self) -> String {
-        let count = |name: &str| self.results.iter().filter(|result| result.verdict.name() == name).count();
-        let passed = count("passed");
+        let mut passed = 0;
+        let mut failed = 0;
+        let mut inconclusive = 0;
+        let mut not_judged = 0;
+        let mut unfinished = 0;
+        for result in &self.results {
+            match result.verdict {
+                Verdict::Passed => passed += 1,
+                Verdict::Failed => failed += 1,
+                Verdict::Question(_) | Verdict::Missed(_) | Verdict::Unusable(_) => inconclusive += 1,
+                Verdict::NotJudged(_) => not_judged += 1,
+                Verdict::NotRun => unfinished += 1,
+            }
+        }
+
         let mut parts = vec![format!("{passed} {} passed", if passed == 1 { "test" } else { "tests" })];
-        for (number, words) in [
-            (count("failed"), "failed"),
-            (count("question") + count("inconclusive"), "inconclusive"),
-            (count("not judged"), "not judged"),
-            (count("not run"), "unfinished"),
-        ] {
+        let others = [
+            (failed, "failed"),
+            (inconclusive, "inconclusive"),
+            (not_judged, "not judged"),
+            (unfinished, "unfinished"),
+        ];
+        for (number, words) in others {
             if number > 0 {
                 parts.push(format!("{number} {words}"));
             }
@@ -129,7 +136,7 @@ impl Report {
     /// The tests that don't apply to the program, grouped by the reason. Those of snapshots have an item of their own.
     fn tests_not_judged(&self) -> Vec<String> {
         let mut names_by_reason: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for result in self.results.iter().filter(|result| !result.case.takes_snapshots()) {
+        for result in self.results.iter().filter(|result| !result.case.takes_snapshots) {
             if let Verdict::NotJudged(why) = &result.verdict {
                 names_by_reason.entry(why).or_default().insert(result.case.name);
             }
@@ -165,7 +172,7 @@ impl Report {
     }
 
     fn snapshots_not_judged(&self) -> String {
-        let verdicts = self.results.iter().filter(|result| result.case.takes_snapshots()).map(|result| &result.verdict);
+        let verdicts = self.results.iter().filter(|result| result.case.takes_snapshots).map(|result| &result.verdict);
         if verdicts.clone().any(|verdict| matches!(verdict, Verdict::Passed | Verdict::Failed)) {
             return "the messages after a snapshot".to_string();
         }

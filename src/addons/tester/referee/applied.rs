@@ -129,19 +129,20 @@ impl Referee {
             if may_skip && self.may_have_applied_before_crash(node, previous) {
                 return;
             }
+
             events.extend(lost_snapshot);
-            let likely = match cause {
-                _ if lost_snapshot.is_some() => LOST_SNAPSHOT,
-                _ if may_skip => NEVER_APPLIED,
-                _ if service.is_resuming => GAP_AFTER_RESTART,
-                Some(Cause::OlderSnapshot { .. }) => OLD_SNAPSHOT,
-                _ if self.is_end_of_a_snapshot(previous) => GAP_WITH_SNAPSHOTS,
-                None => FIRST_INDEX,
-                Some(_) => GAP,
+            let last_request = service.last_snapshot_request;
+            let (likely, cited_request) = match cause {
+                _ if lost_snapshot.is_some() => (LOST_SNAPSHOT, None),
+                _ if may_skip => (NEVER_APPLIED, None),
+                _ if service.is_resuming => (GAP_AFTER_RESTART, None),
+                Some(Cause::OlderSnapshot { .. }) => (OLD_SNAPSHOT, last_request),
+                _ if self.is_end_of_a_snapshot(previous) => (GAP_WITH_SNAPSHOTS, last_request),
+                None => (FIRST_INDEX, None),
+                Some(_) => (GAP, None),
             };
-            if [GAP_WITH_SNAPSHOTS, OLD_SNAPSHOT].contains(&likely) {
-                snapshot_request = service.last_snapshot_request;
-            }
+            snapshot_request = cited_request;
+
             let state = if may_skip { format!("it has never applied index {previous}") } else { service.state_text() };
             (format!("{name} applies index {index}, although {state}."), likely)
         } else if index <= service.last_index && applied.strict {
@@ -151,6 +152,7 @@ impl Referee {
         } else {
             return;
         };
+
         events.push(self.event_index);
         self.accuse(node, Finding::new(Rule::SameCommands, text, likely).proved_by(snapshot_request).shown_by(events));
     }
@@ -172,6 +174,7 @@ impl Referee {
         if first.applied.command == current.applied.command {
             return;
         }
+
         let earlier = if first.node == current.node { "it" } else { &first.applied.node };
         let text = format!(
             "{} applies {} at index {index}, where {earlier} has applied {}.",
@@ -179,13 +182,15 @@ impl Referee {
             current.applied.command_text(),
             first.applied.command_text()
         );
+
         // The node that is wrong may have been the first to apply its command.
         let suspects = if self.applied.has_mismatch { &[][..] } else { &[current, first] };
-        let explained = suspects.iter().find_map(|one| Some((one.node, self.explain_commit(one)?)));
+        let explained = suspects.iter().find_map(|suspect| Some((suspect.node, self.explain_commit(suspect)?)));
         let (node, Explanation { messages, likely }) = explained.unwrap_or_else(|| {
             let likely = if first.node == current.node { OWN_ENTRY_CHANGED } else { DIFFERENT_ENTRIES };
             (current.node, Explanation { messages: Vec::new(), likely })
         });
+
         let finding = Finding::new(Rule::SameCommands, text, likely).proved_by(messages);
         self.accuse(node, finding.shown_by([first.event, current.event]));
         self.applied.has_mismatch = true;
@@ -201,6 +206,8 @@ impl Referee {
             slice.is_some_and(|slice| slice.commit >= index)
         };
         let announcement = *received.iter().rfind(announces_commit)?;
+
+        // The follower was right to commit if any request of the same leader has confirmed its log up to this index.
         let Meaning { term, end_index, .. } = self.meaning(announcement);
         let confirms_entry = |id: &u64| {
             let append = self.meaning(*id);
@@ -210,6 +217,7 @@ impl Referee {
         if received.iter().any(confirms_entry) {
             return None;
         }
+
         let rejection = self.rejection_of(announcement);
         let likely = if rejection.is_some() {
             COMMIT_AFTER_REJECTION

@@ -13,10 +13,13 @@ pub(in crate::addons::tester::command) const CASES: &[Case] = &[
     Case::directed("stale-commit", stale_commit, "a follower with old entries hears of a later commit")
         .needing(&[Need::Adapter]),
     Case::directed("snapshot-install", snapshot_install, "a follower is behind the leader's snapshot")
+        .taking_snapshots()
         .needing(&[Need::Adapter]),
     Case::directed("snapshot-late", snapshot_late, "a snapshot arrives again after newer entries")
+        .taking_snapshots()
         .needing(&[Need::Adapter]),
     Case::directed("snapshot-restart", snapshot_restart, "nodes restart from their snapshots")
+        .taking_snapshots()
         .needing(&[Need::Adapter, Need::Crashes]),
 ];
 

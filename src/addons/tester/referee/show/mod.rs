@@ -298,12 +298,12 @@ fn unknown_node<'a>(what: &'a Happening, nodes: &BTreeSet<&String>) -> Option<&'
     let is_unknown = |name: &String| !nodes.contains(name);
     match what {
         // One end of a message may be a client, but not both.
-        Happening::Send { from, to, .. } if is_unknown(from) && is_unknown(to) => Some(from),
-        Happening::Crash { node } | Happening::Restart { node } if is_unknown(node) => Some(node),
-        Happening::Apply(Applied { node, .. }) | Happening::Snapshot(SnapshotUse { node, .. }) if is_unknown(node) => {
-            Some(node)
-        }
+        Happening::Send { from, to, .. } => (is_unknown(from) && is_unknown(to)).then_some(from),
+        Happening::Crash { node }
+        | Happening::Restart { node }
+        | Happening::Apply(Applied { node, .. })
+        | Happening::Snapshot(SnapshotUse { node, .. }) => is_unknown(node).then_some(node),
         Happening::Partition { groups } => groups.iter().flatten().find(|node| is_unknown(node)),
-        _ => None,
+        Happening::Deliver { .. } | Happening::Lose { .. } => None,
     }
 }
