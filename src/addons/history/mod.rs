@@ -96,8 +96,7 @@ pub struct HistoryFile<'a> {
     /// The requests that may have happened, in the order of the file. Their times keep only their order.
     pub operations: Vec<Operation<Action, Outcome>>,
     pub(crate) sources: Vec<Source<'a>>,
-    /// `requests` (ours), `jepsen-edn`, `jepsen-json`, `jepsen-log` or `porcupine`.
-    pub(crate) format: &'static str,
+    format: FileFormat,
     pub(crate) store: Store,
     /// The value of every key at the start.
     pub(crate) initial: Option<Text>,
@@ -119,6 +118,27 @@ pub struct HistoryFile<'a> {
     says_overwrite: bool,
     /// The first line with a get whose answer is `"value":null`.
     null_read_line: Option<usize>,
+}
+
+/// `check --json` prints the serialized names, so they must not change.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum FileFormat {
+    /// Our own, with one JSON object per request.
+    Requests,
+    JepsenEdn,
+    JepsenJson,
+    JepsenLog,
+    Porcupine,
+}
+
+impl FileFormat {
+    fn is_jepsen(self) -> bool {
+        match self {
+            FileFormat::JepsenEdn | FileFormat::JepsenJson | FileFormat::JepsenLog => true,
+            FileFormat::Requests | FileFormat::Porcupine => false,
+        }
+    }
 }
 
 /// A put or a compare-and-set that the file marks as failed. If a read sees its value anyway, the report says so.
@@ -208,7 +228,7 @@ impl<'a> HistoryFile<'a> {
         self.store.judge(&self.operations, self.initial.as_ref(), limit)
     }
 
-    fn new(format: &'static str, store: Store) -> Self {
+    fn new(format: FileFormat, store: Store) -> Self {
         HistoryFile {
             operations: Vec::new(),
             sources: Vec::new(),

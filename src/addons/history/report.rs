@@ -5,7 +5,7 @@
 //! names another model if that would accept them.
 
 use super::json::Json;
-use super::{HistoryFile, Skipped, SourceTimes, events, outcome_of, written_value};
+use super::{FileFormat, HistoryFile, Skipped, SourceTimes, outcome_of, written_value};
 use crate::check::linearizability::{
     Action, Conflict, Judgement, Limit, Operation, Outcome, Refutation, Resource, Store, value_text,
 };
@@ -131,12 +131,12 @@ impl HistoryFile<'_> {
                 "The search for a smaller conflict ran out of {budget}, so some of these requests may not be needed."
             ));
         }
-        if self.format == events::LOG && involves(Outcome::Mismatch) {
+        if self.format == FileFormat::JepsenLog && involves(Outcome::Mismatch) {
             notes.push(
                 "This assumes, as Porcupine does, that a `:fail :cas` without a reason found another value.".into(),
             );
         }
-        if self.format.starts_with("jepsen") && involves(Outcome::NotFound) {
+        if self.format.is_jepsen() && involves(Outcome::NotFound) {
             notes.push(
                 "A read of nil counts as a read of no value here, whereas Knossos accepts it at any time.".into(),
             );

@@ -5,12 +5,12 @@ use super::row::{Row, TimeField};
 use super::texts::{Interner, OpName};
 use super::ties::{self, Edge, Stamp};
 use super::unknown_fields::UnknownFields;
-use super::{HistoryFile, Source, SourceTimes, answer, runs};
+use super::{FileFormat, HistoryFile, Source, SourceTimes, answer, runs};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 
 /// An error names the file and the line, and also the request if the line has several.
 pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, String> {
-    let mut file = HistoryFile::new("requests", Store::Create);
+    let mut file = HistoryFile::new(FileFormat::Requests, Store::Create);
     let mut reader = Reader::default();
     if let Some(other) = unreadable_format(text) {
         return Err(format!(
@@ -145,21 +145,25 @@ impl Reader {
     /// Makes the checks that need the whole file, and gives the times their ranks.
     fn finish<'a>(self, name: &str, mut file: HistoryFile<'a>) -> Result<HistoryFile<'a>, String> {
         let requests = &file.operations;
-        let unknown = self.unknown.clause();
         if requests.is_empty() {
             return Err(format!("{name} is empty: expected one JSON object per request"));
         }
-        if requests.iter().all(|request| request.returned.is_none()) {
-            if let Some(clause) = unknown {
+
+        // A request without a response fits into any order, so a response in an unknown field could hide a violation.
+        let unknown_fields = self.unknown.clause();
+        let has_no_responses = requests.iter().all(|request| request.returned.is_none());
+        if has_no_responses {
+            if let Some(clause) = unknown_fields {
                 return Err(format!(
                     "{name}: no request has a response, and {clause}: record responses in `return` and `result`"
                 ));
             }
         } else if let Some((line, why)) = self.unknown.hidden_answer() {
             return Err(format!("{name}:{line}: {why}"));
-        } else if let Some(clause) = unknown {
+        } else if let Some(clause) = unknown_fields {
             file.warnings.push(format!("{name}: in some requests without a response, {clause} and ignored"));
         }
+
         if let Some((line, both)) = self.ambiguous_line.zip(self.interner.ambiguous) {
             file.warnings.push(format!("{name}:{line}: the file contains both {both}, which are treated as equal"));
         }
@@ -175,6 +179,7 @@ impl Reader {
                  checked"
             ));
         }
+
         runs::inspect_requests(name, &self.stamps, &mut file);
         if let Some(place) = ties::assign_ranks(self.stamps, &mut file) {
             file.warnings.push(format!(

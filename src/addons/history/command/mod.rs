@@ -220,7 +220,7 @@ fn to_json(file: &HistoryFile<'_>, verdicts: &Verdicts, limit: Limit<'_>) -> Val
     object["failed"] = file.failed.into();
     object["skipped"] = json!(file.skipped);
     object["model"] = file.model().into();
-    object["format"] = file.format.into();
+    object["format"] = json!(file.format);
     object
 }
 

@@ -2,7 +2,7 @@
 
 use super::later_runs::Gap;
 use super::log::{self, Line, Marker, Words};
-use super::{EXAMPLE, Event, FIELDS, Failure, Reader};
+use super::{EXAMPLE, Event, FIELDS, FailMeaning, Reader};
 use crate::addons::history::answer::is_like_key;
 use crate::addons::history::blanks;
 use crate::addons::history::edn::{Edn, discards_next, is_tag};
@@ -82,7 +82,7 @@ impl<'a> Reader<'a> {
 
     /// Adds an event from EDN or JSON. `is_key_misspelled` says whether one of its unknown fields looks like `key`.
     fn add_map(&mut self, event: Event<'a>, is_key_misspelled: bool) -> Result<(), String> {
-        self.add(event, Failure::HadNoEffect)?;
+        self.add(event, FailMeaning::HadNoEffect)?;
         // To overlook the keys would merge all registers.
         if is_key_misspelled && self.has_keys == Some(false) {
             self.warn(
@@ -165,8 +165,8 @@ impl<'a> Reader<'a> {
         // Jepsen logs an error after the value; its first tests logged it instead of the value.
         let is_value_an_error = value.starts_with([':', '"']) && matches!(kind, ":fail" | ":info");
         let has_reason = has_trailing_text || is_value_an_error;
-        let failure = if has_reason { Failure::HadNoEffect } else { Failure::MayBeAnswer };
+        let fail_meaning = if has_reason { FailMeaning::HadNoEffect } else { FailMeaning::MayBeAnswer };
         let value = if is_value_an_error { "" } else { value };
-        self.add(Event { process, kind, f, key: "", value, index: "", time: "" }, failure)
+        self.add(Event { process, kind, f, key: "", value, index: "", time: "" }, fail_meaning)
     }
 }

@@ -1,7 +1,8 @@
 //! Decides what happens to a file of events that has signs of a second run.
 
+use super::Reader;
 use super::order::RunStart;
-use super::{LOG, Reader};
+use crate::addons::history::FileFormat;
 use crate::addons::history::runs::{self, ADVICE};
 
 /// The markers in a log since its last invocation.
@@ -41,7 +42,7 @@ impl Reader<'_> {
                 return Err(sentence);
             }
             // Times also start again in one run whose events are grouped by key.
-            if self.file.format == LOG {
+            if self.file.format == FileFormat::JepsenLog {
                 self.file.warnings.push(sentence);
             }
         }

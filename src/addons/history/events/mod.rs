@@ -31,16 +31,11 @@ use super::json::{Json, Objects};
 use super::runs::ADVICE;
 use super::scalar::Scalar;
 use super::texts::{Interner, OPS, OpName, Role, Vocabulary};
-use super::{FailedWrite, HistoryFile, Source, outcome_of, written_value};
+use super::{FailedWrite, FileFormat, HistoryFile, Source, outcome_of, written_value};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 use crate::types::excerpt;
 use arguments::Arguments;
 use order::{Order, RunStart};
-
-const EDN: &str = "jepsen-edn";
-const JSON: &str = "jepsen-json";
-pub(super) const LOG: &str = "jepsen-log";
-const PORCUPINE: &str = "porcupine";
 
 const EXAMPLE: &str = "{:process 0, :type :invoke, :f :write, :value 1}";
 
@@ -135,7 +130,7 @@ impl EventType {
 
 /// What an event means if its type is `fail`.
 #[derive(Clone, Copy, PartialEq)]
-enum Failure {
+enum FailMeaning {
     HadNoEffect,
     /// A line of a log names no reason, so the store itself may have refused.
     MayBeAnswer,
@@ -185,9 +180,9 @@ impl<'a> Reader<'a> {
     /// Makes one pass over the text. An error names the file and the line.
     fn read_all(syntax: Syntax, file_name: &str, text: &'a str, interner: Interner) -> Result<Reader<'a>, String> {
         let format = match syntax {
-            Syntax::Edn => EDN,
-            Syntax::Json => JSON,
-            Syntax::Log => LOG,
+            Syntax::Edn => FileFormat::JepsenEdn,
+            Syntax::Json => FileFormat::JepsenJson,
+            Syntax::Log => FileFormat::JepsenLog,
         };
         let mut reader = Reader {
             file: HistoryFile::new(format, Store::Register),
@@ -214,7 +209,7 @@ impl<'a> Reader<'a> {
         if let Err(why) = result {
             // The runs may differ in their workload, which is then not the cause.
             reader.check_runs()?;
-            let several_runs = if format == LOG { reader.several_runs() } else { None };
+            let several_runs = if format == FileFormat::JepsenLog { reader.several_runs() } else { None };
             return Err(several_runs.unwrap_or_else(|| format!("{file_name}:{}: {why}", reader.line)));
         }
         reader.check_runs()?;
@@ -229,7 +224,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Handles the next event: skips it, starts a request with it, or completes one.
-    fn add(&mut self, event: Event<'a>, failure: Failure) -> Result<(), String> {
+    fn add(&mut self, event: Event<'a>, fail_meaning: FailMeaning) -> Result<(), String> {
         self.event_number += 1;
         let f = Scalar::read(event.f).text;
         let name = Vocabulary::WithAliases.find(&f);
@@ -272,7 +267,7 @@ impl<'a> Reader<'a> {
                  transactions, sets, queues or locks)",
                 excerpt(event.f)
             )),
-            (_, _, Some(invocation)) => self.complete(process, invocation, kind, &event, failure),
+            (_, _, Some(invocation)) => self.complete(process, invocation, kind, &event, fail_meaning),
             (_, _, None) => Err(format!(
                 "process {} completes a `{}` that it never invoked: the invocation must come first",
                 excerpt(event.process),
@@ -301,8 +296,8 @@ impl<'a> Reader<'a> {
         if matches!(name, OpName::Get | OpName::Put) {
             self.file.store = Store::Kv;
             // Porcupine's test data is EDN, too. Only its words and its field `key` tell it from Jepsen's.
-            if !event.key.is_empty() && self.file.format == EDN {
-                self.file.format = PORCUPINE;
+            if !event.key.is_empty() && self.file.format == FileFormat::JepsenEdn {
+                self.file.format = FileFormat::Porcupine;
             }
         }
 
@@ -333,7 +328,7 @@ impl<'a> Reader<'a> {
         invocation: Invocation<'a>,
         kind: EventType,
         event: &Event<'a>,
-        failure: Failure,
+        fail_meaning: FailMeaning,
     ) -> Result<(), String> {
         self.waiting.remove(&process);
         let ends_too_early = self.order.complete(&process, event.time);
@@ -355,9 +350,9 @@ impl<'a> Reader<'a> {
                 return Ok(());
             }
             // `finish` takes this back if the log turns out to hide reasons.
-            EventType::Fail if is_cas && failure == Failure::MayBeAnswer => Outcome::Mismatch,
+            EventType::Fail if is_cas && fail_meaning == FailMeaning::MayBeAnswer => Outcome::Mismatch,
             EventType::Fail => {
-                self.hides_reasons |= failure == Failure::MayBeAnswer;
+                self.hides_reasons |= fail_meaning == FailMeaning::MayBeAnswer;
                 self.failed.push(place);
                 return Ok(());
             }
@@ -421,7 +416,7 @@ impl<'a> Reader<'a> {
     /// Returns the history, without the requests that did not happen.
     fn finish(self) -> Result<HistoryFile<'a>, String> {
         let mut file = self.file;
-        if file.format == LOG && file.operations.is_empty() {
+        if file.format == FileFormat::JepsenLog && file.operations.is_empty() {
             return Err(format!(
                 "{}: no client requests found in this log: expected lines such as `0 :invoke :write 1`, or the test's \
                  history.edn",

@@ -84,7 +84,7 @@ fn every_way_to_write_events_gives_the_same_requests() {
     ] {
         let file = parse(&text);
         assert_eq!(
-            (file.format, file.model(), &*requests(&file), file.failed),
+            (serde_json::json!(file.format).as_str().unwrap(), file.model(), &*requests(&file), file.failed),
             (format, "register", REQUESTS, 1),
             "{text}"
         );
@@ -108,7 +108,7 @@ fn keys_come_from_tuples_or_from_their_own_field() {
     let text = written(events, "{:process P, :type :T, :f :F, :key \"a\", :value V}\n");
     let file = parse(&text);
     assert_eq!(
-        (file.format, file.model(), &*requests(&file)),
+        (serde_json::json!(file.format).as_str().unwrap(), file.model(), &*requests(&file)),
         ("porcupine", "kv", "get a: \"\"; append a \"x 0\": OK; put a é: ?")
     );
     assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }));
