@@ -99,6 +99,7 @@ fn client_evidence(stamps: &[Stamp], starts: &[usize], file: &HistoryFile<'_>) -
     }
     let overlap = |one: &Answered<'_>, next: &Answered<'_>| next.call < one.end;
 
+    // An overlap between runs means something only if the clients wait for their answers within a run.
     requests.sort_unstable_by(|one, other| {
         (&one.client, one.run, one.call, one.end).cmp(&(&other.client, other.run, other.call, other.end))
     });
@@ -107,6 +108,8 @@ fn client_evidence(stamps: &[Stamp], starts: &[usize], file: &HistoryFile<'_>) -
     if overlaps_within_run || !has_client_in_two_runs {
         return Evidence::None;
     }
+
+    // Without the run in the sort key, a client's requests from different runs interleave.
     requests
         .sort_unstable_by(|one, other| (&one.client, one.call, one.end).cmp(&(&other.client, other.call, other.end)));
     if any_neighbors(&requests, overlap) { Evidence::Strong } else { Evidence::Weak }

@@ -95,15 +95,17 @@ fn tied_pairs(simultaneous: &[Stamp], file: &HistoryFile<'_>) -> Vec<TiedPair> {
     if simultaneous.len() < 2 {
         return Vec::new();
     }
+
     let client_and_key = |stamp: &Stamp| (file.sources[stamp.place].client_name(), &file.operations[stamp.place].key);
     let mut sorted = simultaneous.to_vec();
     sorted.sort_by_key(client_and_key);
+
     let mut pairs = Vec::new();
-    for own in sorted.chunk_by(|one, other| client_and_key(one) == client_and_key(other)) {
-        let places =
-            |edge: Edge| own.iter().filter(move |stamp| stamp.edge == edge).map(|stamp| stamp.place).take(MAX_STAMPS);
-        let candidates =
-            places(Edge::Return).flat_map(|earlier| places(Edge::Call).map(move |later| TiedPair { earlier, later }));
+    for group in sorted.chunk_by(|one, other| client_and_key(one) == client_and_key(other)) {
+        let stamps = |edge: Edge| group.iter().filter(move |stamp| stamp.edge == edge).take(MAX_STAMPS);
+        let pair_with_calls = |earlier| stamps(Edge::Call).map(move |call| TiedPair { earlier, later: call.place });
+
+        let candidates = stamps(Edge::Return).flat_map(|returned| pair_with_calls(returned.place));
         pairs.extend(candidates.filter(|pair| pair.earlier != pair.later).take(MAX_PAIRS));
     }
     pairs

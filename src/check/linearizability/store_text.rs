@@ -104,13 +104,16 @@ impl Store {
         let last_called = places.iter().copied().max_by_key(|place| history[*place].call)?;
         let others_have_returned = returned_before(history, places, last_called).count() + 1 == places.len();
         let follows_all = |place: usize| place == last_called && others_have_returned;
+
         let model = self.subject(history, None).model;
-        let Member { place, answer, .. } = members(history, places).max_by_key(|member| {
+        let rank = |member: &Member<'_>| {
             let (before, _) = model.effect(&history[member.place].op, Some(member.answer));
             let depends_on_state = before != Before::Any;
             let changed_nothing = *member.answer != Outcome::Done;
             (depends_on_state, follows_all(member.place), changed_nothing, member.end)
-        })?;
+        };
+
+        let Member { place, answer, .. } = members(history, places).max_by_key(rank)?;
         Some(Blamed { place, answer, follows_all: follows_all(place) })
     }
 }

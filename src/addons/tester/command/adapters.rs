@@ -54,6 +54,7 @@ impl Adapters {
         if self.has_called_snapshot && !self.has_saved_snapshot && !fails_even_if_unfinished {
             return Stop::NotApplicable(self.why_nothing_is_saved());
         }
+
         let is_stuck_or_dead = matches!(finding.rule, Rule::Progress | Rule::KeepRunning);
         if is_stuck_or_dead && let Some(name) = &self.shared_variable {
             return Stop::Unusable(format!(
@@ -62,6 +63,7 @@ impl Adapters {
                 finding.text
             ));
         }
+
         if finding.rule == Rule::Progress && !self.nodes_in_snapshot.is_empty() {
             finding.likely = SNAPSHOT_BLOCKS.to_string();
         } else if finding.rule == Rule::KeepRunning && self.has_called_snapshot {

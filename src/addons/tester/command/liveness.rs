@@ -54,6 +54,7 @@ impl Network<'_> {
     /// blames the latest leader if there was one.
     fn stop_for_no_progress(&self, among: &[usize], op: ClientOp, waited: Duration, first_packet: usize) -> Stop {
         const CITED_MESSAGES: usize = 6;
+
         let names: Vec<String> = among.iter().map(|node| self.name(*node)).collect();
         let request = match op {
             ClientOp::Write => "write",
@@ -66,11 +67,13 @@ impl Network<'_> {
         let is_among_them = |packet: &&Packet| among.contains(&packet.from) && among.contains(&packet.to);
         let meanwhile: Vec<Packet> = self.packets[first_packet..].iter().filter(is_among_them).copied().collect();
         let last_few = &meanwhile[meanwhile.len().saturating_sub(CITED_MESSAGES)..];
+
         let silence = last_few.last().map_or(waited, |last| self.time_since(last.id));
         let has_fallen_silent = silence > waited / 2;
         if has_fallen_silent {
             text += &format!(" They sent each other nothing in the last {} s.", silence.as_secs());
         }
+
         let likely = if has_fallen_silent { SILENCE } else { likely_cause_of_no_progress(&self.packets, &meanwhile) };
         let finding = Finding::new(Rule::Progress, text, likely).proved_by(last_few.iter().map(|packet| packet.id));
         let accused = self.leader_among(among).map_or(among[0], |leader| leader.node);
@@ -83,18 +86,21 @@ impl Network<'_> {
         if self.record.findings.first()?.rule != Rule::Progress {
             return None;
         }
+
         if let Some(answer) = self.answer_outside_protocol() {
             return Some(format!(
                 "A client got an answer that is neither a result nor a reason to try again: {answer}. The program \
                  has to support `read` and `write` with integer keys and values, and answer `read_ok` and `write_ok`."
             ));
         }
+
         // For `n0`, the other names are tried instead.
         if let Some(name) = &self.oddities.unknown_receiver
             && name != "n0"
         {
             return Some(format!("The program may be waiting for `{name}`. Only the nodes and clients exist here."));
         }
+
         // Raft needs replies that are much faster than its election timeout (§5.6).
         if let Some(time) = self.typical_reply_time()
             && time > self.timeout / 3
@@ -106,6 +112,7 @@ impl Network<'_> {
                 self.timeout.as_millis()
             ));
         }
+
         self.oddities.floods.then(|| {
             "A node sent requests faster than the network takes them, which may be a sign of this mistake or its \
              cause. Pause for a few milliseconds before you repeat a request, and run the test again."

@@ -330,6 +330,7 @@ impl<'a> Network<'a> {
     fn stop_for_exit(&mut self, node: usize) -> Stop {
         let name = self.name(node);
         let ending = self.nodes[node].process.as_mut().map(Process::ending).unwrap_or_default();
+
         let is_first_start = self.nodes[node].incarnation == 0;
         if is_first_start && self.setup.is_mit && !self.adapter.has_make_returned(node) {
             return Stop::Unusable(format!(
@@ -345,14 +346,20 @@ impl<'a> Network<'a> {
                  arguments"
             ));
         }
-        let is_for_node = |id: u64| self.packets.iter().any(|packet| packet.id == id && packet.to == node);
-        let last_received = self.record.events.iter().rev().find_map(|event| match event.what {
-            Happening::Deliver { id } if is_for_node(id) => Some(id),
-            _ => None,
-        });
+
         let likely = "Its output should name the cause. A common one is an index outside the log, after nextIndex has \
                       fallen for each of several late refusals, or after the node has stepped down.";
-        self.accuse(node, Finding::new(Rule::KeepRunning, format!("{name} {ending}."), likely).proved_by(last_received))
+        let finding = Finding::new(Rule::KeepRunning, format!("{name} {ending}."), likely);
+        self.accuse(node, finding.proved_by(self.last_delivered_to(node)))
+    }
+
+    /// The ID of the last packet that has reached this node.
+    fn last_delivered_to(&self, node: usize) -> Option<u64> {
+        let is_for_node = |id: u64| self.packets.iter().any(|packet| packet.id == id && packet.to == node);
+        self.record.events.iter().rev().find_map(|event| match event.what {
+            Happening::Deliver { id } if is_for_node(id) => Some(id),
+            _ => None,
+        })
     }
 
     /// Stops the test with a violation that no message shows, and attaches it to the latest event.

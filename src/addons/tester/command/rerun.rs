@@ -70,6 +70,7 @@ fn measure_recurrence(result: &mut TestResult, setup: &Setup) -> Search {
         let threads: Vec<_> = (0..TRIALS).map(|_| scope.spawn(run)).collect();
         threads.into_iter().map(|thread| thread.join().expect("no test panics")).collect()
     });
+
     // A run that misses its situation counts as neither, because the command repeats such a run by itself.
     let passes = trials.iter().filter(|trial| trial.verdict == Verdict::Passed).count();
     let failures = trials.iter().filter(|trial| trial.breaks_same_rule_as(result)).count();
@@ -77,6 +78,7 @@ fn measure_recurrence(result: &mut TestResult, setup: &Setup) -> Search {
     if is_reliable || setup.check_cancelled().is_err() {
         return setup.command.search;
     }
+
     let repeat = if failures > 0 { REPEATS_IF_FREQUENT } else { REPEATS_IF_RARE };
     result.chance = Some(format!(
         "This came up by chance, so one pass proves little: it showed in {failures} of {TRIALS} further runs. The \

@@ -28,8 +28,10 @@ impl Referee {
         if evidence.may_have(log, &self.leader_terms) {
             return;
         }
+
         let name = &self.names[node];
         let text = format!("{name} asks for votes with {}, but it cannot have this entry.", self.log_text(log));
+
         let mut proof = evidence.followed_term.proof.clone();
         proof.push(id);
         let has_accepted_entries = self.leader_terms.may_contain(log, evidence.min_log.value);
@@ -59,9 +61,11 @@ impl Referee {
         if self.leader_terms.may_contain(log, min_log.value) {
             return;
         }
+
         let name = &self.names[node];
         let stored = self.entry_text(min_log.value);
         let text = format!("{name} asks for votes with {}, although it has stored {stored}.", self.log_text(log));
+
         let mut proof = min_log.proof.clone();
         proof.push(id);
         let likely = if min_log.is_before_crash {
@@ -98,11 +102,13 @@ impl Referee {
         if !self.count_if_enabled(Rule::PossibleLog) {
             return;
         }
+
         let leader_log = Position::leader_log(term);
         let mut named_entries = slice.entries.iter().copied().chain([slice.prev]);
         let Some(impossible) = named_entries.find(|entry| !self.leader_terms.may_contain(leader_log, *entry)) else {
             return;
         };
+
         let name = &self.names[node];
         let entry = self.entry_text(impossible);
         let expected = self.leader_terms.entry_at(leader_log, impossible.index).map_or(term, |expected| expected.term);
@@ -110,6 +116,8 @@ impl Referee {
             format!("{name} leads term {term} and names {entry}, but its entry there must have term {expected}.");
         let likely = "prevLogTerm is not the term of the entry at prevLogIndex, or the log changed between reading the \
                       term and reading the entries, or a conflicting entry was not deleted earlier.";
+
+        // The RequestVote shows the log with which the leader was elected.
         let request_vote = self.leader_terms.by_term.get(&term).and_then(|won| won.base_shown_by);
         self.accuse(node, Finding::new(Rule::PossibleLog, text, likely).proved_by(request_vote).proved_by([id]));
     }

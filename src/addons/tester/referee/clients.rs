@@ -108,7 +108,8 @@ fn conflict_finding(
     conflicting: &[&ClientRequest<'_>],
     refused: &[ClientRequest<'_>],
 ) -> Option<Finding> {
-    let refused_but_read = refused.iter().find(|write| conflicting.iter().any(|request| request.has_read(write)));
+    let was_read = |write: &&ClientRequest<'_>| conflicting.iter().any(|request| request.has_read(write));
+    let refused_but_read = refused.iter().find(was_read);
     let likely = if refused_but_read.is_some() {
         "A write was refused with a code which promises that it has no effect, but its entry was already in a log. \
          Once it is, answer with code 0 or not at all."
@@ -117,6 +118,7 @@ fn conflict_finding(
          committed entries. Or it stores or applies an entry twice, applies one that is not committed, or answers a \
          client for another entry at the same index."
     };
+
     let involved = conflicting.iter().copied().chain(refused_but_read);
     let proof = involved.flat_map(|request| request.messages.iter().copied());
     let mut finding = Finding::new(Rule::Linearizable, text, likely).proved_by(proof);

@@ -39,20 +39,25 @@ pub(super) fn read_outcome(body: &Value, fields: &Fields<'_>, dialect: &Dialect,
 /// A reply says yes only if every field that has values for yes has one of them, and likewise for no.
 fn outcome_by_status(flags: &Flags, dialect: &Dialect, result: Field) -> Outcome {
     let statuses = || dialect.statuses(result);
-    let says = |is_yes: bool, field: &str| {
+    let matching = |field| {
         let value = flags.value(field);
-        statuses().any(|status| status.is_yes == is_yes && status.field == field && status.value == value)
+        statuses().filter(move |status| status.field == field && status.value == value)
     };
+    let says_yes = |field| matching(field).any(|status| status.is_yes);
+    let says_no = |field| matching(field).any(|status| !status.is_yes);
+
     // A status may only narrow down a boolean, as in a reply that needs both `Success=true` and `Conflict=false`.
     let has_false_result = flags.iter().any(|(name, value)| {
         let name = normalize(name);
         value == "false" && guess_field(&name, &Value::Bool(false)) == Some(result) && !dialect.has_status_field(&name)
     });
     let mut values_for_no = statuses().filter(|status| !status.is_yes).peekable();
-    let is_known_rejection = values_for_no.peek().is_some() && values_for_no.all(|status| says(false, &status.field));
+    let is_known_rejection =
+        values_for_no.peek().is_some() && values_for_no.all(|status| says_no(status.field.as_str()));
+
     if has_false_result || is_known_rejection {
         Outcome::No
-    } else if statuses().all(|status| says(true, &status.field)) {
+    } else if statuses().all(|status| says_yes(status.field.as_str())) {
         Outcome::Yes
     } else {
         Outcome::Unknown

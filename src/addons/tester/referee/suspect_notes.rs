@@ -61,11 +61,14 @@ impl Referee {
         let Some(suspect) = node.and_then(|node| self.evidence[node].suspects.commit_over_stale_entries) else {
             return finding;
         };
+
+        // IDs rise in the order of sending. A request that was sent after all the evidence can't have caused it.
         let [request, _] = suspect.exchange;
         let came_afterward = finding.messages.iter().max().is_some_and(|last| *last < request);
         if came_afterward {
             return finding;
         }
+
         let likely = if suspect.is_unchecked {
             "A heartbeat skips the check of the previous entry, and its leaderCommit makes the node apply entries that \
              the leader does not have. Handle a heartbeat like any other AppendEntries."

@@ -142,17 +142,20 @@ impl Referee {
         if !self.count_if_enabled(Rule::OneVotePerTerm) {
             return;
         }
+
         // Some programs set `votedFor` to the leader when they hear from it. A vote for that node decides nothing.
         let has_heard_from_leader = self.evidence[node].newest_leader_term >= term;
         let is_for_known_leader = has_heard_from_leader && self.acting_leader(term) == Some(candidate);
         if first_vote.value == candidate || is_for_known_leader {
             return;
         }
+
         let name_of = |voted_for: usize| if voted_for == node { "itself" } else { &self.names[voted_for] };
         let name = &self.names[node];
         let first = name_of(first_vote.value);
         let second = name_of(candidate);
         let text = format!("{name} votes for {first} and then for {second} in term {term}.");
+
         let mut messages = [&first_vote.proof, proof].concat();
         let likely = if first_vote.is_before_crash {
             VOTE_NOT_STORED
@@ -272,15 +275,17 @@ impl Referee {
         if !self.count_if_enabled(Rule::MajorityToLead) {
             return;
         }
-        let is_claim = |sent: &SentMessage| {
+
+        let is_append_of_other = |sent: &SentMessage| {
             let is_append = sent.meaning.kind == Kind::Append && !sent.meaning.is_reply();
             is_append && sent.from == other && sent.meaning.term == term
         };
-        let first_claim = self.sent.iter().find(|(_, sent)| is_claim(sent)).map(|(id, _)| *id);
+        let first_append = self.sent.iter().find(|(_, sent)| is_append_of_other(sent)).map(|(id, _)| *id);
+
         let text = format!("{} leads term {term}, which {} leads already.", self.names[node], self.names[other]);
         let likely = "A candidate counts a refusal or an old reply as a vote, or a node has voted twice in this term, \
                       or a deposed leader sends AppendEntries with its new term.";
-        self.accuse(node, Finding::new(Rule::MajorityToLead, text, likely).proved_by(first_claim).proved_by([id]));
+        self.accuse(node, Finding::new(Rule::MajorityToLead, text, likely).proved_by(first_append).proved_by([id]));
     }
 
     /// Records a vote that reaches its candidate. With a majority, the candidate may become leader and append entries,
@@ -336,16 +341,18 @@ impl Referee {
         }
 
         // The rule is broken. The rest of this function words the finding and guesses the mistake.
-        let name = &self.names[node];
-        let count = self.names.len();
         let received = &self.evidence[node].received_votes;
         let votes_from_others: Vec<&GrantedVote> =
             received.iter().filter(|vote| vote.term == term && vote.voter != node).collect();
-        let has_duplicate_vote = votes_from_others.len() > voters.iter().filter(|voter| **voter != node).count();
-        let has_exactly_half = voters.len() * 2 == count;
+        let other_voters = voters.iter().filter(|voter| **voter != node).count();
+        let has_duplicate_vote = votes_from_others.len() > other_voters;
+        let nodes = self.names.len();
+        let has_exactly_half = voters.len() * 2 == nodes;
+
         // If the last vote to arrive was for an earlier campaign, it is probably the one that tipped the count.
         let predates_campaign = |vote: &GrantedVote| request_vote.is_some_and(|first| vote.request < first);
         let stale_vote = received.last().filter(|vote| vote.term < term && predates_campaign(vote));
+
         let likely = if request_vote.is_none() {
             "A leader that has moved to a higher term still sends AppendEntries. Become a follower whenever the term \
              rises, and check the role and read the term under one lock before each send."
@@ -363,15 +370,17 @@ impl Referee {
             "The majority is computed from too few nodes, or refusals or old votes are counted."
         };
 
+        let name = &self.names[node];
         let text = if voters.is_empty() {
-            format!("{name} leads term {term} without any vote, although it needs {needed} of {count}.")
+            format!("{name} leads term {term} without any vote, although it needs {needed} of {nodes}.")
         } else if request_vote.is_some() {
             let names: Vec<&str> = voters.iter().map(|voter| self.names[*voter].as_str()).collect();
             let names = names.join(" and ");
-            format!("{name} leads term {term} with the votes of only {names}, although it needs {needed} of {count}.")
+            format!("{name} leads term {term} with the votes of only {names}, although it needs {needed} of {nodes}.")
         } else {
             format!("{name} leads term {term} without having asked for votes in it.")
         };
+
         let shown_votes = votes_from_others.into_iter().chain(stale_vote);
         let finding = Finding::new(Rule::MajorityToLead, text, likely)
             .proved_by(shown_votes.flat_map(|vote| [vote.request, vote.reply]))

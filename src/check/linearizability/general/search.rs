@@ -347,18 +347,24 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         if self.problem.computes || previous == position.point.state || previous as State == ANYTHING {
             return false;
         }
+
+        // A request that is yet to be called, or one with an unknown outcome, may still restore the state.
         let usage = self.problem.usage[previous as usize];
         let called = position.point.called;
         let has_uncalled_writer = usage.writers_end > called;
         if has_uncalled_writer || usage.has_unknown_writer {
             return false;
         }
+
+        // Otherwise only an open request can.
         let open_indexes = &self.open_lists[position.open_start as usize..];
         let open = || open_indexes.iter().map(|index| &self.problem.timed[*index as usize]);
-        let is_needed_soon = (called + 1..called + LOOKAHEAD).contains(&usage.readers_end);
         let needs_it = |request: &Request| request.before == Before::Is(previous) && request.role == Role::Answered;
         let restores_it = |request: &Request| request.after == After::Is(previous);
-        (is_needed_soon || open().any(needs_it)) && !open().any(restores_it)
+
+        let is_needed_soon = (called + 1..called + LOOKAHEAD).contains(&usage.readers_end);
+        let is_needed = is_needed_soon || open().any(needs_it);
+        is_needed && !open().any(restores_it)
     }
 
     /// Returns false if a known position is at least as good as a new one. Otherwise enters the new one into `by_hash`,

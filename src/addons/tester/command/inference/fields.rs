@@ -50,6 +50,7 @@ pub(super) fn of_append_entries(samples: &[Sample<'_>], dialect: &Dialect) -> Ve
     inferred
 }
 
+/// The paths of the fields of an AppendEntries. Returns `None` unless exactly one path fits each field.
 fn find_append_fields(requests: &[&Sample<'_>]) -> Option<Vec<(String, Field)>> {
     let is_list_of_objects = |value: &Value| value.get(0).is_some_and(Value::is_object);
     let list = only(paths_in(requests.iter().map(|request| request.body), is_list_of_objects))?;
@@ -64,15 +65,20 @@ fn find_append_fields(requests: &[&Sample<'_>]) -> Option<Vec<(String, Field)>> 
 
     let entry_numbers = paths_in(batches.iter().flat_map(|batch| batch.entries), Value::is_number);
     let entry_term = only(entry_numbers.into_iter().filter(|path| is_entry_term(path, &batches)))?;
-    let numbers = paths_in(batches.iter().map(|batch| batch.body), Value::is_number);
-    let (prev_index, log) = only(numbers.iter().filter_map(|path| Some((path, log_if_prev_index(path, &batches)?))))?;
+
+    let request_numbers = paths_in(batches.iter().map(|batch| batch.body), Value::is_number);
+    let possible_logs = request_numbers.iter().filter_map(|path| Some((path, log_if_prev_index(path, &batches)?)));
+    let (prev_index, log) = only(possible_logs)?;
+
+    // With the log rebuilt, `prevLogTerm` is the number that always equals the term of the entry at `prevLogIndex`.
     let names_term_of_previous = |path: &&String| {
         batches.iter().all(|batch| {
             let previous = number_at(batch.body, prev_index).and_then(|index| log.get(&index));
             previous.is_none_or(|entry| number_at(entry, &entry_term) == number_at(batch.body, path))
         })
     };
-    let prev_term = only(numbers.iter().filter(names_term_of_previous))?;
+    let prev_term = only(request_numbers.iter().filter(names_term_of_previous))?;
+
     Some(vec![
         (prev_index.clone(), Field::PrevLogIndex),
         (prev_term.clone(), Field::PrevLogTerm),
@@ -122,6 +128,7 @@ pub(super) fn of_request_vote(samples: &[Sample<'_>], dialect: &Dialect) -> Vec<
     if requests.iter().all(|request| dialect.can_read(request.body)) {
         return Vec::new();
     }
+
     let logs: Vec<CandidateLog> = requests.iter().map(|request| candidate_log(request, samples)).collect();
     let numbers = paths_in(requests.iter().map(|request| request.body), Value::is_number);
     let values = |path: &str| -> Vec<i64> {
@@ -137,9 +144,9 @@ pub(super) fn of_request_vote(samples: &[Sample<'_>], dialect: &Dialect) -> Vec<
     let is_last_term = |path: &&String| {
         values(path).into_iter().zip(&logs).all(|(value, log)| log.last_term.is_none_or(|term| value == term))
     };
-    let last_index = only(numbers.iter().filter(is_last_index));
-    let last_term = only(numbers.iter().filter(is_last_term));
-    let (Some(last_index), Some(last_term)) = (last_index, last_term) else { return Vec::new() };
+    let Some(last_index) = only(numbers.iter().filter(is_last_index)) else { return Vec::new() };
+    let Some(last_term) = only(numbers.iter().filter(is_last_term)) else { return Vec::new() };
+
     let mut inferred = name_for_each_type(&requests, last_index, Field::LastLogIndex, dialect);
     inferred.extend(name_for_each_type(&requests, last_term, Field::LastLogTerm, dialect));
     inferred
