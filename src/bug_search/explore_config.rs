@@ -61,49 +61,65 @@ impl ExploreOptions {
     }
 }
 
+/// What a [`Limit`] counts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LimitKind {
+    Epochs,
+    Slots,
+    Requests,
+    Reads,
+    Crashes,
+    Losses,
+    Duplicates,
+    Beats,
+    Retries,
+}
+
 /// The names of the limits with their defaults. The defaults are enough to find most bugs in counting votes and
 /// entries, and a small cluster is explored within seconds.
-const LIMITS: [(&str, u8); 9] = [
-    ("epochs", 1),
-    ("slots", 2),
-    ("requests", 1),
-    ("reads", 0),
-    ("crashes", 0),
-    ("losses", 0),
-    ("duplicates", 0),
-    ("beats", 0),
-    ("retries", 0),
+const LIMITS: [(LimitKind, &str, u8); 9] = [
+    (LimitKind::Epochs, "epochs", 1),
+    (LimitKind::Slots, "slots", 2),
+    (LimitKind::Requests, "requests", 1),
+    (LimitKind::Reads, "reads", 0),
+    (LimitKind::Crashes, "crashes", 0),
+    (LimitKind::Losses, "losses", 0),
+    (LimitKind::Duplicates, "duplicates", 0),
+    (LimitKind::Beats, "beats", 0),
+    (LimitKind::Retries, "retries", 0),
 ];
 
 /// The highest value of any limit. With more, an exploration would not finish.
 const MAX_LIMIT: u8 = 9;
 
 /// The label and the sentence of a limit, in the terms of a protocol.
-fn describe_limit(name: &str, words: &Vocabulary) -> (String, String) {
+fn describe_limit(kind: LimitKind, words: &Vocabulary) -> (String, String) {
     let Vocabulary { epoch, slot, .. } = words;
-    let (label, sentence) = match name {
-        "epochs" => {
+    let (label, sentence) = match kind {
+        LimitKind::Epochs => {
             return (
                 format!("more {epoch}s"),
                 format!("How many {epoch}s nodes may start beyond the highest {epoch} at this moment."),
             );
         }
-        "slots" => {
+        LimitKind::Slots => {
             return (
                 "more entries".to_string(),
                 format!("How far logs may grow beyond the highest {slot} at this moment."),
             );
         }
-        "requests" => ("requests", "How many requests clients send, each to a leader."),
-        "reads" => ("reads", "How many reads clients send. With at least one, the answers must be linearizable."),
-        "crashes" => ("crashes", "How often nodes crash and restart, all nodes together."),
-        "losses" => (
+        LimitKind::Requests => ("requests", "How many requests clients send, each to a leader."),
+        LimitKind::Reads => {
+            ("reads", "How many reads clients send. With at least one, the answers must be linearizable.")
+        }
+        LimitKind::Crashes => ("crashes", "How often nodes crash and restart, all nodes together."),
+        LimitKind::Losses => (
             "losses",
             "How many messages are lost. Only useful if links keep their order: otherwise any message can be late forever.",
         ),
-        "duplicates" => ("duplicates", "How many messages arrive twice."),
-        "beats" => ("heartbeats", "How many heartbeats and other repeated messages nodes send."),
-        _ => ("client retries", "How often a client without an answer asks another node."),
+        LimitKind::Duplicates => ("duplicates", "How many messages arrive twice."),
+        LimitKind::Beats => ("heartbeats", "How many heartbeats and other repeated messages nodes send."),
+        LimitKind::Retries => ("client retries", "How often a client without an answer asks another node."),
     };
     (label.to_string(), sentence.to_string())
 }
@@ -121,23 +137,29 @@ pub struct ExploreConfig {
     invariant: Option<String>,
     depth: u16,
     states: u32,
-    search: &'static str,
+    search: SearchOrder,
     seed: u64,
 }
 
-const SEARCHES: [&str; 3] = ["breadth", "depth", "random"];
+/// A [`Search`] without its seed, which is set separately.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum SearchOrder {
+    Breadth,
+    Depth,
+    Random,
+}
 
 impl Default for ExploreConfig {
     fn default() -> Self {
         ExploreConfig {
-            limits: LIMITS.map(|(_, value)| value),
+            limits: LIMITS.map(|(.., value)| value),
             in_order: false,
             late: true,
             extra_steps: Vec::new(),
             invariant: None,
             depth: u16::MAX,
             states: 1_000_000,
-            search: SEARCHES[0],
+            search: SearchOrder::Breadth,
             seed: 1,
         }
     }
@@ -146,12 +168,16 @@ impl Default for ExploreConfig {
 impl ExploreConfig {
     /// All limits, described in the terms of a protocol.
     pub fn limits(words: &Vocabulary) -> Vec<Limit> {
-        let limit = |(name, value)| {
-            let (label, sentence) = describe_limit(name, words);
+        let limit = |(kind, name, value)| {
+            let (label, sentence) = describe_limit(kind, words);
             Limit { name, label, sentence, max: MAX_LIMIT, value }
         };
         // A single server has no epochs.
-        LIMITS.into_iter().filter(|(name, _)| *name != "epochs" || !words.epoch.is_empty()).map(limit).collect()
+        LIMITS
+            .into_iter()
+            .filter(|(kind, ..)| *kind != LimitKind::Epochs || !words.epoch.is_empty())
+            .map(limit)
+            .collect()
     }
 
     /// Sets a limit, or one of these:
@@ -173,7 +199,7 @@ impl ExploreConfig {
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), Refused> {
         let value = value.trim();
         let invalid = |expected: &str| Refused(format!("`{name} = {value}` is invalid: expected {expected}"));
-        if let Some(index) = LIMITS.iter().position(|(limit, _)| *limit == name) {
+        if let Some(index) = LIMITS.iter().position(|(_, limit, _)| *limit == name) {
             let expected = format!("a whole number from 0 to {MAX_LIMIT}");
             self.limits[index] = parse_within(value, 0..=MAX_LIMIT).ok_or(invalid(&expected))?;
             return Ok(());
@@ -198,15 +224,19 @@ impl ExploreConfig {
                 self.states = parse_within(value, 1..=u32::MAX).ok_or(invalid(expected))?;
             }
             "search" => {
-                let known = SEARCHES.iter().find(|search| **search == value);
-                self.search = known.ok_or(invalid(&SEARCHES.join(", ")))?;
+                self.search = match value {
+                    "breadth" => SearchOrder::Breadth,
+                    "depth" => SearchOrder::Depth,
+                    "random" => SearchOrder::Random,
+                    _ => return Err(invalid("breadth, depth, random")),
+                };
             }
             "seed" => {
                 let expected = "a whole number from 0 to 18446744073709551615";
                 self.seed = parse_within(value, 0..=u64::MAX).ok_or(invalid(expected))?;
             }
             _ => {
-                let names = LIMITS.map(|(name, _)| name).join(", ");
+                let names = LIMITS.map(|(_, name, _)| name).join(", ");
                 let more = "in_order, late, may, invariant, depth, states, search, seed";
                 return Err(Refused(format!("unknown bound `{name}`: expected {names}, {more}")));
             }
@@ -217,9 +247,9 @@ impl ExploreConfig {
     /// The order in which states are visited.
     pub fn search(&self) -> Search {
         match self.search {
-            "random" => Search::Random(self.seed),
-            "depth" => Search::Depth,
-            _ => Search::Breadth,
+            SearchOrder::Random => Search::Random(self.seed),
+            SearchOrder::Depth => Search::Depth,
+            SearchOrder::Breadth => Search::Breadth,
         }
     }
 

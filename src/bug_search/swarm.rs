@@ -361,7 +361,7 @@ impl SeedRng {
     /// Chooses the number of nodes and clients. Most runs have three or five; all are small, so that a run is quick.
     fn sizes(&mut self, fixed: &Settings, mut settings: Settings) -> Settings {
         for size in cluster_sizes(fixed).iter().filter(|size| fixed.chosen(size.name).is_none()) {
-            let max = size.max.min(if size.name == "num_clients" { 5 } else { 7 });
+            let max = size.max.min(if size.counts_clients { 5 } else { 7 });
             let any = size.min + self.below(max - size.min + 1);
             let usual = [3, 5].into_iter().filter(|n| (size.min..=max).contains(n));
             let usual: Vec<u64> = usual.chain([size.value]).collect();

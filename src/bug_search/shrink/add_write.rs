@@ -115,9 +115,9 @@ fn with_new_write(run: &FailingRun, Placement { position, leader, follower }: Pl
 /// for another client.
 fn request_write(run: &mut FailingRun, leader: NodeId) -> Option<Vec<Action>> {
     let sizes = cluster_sizes(&run.settings);
-    let clients = sizes.iter().find(|size| size.name == "num_clients" && size.value < size.max)?;
+    let clients = sizes.iter().find(|size| size.counts_clients && size.value < size.max)?;
     let client = ClientId(u8::try_from(clients.value + 1).ok()?);
-    run.settings = run.settings.clone().with("num_clients", clients.value + 1);
+    run.settings = run.settings.clone().with(clients.name, clients.value + 1);
     // A read can miss only a write of its own key.
     let name = Text::from(client.to_string());
     let command = Command::Put { key: last_read_key(run).unwrap_or_else(|| name.clone()), value: name };

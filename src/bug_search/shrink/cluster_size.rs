@@ -2,13 +2,14 @@
 
 use crate::drive::replay::Renumber;
 use crate::playground;
-use crate::playground::settings::Settings;
+use crate::playground::settings::{CLIENTS, Settings};
 use crate::protocol::ProcessKind;
 use crate::types::NodeId;
 
 /// A setting for the number of processes of one kind: `num_nodes`, `num_clients`.
 pub(in crate::bug_search) struct Size {
     pub(in crate::bug_search) name: &'static str,
+    pub(in crate::bug_search) counts_clients: bool,
     pub(in crate::bug_search) value: u64,
     pub(in crate::bug_search) min: u64,
     pub(in crate::bug_search) max: u64,
@@ -19,6 +20,7 @@ pub(in crate::bug_search) fn cluster_sizes(settings: &Settings) -> Vec<Size> {
     let Ok(card) = playground::card(&settings.protocol) else { return Vec::new() };
     let size = |kind: &ProcessKind| Size {
         name: kind.name,
+        counts_clients: kind.name == CLIENTS.name,
         value: settings.chosen(kind.name).unwrap_or(u64::from(kind.value)),
         min: u64::from(kind.min),
         max: u64::from(kind.max),
@@ -29,7 +31,7 @@ pub(in crate::bug_search) fn cluster_sizes(settings: &Settings) -> Vec<Size> {
 /// How many nodes a cluster has, of all kinds.
 pub(super) fn node_count(settings: &Settings) -> usize {
     let sizes = cluster_sizes(settings);
-    let nodes: u64 = sizes.iter().filter(|size| size.name != "num_clients").map(|size| size.value).sum();
+    let nodes: u64 = sizes.iter().filter(|size| !size.counts_clients).map(|size| size.value).sum();
     usize::try_from(nodes).unwrap_or(usize::MAX)
 }
 

@@ -93,7 +93,7 @@ fn without_node(run: &FailingRun, index: usize) -> Option<FailingRun> {
     let sizes = cluster_sizes(&run.settings);
     // Nodes are numbered kind by kind.
     let mut end = 0;
-    let kind = sizes.iter().filter(|size| size.name != "num_clients").find(|size| {
+    let kind = sizes.iter().filter(|size| !size.counts_clients).find(|size| {
         end += size.value;
         (index as u64) < end
     })?;
@@ -109,7 +109,7 @@ fn without_node(run: &FailingRun, index: usize) -> Option<FailingRun> {
 /// Removes a client, or merges it with a client that has a lower number.
 pub(super) fn remove_client(run: &FailingRun, at: usize) -> Option<Candidate> {
     let sizes = cluster_sizes(&run.settings);
-    let clients = sizes.iter().find(|size| size.name == "num_clients")?;
+    let clients = sizes.iter().find(|size| size.counts_clients)?;
     let count = usize::try_from(clients.value).ok()?;
     // `at` counts through all pairs of clients. A client that is paired with itself is removed, and not merged.
     let removed = at / count;

@@ -34,12 +34,41 @@ impl Breach {
         }
         for RecordedStep { when, step, .. } in script {
             breaches.extend(match step {
-                Step::ChangeDisk(node, op, _) if *op != DiskOp::Backup => Some(Breach::Disk(*node, *op, when.at)),
+                Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore), _) => {
+                    Some(Breach::Disk(*node, *op, when.at))
+                }
                 Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
                     Some(Breach::ForcedCluster(*node, when.at))
                 }
                 Step::Set(name, value) | Step::SetOn(_, name, value, _) => breach_by(name, value),
-                _ => None,
+                Step::ChangeDisk(_, DiskOp::Backup, _)
+                | Step::Until(_)
+                | Step::Deliver(_)
+                | Step::Drop(_)
+                | Step::Duplicate(_)
+                | Step::Delay(..)
+                | Step::Timeout(..)
+                | Step::Flush(_)
+                | Step::Wake(_)
+                | Step::Crash(_)
+                | Step::Tear(_)
+                | Step::Start(_)
+                | Step::AdminCommand(..)
+                | Step::Restart(_)
+                | Step::Pause(_)
+                | Step::Resume(_)
+                | Step::ResumeAll
+                | Step::Cut(_)
+                | Step::Heal(_)
+                | Step::Isolate(_)
+                | Step::Partition(_)
+                | Step::Rule(..)
+                | Step::Drift(..)
+                | Step::Disk(..)
+                | Step::Request { .. }
+                | Step::Traffic(_)
+                | Step::Align
+                | Step::Spread => None,
             });
         }
         breaches

@@ -153,7 +153,7 @@ impl Record {
         }
         add(self.cause_of_timeout(index), TO_TRIGGER);
         // A crash or a pause comes from outside, so the node's own past does not explain it.
-        if event.stops_a_node() {
+        if event.stops_a_node {
             return causes;
         }
         let matters = |changed: Changed| changed.election || changed.slots || changed.logged;
@@ -231,7 +231,7 @@ impl Event {
 
     /// Whether the process crashed or was paused in this event.
     fn stopped(&self, process: Process) -> bool {
-        self.stops_a_node() && self.who.contains(&process)
+        self.stops_a_node && self.who.contains(&process)
     }
 
     fn highest_weight(&self) -> Option<Weight> {

@@ -352,5 +352,6 @@ fn candidate_with_supporters(claim: &Claim) -> Option<NodeId> {
     if claim.kind != "would-support" || claim.values.get("votes") == Some(&Value::Nodes(NodeSet::EMPTY)) {
         return None;
     }
-    claim.values.get("node")?.to_string().parse().ok()
+    let Value::Process(candidate) = claim.values.get("node")? else { return None };
+    candidate.node()
 }

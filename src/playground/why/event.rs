@@ -40,6 +40,10 @@ pub(super) struct Event {
     pub is_forced: bool,
     /// Whether an operator forced a node to start a new cluster.
     pub forces_cluster: bool,
+    /// Whether the step is a crash or a pause from outside. The crash that follows a panic does not count.
+    pub stops_a_node: bool,
+    /// Whether the code of a node panicked.
+    pub has_panic: bool,
     /// Whether any node led after the step.
     pub has_leader: bool,
     /// The elections that nodes started or won.
@@ -125,11 +129,6 @@ impl Event {
         self.changed.iter().any(|(of, changed)| *of == process && changed.election)
     }
 
-    /// Whether the step crashes or pauses a node. Its text is a line of a script, which begins with a command.
-    pub(super) fn stops_a_node(&self) -> bool {
-        matches!(self.step.split(' ').next(), Some("crash" | "tear" | "pause"))
-    }
-
     /// For a step that starts an election: whether a person or a leadership transfer asked for it.
     pub(super) fn is_election_requested(&self) -> bool {
         self.is_forced || self.is_election_for("transfer") || self.is_election_for("operator")
@@ -159,7 +158,7 @@ impl Event {
 
     /// The slot and the command of each proposal.
     fn proposals(&self) -> impl Iterator<Item = (u64, &Value)> {
-        self.lines.iter().filter(|line| line.kind.ends_with("-proposed")).filter_map(|line| {
+        self.lines.iter().filter(|line| matches!(line.kind, "entry-proposed" | "slot-proposed")).filter_map(|line| {
             let Value::Number(slot) = line.values.get("index").or(line.values.get("slot"))? else { return None };
             Some((*slot, line.values.get("command")?))
         })
@@ -215,12 +214,17 @@ impl Event {
                 self.forces_cluster |= matches!(command, AdminCommand::ForceNewCluster(_));
                 self.add_process((*node).into());
             }
-            SimEvent::Crashed(node, _)
-            | SimEvent::Panicked(node, ..)
-            | SimEvent::Restarted(node)
+            SimEvent::Panicked(node, ..) => {
+                self.has_panic = true;
+                self.add_process((*node).into());
+            }
+            SimEvent::Crashed(node, _) | SimEvent::Torn(node, _) | SimEvent::Paused(node) => {
+                // The simulator reports a panic before the crash that it causes.
+                self.stops_a_node = !self.has_panic;
+                self.add_process((*node).into());
+            }
+            SimEvent::Restarted(node)
             | SimEvent::Started(node)
-            | SimEvent::Torn(node, _)
-            | SimEvent::Paused(node)
             | SimEvent::Resumed(node)
             | SimEvent::Flushed(node)
             | SimEvent::DiskChanged(node, ..) => self.add_process((*node).into()),

@@ -18,7 +18,7 @@ impl<'a> Explainer<'a> {
     /// If a node is down or paused, the event that stopped it.
     pub(super) fn stop_event(&self, id: NodeId) -> Option<usize> {
         let card = self.view.nodes.get(id.index()).filter(|card| !card.up || card.paused)?;
-        self.last_event_of(card.id.into(), Event::stops_a_node)
+        self.last_event_of(card.id.into(), |event: &Event| event.stops_a_node)
     }
 
     /// Says why a node has not heard from the nodes that it waits for.

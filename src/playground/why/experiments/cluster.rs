@@ -30,6 +30,8 @@ pub(crate) trait ExperimentCluster {
     fn messages(&self) -> Vec<(MessageId, &'static str)>;
     fn clients(&self) -> &[Client];
     fn options(&self) -> Vec<OptionCard>;
+    /// The value of an option on a node. `None` if the node has no configuration of its own.
+    fn option_on(&self, id: NodeId, name: &str) -> Option<String>;
     /// The names of the injected bugs.
     fn bug(&self) -> Option<String>;
     /// See [`Protocol::drift_bound`].
@@ -168,6 +170,14 @@ impl<P: Protocol> ExperimentCluster for CheckedCluster<P> {
 
     fn options(&self) -> Vec<OptionCard> {
         OptionCard::all(&self.cluster)
+    }
+
+    fn option_on(&self, id: NodeId, name: &str) -> Option<String> {
+        if !self.cluster.nodes_with_own_config().contains(id) {
+            return None;
+        }
+        let option = P::options().iter().find(|option| option.name == name)?;
+        Some((option.get)(self.cluster.config_of(id)))
     }
 
     fn bug(&self) -> Option<String> {

@@ -151,8 +151,12 @@ impl<'a> Survey<'a, '_> {
                 continue;
             }
             self.add_option(None, option.name, &option.value, &normal.value);
-            for (node, value) in option.node_values.split(", ").filter_map(|own| own.split_once(' ')) {
-                self.add_option(node.parse().ok(), option.name, value, &normal.value);
+            for node in self.cluster.nodes() {
+                if let Some(value) = self.cluster.option_on(node, option.name)
+                    && value != option.value
+                {
+                    self.add_option(Some(node), option.name, &value, &normal.value);
+                }
             }
         }
     }

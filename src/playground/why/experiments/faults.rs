@@ -160,7 +160,20 @@ impl Normal<'_> {
             Step::Request { read: Some(_), .. } => Class::Mode,
             Step::Drop(_) | Step::Duplicate(_) | Step::Delay(..) => Class::Message,
             Step::AdminCommand(..) | Step::Timeout(..) | Step::Align => Class::Operator,
-            _ => return None,
+
+            // The guards above have found these values to be normal.
+            Step::Drift(..) | Step::Rule(..) | Step::Disk(..) => return None,
+            // Repairs.
+            Step::Restart(_) | Step::Resume(_) | Step::ResumeAll | Step::Heal(_) | Step::Spread => return None,
+            // Ordinary operation.
+            Step::Until(_)
+            | Step::Deliver(_)
+            | Step::Flush(_)
+            | Step::Wake(_)
+            | Step::Start(_)
+            | Step::Traffic(_)
+            | Step::Request { read: None, .. }
+            | Step::ChangeDisk(_, DiskOp::Backup, _) => return None,
         })
     }
 
@@ -171,7 +184,7 @@ impl Normal<'_> {
             OptionCard { kind: Kind::Word(_), .. } => Class::Mode,
             OptionCard { kind: Kind::Switch, .. } if value == "false" => Class::Mode,
             OptionCard { kind: Kind::Switch, .. } => Class::Background,
-            _ => Class::Size,
+            OptionCard { kind: Kind::Number | Kind::Share | Kind::Text, .. } => Class::Size,
         })
     }
 }

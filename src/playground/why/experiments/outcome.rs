@@ -240,7 +240,7 @@ impl Designer<'_> {
         let mut executions = self.facts.record.first_applied.iter().map(|(_, (_, applied))| applied);
         let first = executions.find(|applied| applied.request.origin == Some((request.client, request.seq)));
         let has_succeeded = first.is_some_and(|applied| matches!(applied.outcome, Some(Ok(_))));
-        let can_fail_twice = request.request.command.op() != "get";
+        let can_fail_twice = !matches!(request.request.command, Command::Get { .. });
         if has_succeeded && can_fail_twice { Demand::Success } else { Demand::Result }
     }
 

@@ -26,7 +26,23 @@ impl Swap {
                     *group = group.iter().map(|node| self.node(node)).collect::<NodeSet>();
                 }
             }
-            _ => {}
+            Step::Disk(None, _)
+            | Step::Until(_)
+            | Step::Deliver(_)
+            | Step::Drop(_)
+            | Step::Duplicate(_)
+            | Step::Delay(..)
+            | Step::Flush(_)
+            | Step::Wake(_)
+            | Step::Start(_)
+            | Step::AdminCommand(..)
+            | Step::Set(..)
+            | Step::SetOn(..)
+            | Step::ResumeAll
+            | Step::Request { .. }
+            | Step::Traffic(_)
+            | Step::Align
+            | Step::Spread => {}
         }
         step
     }
