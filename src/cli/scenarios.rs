@@ -27,7 +27,7 @@ impl New {
         if command.is_some() && self.file.exists() {
             return Err(Refused(format!("{file} already exists: choose another name")));
         }
-        out.write(TEMPLATE)?;
+        out.write(&TEMPLATE.replace("\"FORMAT\"", &scenario::FORMAT.to_string()))?;
         if let Some(command) = command {
             println!("Wrote {file}. Run it with: {command}");
         }

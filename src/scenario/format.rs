@@ -3,8 +3,8 @@
 use crate::playground::settings::Settings;
 use crate::scenario::{Entry, EntryError, ErrorLocation};
 
-/// The format that this version writes, and the newest that it reads.
-pub(super) const FORMAT: u64 = 6;
+/// The format that this version writes, and the newest that it reads. No other code repeats the number.
+pub(crate) const FORMAT: u64 = 6;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.
 /// To add one, raise [`FORMAT`].
@@ -45,19 +45,21 @@ pub(super) fn possible_formats(entries: &[Entry]) -> Result<Vec<u64>, EntryError
         let format = parse_format(&entries[index].value);
         return format.map(|format| vec![format]).map_err(|why| EntryError::new(index, ErrorLocation::Value, why));
     }
+
     let value = |name: &str| entries.iter().find(|entry| entry.name == name).map(|entry| entry.value.as_str());
     let has = |name: &str| value(name).is_some();
     // A person seldom writes all three.
     let is_saved_moment = has("protocol") && has("seed") && value("opens_at").is_some_and(|at| at.contains('#'));
     // Both releases wrote the findings of an exploration with such a moment, and without any hash.
     let is_finding = !has("hash") && value("script").is_some_and(|script| script.contains("expect violation"));
+
     Ok(if has("opens_hash") {
         vec![2]
     } else if is_saved_moment && !is_finding {
         vec![1, 2]
     } else if has("hash") {
         // A person may also have copied the hash from a run of a later version.
-        vec![2, 1, FORMAT, 5, 4, 3]
+        [2, 1].into_iter().chain((3..=FORMAT).rev()).collect()
     } else if is_saved_moment {
         vec![2, 1]
     } else {

@@ -71,6 +71,7 @@ pub(crate) use ask::ExplainedQuestion;
 pub(crate) use backslashes::{backslash_warnings, unknown_escape};
 pub use builtin::shipped;
 pub use file::ScenarioError;
+pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use parts::find_parts;
 pub use run::{Observer, Run};
@@ -145,7 +146,7 @@ impl Scenario {
 
 impl fmt::Display for Scenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "format = {}", format::FORMAT)?;
+        writeln!(f, "format = {FORMAT}")?;
         for (name, text) in [("title", &self.title), ("story", &self.story)] {
             if !text.is_empty() {
                 writeln!(f, "{name} = {}", TomlString(text))?;

@@ -5,15 +5,16 @@ use proptest::prelude::*;
 use raft_playground::playground;
 use raft_playground::scenario::{Line, Scenario, Validator, shipped};
 
-use crate::common::clusters::scenario;
+use crate::common::cli::output_of;
+use crate::common::clusters::{current_format, scenario};
 use crate::common::grammar::{Choices, Grammar, blocks};
 use crate::common::random::Random;
 use crate::common::seeded::seeded;
 use crate::common::settings::settings;
+use crate::common::sources::read_files;
 
 const REFERENCE: &str = include_str!("../../docs/scenarios/reference.md");
 const GUIDE: &str = include_str!("../../docs/scenarios.md");
-const TEMPLATE: &str = include_str!("../../src/cli/template.toml");
 
 /// Parses a line of a Raft scenario.
 fn parse_line(line: &str) -> Result<Option<Line>, String> {
@@ -106,12 +107,49 @@ proptest! {
     }
 }
 
+/// A file without a format follows the current rules, so raising the format doesn't touch it.
+#[test]
+fn only_runs_with_a_hash_name_a_format_number() {
+    for (folder, ending) in [
+        ("www/scenarios", ".toml"),
+        ("tests/lesson-claims", ".toml"),
+        ("tests/scenarios", ".toml"),
+        ("src/cli", "template.toml"),
+        ("www/teaching/course/experiments", ".js"),
+        ("www/teaching/recorder", ".js"),
+    ] {
+        let files = read_files(folder, ending);
+        assert!(!files.is_empty(), "{folder} has no such files");
+        for (name, text) in files {
+            let has_number = text.split("format = ").skip(1).any(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+            let has_hash = text.lines().any(|line| line.starts_with("hash = ") || line.starts_with("opens_hash = "));
+            assert!(has_hash || !has_number, "remove the format number from {folder}/{name}");
+        }
+    }
+}
+
+/// Users start their own files from these, and an earlier format would turn off fixes.
+#[test]
+fn the_template_and_the_manual_show_the_current_format() {
+    let current = current_format().to_string();
+    let template = output_of(&["new", "-"]);
+    for (name, text) in
+        [("the template", template.as_str()), ("docs/scenarios.md", GUIDE), ("docs/scenarios/reference.md", REFERENCE)]
+    {
+        assert!(text.contains("format = "), "{name} names no format");
+        for rest in text.split("format = ").skip(1) {
+            assert!(rest.starts_with(&current), "write `format = {current}` in {name}");
+        }
+    }
+}
+
 #[test]
 fn all_examples_in_the_manual_and_the_template_are_valid() {
     let examples = |kind| [GUIDE, REFERENCE].into_iter().flat_map(move |document| blocks(document, kind));
-    for file in examples("toml").chain([TEMPLATE]) {
+    for file in examples("toml") {
         scenario(file);
     }
+    scenario(&output_of(&["new", "-"]));
     for line in examples("script").flat_map(str::lines) {
         parse_line(line).unwrap_or_else(|why| panic!("`{line}`: {why}"));
     }

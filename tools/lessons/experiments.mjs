@@ -2,6 +2,7 @@
 // which also serves on paper and without JavaScript. The other results go into a script next to the lesson.
 import { build } from 'esbuild';
 import { join } from 'node:path';
+import { scenarioFormat } from '../../www/core/model/scenario-format.js';
 import { encodeLink } from '../../www/core/session/share-link.js';
 import { DOWN_SHARES } from '../../www/teaching/course/experiments/cluster-size.js';
 import { experiments } from '../../www/teaching/course/experiments/list.js';
@@ -13,6 +14,7 @@ import {
   TIMEOUTS,
 } from '../../www/teaching/course/experiments/setups.js';
 import { loadResults } from './experiments-runs.mjs';
+import { loadSimulation } from '../shared/simulation.mjs';
 import { TARGET } from '../shared/styles.mjs';
 
 const FIGURE = /<figure data-experiment="(.*?)"><\/figure>/g;
@@ -41,10 +43,12 @@ export const LAYOUTS = {
  * @param {string} outfile
  * @param {unknown} results
  * @param {Record<string, string>} texts
+ * @param {string} formatLine
  */
-function writeScript(outfile, results, texts) {
+function writeScript(outfile, results, texts, formatLine) {
+  const values = [results, texts, formatLine].map((value) => JSON.stringify(value));
   const contents = `import { connectSliders } from './figure.js';
-connectSliders(document.currentScript.parentElement, ${JSON.stringify(results)}, ${JSON.stringify(texts)});`;
+connectSliders(document.currentScript.parentElement, ${values.join(', ')});`;
   const stdin = { contents, resolveDir: 'www/teaching/course/experiments' };
   return build({ stdin, outfile, bundle: true, minify: true, target: TARGET });
 }
@@ -62,8 +66,12 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
   const { texts } = await import(`../../www/teaching/course/texts/${tag}/experiments.js`);
   const words = texts.figures[name];
   const results = await loadResults(name, wasm);
-  await writeScript(join(folder, `experiment-${name}.js`), results, words.shown);
+  // A reader may keep a link, which must open the same run in later releases.
+  const formatLine = `format = ${scenarioFormat(await loadSimulation(wasm))}\n`;
+  await writeScript(join(folder, `experiment-${name}.js`), results, words.shown, formatLine);
+
   const { marks, values, result, scenario } = experiments[name](results, start, words.shown, tag);
+  const hash = await encodeLink(formatLine + scenario);
   // A browser that restored a slider's position would leave the picture behind, hence no autocomplete.
   const sliders = stops.map(
     ({ length }, at) => `<label><span>${words.sliders[at]}</span> <b aria-hidden="true">${values[at]}</b>
@@ -74,7 +82,7 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
 <svg class="picture" height="${height}" role="img" aria-label="${words.picture}">${marks.join('')}</svg>
 <div class="sliders">${sliders.join('')}</div>
 <p class="outcome" aria-live="polite">${result}</p>
-<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?lang=${tag}${await encodeLink(scenario)}">${texts.open}</a></figcaption>
+<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?lang=${tag}${hash}">${texts.open}</a></figcaption>
 </figure>`;
 }
 

@@ -116,6 +116,7 @@ test('the link of a figure opens the run that was measured', async () => {
   const html = await addExperiments('<figure data-experiment="timeouts"></figure>', place);
   const { text } = await decodeLink(/href="[^#]*(.*?)"/.exec(html)[1]);
   const run = Playground.open_text(text, assert.fail);
+  assert.equal(text.split('\n')[0], run.script().split('\n')[0], 'the link names the current format');
   run.tick(2e6);
   const [crashed, next] = run.metrics().leader_periods;
   run.free();

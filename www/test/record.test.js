@@ -136,6 +136,17 @@ test('a caption, a question and a title stay text, also when the file is continu
   assert.equal(draft.captionOf(1), draft.played[1].caption);
 });
 
+test('a file names the current format, and is continued in each format that the recorder has written', async () => {
+  const draft = await record(['crash n1']);
+  const { text } = draft;
+  const current = Number(/^format = (\d+)\n/.exec(new wasm.Playground({}).script())[1]);
+  assert.ok(text.startsWith(`format = ${current}\n`));
+  for (let format = 1; format <= current + 1; format += 1) {
+    const isContinued = await draft.openFile(text.replace(/\d+/, format));
+    assert.equal(isContinued, format >= 4 && format <= current, `format ${format}`);
+  }
+});
+
 test('a file is continued only if nothing of it would be lost', async () => {
   const draft = await record(['crash n1']);
   const { text } = draft;

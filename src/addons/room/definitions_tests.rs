@@ -166,13 +166,26 @@ fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
     }
 }
 
-/// If this fails for a new format of scenarios, accept the new IDs: stored revisions keep theirs, see the next test.
+/// A new scenario format changes all IDs, so this test fixes one. Stored revisions keep theirs, see the next test.
 #[test]
 fn the_id_is_the_sha_256_of_the_canonical_form() {
+    let id_in_format_6 = |kind: Kind, text: &str| {
+        let (mut program, _) = read(text).unwrap();
+        assert_eq!(program.id(kind), id(text));
+        let current = format!("format = {}\n", crate::scenario::FORMAT);
+        for part in &mut program.parts {
+            part.text = format!("format = 6\n{}", part.text.strip_prefix(&current).unwrap());
+        }
+        program.id(kind)
+    };
+
     // printf 'format = 6\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
-    assert_eq!(id("script = 'crash n1'"), "840f1f243adc4396d221879e0630b7233f16c983b848102a600778cc175c3bf2");
     assert_eq!(
-        id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
+        id_in_format_6(Kind::Scenario, "script = 'crash n1'"),
+        "840f1f243adc4396d221879e0630b7233f16c983b848102a600778cc175c3bf2"
+    );
+    assert_eq!(
+        id_in_format_6(Kind::Lecture, "title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
         "93ffa5cf5a9c472202d82ccc6fc613c5fee68a8617f2a6ff86dc5986419d6219"
     );
 }

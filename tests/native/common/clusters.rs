@@ -110,3 +110,10 @@ pub(crate) fn seek(run: &mut Run, target: SeekTarget, slice: u64) {
     run.start_seek(target);
     while run.continue_seek(slice).unwrap_or_else(|why| panic!("{target:?}: {why}")).is_none() {}
 }
+
+/// The scenario format that this version writes.
+pub(crate) fn current_format() -> u64 {
+    let text = Scenario::default().to_string();
+    let number = text.lines().next().and_then(|line| line.strip_prefix("format = "));
+    number.expect("a file begins with its format").parse().expect("a number")
+}

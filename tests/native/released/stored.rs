@@ -6,7 +6,7 @@ use raft_playground::scenario::{ReplayCheck, Run, Scenario};
 use serde_json::Value;
 
 use crate::common::cli::{empty_folder, path_text, run, stderr, stdout};
-use crate::common::clusters::{open_run, play, scenario, start};
+use crate::common::clusters::{current_format, open_run, play, scenario, start};
 
 /// A follower answered for a snapshot that was not on its disk. No option brings that back.
 const CORRECTED_BUG: &str = "e15841b/stored/saved-snapshot-bug.toml";
@@ -170,19 +170,23 @@ fn each_line_of_a_trace_and_of_a_history_has_the_values_of_the_release_and_a_for
 
 #[test]
 fn a_newer_format_is_refused_before_anything_else() {
+    let current = current_format();
+    let newer = current + 1;
     for rest in ["colour = 'red'", "protocol = 'zab'", "nodes = [1, 2]"] {
-        let file = write("stored-newer", &format!("{rest}\nformat = 7\n"));
+        let file = write("stored-newer", &format!("{rest}\nformat = {newer}\n"));
         for command in ["run", "replay", "shrink"] {
             let output = run(&[command, &file]);
-            let why = "this scenario uses format 7, but this version only reads formats up to 6: open it with a newer \
-                 version";
-            assert!(output.status.code() == Some(2) && stderr(&output).contains(why), "{}", stderr(&output));
+            let why = format!(
+                "this scenario uses format {newer}, but this version only reads formats up to {current}: open it with \
+                 a newer version"
+            );
+            assert!(output.status.code() == Some(2) && stderr(&output).contains(&why), "{}", stderr(&output));
         }
     }
     let why = |text: &str| Scenario::parse(text).expect_err("not a format").why;
     assert!(why("format = 99999999999999999999999").contains("newer version"));
     for value in ["0", "-1", "true"] {
-        let expected = format!("`format = {value}` is invalid: expected a whole number from 1 to 6");
+        let expected = format!("`format = {value}` is invalid: expected a whole number from 1 to {current}");
         assert_eq!(why(&format!("format = {value}")), expected);
     }
 

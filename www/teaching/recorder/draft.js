@@ -134,7 +134,7 @@ export class Draft {
 
   /** The scenario file. */
   get text() {
-    return writeStory(this.title, this.story.servers, this.#writtenScenes);
+    return writeStory(this.#session.wasm, this.title, this.story.servers, this.#writtenScenes);
   }
 
   /** Whether the file asks anything. */
@@ -318,7 +318,7 @@ export class Draft {
       refusal ? [] : { caption: '-', step: scenes[at].step, until },
     );
     const actions = Session.withResults(this.#session);
-    let result = await actions.open(writeStory('', servers, written));
+    let result = await actions.open(writeStory(this.#session.wasm, '', servers, written));
     // The lines before the first scene take one travel, too.
     for (let count = 0; count <= written.length && isAccepted(result); count += 1)
       result = await actions.travel('scene');

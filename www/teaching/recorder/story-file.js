@@ -5,6 +5,7 @@
 //   at 254.108ms
 //   ask "Which servers could lead now?" now electable ?
 
+import { scenarioFormat } from '../../core/model/scenario-format.js';
 import { tomlText } from '../../core/model/toml.js';
 
 /**
@@ -35,10 +36,10 @@ export const MAX_SCENES = 50;
 export const SERVER_COUNTS = [3, 4, 5, 7];
 
 /**
- * Those that the recorder has written, the present one first. Their rules differ only in what no recorded story has:
- * a node that is added again, snapshots, large messages and sessions that expire.
+ * The first format that the recorder wrote. An older story continues under the current rules, and `Draft.openFile`
+ * rejects it if a scene then ends at another time.
  */
-const FORMATS = [6, 5, 4];
+const FIRST_FORMAT = 4;
 /** Every story begins with a leader. */
 const PRELUDE = ['timeout n1', 'settle'];
 
@@ -68,11 +69,12 @@ const scriptEntry = (lines) =>
   lines.includes("'''") ? `script = ${tomlText(lines)}\n` : `script = '''\n${lines}\n'''\n`;
 
 /**
+ * @param {Wasm} wasm
  * @param {string} title
  * @param {number} servers
  * @param {WrittenScene[]} scenes
  */
-export function writeStory(title, servers, scenes) {
+export function writeStory(wasm, title, servers, scenes) {
   const blocks = scenes.map(({ caption, step, until, question }) => [
     `say "${caption}"`,
     ...(step ? [step] : []),
@@ -80,7 +82,7 @@ export function writeStory(title, servers, scenes) {
     ...(question ? [askLine(question)] : []),
   ]);
   const settings = [
-    `format = ${FORMATS[0]}`,
+    `format = ${scenarioFormat(wasm)}`,
     `title = ${tomlText(title)}`,
     `num_nodes = ${servers}`,
     'num_clients = 3',
@@ -118,6 +120,7 @@ export function readStory(wasm, text) {
   try {
     const { title, lines } = wasm.read_outline(text);
     const { format, servers, lines: typed, content } = entriesOf(wasm, text);
+
     /** @type {WrittenScene[]} */
     const scenes = [];
     for (const [index, { kind, sentence = '', condition = '', at }] of [...lines.entries()].slice(PRELUDE.length)) {
@@ -127,8 +130,9 @@ export function readStory(wasm, text) {
       else if (kind === 'wait') scene.until = at;
       else scene.step = typed[index];
     }
-    const isSame = content === entriesOf(wasm, writeStory('', servers, scenes)).content;
-    const isKnown = FORMATS.includes(format) && SERVER_COUNTS.includes(servers);
+
+    const isSame = content === entriesOf(wasm, writeStory(wasm, '', servers, scenes)).content;
+    const isKnown = format >= FIRST_FORMAT && SERVER_COUNTS.includes(servers);
     return isSame && isKnown && scenes.length <= MAX_SCENES && scenes[0].step === ''
       ? { title: cleanText(title), servers, scenes }
       : undefined;

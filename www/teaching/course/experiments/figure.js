@@ -7,8 +7,9 @@ import { experiments } from './list.js';
  * @param {HTMLElement} figure
  * @param {unknown} results
  * @param {Record<string, string>} texts
+ * @param {string} formatLine goes before the scenario in the link
  */
-export function connectSliders(figure, results, texts) {
+export function connectSliders(figure, results, texts, formatLine) {
   const show = experiments[figure.dataset.experiment ?? ''];
   const sliders = [...figure.querySelectorAll('input')];
   const [picture, result] = figure.querySelectorAll('.picture, .outcome');
@@ -26,7 +27,7 @@ export function connectSliders(figure, results, texts) {
     }
     latest = shown.scenario;
     // The oldest browsers can neither write nor open such a link.
-    const hash = await encodeLink(latest).catch(() => '');
+    const hash = await encodeLink(formatLine + latest).catch(() => '');
     if (latest !== shown.scenario) return;
     link.hash = hash;
     link.hidden = hash === '';

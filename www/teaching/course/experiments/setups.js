@@ -35,7 +35,7 @@ export const FOLLOWERS = [2, 3, 4, 5];
  * @param {string[]} script
  */
 const scenario = (size, seed, settings, script) =>
-  `format = 6\nseed = ${seed}\nnum_nodes = ${size}\nnum_clients = 1\n${settings}\nscript = '''\n${script.join('\n')}\n'''\n`;
+  `seed = ${seed}\nnum_nodes = ${size}\nnum_clients = 1\n${settings}\nscript = '''\n${script.join('\n')}\n'''\n`;
 
 const atStart = (/** @type {string} */ step) => `at 0ms ${step}`;
 const ELECT_N1 = ['timeout n1', 'settle'];
