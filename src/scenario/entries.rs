@@ -54,10 +54,9 @@ impl Scenario {
 
     /// The scenario in each format that the entries can have, the most likely first. There is at least one.
     pub(crate) fn candidates(entries: &[Entry]) -> Result<Vec<Scenario>, EntryError> {
-        let mut candidates = Vec::new();
-        let mut first_error = None;
         let entries = &*respell_entries(entries)?;
         let formats = format::possible_formats(entries)?;
+
         // The settings of an unknown protocol would be refused for the wrong reason.
         if let Some(index) = entries.iter().position(|entry| entry.name == "protocol") {
             let error = |why: SettingsError| EntryError::new(index, ErrorLocation::Value, why.to_string());
@@ -65,6 +64,9 @@ impl Scenario {
             settings.set("protocol", &entries[index].value).map_err(error)?;
             playground::card(&settings.protocol).map_err(error)?;
         }
+
+        let mut candidates = Vec::new();
+        let mut first_error = None;
         for format in formats {
             match Reader::read_all(entries, format) {
                 Ok(scenario) => candidates.push(scenario),
@@ -99,13 +101,14 @@ impl Reader<'_> {
     fn read(&mut self, index: usize, entry: &Entry) -> Result<(), EntryError> {
         let name = &*entry.name;
         let value_error = |why: String| EntryError::new(index, ErrorLocation::Value, why);
-        let most = max_bytes(name);
-        if entry.value.len() > most {
+        let limit = max_bytes(name);
+        if entry.value.len() > limit {
             return Err(value_error(format!(
-                "`{name}` is too large ({} bytes): the limit is {most}",
+                "`{name}` is too large ({} bytes): the limit is {limit}",
                 entry.value.len()
             )));
         }
+
         let hash = || {
             let text = &entry.value;
             let hash = Some(text).filter(|text| text.len() == 16).and_then(|text| u64::from_str_radix(text, 16).ok());
@@ -115,6 +118,7 @@ impl Reader<'_> {
             let respelt = |_| respell_value(&entry.value).parse();
             entry.value.parse::<Moment>().or_else(respelt).map(Some).map_err(value_error)
         };
+
         match name {
             "title" => self.scenario.title.clone_from(&entry.value),
             "story" => self.scenario.story.clone_from(&entry.value),
@@ -151,15 +155,18 @@ impl Reader<'_> {
     fn finish(mut self, format: u64) -> Result<Scenario, EntryError> {
         let settings = &mut self.scenario.settings;
         format::turn_off_later_rules(settings, format);
+
         let has_default_traffic =
             self.script.is_none() && self.traffic.is_none() && settings.requests_per_client.is_none();
         settings.traffic = self.traffic.unwrap_or(has_default_traffic || settings.requests_per_client.is_some());
         if has_default_traffic {
             settings.requests_per_client = Some(DEFAULT_REQUESTS);
         }
+
         let settings = &self.scenario.settings;
         playground::validate(settings).map_err(|error| self.locate(&error))?;
         let card = playground::card(&settings.protocol).map_err(|error| self.locate(&error))?;
+
         if let Some(index) = self.script {
             let is_saved = self.scenario.opens_at.is_some();
             let mut validator = Validator::new(settings, &card, is_saved).map_err(|error| self.locate(&error))?;

@@ -78,6 +78,35 @@ impl fmt::Display for ScenarioError {
 
 impl std::error::Error for ScenarioError {}
 
+/// A [`ScenarioError`] that still tells whether the text was TOML at all, because the web app words that case itself.
+pub(crate) struct ReadError {
+    error: ScenarioError,
+    /// Whether `error.why` is the bare message of the TOML parser, which needs a heading.
+    is_syntax: bool,
+}
+
+impl ReadError {
+    /// The error as it is reported for `source`, the text that the user typed.
+    pub(crate) fn report(&self, source: &str) -> ScenarioError {
+        self.report_with(source, "invalid TOML")
+    }
+
+    /// Like [`ReadError::report`], with another heading for a syntax error.
+    pub(crate) fn report_with(&self, source: &str, syntax_heading: &str) -> ScenarioError {
+        let mut error = self.error.clone().with_line_of(source);
+        if self.is_syntax {
+            error.why = format!("{syntax_heading}: {}", error.why);
+        }
+        error
+    }
+}
+
+impl From<ScenarioError> for ReadError {
+    fn from(error: ScenarioError) -> ReadError {
+        ReadError { error, is_syntax: false }
+    }
+}
+
 /// Shortens the parts of an error message that are in backticks, since they quote the file and can be of any length.
 fn shorten(why: &str) -> String {
     /// Ten quotations and the text around them.
@@ -87,6 +116,8 @@ fn shorten(why: &str) -> String {
         // Text outside backticks can be a long list of names, which must stay whole. It is very long only if the file
         // has backticks of its own.
         let is_outside_backticks = index.is_multiple_of(2);
+
+        // Empty lines and comments are not part of the parsed script, so `index` does not count them.
         let is_kept = is_outside_backticks && part.len() < 10 * SHOWN_WIDTH;
         parts.push(if is_kept { part.into() } else { excerpt(part) });
     }
@@ -121,19 +152,23 @@ impl Scenario {
 
     /// The [candidates](Scenario::candidates) of a file, and its warnings.
     pub(crate) fn read_candidates(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {
-        let (candidates, warnings) =
-            Scenario::read_tidy(&tidy_toml(source)).map_err(|error| error.with_line_of(source))?;
+        Scenario::try_read(source).map_err(|error| error.report(source))
+    }
+
+    /// Like [`Scenario::read_candidates`], but leaves the wording of a syntax error to the caller.
+    pub(crate) fn try_read(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ReadError> {
+        let (candidates, warnings) = Scenario::read_tidy(&tidy_toml(source))?;
         Ok((candidates, warnings.into_iter().map(|warning| warning.with_line_of(source)).collect()))
     }
 
     /// The names and values of a file, in its order.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn entries_of(source: &str) -> Result<Vec<Entry>, ScenarioError> {
-        let located = read_entries(&tidy_toml(source)).map_err(|error| error.with_line_of(source))?;
+        let located = read_entries(&tidy_toml(source)).map_err(|error| error.report(source))?;
         Ok(located.into_iter().map(|located| located.entry).collect())
     }
 
-    fn read_tidy(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {
+    fn read_tidy(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ReadError> {
         let (entries, spans): (Vec<Entry>, Vec<_>) =
             read_entries(source)?.into_iter().map(|located| (located.entry, (located.name, located.value))).unzip();
         let locate = |error: EntryError| {
@@ -162,7 +197,8 @@ impl Scenario {
             read_entries(&source).ok()?.into_iter().find(|located| fold_name(&located.entry.name) == "script")?;
         let is_kept = |(_, text): &(_, &str)| super::Line::parse(text, &card) != Ok(None);
         let (bytes, _) = script_lines(&script.entry.value).filter(is_kept).nth(index)?;
-        Some(ScenarioError::at(&source, span_in_string(&source, script.value, &script.entry.value, bytes), "").line)
+        let span = span_in_string(&source, script.value, &script.entry.value, bytes);
+        Some(ScenarioError::at(&source, span, "").line)
     }
 
     /// Whether a scenario file can have an entry with this name.
@@ -181,37 +217,45 @@ impl Scenario {
 }
 
 /// The entries in the order of the file, so that its first error is reported.
-fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ScenarioError> {
+fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ReadError> {
     let start = source.trim_start();
     if ["http://", "https://", "#v1.e"].iter().any(|link| start.starts_with(link)) && !start.contains(' ') {
         let why = "this is a link, not a scenario file: open it in a browser and save the run as a file";
-        return Err(ScenarioError::at(source, source.len() - start.len()..source.len(), why));
+        return Err(ScenarioError::at(source, source.len() - start.len()..source.len(), why).into());
     }
-    let table = DeTable::parse(source).map_err(|error| {
-        // Only the error about a name with too many dots has no place.
-        let dots = |(_, line): &(_, &str)| line.split('=').next().map(|name| name.matches('.').count());
-        let span = error.span().or_else(|| Some(script_lines(source).max_by_key(dots)?.0));
-        let span = span.unwrap_or(0..0);
-        let advice = misspelt_header(source, span.clone(), error.message());
-        let advice = advice.or_else(|| unknown_escape(source, span.clone(), error.message()));
-        let why = advice.map_or_else(|| format!("invalid TOML: {}", error.message()), String::from);
-        ScenarioError::at(source, span, why)
-    })?;
+
+    let table = DeTable::parse(source).map_err(|error| syntax_error(source, &error))?;
     if let Some(span) = find_parts(table.get_ref()) {
         let why = "this is a lecture, not a scenario: drop it onto the web app, or present it with `raft-playground \
                    serve FILE`";
-        return Err(ScenarioError::at(source, span, why));
+        return Err(ScenarioError::at(source, span, why).into());
     }
+
     // A newer format may have types of values that `flatten` refuses.
     if let Some(value) = table.get_ref().get("format")
         && let Some(format) = scalar(source, value)
     {
         parse_format(&format).map_err(|why| ScenarioError::at(source, value.span(), why))?;
     }
+
     let mut located = Vec::new();
     flatten(source, "", table.get_ref(), &mut located)?;
     located.sort_by_key(|located| located.name.start);
     Ok(located)
+}
+
+/// Locates an error of the TOML parser, and replaces its message with advice if the mistake is a common one.
+fn syntax_error(source: &str, error: &toml::de::Error) -> ScenarioError {
+    // Only the error about a name with too many dots has no place.
+    let dots_in_name = |(_, line): &(_, &str)| line.split('=').next().map(|name| name.matches('.').count());
+    let line_with_most_dots = || script_lines(source).max_by_key(dots_in_name).map(|(bytes, _)| bytes);
+    let span = error.span().or_else(line_with_most_dots).unwrap_or(0..0);
+
+    let message = error.message();
+    let advice =
+        misspelt_header(source, span.clone(), message).or_else(|| unknown_escape(source, span.clone(), message));
+    let why = advice.map_or_else(|| format!("invalid TOML: {message}"), String::from);
+    ScenarioError::at(source, span, why)
 }
 
 /// An entry with the places of its name and its value in the file.
@@ -241,21 +285,13 @@ fn flatten(
                 let why = format!("table headers in a scenario use single brackets: write `[{name}]`");
                 return Err(ScenarioError::at(source, value.span(), why));
             }
-            DeValue::Array(items) => {
-                let separator = match fold_name(key.get_ref()).as_str() {
-                    "script" => Some("\n"),
-                    "keywords" | "bug" | "log" => Some(", "),
-                    "members" => Some(" "),
-                    _ => None,
-                };
-                let items: Option<Vec<String>> = items.iter().map(|item| scalar(source, item)).collect();
-                items.zip(separator).map(|(items, separator)| items.join(separator))
-            }
+            DeValue::Array(items) => join_list(source, key.get_ref(), items),
             DeValue::Integer(_) if matches!(fold_name(&name).as_str(), "title" | "story") => {
                 source.get(value.span()).map(ToString::to_string)
             }
             _ => scalar(source, value),
         };
+
         let why = || {
             let is_pair = value.get_ref().as_array().is_some_and(|items| items.len() == 2);
             let range = if is_pair { ". Write a range as a string, such as \"150ms..300ms\"" } else { "" };
@@ -266,6 +302,18 @@ fn flatten(
         located.push(LocatedEntry { entry, name: key.span(), value: value.span() });
     }
     Ok(())
+}
+
+/// A list as one text. `None` if this key takes no list, or if the list is nested.
+fn join_list(source: &str, key: &str, items: &[toml::Spanned<DeValue<'_>>]) -> Option<String> {
+    let separator = match fold_name(key).as_str() {
+        "script" => "\n",
+        "keywords" | "bug" | "log" => ", ",
+        "members" => " ",
+        _ => return None,
+    };
+    let texts: Vec<String> = items.iter().map(|item| scalar(source, item)).collect::<Option<_>>()?;
+    Some(texts.join(separator))
 }
 
 /// A value as a text, unless it is a list or a table. A whole number is decimal, as JavaScript would print it.

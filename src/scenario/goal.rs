@@ -56,12 +56,14 @@ impl Run {
     pub fn goal(&self) -> Option<GoalCard> {
         let start = self.goal_start()?;
         let solution = self.solution_index();
-        let is_own = |recorded: &&RecordedStep| recorded.before >= start.to;
-        let own: Vec<String> = self.cluster.script().iter().filter(is_own).map(|each| each.step.to_string()).collect();
+        let is_by_learner = |recorded: &&RecordedStep| recorded.before >= start.to;
+        let learner_steps: Vec<String> =
+            self.cluster.script().iter().filter(is_by_learner).map(|each| each.step.to_string()).collect();
+
         let mut card = GoalCard {
             text: String::new(),
             missing: None,
-            steps: own.len() as u64,
+            steps: learner_steps.len() as u64,
             limits: Vec::new(),
             hints: Vec::new(),
             has_solution: solution.is_some(),
@@ -75,13 +77,14 @@ impl Run {
                 }
                 GoalLine::Limit { most, step } => {
                     let is_limited = |text: &&String| step == ALL_STEPS || text.split(' ').next() == Some(step);
-                    let used = own.iter().filter(is_limited).count() as u64;
+                    let used = learner_steps.iter().filter(is_limited).count() as u64;
                     card.limits.push(LimitCard { step: step.clone(), most: *most, used });
                 }
                 GoalLine::Hint(text) => card.hints.push(text.clone()),
                 GoalLine::Solution => {}
             }
         }
+
         let exceeded = card.limits.iter().find(|limit| limit.used > limit.most);
         let too_many = exceeded.map(|LimitCard { step, most, used }| match step.as_str() {
             ALL_STEPS => format!("there were {used} steps, and the limit is {most}"),

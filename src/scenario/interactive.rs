@@ -214,6 +214,7 @@ impl Run {
             wait: Some(Wait::At(recorded.when)),
             action: Some(ScriptAction::Step(recorded.step.clone())),
         };
+
         let mut lines = Vec::new();
         for played in played_lines {
             while let Some(recorded) = by_hand.next_if(|recorded| recorded.before < played.from) {
@@ -230,8 +231,10 @@ impl Run {
             }
         }
         lines.extend(by_hand.map(timed_line));
-        let next = played_lines.last().map_or(0, |played| played.line + 1);
-        lines.extend(original.script.iter().skip(next).cloned());
+
+        let first_unplayed = played_lines.last().map_or(0, |played| played.line + 1);
+        lines.extend(original.script.iter().skip(first_unplayed).cloned());
+
         Scenario {
             title: original.title.clone(),
             story: original.story.clone(),

@@ -90,14 +90,15 @@ impl Line {
 
     /// The error for a line that has its wait at the end, or a time without `at`.
     fn misplaced_wait(text: &str, card: &ProtocolCard) -> Option<String> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let words = &words[..words.iter().position(|word| starts_comment(word)).unwrap_or(words.len())];
+        let words: Vec<&str> = text.split_whitespace().take_while(|word| !starts_comment(word)).collect();
         let is_wait = |word: &&str| word.eq_ignore_ascii_case("at") || word.eq_ignore_ascii_case("when");
         let (cause, ordered) = match words.iter().rposition(is_wait) {
             Some(0) => return None,
             Some(at) => ("`at` and `when` must come first on a line", [&words[at..], &words[..at]].concat()),
-            None => ("a time needs `at` before it", [&["at"], words].concat()),
+            None => ("a time needs `at` before it", [&["at"], &words[..]].concat()),
         };
+
+        // The advice is only right if the corrected line is valid.
         let line = Line::read_unchecked(&ordered.join(" "), card)?;
         Some(format!("{cause}: write `{line}`"))
     }

@@ -33,13 +33,15 @@ impl Run {
         if action.is_text() || action.is_check() {
             return Err("this line only works in a script: enter a step, such as `crash n3`".to_string());
         }
-        let before = self.cluster.script().len();
+
+        let steps_before = self.cluster.script().len();
         let result = self.carry_out(action, &mut |_| ());
-        let mut count = 0;
-        while *action == ScriptAction::Settle && self.settle_one(line, count, &mut |_| ()) == Ok(true) {
-            count += 1;
+        let mut delivered = 0;
+        while *action == ScriptAction::Settle && self.settle_one(line, delivered, &mut |_| ()) == Ok(true) {
+            delivered += 1;
         }
-        match &self.cluster.script()[before..] {
+
+        match &self.cluster.script()[steps_before..] {
             [] => Err(result.map_or_else(|why| why.to_string(), |()| "no such message is on its way".to_string())),
             [only] => Ok(only.step.to_string()),
             _ => Ok(action.to_string()),

@@ -92,7 +92,7 @@ impl Run {
 impl Scenario {
     /// The longest run in which things may keep happening: two days, in which five idle nodes take 31 million steps.
     pub(crate) const MAX_SPAN: Span = Span::secs(172_800);
-    /// The most steps of a run.
+    /// The maximum number of steps in a run.
     pub(crate) const MAX_STEPS: u64 = 50_000_000;
 
     /// How long the run is to last, as far as that is known before.

@@ -16,17 +16,26 @@ use crate::types::{Span, Text, fold_name};
 /// More would hide the output of the run.
 const MAX_WARNINGS: usize = 5;
 
+/// A word of a request that is data, and so keeps its punctuation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Operand {
+    Key,
+    Value,
+}
+
 /// What looks like a mistake in a valid file. A saved run has none: it only says what was done.
 pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
     if entries.is_empty() {
         let why = "this file contains no settings, so the default cluster is used".to_string();
         return vec![EntryError { entry: None, location: ErrorLocation::Value, why }];
     }
+
     let has_steps = scenario.opens_at.is_some_and(|moment| moment.steps.is_some());
     let is_saved = scenario.hash.is_some() || scenario.opens_hash.is_some() || has_steps;
     if is_saved {
         return Vec::new();
     }
+
     let mut found = Vec::new();
     let given = &scenario.settings.environment;
     for (index, Entry { name, value, .. }) in entries.iter().enumerate() {
@@ -41,6 +50,7 @@ pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError
         };
         found.extend(why.map(|why| EntryError::new(index, ErrorLocation::Value, why)));
     }
+
     for (node, why) in impossible_states(&scenario.settings) {
         let table = format!("given.{node}.");
         let entry = entries.iter().position(|entry| Settings::respell_name(&entry.name).starts_with(&table));
@@ -135,8 +145,8 @@ fn in_action(action: &ScriptAction, given: &Environment) -> Option<String> {
     match action {
         ScriptAction::Step(Step::Request { command, .. }) => in_data(command.key(), command.value()),
         ScriptAction::ByRole(text) => match text.split(' ').collect::<Vec<_>>()[..] {
-            ["put", _, key, value, ..] => in_word("key", key).or_else(|| in_word("value", value)),
-            ["get" | "delete", _, key, ..] => in_word("key", key),
+            ["put", _, key, value, ..] => in_word(Operand::Key, key).or_else(|| in_word(Operand::Value, value)),
+            ["get" | "delete", _, key, ..] => in_word(Operand::Key, key),
             _ => None,
         },
         ScriptAction::Expect(condition) => in_condition(condition, given),
@@ -190,10 +200,15 @@ fn in_end(what: &str, text: &str) -> Option<String> {
 }
 
 fn in_data(key: Option<&Text>, value: Option<&Text>) -> Option<String> {
-    key.and_then(|key| in_word("key", key)).or_else(|| in_word("value", value?))
+    key.and_then(|key| in_word(Operand::Key, key)).or_else(|| in_word(Operand::Value, value?))
 }
 
-fn in_word(what: &str, word: &str) -> Option<String> {
+fn in_word(operand: Operand, word: &str) -> Option<String> {
+    let what = match operand {
+        Operand::Key => "key",
+        Operand::Value => "value",
+    };
+
     if let Some(inner) = unquote(word).filter(|inner| !inner.is_empty()) {
         Some(format!(
             "the quotation marks are treated as part of the {what} `{word}`: if you didn't mean that, write `{inner}`"
@@ -202,12 +217,12 @@ fn in_word(what: &str, word: &str) -> Option<String> {
         Some(format!("the {what} is only `{word}`: quotation marks do not join words"))
     } else if starts_comment(word) {
         Some(format!("`{word}` is treated as the {what}: if it is a comment, write the {what} before it"))
-    } else if has_sign_of_request(what, word) {
+    } else if has_sign_of_request(operand, word) {
         Some(format!(
             "the `=` is treated as part of the {what} `{word}`: if you didn't mean that, write `put c1 x=1` or `get c1 \
              x`"
         ))
-    } else if what == "key" && word.len() > 1 && word.ends_with('?') {
+    } else if operand == Operand::Key && word.len() > 1 && word.ends_with('?') {
         Some(format!("the `?` is treated as part of the key `{word}`: if you didn't mean that, remove it"))
     } else if word.contains(INVISIBLE) {
         Some(format!("the {what} `{}` contains an invisible character: retype it", word.replace(INVISIBLE, "")))
@@ -218,6 +233,9 @@ fn in_word(what: &str, word: &str) -> Option<String> {
 
 /// `put c1 x=1 2`, `put c1 x= 1`, `put c1 x =1` and `get c1 x=?` are valid with the `=` as data. A value such as `a=b` is
 /// not suspect.
-fn has_sign_of_request(what: &str, word: &str) -> bool {
-    if what == "key" { word.contains('=') } else { word.starts_with('=') }
+fn has_sign_of_request(operand: Operand, word: &str) -> bool {
+    match operand {
+        Operand::Key => word.contains('='),
+        Operand::Value => word.starts_with('='),
+    }
 }

@@ -110,6 +110,8 @@ impl Ask {
                 return Ok(Ask { because: Some(reason.to_string()), ..Ask::new(text, &rest[..start])? });
             }
         }
+
+        // If the condition is valid up to a `because`, the real mistake is that the reason is not quoted.
         let before_reason = rest.split_once(BECAUSE.trim_end()).map(|(condition, _)| condition);
         let has_bare_reason = before_reason.is_some_and(|condition| Ask::new(text, condition).is_ok());
         match Ask::new(text, rest) {
@@ -126,9 +128,10 @@ impl Ask {
             None => (false, condition),
         };
         let condition: Vec<String> = condition.split(' ').map(ToString::to_string).collect();
-        let count = condition.iter().filter(|word| *word == CHOICE).count();
+
+        let placeholders = condition.iter().filter(|word| *word == CHOICE).count();
         let parse = |choice: &str| fill(&condition, choice);
-        let choices = match count {
+        let choices = match placeholders {
             0 => parse("").map(|_| Choices::YesNo)?,
             // The choices are whatever makes the condition parse: nodes, or else entries.
             1 => match parse("n1") {
@@ -174,16 +177,18 @@ impl Ask {
             Choices::Entries => (1..=last_slot).map(|slot| slot.to_string()).collect(),
             Choices::YesNo => vec!["yes".to_string(), "no".to_string()],
         };
-        let why = cluster.explanations().map_err(|error| error.to_string())?;
+
+        let explanations = cluster.explanations().map_err(|error| error.to_string())?;
         let mut choices = Vec::new();
         let mut claims_of_choices = Vec::new();
         for id in ids {
-            let (holds, claims) = reasons::explain(&fill(&self.condition, &id)?, cluster, &why)?;
+            let (holds, claims) = reasons::explain(&fill(&self.condition, &id)?, cluster, &explanations)?;
             let texts: Vec<&str> = claims.iter().map(|claim| &claim.text[..]).collect();
             let is_right = if id == "no" { !holds } else { holds };
             choices.push(Choice { id, is_right, reason: texts.join(" ") });
             claims_of_choices.push(claims);
         }
+
         Ok(ExplainedQuestion {
             claims: claims_of_choices,
             because: self.because.clone(),
