@@ -416,7 +416,7 @@ impl Draws {
     }
 
     /// The stream of the fault at this time, which therefore keeps its numbers when shrinking removes other faults.
-    /// The time must be at least 256 µs, because lower numbers are reserved for [`Stream`].
+    /// Its number is the time in microseconds, so from 256 µs on it differs from every [`Stream`].
     pub(crate) fn at(seed: u64, time: Time) -> Draws {
         Draws { rng: Rng::new(seed), stream: time.0, count: 0 }
     }
