@@ -4,10 +4,12 @@ use wasm_bindgen::prelude::*;
 
 use crate::scenario::{self, Entry, Scenario, ScenarioError};
 use crate::types;
-use crate::wasm::{JsEntries, Playground, limits, plain, refuse};
+use crate::wasm::{JsEntries, Playground, limits, plain, refuse, set};
 
 /// What errors call the file.
 const NAME: &str = "scenario";
+/// How the web app introduces a syntax error. Its visitors can paste any text, and need not know what TOML is.
+const NOT_A_SCENARIO: &str = "This isn't a scenario or a link";
 
 pub(super) fn located(error: ScenarioError) -> JsError {
     refuse(error.in_file(NAME))
@@ -24,7 +26,12 @@ impl Playground {
         text: &str,
         #[wasm_bindgen(unchecked_param_type = "(warning: string) => void")] warn: &js_sys::Function,
     ) -> Result<Playground, JsValue> {
-        let (candidates, warnings) = Scenario::read_candidates(text).map_err(located)?;
+        let (candidates, warnings) = Scenario::try_read(text).map_err(|error| {
+            let thrown = JsValue::from(located(error.report(text)));
+            let page_message = error.report_with(text, NOT_A_SCENARIO).in_file(NAME);
+            set(&thrown, "pageMessage", &page_message.into());
+            thrown
+        })?;
         limits::check_scenario(&candidates[0]).map_err(refuse)?;
         for ScenarioError { line, why, .. } in warnings {
             warn.call1(&JsValue::UNDEFINED, &format!("Line {line}: {why}.").into())?;

@@ -51,6 +51,12 @@ test('a file gives the result of the clean one, or a message with its line', asy
   }
 });
 
+test('a syntax error mentions TOML to scripts, but not to visitors', async () => {
+  const text = 'Dear reader';
+  assert.throws(() => wasm.Playground.open_text(text, () => {}), { message: /^scenario:1:\d+: invalid TOML: \w/ });
+  assert.match((await play({ text })).error, /^scenario:1:\d+: This isn't a scenario or a link: \w/);
+});
+
 test('spelling that is almost right is repaired, and a wrong word gets a suggestion', async () => {
   const script = (line) => ({ text: `script = '''\n${line}\n'''` });
   for (const [typed, clean] of [

@@ -66,7 +66,9 @@ export async function openScenario(wasm, text, travel) {
     return { status: 'opened', core, notice };
   } catch (reason) {
     if (!isRefusal(reason)) return { status: 'panicked', panic: reason };
-    return refused(reason.message.replace('invalid TOML', "This isn't a scenario or a link"));
+    // src/wasm/files.rs adds a wording for visitors to the errors in a text.
+    const { pageMessage } = /** @type {{ pageMessage?: string }} */ (reason);
+    return refused(pageMessage ?? reason.message);
   }
 }
 
