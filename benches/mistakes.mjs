@@ -1,4 +1,5 @@
-// How reliably `test` finds each mistake of tests/addons/tester/mistakes.txt, with the directed test that is meant for it.
+// How reliably `test` finds each mistake of tests/addons/tester/mistakes.txt, with the directed test that is meant for
+// it.
 //
 //   node benches/mistakes.mjs PROGRAM [RUNS [MISTAKE...]]
 //

@@ -9,7 +9,9 @@ import { after } from 'node:test';
 export const TARGET = resolve(process.env.CARGO_TARGET_DIR ?? 'target');
 /** An empty folder for the user's files. */
 export const HOME = mkdtempSync(join(tmpdir(), 'raft-playground-'));
-/** An environment in which a program finds no other one, and writes only to `HOME`. Sockets need SystemRoot on Windows. */
+/**
+ * An environment in which a program finds no other one, and writes only to `HOME`. Sockets need SystemRoot on Windows.
+ */
 export const BARE = { PATH: HOME, HOME, TMPDIR: HOME, TEMP: HOME, SystemRoot: process.env.SystemRoot };
 
 /** @type {(() => unknown)[]} */

@@ -1,4 +1,5 @@
-// The routes of each release answer as they did, and the npm package has its files and types. The lists are in tests/released/.
+// The routes of each release answer as they did, and the npm package has its files and types. The lists are in
+// tests/released/.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

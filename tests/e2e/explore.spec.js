@@ -1,4 +1,5 @@
-// Exploring all schedules in the background: in Break it, whose stage plays what is found, and in the Lab, where that is a branch.
+// Exploring all schedules in the background: in Break it, whose stage plays what is found, and in the Lab, where that
+// is a branch.
 
 import { expect, expectAccessible, test } from './fixtures.js';
 import { button, openPage, openPaused, openSection, playUntilViolation, readView, ruleSwitch } from './page.js';

@@ -7,7 +7,8 @@ import { slowDown, slowMo } from './slow.js';
 /**
  * Playwright's `test`. An error in the console or an uncaught exception fails the test. So does everything that the
  * Content-Security-Policy refuses, because browsers report it as an error.
- * `pageErrors.allow(pattern)` is for errors that a test causes on purpose, and `pageErrors.watch(context)` for a context of its own.
+ * `pageErrors.allow(pattern)` is for errors that a test causes on purpose, and `pageErrors.watch(context)` for a
+ * context of its own.
  */
 export const test = base.extend({
   launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, slowMo }),

@@ -1,4 +1,5 @@
-// Break it with random faults: a rule is switched off, and the stage plays a run up to the guarantee that breaks without it.
+// Break it with random faults: a rule is switched off, and the stage plays a run up to the guarantee that breaks
+// without it.
 
 import { expect, expectAccessible, test } from './fixtures.js';
 import {

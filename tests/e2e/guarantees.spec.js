@@ -1,4 +1,5 @@
-// A violation pauses the clock at the event that caused it. Ring, logs and the panel "Guarantees" show what contradicts.
+// A violation pauses the clock at the event that caused it. Ring, logs and the panel "Guarantees" show what
+// contradicts.
 
 import { expect, expectAccessible, test } from './fixtures.js';
 import {

@@ -13,7 +13,9 @@ import { openPaused, readSession, readView } from './page.js';
 
 const COUNT = Number(process.env.HOSTILE ?? 6);
 const FIRST = Number(process.env.FIRST ?? 0);
-/** The longest time without a response, in milliseconds. It is below 50 on an idle computer, but tests run on busy ones. */
+/**
+ * The longest time without a response, in milliseconds. It is below 50 on an idle computer, but tests run on busy ones.
+ */
 const MAX_BLOCKED = 10_000;
 
 const scenarios = shippedScenarios.map(({ text }) => text);

@@ -3,7 +3,9 @@
 import { expect } from './fixtures.js';
 import { slowMo } from './slow.js';
 
-/** Waits until the cluster is visible. Playwright would look only twice a second, while the page paints in every frame. */
+/**
+ * Waits until the cluster is visible. Playwright would look only twice a second, while the page paints in every frame.
+ */
 export const waitUntilReady = (page) =>
   page.waitForFunction(() => document.documentElement.dataset.ready === 'true', undefined, { polling: 20 });
 
@@ -153,7 +155,8 @@ export const playUntilViolation = (page, property, key = 'ArrowRight') =>
     )
     .toContain(property);
 
-// ---------------------------------------------------------------------------------------------------- parts of the page
+// ---------------------------------------------------------------------------------------------------- parts of the
+//   page
 
 /** A figure in the ring, by the start of its accessible name. */
 export const findInRing = (page, name) => page.locator('.ring-host').getByRole('button', { name });

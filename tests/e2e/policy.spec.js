@@ -1,4 +1,5 @@
-// All tests run under the Content-Security-Policy of tools/shared/csp.mjs, and fail if it refuses something. These are about the policy.
+// All tests run under the Content-Security-Policy of tools/shared/csp.mjs, and fail if it refuses something. These are
+// about the policy.
 
 import { policyFor } from '../../tools/shared/csp.mjs';
 import { expect, test } from './fixtures.js';

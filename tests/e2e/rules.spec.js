@@ -1,4 +1,5 @@
-// "Why?" on the stage, and the rules in a figure and in the Lab. www/test/rules.test.js and causes.test.js check what they say.
+// "Why?" on the stage, and the rules in a figure and in the Lab. www/test/rules.test.js and causes.test.js check what
+// they say.
 
 import { expect, expectAccessible, test } from './fixtures.js';
 import { openDocument, openPage } from './page.js';

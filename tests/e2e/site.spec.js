@@ -112,7 +112,8 @@ test(
   'after the first visit the page works without a network, and a reload or the next visit shows an update',
   { tag: '@firefox' },
   async ({ context, pageErrors }) => {
-    // Firefox reports requests that end because their page is closed. On a busy machine, that can be long after the start.
+    // Firefox reports requests that end because their page is closed. On a busy machine, that can be long after the
+    // start.
     pageErrors.allow(/Failed to load ‘’. A ServiceWorker intercepted the request/);
     let page = await context.newPage();
     const open = async (query = '?story=election&scene=100') => {

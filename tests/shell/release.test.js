@@ -1,4 +1,5 @@
-// `./build.sh release npm` with the real npm and a registry on this computer, and `./build.sh package` without its builds.
+// `./build.sh release npm` with the real npm and a registry on this computer, and `./build.sh package` without its
+// builds.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -78,7 +78,10 @@ test('npm installs the linters only on demand, and never goes back to fewer pack
   );
 });
 
-/** Runs `./build.sh test` in a copy of the scripts, in which these functions replace the real ones and nothing is installed. */
+/**
+ * Runs `./build.sh test` in a copy of the scripts, in which these functions replace the real ones and nothing is
+ * installed.
+ */
 function runWithStages(t, functions, ...args) {
   const { home } = new System(t);
   for (const path of ['Cargo.lock', 'tools/shell']) cpSync(path, join(home, path), { recursive: true });

@@ -1,4 +1,5 @@
-// Runs the commands at the top of docs/command-line.md as a newcomer would: in their order, in a shell, in an empty folder.
+// Runs the commands at the top of docs/command-line.md as a newcomer would: in their order, in a shell, in an empty
+// folder.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';

@@ -1,5 +1,5 @@
-// What a new visitor does first. This is the only test of the whole page in `./build.sh test`, so keep it short: it shows that
-// the parts work together, and tests/e2e/ checks each of them in detail.
+// What a new visitor does first. This is the only test of the whole page in `./build.sh test`, so keep it short: it
+// shows that the parts work together, and tests/e2e/ checks each of them in detail.
 
 import { expect, test } from '../e2e/fixtures.js';
 import { button, goToPlace, openPage, readLeader, readNode, readView, waitUntilReady } from '../e2e/page.js';

@@ -1,5 +1,5 @@
-// Starts WebKit, the engine of Safari and of every browser on an iPhone. Playwright cannot control Debian's WebKit, but its
-// own WebDriver can (https://www.w3.org/TR/webdriver2/).
+// Starts WebKit, the engine of Safari and of every browser on an iPhone. Playwright cannot control Debian's WebKit, but
+// its own WebDriver can (https://www.w3.org/TR/webdriver2/).
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,5 @@
-// The translations of the shipped stories and lectures: www/core/texts/TAG/stories/NAME.json has each sentence of NAME.toml.
+// The translations of the shipped stories and lectures: www/core/texts/TAG/stories/NAME.json has each sentence of
+// NAME.toml.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listSourceFiles } from '../shared/source-files.mjs';

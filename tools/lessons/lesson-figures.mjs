@@ -84,8 +84,9 @@ async function linkPassage(from, html, id, wording, problems) {
 }
 
 /**
- * The figure beside a lesson's title. www/teaching/course/opener.js plays it up to its first question. It asks that question if
- * the lesson's own figure does, because only then does it hide the verdicts that would give the answer away.
+ * The figure beside a lesson's title. www/teaching/course/opener.js plays it up to its first question. It asks that
+ * question if the lesson's own figure does, because only then does it hide the verdicts that would give the answer
+ * away.
  *
  * @param {string} from the page's sources
  * @param {import('./lesson-files.mjs').Lesson} lesson

@@ -1,4 +1,5 @@
-// Where the source is hosted, if the build can tell. Without a URL, the site and the npm package omit their links to it.
+// Where the source is hosted, if the build can tell. Without a URL, the site and the npm package omit their links to
+// it.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

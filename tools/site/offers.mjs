@@ -1,4 +1,5 @@
-// What the page offers when a story has ended, and on the front page after an election; see www/shell/startup/offers.js.
+// What the page offers when a story has ended, and on the front page after an election; see
+// www/shell/startup/offers.js.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FIRST_STORY } from '../../www/views/story/recording.js';

@@ -1,5 +1,5 @@
-// Measures the colors in core/styles/tokens.css: text is readable, lines are visible, and color-blind people can distinguish
-// epochs that follow each other.
+// Measures the colors in core/styles/tokens.css: text is readable, lines are visible, and color-blind people can
+// distinguish epochs that follow each other.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -4,8 +4,8 @@
 import { samples, vocabulary } from './sample-views.js';
 
 /**
- * @returns {{ wasm: import('../core/session/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is
- *   not freed
+ * @returns {{ wasm: import('../core/session/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose
+ *   memory is not freed
  */
 export function createFakeWasm() {
   const counts = [

@@ -1,5 +1,5 @@
-// The lectures in tests/released/RELEASE/lectures/ show what their release showed. src/addons/room/tests/stored_lectures.rs
-// asks the same of a room.
+// The lectures in tests/released/RELEASE/lectures/ show what their release showed.
+// src/addons/room/tests/stored_lectures.rs asks the same of a room.
 //
 // The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of
 // the story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come

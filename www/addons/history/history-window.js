@@ -8,8 +8,8 @@ import { layoutBars } from '../../core/model/request-chart.js';
  * `call` and `returned` are ranks within the window, and `number` is the position in the order that was found. `place`
  * is such as `line 12`, and `text` has all of it, as the command prints it.
  *
- * @typedef {import('../../core/model/request-chart.js').Interval & { command: string, answer?: string, place: string, text:
- *   string, number?: number, contradicts: boolean }} FileRequest
+ * @typedef {import('../../core/model/request-chart.js').Interval & { command: string, answer?: string, place: string,
+ *   text: string, number?: number, contradicts: boolean }} FileRequest
  */
 
 /**

@@ -1,4 +1,5 @@
-// Puts the views of a scene together. src/addons/room/picture.rs sends each node, entry, message and client once, in tables.
+// Puts the views of a scene together. src/addons/room/picture.rs sends each node, entry, message and client once, in
+// tables.
 
 /** @typedef {import('./protocol.js').RoomScene} RoomScene */
 

@@ -13,13 +13,13 @@
 // The steps of each node wait in a queue, in the node's own order. A step that receives a message leaves its queue only
 // after the step that sent it. Times choose only among the steps that are ready.
 //
-// Sender and receiver compute the ID of a message from its content (src/addons/server/watch.rs), which is how the two steps
-// find each other.
+// Sender and receiver compute the ID of a message from its content (src/addons/server/watch.rs), which is how the two
+// steps find each other.
 //
 // The sending may never be reported, because a busy node leaves steps out and a killed one takes its record with it. So
 // a receipt waits only for a few polls, and then goes on without its message. The result is a list of events, each with
-// the state of the whole cluster before and after it. news.js finds their sentences, and cluster-scenes.js takes them out of
-// the list.
+// the state of the whole cluster before and after it. news.js finds their sentences, and cluster-scenes.js takes them
+// out of the list.
 
 import { frameMessage } from '../../views/stage/frame.js';
 import { newsOf } from './news.js';

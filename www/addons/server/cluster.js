@@ -7,8 +7,8 @@
 //   nodes.json ──▶ causal-order.js ──▶ news.js ──▶ cluster-scenes.js ──▶ stage/
 //   reports        one order           sentences   frames
 //
-// Two loops share the causal order. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a
-// reader. The page asks and no node pushes, so a slow or closed page never holds a node up.
+// Two loops share the causal order. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of
+// a reader. The page asks and no node pushes, so a slow or closed page never holds a node up.
 
 import { html, render } from 'lit-html';
 import { ScenePlayer } from '../../views/stage/scene-player.js';

@@ -130,7 +130,8 @@ function paintUnknownLog(canvas, id) {
  * @param {Canvas} canvas
  * @param {string} id of what it describes
  * @param {string} word
- * @param {import('../../views/stage/curves.js').Point} place the middle of its baseline, unless the picture ends too close by
+ * @param {import('../../views/stage/curves.js').Point} place the middle of its baseline, unless the picture ends too
+ *   close by
  */
 function paintWord(canvas, id, word, { x, y }) {
   const { width, u } = canvas.layout;

@@ -1,7 +1,7 @@
 // The color of an epoch, as a CSS class: the same in the figures, the logs and the timeline.
 //
-// core/styles/tokens.css defines the colors. Color-blind people can distinguish epochs that follow each other, and the page
-// also writes the epoch, so color is never the only sign.
+// core/styles/tokens.css defines the colors. Color-blind people can distinguish epochs that follow each other, and the
+// page also writes the epoch, so color is never the only sign.
 
 /** Later epochs start again with the first color. */
 export const COLOR_COUNT = 8;

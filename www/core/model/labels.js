@@ -63,6 +63,7 @@ export function thingName(thing, view) {
 export function menuHeading(thing, view, vocabulary, { fields = [], translate = (text) => text } = {}) {
   const message = thing.kind === 'message' ? view.messages.find(({ id }) => id === thing.id) : undefined;
   if (message) return messageHeading(message, view, vocabulary, { fields, translate });
+
   const card = thing.kind === 'node' ? view.nodes.find(({ id }) => id === thing.id) : undefined;
   if (!card) return { title: translate(thingName(thing, view)), facts: translate(thingLabel(thing, view, vocabulary)) };
 

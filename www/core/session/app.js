@@ -53,8 +53,8 @@ const settingStep = ([name, value]) =>
  */
 
 /**
- * A stage simulates each scene before it shows it, so the session can be ahead of what the user sees. views/story/playhead.js
- * closes that gap.
+ * A stage simulates each scene before it shows it, so the session can be ahead of what the user sees.
+ * views/story/playhead.js closes that gap.
  *
  * @typedef {object} Playhead
  * @property {boolean} isInsideScene whether the session has gone back to follow the picture

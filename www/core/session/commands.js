@@ -1,5 +1,5 @@
-// What each command of the keyboard and the buttons does. core/widgets/keys.js has the keys, shell/startup/dialogs/help.js the
-// descriptions.
+// What each command of the keyboard and the buttons does. core/widgets/keys.js has the keys,
+// shell/startup/dialogs/help.js the descriptions.
 //
 // A command returns why it failed, or nothing. The caption shows that text. A command that is not in this table opens
 // the dialog with its name, for example `share`.

@@ -1,4 +1,5 @@
-// The place for one panel beside the figure of a stage, or below it in a narrow one. core/styles/stage.css has the layout.
+// The place for one panel beside the figure of a stage, or below it in a narrow one. core/styles/stage.css has the
+// layout.
 
 /** Closes the open panel of each stage. @type {WeakMap<HTMLElement, () => void>} */
 const closers = new WeakMap();

@@ -1,5 +1,5 @@
-// Takes the place of core/widgets/styles.js in the bundle of the element: its styles come with the scripts, and it must not
-// change the page around it.
+// Takes the place of core/widgets/styles.js in the bundle of the element: its styles come with the scripts, and it must
+// not change the page around it.
 
 const done = () => Promise.resolve();
 

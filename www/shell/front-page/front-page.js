@@ -1,17 +1,17 @@
 // The front page: the stage with a cluster that keeps running, where a callout invites a click that crashes the leader
 // or restarts a node.
 //
-// On a slow phone the simulation arrives seconds after the page, so the front page shows the same run from three sources in
-// turn:
+// On a slow phone the simulation arrives seconds after the page, so the front page shows the same run from three
+// sources in turn:
 //
 // 1. index.html alone plays a round of heartbeats, and keeps the visitor's clicks (recording.js).
 // 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and the crash of the
-//    leader with the election after it. So the click that the front page invites needs no simulation. Every other action
-//    waits for it.
+//    leader with the election after it. So the click that the front page invites needs no simulation. Every other
+//    action waits for it.
 // 3. The live run plays the same steps up to the scene on screen, and takes over.
 //
-// The front page ends when another run opens. styles/front-page.css reads its state from `data-front-page` of the root: `loading` or
-// `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
+// The front page ends when another run opens. styles/front-page.css reads its state from `data-front-page` of the root:
+// `loading` or `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
 
 import { recording } from '../../pkg/recordings/front-page.js';
 import { paintHints } from '../../views/stage/paint-hints.js';

@@ -51,7 +51,8 @@ async function openPage() {
   if (dataset.frontPage !== 'loading') document.querySelector('.hero-recording')?.remove();
   if (!dataset.frontPage) for (const hero of document.querySelectorAll('.hero')) hero.remove();
   recedeWhenIdle(() => dataset.lecture === 'projector' || isFullScreen());
-  // A button that was clicked gives the focus back, as core/widgets/keyboard.js has it later: the next key is a shortcut.
+  // A button that was clicked gives the focus back, as core/widgets/keyboard.js has it later: the next key is a
+  // shortcut.
   const leaveButton = (/** @type {MouseEvent} */ { detail, target }) =>
     detail > 0 && /** @type {Element} */ (target).closest('button')?.blur();
   document.addEventListener('click', leaveButton, { signal: earlyKeys.signal });

@@ -1,5 +1,5 @@
-// Where a figure has no room beside its text, it comes to the lower edge of the window when the reader taps a name, a link
-// to a scene or the button of a question. Its frame keeps its place, so the text does not move.
+// Where a figure has no room beside its text, it comes to the lower edge of the window when the reader taps a name, a
+// link to a scene or the button of a question. Its frame keeps its place, so the text does not move.
 
 /**
  * @param {string} closeText

@@ -12,7 +12,8 @@ import { formatCount } from '../../core/model/format.js';
  */
 
 /**
- * @typedef {ExploreStatus & { memory: number, gaps: import('../../core/model/types.js').Gap[] }} JobStatus `memory` is in bytes
+ * @typedef {ExploreStatus & { memory: number, gaps: import('../../core/model/types.js').Gap[] }} JobStatus `memory` is
+ *   in bytes
  */
 
 /** @type {{ name: string, label: string, sentence: string }[]} */

@@ -39,7 +39,8 @@ export function breakLines(text, width, size = TEXT) {
 /**
  * @param {import('./canvas.js').Mark[]} marks
  * @param {{ width: number, height: number }} size
- * @param {{ title: string, caption: string, css: string }} options `css` is the text of views/diagram/styles/diagram-file.css
+ * @param {{ title: string, caption: string, css: string }} options `css` is the text of
+ *   views/diagram/styles/diagram-file.css
  */
 export function diagramFile(marks, { width, height }, { title, caption, css }) {
   const lines = breakLines(oneLine(caption), width - 16);

@@ -44,8 +44,8 @@
  * @typedef {{ start: Step, card: NodeCard }} Period
  */
 /**
- * @typedef {{ step: Step, first: number, last: number, slot?: import('../../core/model/types.js').Slot }} Commit `slot` is the
- *   last one
+ * @typedef {{ step: Step, first: number, last: number, slot?: import('../../core/model/types.js').Slot }} Commit `slot`
+ *   is the last one
  */
 
 /**

@@ -181,8 +181,8 @@ export class ScenePlayer {
         const scene = { frames: this.#frames, epochWord: this.#epochWord, hidden, keptAnswers: look.keptAnswers };
         if (!this.#signal.aborted) showSceneTable(this.#host, scene, this.#language);
       },
-      // The site's pages report this in core/widgets/load-errors.js. The event stays inside an embedded figure, whose page is
-      // somebody else's.
+      // The site's pages report this in core/widgets/load-errors.js. The event stays inside an embedded figure, whose
+      // page is somebody else's.
       () => this.#host.dispatchEvent(new Event('missing-table', { bubbles: true })),
     );
   }

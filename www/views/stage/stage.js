@@ -6,8 +6,8 @@
 // 1. frame.js makes a frame from the view after each step of the simulation.
 // 2. animation.js gives each frame a time, so that a message flies equally long whatever its latency is.
 // 3. layout.js places the nodes and their logs.
-// 4. picture.js computes the shapes of one moment with the files paint-*.js, and core/widgets/svg.js changes the elements that
-//    differ. Before a question, verdicts.js first takes out what would answer it.
+// 4. picture.js computes the shapes of one moment with the files paint-*.js, and core/widgets/svg.js changes the
+//    elements that differ. Before a question, verdicts.js first takes out what would answer it.
 //
 // The picture depends only on the frames and the time, so going back needs no simulation, and a test can check any
 // moment without a browser. picture-file.js writes the same scene as a file, and scene-table.js as a table.

@@ -17,7 +17,8 @@ import { quizControls } from './quiz.js';
  * @property {boolean} isInteractive whether the figure has buttons and menus, or is only a picture
  * @property {import('./source.js').Listener['goLive']} goLive
  * @property {(type: 'scene' | 'answered', detail: unknown) => void} [send] gets the events
- * @property {() => import('../../core/widgets/action-bar.js').BarButton[]} [tools] its own buttons, at the right of the bar
+ * @property {() => import('../../core/widgets/action-bar.js').BarButton[]} [tools] its own buttons, at the right of the
+ *   bar
  * @property {(button: HTMLElement) => unknown} [openMenu] of the button "More"
  */
 

@@ -9,7 +9,8 @@ import { isOffender } from '../stage/frame.js';
  * @property {string} title names the broken guarantee
  * @property {string} sentence what is wrong
  * @property {string} note what the guarantee says
- * @property {import('../../core/model/types.js').View['violation']} [violation] none if the cluster only makes no progress
+ * @property {import('../../core/model/types.js').View['violation']} [violation] none if the cluster only makes no
+ *   progress
  */
 
 /**

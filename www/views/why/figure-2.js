@@ -1,4 +1,5 @@
-// The rules of Figure 2 of the paper, and what each of them shows of a report. The sentences are in views/why/texts/en.js.
+// The rules of Figure 2 of the paper, and what each of them shows of a report. The sentences are in
+// views/why/texts/en.js.
 //
 // In a line of values, *3* is a number and {3} a term, which gets its color.
 

@@ -1,5 +1,6 @@
-// What a real master sends is enough for the code of the stage, without wasm and without a browser: the packed views give the
-// frames of the page's recordings, each saying has its words, and each motion fits into the time until the next scene.
+// What a real master sends is enough for the code of the stage, without wasm and without a browser: the packed views
+// give the frames of the page's recordings, each saying has its words, and each motion fits into the time until the
+// next scene.
 
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';

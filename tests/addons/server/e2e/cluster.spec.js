@@ -34,7 +34,8 @@ test('the hall sees a new leader after the process of the old one is killed', as
   const { nodes } = await (await fetch(`${url}nodes.json`)).json();
   const late = await (await fetch(`http://${nodes[0].address}/v1/watch?after=1`)).json();
   expect(late.has_gaps, 'steps from before the record began are missing').toBe(true);
-  // A busy machine has elections of its own, so the test looks only at states that last, and need not wait for each scene.
+  // A busy machine has elections of its own, so the test looks only at states that last, and need not wait for each
+  // scene.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(() => {
     const now = performance.now.bind(performance);

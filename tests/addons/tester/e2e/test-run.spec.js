@@ -1,4 +1,5 @@
-// The page that plays a saved run of `raft-playground test`. src/addons/tester/referee/show/tests.rs has the scenes and the damaged files.
+// The page that plays a saved run of `raft-playground test`. src/addons/tester/referee/show/tests.rs has the scenes and
+// the damaged files.
 
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, test } from '../../../e2e/fixtures.js';

@@ -1,5 +1,5 @@
-// The tabs of the Lab and their sections. To add a section, write its panel, declare its name in core/session/panels.js, and add
-// it to `SECTIONS`.
+// The tabs of the Lab and their sections. To add a section, write its panel, declare its name in
+// core/session/panels.js, and add it to `SECTIONS`.
 
 import { thingName } from '../../../core/model/labels.js';
 import { readReport } from '../../why/report.js';
