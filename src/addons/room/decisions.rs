@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::wire::{Card, DecisionKind, LogEntry, Question};
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
-use crate::playground::view::Message;
 use crate::protocol::Protocol;
 use crate::protocol::view::{RoleMark, Slot};
-use crate::raft::{Raft, Rule};
+use crate::raft::{AppendResult, Message, Raft, Rule};
+use crate::sim::{Flight, Payload, StepEvent};
 use crate::types::{MessageId, NodeId};
 
 /// A card has so many of the last entries of the log, and a question so many of the first ones in the message.
@@ -65,27 +65,48 @@ impl Card {
 }
 
 impl Question {
-    fn new(kind: DecisionKind, from: NodeId, Message { message, .. }: &Message) -> Question {
-        let fact = |names: &[&str]| message.facts.iter().find(|fact| names.contains(&fact.name));
-        let number = |names| fact(names).and_then(|fact| fact.value.parse().ok()).unwrap_or(0);
-        let index = number(&["lastLogIndex", "prevLogIndex", "matchIndex"]);
-        // `put x 1 (term 2), noop (term 3)`, where a key or a value may end in `),`, too.
-        let mut entries = Vec::new();
-        let mut rest = String::new();
-        for piece in fact(&["entries"]).into_iter().flat_map(|fact| fact.value.split_inclusive("), ")) {
-            rest += piece;
-            let Some((text, term)) = rest.rsplit_once(" (term ") else { continue };
-            let Ok(term) = term.trim_end_matches([')', ',', ' ']).parse() else { continue };
-            entries.push(LogEntry { index: index + 1 + entries.len() as u64, term, text: text.into() });
-            rest.clear();
+    /// A number that the message does not have is zero.
+    fn new(kind: DecisionKind, from: NodeId, payload: &Payload<Message>) -> Question {
+        let mut question = Question {
+            kind,
+            from: from.to_string(),
+            term: 0,
+            index: 0,
+            log_term: 0,
+            entries: Vec::new(),
+            count: 0,
+            leader_commit: 0,
+        };
+        let Payload::Protocol(message) = payload else { return question };
+
+        question.term = message.term().0;
+        match message {
+            Message::RequestVote(request) => {
+                question.index = request.last_index.0;
+                question.log_term = request.last_term.0;
+            }
+            Message::AppendEntries(append) => {
+                question.index = append.prev_index.0;
+                question.log_term = append.prev_term.0;
+                question.leader_commit = append.commit.0;
+                question.count = append.entries.len();
+                for (entry, index) in append.entries.iter().take(SHOWN_ENTRIES).zip(question.index + 1..) {
+                    question.entries.push(LogEntry { index, term: entry.term.0, text: entry.text() });
+                }
+            }
+            Message::AppendEntriesReply { result: AppendResult::Matched(index), .. } => question.index = index.0,
+            _ => {}
         }
-        let count = entries.len();
-        entries.truncate(SHOWN_ENTRIES);
-        let term = number(&["term"]);
-        let leader_commit = number(&["leaderCommit"]);
-        let log_term = number(&["lastLogTerm", "prevLogTerm"]);
-        Question { kind, from: from.to_string(), term, index, log_term, entries, count, leader_commit }
+        question
     }
+}
+
+/// The first message that the last step has delivered.
+fn delivered_message(cluster: &Playground) -> Option<&Flight<Message>> {
+    cluster.typed::<Raft>()?.cluster().events().iter().find_map(|event| match event {
+        StepEvent::Delivered(flight) => Some(flight),
+        _ => None,
+    })
 }
 
 /// How much of a choice a decision is, the greatest first.
@@ -186,6 +207,7 @@ impl Decided {
             end += 2 + values.len();
         }
         let records = Records(records);
+
         let (kind, is_yes) = if records.values(Rule::VoteTerm).is_some() {
             (DecisionKind::Vote, records.passes(Rule::Vote))
         } else if records.values(Rule::AppendTerm).is_some() {
@@ -199,12 +221,14 @@ impl Decided {
             records.values(Rule::Accepted).and(records.values(Rule::Commit))?;
             (DecisionKind::Commit, records.passes(Rule::Commit))
         };
+
         let [node, from, _] = *records.values(Rule::Input)? else { return None };
         let (difficulty, facts) = records.weigh(kind, from)?;
         let node = NodeId(node.try_into().ok()?);
         let from = NodeId(from.try_into().ok()?);
-        let message = cluster.transition().delivered.into_iter().next()?;
-        let question = Question::new(kind, from, &message);
+
+        let message = delivered_message(cluster)?;
+        let question = Question::new(kind, from, &message.payload);
         let step = cluster.steps();
         let case = format!("{node} {kind:?} {} {facts:?}", question.term);
         Some(Decided {

@@ -68,10 +68,12 @@ struct Branch<'a> {
     label: String,
     item: Item<'a>,
     children: Vec<Branch<'a>>,
+    /// Whether it is closed at first even at the top level.
+    starts_closed: bool,
 }
 
 fn branch<'a>(name: &str, rest: &str, item: Item<'a>, children: Vec<Branch<'a>>) -> Branch<'a> {
-    Branch { name: name.to_string(), label: format!("{name} {rest}"), item, children }
+    Branch { name: name.to_string(), label: format!("{name} {rest}"), item, children, starts_closed: false }
 }
 
 pub(super) fn count(count: usize, noun: &str) -> String {
@@ -105,15 +107,19 @@ impl Tree {
             }));
             roots.push(branch(&room.code, &format!("{} · {}", room.state, room.name), Item::Room(room), children));
         }
+
         let applied = definitions.iter().map(|one| {
             let rest = format!("{}, {}", one.state, count(one.revisions.len(), "revision"));
             branch(&one.name, &rest, Item::Definition(one), vec![])
         });
         let about = Item::Group("`raft-playground apply FILE…` adds scenarios and lectures. Press s to start a room.");
         roots.push(branch("Definitions", &format!("({})", definitions.len()), about, applied.collect()));
+
         let all = shipped.iter().map(|one| branch(&one.name, &format!("· {}", one.title), Item::Shipped(one), vec![]));
         let about = Item::Group("These scenarios and lectures come with the program. Press s to start a room.");
-        roots.push(branch("Shipped", &format!("({})", shipped.len()), about, all.collect()));
+        let built_in = branch("Shipped", &format!("({})", shipped.len()), about, all.collect());
+        roots.push(Branch { starts_closed: true, ..built_in });
+
         let filter = self.filter.trim().to_lowercase();
         roots.into_iter().flat_map(|root| self.flatten(root, &[], &filter, filter.is_empty())).collect()
     }
@@ -143,8 +149,8 @@ impl Tree {
     /// A match is shown with the rows above it, and with those below it if it is open. `is_shown`: even without a
     /// match.
     fn flatten<'a>(&self, branch: Branch<'a>, parent: &[String], filter: &str, is_shown: bool) -> Vec<Row<'a>> {
-        let Branch { name, label, item, children } = branch;
-        let opens = parent.is_empty() && name != "Shipped";
+        let Branch { name, label, item, children, starts_closed } = branch;
+        let opens = parent.is_empty() && !starts_closed;
         let path = [parent, &[name]].concat();
         let is_match = !filter.is_empty() && label.to_lowercase().contains(filter);
         let is_shown = is_shown || is_match;
