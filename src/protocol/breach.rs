@@ -14,11 +14,20 @@ pub(crate) struct Breach {
     pub(crate) other: Option<NodeId>,
     /// The slot in the node's own log that it concerns.
     pub(crate) slot: Option<u64>,
+    pub(crate) harmless_if: Option<HarmlessIf>,
+}
+
+/// A condition that the node cannot see, and under which the missing rule would not have changed anything.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum HarmlessIf {
+    /// A disk without latency has written the slot within the same step.
+    SlotIsDurable,
+    NodeReachesQuorum,
 }
 
 impl Breach {
     pub(crate) fn new(kind: &'static str) -> Breach {
-        Breach { kind, other: None, slot: None }
+        Breach { kind, other: None, slot: None, harmless_if: None }
     }
 
     pub(crate) fn toward(self, other: NodeId) -> Breach {
@@ -27,5 +36,9 @@ impl Breach {
 
     pub(crate) fn at(self, slot: u64) -> Breach {
         Breach { slot: Some(slot), ..self }
+    }
+
+    pub(crate) fn harmless_if(self, condition: HarmlessIf) -> Breach {
+        Breach { harmless_if: Some(condition), ..self }
     }
 }

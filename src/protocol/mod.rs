@@ -46,7 +46,7 @@ mod sizes;
 pub mod view;
 
 pub(crate) use added_rule::{ADDED_RULES, AddedRule, FIXED_RULES, added_rule_option};
-pub(crate) use breach::Breach;
+pub(crate) use breach::{Breach, HarmlessIf};
 pub use durable::{Durable, InitialDisk, TimerName};
 pub use effects::{After, Answer, Effect, Effects};
 #[doc(hidden)]

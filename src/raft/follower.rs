@@ -3,7 +3,7 @@
 //! A follower acknowledges entries only once they are on its disk, because a majority must still have a committed entry
 //! after a crash.
 
-use crate::protocol::{After, Breach};
+use crate::protocol::{After, Breach, HarmlessIf};
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::state::Role;
@@ -238,7 +238,8 @@ impl Raft {
             matched = self.log.last_index();
         }
         if config.has_bug(RaftBug::AckBeforeFsync) && matched > self.flushed {
-            out.breach(Breach::new("bug-acks-before-disk").toward(leader).at(matched.0));
+            let breach = Breach::new("bug-acks-before-disk").toward(leader).at(matched.0);
+            out.breach(breach.harmless_if(HarmlessIf::SlotIsDurable));
         }
         let after =
             if config.has_bug(RaftBug::AckBeforeFsync) { NO_WAIT } else { self.flush_of_entry(config, matched) };

@@ -131,6 +131,33 @@ impl SimEvent {
         Some((who, Description { weight, section: "", landmark: self.landmark(), sentence: text }))
     }
 
+    /// Whether it changes the conditions under which the cluster runs, to break it or to repair it. A story gives such
+    /// an event a scene.
+    pub(crate) fn is_fault(&self) -> bool {
+        match self {
+            SimEvent::Crashed(..)
+            | SimEvent::Torn(..)
+            | SimEvent::Restarted(_)
+            | SimEvent::Started(_)
+            | SimEvent::Paused(_)
+            | SimEvent::Resumed(_)
+            | SimEvent::DiskChanged(..)
+            | SimEvent::Delayed(..)
+            | SimEvent::Duplicated { .. } => true,
+            // A new seed changes what happens by chance, but not the conditions.
+            SimEvent::EnvironmentChanged(step) => !matches!(step, Step::Set(name, _) if &**name == SEED),
+            SimEvent::Sent(_)
+            | SimEvent::Held(_)
+            | SimEvent::TimerFired { .. }
+            | SimEvent::Flushed(_)
+            | SimEvent::Panicked(..)
+            | SimEvent::AdminCommand(..)
+            | SimEvent::RequestSent { .. }
+            | SimEvent::RequestTimedOut(..)
+            | SimEvent::RequestAnswered(..) => false,
+        }
+    }
+
     /// What the event marks on the timeline.
     fn landmark(&self) -> Option<Landmark> {
         match self {
@@ -138,7 +165,19 @@ impl SimEvent {
                 Some(Landmark::Crash)
             }
             SimEvent::EnvironmentChanged(_) | SimEvent::Started(_) => Some(Landmark::Network),
-            _ => None,
+            SimEvent::Sent(_)
+            | SimEvent::Duplicated { .. }
+            | SimEvent::Held(_)
+            | SimEvent::Delayed(..)
+            | SimEvent::TimerFired { .. }
+            | SimEvent::Flushed(_)
+            | SimEvent::Panicked(..)
+            | SimEvent::AdminCommand(..)
+            | SimEvent::Paused(_)
+            | SimEvent::Resumed(_)
+            | SimEvent::RequestSent { .. }
+            | SimEvent::RequestTimedOut(..)
+            | SimEvent::RequestAnswered(..) => None,
         }
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::kv::{KvError, Request, outcome_text};
 use crate::protocol::Answer;
-use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign};
+use crate::protocol::view::{DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign};
 
 /// The content of a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -21,8 +21,8 @@ impl<M: DescribeMessage> DescribeMessage for Payload<M> {
     fn kind(&self) -> &'static str {
         match self {
             Payload::Protocol(message) => message.kind(),
-            Payload::Request(_) => "request",
-            Payload::Answer(..) => "answer",
+            Payload::Request(_) => MessageKind::Request.name(),
+            Payload::Answer(..) => MessageKind::Answer.name(),
         }
     }
 
@@ -64,7 +64,7 @@ fn request_view(request: &Request) -> MessageView {
     if let Some(read) = request.read {
         facts.push(Fact::new("read by", read));
     }
-    client_message("request", None, request.command.to_string(), facts)
+    client_message(MessageKind::Request, None, request.command.to_string(), facts)
 }
 
 fn answer_view(seq: u64, answer: &Answer) -> MessageView {
@@ -77,10 +77,10 @@ fn answer_view(seq: u64, answer: &Answer) -> MessageView {
         Answer::Failed => (Sign::Minus, "consensus failed".to_string()),
     };
     let facts = vec![Fact::new("answers request", seq), Fact::new("answer", &label)];
-    client_message("answer", Some(sign), label, facts)
+    client_message(MessageKind::Answer, Some(sign), label, facts)
 }
 
 /// A message between a client and a node. It is a reply if it has a sign.
-fn client_message(kind: &'static str, sign: Option<Sign>, label: String, facts: Vec<Fact>) -> MessageView {
-    MessageView { kind, shape: Shape::Tag, reply: sign.is_some(), sign, epoch: None, label, facts }
+fn client_message(kind: MessageKind, sign: Option<Sign>, label: String, facts: Vec<Fact>) -> MessageView {
+    MessageView { kind: kind.name(), shape: Shape::Tag, reply: sign.is_some(), sign, epoch: None, label, facts }
 }

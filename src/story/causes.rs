@@ -8,7 +8,7 @@ use super::events::read_command;
 use super::situation::{entry_of, epoch_of, node_of};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, View};
-use crate::protocol::{Breach, Value};
+use crate::protocol::{Breach, HarmlessIf, Value};
 use crate::types::NodeId;
 
 /// A breach that is news to the reader.
@@ -39,17 +39,18 @@ impl Cause {
 
     /// Whether the cluster shows what the node cannot know: that the missing rule would not have changed anything.
     fn is_harmless(&self, view: &DetailedView) -> bool {
-        match self.breach.kind {
-            // A disk without latency has written the entry within the same step.
-            "bug-acks-before-disk" => node_of(view, self.node).is_some_and(|node| node.durable >= self.breach.slot),
-            "bug-never-steps-down" => view.reaches_quorum(self.node),
-            _ => false,
+        match self.breach.harmless_if {
+            Some(HarmlessIf::SlotIsDurable) => {
+                node_of(view, self.node).is_some_and(|node| node.durable >= self.breach.slot)
+            }
+            Some(HarmlessIf::NodeReachesQuorum) => view.reaches_quorum(self.node),
+            None => false,
         }
     }
 
     /// `prior` and `view` are the cluster before and after the step with these events.
     pub(super) fn caption(&self, events: &[LoggedEvent], prior: &View, view: &View) -> Caption {
-        let Breach { kind, other, slot } = self.breach;
+        let Breach { kind, other, slot, .. } = self.breach;
         let has_event = |kind| events.iter().any(|event| event.kind == kind);
         let index = slot.unwrap_or(0);
         // The act may have added the entry, or deleted it.
@@ -67,7 +68,7 @@ impl Cause {
 }
 
 /// A breach is told once for each topic, until a fault or a new leader changes the circumstances.
-fn topic(Breach { kind, other, slot }: Breach, node: NodeId, view: &DetailedView, is_brief: bool) -> String {
+fn topic(Breach { kind, other, slot, .. }: Breach, node: NodeId, view: &DetailedView, is_brief: bool) -> String {
     // Random requests never end.
     if view.traffic {
         return kind.to_string();

@@ -6,32 +6,6 @@ use crate::protocol::Value;
 use crate::protocol::view::Weight;
 use crate::types::{NodeId, Process};
 
-/// What somebody does to a cluster, to break it or to repair it.
-const FAULTS: [&str; 22] = [
-    "crashed",
-    "write-torn",
-    "restarted",
-    "started",
-    "paused",
-    "resumed",
-    "disk-wiped",
-    "disk-backed-up",
-    "disk-restored",
-    "partitioned",
-    "isolated",
-    "links-cut",
-    "links-healed",
-    "link-rule-set",
-    "drift-set",
-    "disk-latency-set",
-    "traffic-set",
-    "option-set",
-    "timers-aligned",
-    "timers-spread",
-    "message-delayed",
-    "message-duplicated",
-];
-
 impl LoggedEvent {
     /// The subject, if it is a node.
     pub(super) fn node(&self) -> Option<NodeId> {
@@ -66,9 +40,11 @@ impl LoggedEvent {
         self.line.event.weight == Weight::Detail
     }
 
-    /// Whether it changes the conditions under which the cluster runs. The loss of one message does not.
-    pub(super) fn is_fault(&self) -> bool {
-        FAULTS.contains(&self.kind)
+    pub(super) fn is_about_message(&self) -> bool {
+        matches!(
+            self.kind,
+            "message-delayed" | "message-duplicated" | "message-held" | "message-lost" | "message-received"
+        )
     }
 
     /// Whether it is the doing of a script or a person, provided that it is no detail: the network loses messages, too.
@@ -77,7 +53,7 @@ impl LoggedEvent {
             "message-lost" | "admin-command-received" => true,
             // A script triggers heartbeats only because no time passes in it.
             "timer-triggered" => self.word("timer") != "heartbeat",
-            _ => self.is_fault(),
+            _ => self.is_fault,
         }
     }
 }

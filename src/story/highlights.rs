@@ -114,7 +114,7 @@ impl Memory {
 
     pub(super) fn remember(&mut self, Highlight { event, topic, view, cause, .. }: &Highlight) {
         let mut write = self.tracked_write();
-        if event.is_fault() {
+        if event.is_fault {
             self.told = vec![event.kind.to_string()];
             self.committed = view.committed;
             // The story has moved on from a write whose fate is decided.
@@ -225,7 +225,7 @@ impl Judge<'_> {
             "violation" => Rank::Violation,
             "elected" | "ballot-won" | "panicked" => Rank::Turn,
             "message-lost" => Rank::Fault,
-            _ if event.is_fault() => Rank::Fault,
+            _ if event.is_fault => Rank::Fault,
             "leader-retired"
             | "joint-change-started"
             | "members-changed"

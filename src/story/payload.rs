@@ -6,7 +6,7 @@ use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::view::MessageCard;
 use crate::protocol::Value;
-use crate::protocol::view::{LabelContent, Sign};
+use crate::protocol::view::{LabelContent, MessageKind, Sign};
 use crate::sim::Step;
 
 /// Those of `known` that a person or a script has picked after the run had `since` steps.
@@ -43,27 +43,35 @@ pub(super) fn name_payload(caption: Caption, fate: &'static str, messages: &[Mes
     Some(caption)
 }
 
+/// The key under which `narration.js` has the words for what a message carries.
 fn payload_of(card: &MessageCard) -> Option<&'static str> {
     let says_yes = card.sign == Some(Sign::Plus);
     let has_command = read_command(&card.label) != Command::Noop;
-    Some(match card.kind {
-        "AppendEntries" => match LabelContent::read(&card.label) {
-            _ if has_command => "copy",
+    let fallback = has_command.then_some("command");
+    let Some(kind) = MessageKind::from_name(card.kind) else { return fallback };
+
+    Some(match kind {
+        MessageKind::AppendEntries if has_command => "copy",
+        MessageKind::AppendEntries => match LabelContent::read(&card.label) {
             None => "heartbeat",
             Some(LabelContent::Noop) => "no-op",
             Some(LabelContent::Members { .. }) => "members",
             Some(_) => "entries",
         },
-        "AppendEntriesReply" | "InstallSnapshotReply" if says_yes => "acknowledgment",
-        "RequestVote" => "vote-request",
-        "PreVote" => "pre-vote-request",
-        "RequestVoteReply" if says_yes => "vote",
-        "PreVoteReply" if says_yes => "pre-vote",
-        "AppendEntriesReply" | "RequestVoteReply" | "PreVoteReply" => "refusal",
-        "InstallSnapshot" => "snapshot",
-        "answer" => "answer",
-        "request" | "Forward" if has_command => "request",
-        _ if has_command => "command",
-        _ => return None,
+        MessageKind::AppendEntriesReply | MessageKind::InstallSnapshotReply if says_yes => "acknowledgment",
+        MessageKind::RequestVote => "vote-request",
+        MessageKind::PreVote => "pre-vote-request",
+        MessageKind::RequestVoteReply if says_yes => "vote",
+        MessageKind::PreVoteReply if says_yes => "pre-vote",
+        MessageKind::AppendEntriesReply | MessageKind::RequestVoteReply | MessageKind::PreVoteReply => "refusal",
+        MessageKind::InstallSnapshot => "snapshot",
+        MessageKind::Answer => "answer",
+        MessageKind::Request | MessageKind::Forward if has_command => "request",
+        MessageKind::Request
+        | MessageKind::Forward
+        | MessageKind::InstallSnapshotReply
+        | MessageKind::TimeoutNow
+        | MessageKind::ReadIndex
+        | MessageKind::ReadIndexReply => return fallback,
     })
 }

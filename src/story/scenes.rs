@@ -434,7 +434,7 @@ impl Draft {
         }
         let after = shown.last().unwrap_or(&self.before);
         let prior = highlight.and_then(|told| shown.iter().rfind(|view| view.steps < told.view.steps));
-        let is_about_message = highlight.is_some_and(|told| told.event.kind.starts_with("message-"));
+        let is_about_message = highlight.is_some_and(|told| told.event.is_about_message());
         let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
         self.memory.track_write(cluster, &self.before, after);
         let bounds = Bounds {

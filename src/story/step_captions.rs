@@ -79,7 +79,7 @@ fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedVi
     events.retain(|event| !event.is_detail());
     let memory = Memory::new(after);
     let find = |events| Highlight::find(events, after.clone(), &memory, Telling::Full);
-    let is_about_message = events.iter().any(|event| event.kind.starts_with("message-"));
+    let is_about_message = events.iter().any(LoggedEvent::is_about_message);
     let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
     let messages = picked_messages(cluster, before.steps, &in_flight);
     let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &messages };

@@ -47,6 +47,9 @@ pub struct LoggedEvent {
     /// The time, the subject and the text.
     #[serde(flatten)]
     pub line: EventLine,
+    /// Whether it changes the conditions under which the cluster runs. The loss of one message does not.
+    #[serde(skip)]
+    pub(crate) is_fault: bool,
 }
 
 /// An event in the log. It gets its text when it is read.
@@ -56,6 +59,7 @@ pub(super) struct Entry {
     at: Time,
     who: Option<Process>,
     event: Description,
+    is_fault: bool,
     /// Only for [`Entry::line`], which has to return a reference.
     line: OnceLock<Box<EventLine>>,
 }
@@ -63,7 +67,8 @@ pub(super) struct Entry {
 impl Entry {
     fn write(&self, name: NodeName<'_>) -> LoggedEvent {
         let (kind, values, event) = self.event.write(name);
-        LoggedEvent { kind, values, line: EventLine { number: self.number, at: self.at, who: self.who, event } }
+        let line = EventLine { number: self.number, at: self.at, who: self.who, event };
+        LoggedEvent { kind, values, line, is_fault: self.is_fault }
     }
 
     pub(super) fn line(&self, name: NodeName<'_>) -> &EventLine {
@@ -104,7 +109,8 @@ impl EventLog {
         for event in cluster.events() {
             debug_assert_eq!(event.has_text(), event.describe(&|id| id.to_string()).is_some(), "{event:?}");
             if let Some((who, text)) = event.describe_with_kind(&|id| P::node_name(cluster.config(), id)) {
-                self.push(cluster.now(), who, text);
+                let is_fault = matches!(event, StepEvent::Sim(event) if event.is_fault());
+                self.push(cluster.now(), who, text, is_fault);
             }
             if let StepEvent::Lost(flight, _) = event {
                 self.lost.push_back((cluster.now(), flight.view()));
@@ -118,18 +124,16 @@ impl EventLog {
     pub(super) fn log_violation(&mut self, violation: &Violation) {
         let Violation { invariant, sentence, text, section, at, .. } = violation;
         let sentence = sentence!("violation"(invariant), "Broken: {} {}", sentence, text);
-        self.push(
-            *at,
-            None,
-            Description { weight: Weight::Key, section, landmark: Some(Landmark::Violation), sentence },
-        );
+        let event = Description { weight: Weight::Key, section, landmark: Some(Landmark::Violation), sentence };
+        let is_fault = false;
+        self.push(*at, None, event, is_fault);
     }
 
-    fn push(&mut self, at: Time, who: Option<Process>, event: Description) {
+    fn push(&mut self, at: Time, who: Option<Process>, event: Description, is_fault: bool) {
         self.count += 1;
         self.landmarks.extend(event.landmark);
         let lines = if event.weight == Weight::Detail { &mut self.details } else { &mut self.story };
-        lines.push_back(Entry { number: self.count, at, who, event, line: OnceLock::new() });
+        lines.push_back(Entry { number: self.count, at, who, event, is_fault, line: OnceLock::new() });
         if lines.len() > KEPT_EVENTS {
             lines.pop_front();
         }

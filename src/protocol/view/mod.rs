@@ -9,6 +9,7 @@
 
 mod content;
 mod event;
+mod message_kind;
 mod vocabulary;
 
 pub(crate) use content::{LabelContent, entries_label, snapshot_label};
@@ -16,6 +17,7 @@ pub(crate) use content::{LabelContent, entries_label, snapshot_label};
 pub(crate) use event::Description;
 pub use event::{AppliedRequest, LeadAttempt};
 pub use event::{DescribeNote, EventText, Landmark, Weight};
+pub(crate) use message_kind::MessageKind;
 pub use vocabulary::{
     ANY_MESSAGE, AdminCommandWord, CommandTarget, Kind, MessageWord, RoleMark, RoleWord, Shape, Vocabulary,
 };

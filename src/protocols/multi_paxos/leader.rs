@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::{Answer, Breach};
+use crate::protocol::{Answer, Breach, HarmlessIf};
 use crate::protocols::multi_paxos::bugs::PaxosBug;
 use crate::protocols::multi_paxos::config::STEP_DOWN;
 use crate::protocols::multi_paxos::replica::Learned;
@@ -158,7 +158,7 @@ impl Leader {
             return true;
         }
         if config.has_bug(PaxosBug::LeadWithoutQuorum) {
-            out.breach(Breach::new("bug-never-steps-down"));
+            out.breach(Breach::new("bug-never-steps-down").harmless_if(HarmlessIf::NodeReachesQuorum));
             return true;
         }
         self.contact.silent += 1;

@@ -1,6 +1,8 @@
 //! The messages of Raft as users see them: their kind, their size and their fields.
 
-use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign, entries_label, snapshot_label};
+use crate::protocol::view::{
+    DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, entries_label, snapshot_label,
+};
 use crate::raft::{AppendEntries, AppendResult, Entry, Message, RequestVote};
 
 // The simulation encodes no messages. It assumes these sizes for their fields, in bytes.
@@ -13,20 +15,21 @@ const REQUEST_ID: u64 = 1 + NUMBER;
 
 impl DescribeMessage for Message {
     fn kind(&self) -> &'static str {
-        match self {
-            Message::RequestVote(RequestVote { pre: true, .. }) => "PreVote",
-            Message::RequestVote(_) => "RequestVote",
-            Message::RequestVoteReply { pre: true, .. } => "PreVoteReply",
-            Message::RequestVoteReply { .. } => "RequestVoteReply",
-            Message::AppendEntries(_) => "AppendEntries",
-            Message::AppendEntriesReply { .. } => "AppendEntriesReply",
-            Message::InstallSnapshot(_) => "InstallSnapshot",
-            Message::InstallSnapshotReply { .. } => "InstallSnapshotReply",
-            Message::TimeoutNow { .. } => "TimeoutNow",
-            Message::Forward { .. } => "Forward",
-            Message::ReadIndex { .. } => "ReadIndex",
-            Message::ReadIndexReply { .. } => "ReadIndexReply",
-        }
+        let kind = match self {
+            Message::RequestVote(RequestVote { pre: true, .. }) => MessageKind::PreVote,
+            Message::RequestVote(_) => MessageKind::RequestVote,
+            Message::RequestVoteReply { pre: true, .. } => MessageKind::PreVoteReply,
+            Message::RequestVoteReply { .. } => MessageKind::RequestVoteReply,
+            Message::AppendEntries(_) => MessageKind::AppendEntries,
+            Message::AppendEntriesReply { .. } => MessageKind::AppendEntriesReply,
+            Message::InstallSnapshot(_) => MessageKind::InstallSnapshot,
+            Message::InstallSnapshotReply { .. } => MessageKind::InstallSnapshotReply,
+            Message::TimeoutNow { .. } => MessageKind::TimeoutNow,
+            Message::Forward { .. } => MessageKind::Forward,
+            Message::ReadIndex { .. } => MessageKind::ReadIndex,
+            Message::ReadIndexReply { .. } => MessageKind::ReadIndexReply,
+        };
+        kind.name()
     }
 
     /// The sum of the message's fields, plus a tag for its kind.
