@@ -3,8 +3,8 @@
 use wasm_bindgen::prelude::*;
 
 use super::limits::{MAX_SPAN, check_run};
-use super::{JsView, Playground, micros, old_fields, plain, plain_events, refuse, set, text};
-use crate::scenario::{Run, SeekTarget};
+use super::{JsView, Playground, micros, old_fields, plain, plain_events, refuse, set};
+use crate::scenario::SeekTarget;
 use crate::sim::Refused;
 use crate::types::Time;
 
@@ -21,44 +21,8 @@ extern "C" {
     pub type JsDifference;
 }
 
-impl Playground {
-    /// The run, after a scenario has come to the moment at which it opens.
-    pub(super) fn opened_run(&mut self) -> &mut Run {
-        if std::mem::take(&mut self.is_opening) {
-            // A run that misses the exact moment stops at the same time, and `replay_check` tells.
-            let _ = self.run.open();
-        }
-        &mut self.run
-    }
-}
-
 #[wasm_bindgen]
 impl Playground {
-    /// Lets the next event happen, or plays the next line of the script if it waits for the user. Returns false if
-    /// nothing will ever happen. After `open`, it starts from the moment at which the scenario opens.
-    pub fn step(&mut self) -> bool {
-        self.opened_run().step()
-    }
-
-    /// Advances virtual time by this many microseconds, and returns how many events and lines of the script there were.
-    /// It stops early when a guarantee breaks, and before a line that waits for the user. After `open`, it starts from
-    /// the moment at which the scenario opens.
-    ///
-    /// # Errors
-    ///
-    /// If the number is not a length of time, or is more than an hour.
-    pub fn tick(&mut self, micros: f64) -> Result<f64, JsError> {
-        // A program in `tests/released/` compares both of these messages word for word.
-        let span = self::micros(micros).map_err(|_| {
-            refuse(format!("`{}` is not a length of time: expected microseconds, 0 or more", text(&micros.into())))
-        })?;
-        if span > MAX_SPAN {
-            return Err(refuse(format!("{span} at once would freeze the page: expected at most {MAX_SPAN}")));
-        }
-        #[allow(clippy::cast_precision_loss)]
-        self.opened_run().advance(span).map(|count| count as f64).map_err(refuse)
-    }
-
     /// Starts to seek; `continue_seek` does the work. `value` is a number of steps for `steps`, and a time in
     /// microseconds for `time` and `until`. See [`SeekTarget`].
     ///

@@ -3,7 +3,8 @@
 use wasm_bindgen::prelude::*;
 
 use crate::bug_search::{Exploration, ExploreConfig};
-use crate::wasm::{JsEntries, entries, old_fields, plain, refuse, scenario};
+use crate::wasm::convert::entries;
+use crate::wasm::{JsEntries, old_fields, plain, refuse, scenario};
 
 #[wasm_bindgen]
 extern "C" {
