@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::common::sources::{is_name_char, paths, read_files, without_comments_and_strings, without_tests};
+use crate::common::sources::{is_name_char, module_of, paths, read_files, without_comments_and_strings, without_tests};
 
 /// The layers from the lowest to the highest. A module may only use modules of lower layers. An entry with `::` is a
 /// part of a module that has its own layer.
@@ -19,26 +19,30 @@ const LAYERS: &[&[&str]] = &[
     PROTOCOLS,
     &["sim"],
     &["check", "metrics"],
-    &["drive", "addons::history"],
+    &["drive"],
     &["playground::timeline"],
     &["playground::view"],
     &["playground::why", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
     &["story"],
-    &["addons::tester"],
-    // The logic of a room and of a server stands beside `host`, so only their commands can reach sockets and files.
-    &["bug_search", "exercise", "addons::room", "addons::server", "host", "compat::json"],
+    &["bug_search", "exercise", "host", "compat::json"],
+    &["test_cluster"],
+    &["bench"],
+    // The add-ons are above the whole playground, so only the entry points can import them.
+    &["addons"],
+    ADDON_LOGIC,
     &["addons::room::master", "addons::server::node", "addons::tester::command", "addons::history::command"],
     &["addons::room::client"],
     &["addons::room::apply", "addons::room::steer", "addons::server::cluster"],
-    &["test_cluster"],
-    &["bench", "addons"],
     &["wasm", "cli"],
     &["main"],
 ];
 
 const PROTOCOLS: &[&str] = &["raft", "protocols", "protocols::multi_paxos", "protocols::single_server"];
+
+/// These may not use `host`, so that only the commands of an add-on can reach sockets and files.
+const ADDON_LOGIC: &[&str] = &["addons::room", "addons::server", "addons::tester", "addons::history"];
 
 /// The only modules that may use the protocols. All other code works with any protocol.
 const PROTOCOL_USERS: [&str; 6] = [
@@ -59,11 +63,6 @@ const NOT_IN_CORE: &str = "std::time std::thread std::fs std::io std::net std::e
      rand getrandom web_sys js_sys wasm_bindgen f32 f64 HashMap HashSet RandomState Instant SystemTime println print \
      eprintln dbg";
 
-/// The module of a file in `src/`: `raft::bugs` for `raft/bugs/mod.rs`.
-fn module_of(file: &str) -> String {
-    file.trim_end_matches(".rs").trim_end_matches("/mod").replace('/', "::")
-}
-
 fn is_in(path: &str, module: &str) -> bool {
     path.strip_prefix(module).is_some_and(|rest| rest.is_empty() || rest.starts_with("::"))
 }
@@ -72,6 +71,11 @@ fn is_in(path: &str, module: &str) -> bool {
 fn layer_of(path: &str) -> Option<(usize, &'static str)> {
     let entries = LAYERS.iter().enumerate().flat_map(|(index, layer)| layer.iter().map(move |entry| (index, *entry)));
     entries.filter(|(_, entry)| is_in(path, entry)).max_by_key(|(_, entry)| entry.len())
+}
+
+/// The add-on that a path belongs to, such as `room`.
+fn addon_of(path: &str) -> Option<&str> {
+    path.strip_prefix("addons::")?.split("::").next()
 }
 
 /// The paths inside this crate that a file uses, without `crate::` and `super::`.
@@ -100,11 +104,15 @@ fn wrong_imports(file: &str, source: &str) -> Vec<String> {
     let (own_index, own) = layer_of(&module).unwrap_or_else(|| panic!("src/{file} has no layer: add it to LAYERS"));
     let is_own_layer = |user: &str| layer_of(user) == Some((own_index, own));
     let may_use_protocols = PROTOCOL_USERS.iter().any(|user| is_in(&module, user) && is_own_layer(user));
+
     let is_allowed = |path: &str| {
-        layer_of(path).is_some_and(|(index, layer)| {
-            layer == own || index < own_index && (may_use_protocols || !PROTOCOLS.contains(&layer))
-        })
+        let Some((index, layer)) = layer_of(path) else { return false };
+        let is_forbidden_protocol = PROTOCOLS.contains(&layer) && !may_use_protocols;
+        let is_forbidden_io = layer == "host" && ADDON_LOGIC.contains(&own);
+        let is_other_addon = addon_of(own).zip(addon_of(layer)).is_some_and(|(user, used)| user != used);
+        layer == own || (index < own_index && !is_forbidden_protocol && !is_forbidden_io && !is_other_addon)
     };
+
     // A module may offer its old names to users, but not use them.
     let source: Vec<&str> = source.lines().filter(|line| !line.starts_with("pub use crate::compat::")).collect();
     let wrong = used_paths(file, &source.join("\n")).into_iter().filter(|path| !is_allowed(path));
@@ -247,6 +255,9 @@ fn wrong_imports_are_found() {
         ("addons/server/replica/mod.rs", "use crate::addons::server::node::log;"),
         ("addons/server/node/http.rs", "use crate::raft::Raft;"),
         ("host/input.rs", "use crate::addons::room::Room;"),
+        ("host/input.rs", "use crate::addons::history::MAX_MEGABYTES;"),
+        ("bench.rs", "use crate::addons::tester::referee::Record;"),
+        ("addons/tester/command/mod.rs", "use crate::addons::history::STEPS;"),
         ("wasm/mod.rs", "use crate::raft::Raft;"),
         ("wasm/mod.rs", "use crate::cli::main;"),
         ("raft/log.rs", "use crate::compat::raft::Verdict;"),
@@ -261,6 +272,7 @@ fn wrong_imports_are_found() {
         ("addons/room/master/mod.rs", "use crate::addons::room::Room; use crate::host::net;"),
         ("addons/server/replica/mod.rs", "use crate::raft::Raft;"),
         ("bench.rs", "use crate::raft::Raft;"),
+        ("wasm/history.rs", "use crate::addons::history::HistoryFile;"),
         ("main.rs", "use raft_playground::cli;"),
         ("raft/mod.rs", "pub use crate::compat::raft::*;"),
     ] {

@@ -7,17 +7,10 @@ import { readSources, sources } from './sources.js';
 
 /** Files, and folders with a slash at the end. */
 const LAYERS = [
-  [
-    'sim.js',
-    'site/pages/',
-    'shell/startup/',
-    'addons/room/',
-    'addons/server/',
-    'teaching/course/',
-    'site/manual/',
-    'site/search/',
-  ],
-  ['shell/embed/', 'addons/tester/', 'addons/history/'],
+  ['shell/startup/'],
+  ['addons/'],
+  ['sim.js', 'site/', 'teaching/course/'],
+  ['shell/embed/'],
   ['teaching/recorder/', 'teaching/lecture/'],
   ['shell/front-page/'],
   ['views/lab/'],
@@ -50,6 +43,18 @@ test('no file imports from an earlier layer', () => {
     importsOf(source)
       .filter((target) => layerOf(target) >= 0 && layerOf(target) < layerOf(source.path))
       .map((target) => `${source.path} imports ${target}`),
+  );
+  assert.deepEqual(wrong, []);
+});
+
+test('only the startup imports an add-on, in scripts and in style sheets', () => {
+  const addonOf = (path) => /^addons\/(.+?)\//.exec(path)?.[1];
+  const files = [...sources, ...readSources('../', /\.css$/)].filter(({ path }) => !path.startsWith('shell/startup/'));
+
+  const wrong = files.flatMap((file) =>
+    importsOf(file)
+      .filter((target) => addonOf(target) && addonOf(target) !== addonOf(file.path))
+      .map((target) => `${file.path} imports ${target}`),
   );
   assert.deepEqual(wrong, []);
 });

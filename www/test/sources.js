@@ -2,12 +2,12 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 
-/** The path and the text of each script in a folder, which is relative to this file. */
-export function readSources(folder) {
+/** The path and the text of each source file in a folder, which is relative to this file. */
+export function readSources(folder, extension = /\.m?js$/) {
   const root = new URL(folder, import.meta.url);
   return readdirSync(root, { recursive: true })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => /\.m?js$/.test(path) && !/^(pkg|test)\//.test(path))
+    .filter((path) => extension.test(path) && !/^(pkg|test)\//.test(path))
     .map((path) => ({ path, text: readFileSync(new URL(path, root), 'utf8') }));
 }
 

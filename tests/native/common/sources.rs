@@ -4,6 +4,11 @@
 use std::fs;
 use std::path::Path;
 
+/// The module of a file in `src/`: `raft::bugs` for `raft/bugs/mod.rs`.
+pub(crate) fn module_of(file: &str) -> String {
+    file.trim_end_matches(".rs").trim_end_matches("/mod").replace('/', "::")
+}
+
 /// Whether a character can be part of a name.
 pub(crate) fn is_name_char(c: char) -> bool {
     c.is_alphanumeric() || c == '_'

@@ -3,6 +3,7 @@
 
 mod command_line;
 mod library;
+mod new_types;
 mod stored;
 
 use std::collections::BTreeSet;
