@@ -94,49 +94,66 @@ fn draw_log(draw: &mut Draw, level: u8) -> Vec<LoggedRequest> {
     log
 }
 
+/// A choice for each entry: is its reply a success? `None` if the answer does not depend on whether there are sessions.
+fn reply_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> Option<Vec<Choice>> {
+    let (results, _) = apply(log, has_sessions, overwrites);
+    let (other_results, _) = apply(log, !has_sessions, overwrites);
+    let succeeds =
+        |result| matches!(result, ApplyResult::Executed { is_ok: true } | ApplyResult::Repeated { is_ok: true });
+    let sessions_matter = (0..log.len()).any(|place| succeeds(results[place]) != succeeds(other_results[place]));
+    if !sessions_matter {
+        return None;
+    }
+
+    let mut choices = Vec::new();
+    for (place, result) in results.iter().enumerate() {
+        let id = format!("entry {}", place + 1);
+        let reason = explain(log, place, *result);
+        choices.push(Choice { id, is_right: succeeds(*result), reason });
+    }
+    Some(choices)
+}
+
+/// A choice for each value in the log: does x end up with it? `None` if the answer does not depend on whether there are
+/// sessions, or is too easy for the level.
+fn value_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool, level: u8) -> Option<Vec<Choice>> {
+    let (results, final_value) = apply(log, has_sessions, overwrites);
+    let (_, other_value) = apply(log, !has_sessions, overwrites);
+    let sessions_matter = final_value != other_value;
+    // The highest level is about a copy that arrives after a later request of its client.
+    let is_too_easy = level == 3 && !results.contains(&ApplyResult::Outdated);
+    if !sessions_matter || is_too_easy {
+        return None;
+    }
+
+    let last_change = results.iter().rposition(|result| *result == ApplyResult::Executed { is_ok: true })?;
+    let mut choices = Vec::new();
+    for value in [0].into_iter().chain(VALUES) {
+        let Some(last_with_value) = log.iter().rposition(|request| request.value == value) else { continue };
+        let id = if value == 0 { "none".to_string() } else { value.to_string() };
+        let is_right = value == final_value;
+
+        let place = if is_right { last_change } else { last_with_value };
+        let effect = explain(log, place, results[place]);
+        let reason = format!("{effect} The last change of x comes from entry {}.", last_change + 1);
+        choices.push(Choice { id, is_right, reason });
+    }
+    Some(choices)
+}
+
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let has_sessions = level == 3 || draw.pick_once(&[true, true, false]);
     let overwrites = level == 1;
     let log = draw_log(draw, level);
-    let (results, value) = apply(&log, has_sessions, overwrites);
-    // The answer has to depend on whether there are sessions.
-    let (other_results, other_value) = apply(&log, !has_sessions, overwrites);
-    let succeeds =
-        |result| matches!(result, ApplyResult::Executed { is_ok: true } | ApplyResult::Repeated { is_ok: true });
-    let mut choices = Vec::new();
-    let (form, question) = if level == 2 {
-        let sessions_matter = (0..log.len()).any(|place| succeeds(results[place]) != succeeds(other_results[place]));
-        if !sessions_matter {
-            return None;
-        }
-        for (place, result) in results.iter().enumerate() {
-            let id = format!("entry {}", place + 1);
-            let reason = explain(&log, place, *result);
-            choices.push(Choice { id, is_right: succeeds(*result), reason });
-        }
-        (AnswerForm::Several, "For which entries is the reply to the client a success?")
+
+    let (form, question, choices) = if level == 2 {
+        let choices = reply_choices(&log, has_sessions, overwrites)?;
+        (AnswerForm::Several, "For which entries is the reply to the client a success?", choices)
     } else {
-        let sessions_matter = value != other_value;
-        // The highest level is about a copy that arrives after a later request of its client.
-        let is_too_easy = level == 3 && !results.contains(&ApplyResult::Outdated);
-        if !sessions_matter || is_too_easy {
-            return None;
-        }
-        let last_change = results.iter().rposition(|result| *result == ApplyResult::Executed { is_ok: true })?;
-        for option in [0].into_iter().chain(VALUES) {
-            let Some(place) = log.iter().rposition(|request| request.value == option) else { continue };
-            let is_right = option == value;
-            let place = if is_right { last_change } else { place };
-            let reason = explain(&log, place, results[place]);
-            let reason = format!("{reason} The last change of x comes from entry {}.", last_change + 1);
-            choices.push(Choice {
-                id: if option == 0 { "none".to_string() } else { option.to_string() },
-                is_right,
-                reason,
-            });
-        }
-        (AnswerForm::One, "Which value does x have in the end?")
+        let choices = value_choices(&log, has_sessions, overwrites, level)?;
+        (AnswerForm::One, "Which value does x have in the end?", choices)
     };
+
     let sessions = if has_sessions { "a session for each client" } else { "no sessions" };
     let rule = if overwrites {
         "A put overwrites the value."
@@ -146,6 +163,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let text = format!(
         "These entries are committed, and x has no value before them. {rule} The state machine keeps {sessions}. {question}"
     );
+
     let event = |request: &LoggedRequest| {
         format!("c{}, serial number {}: {}.", request.client, request.serial, request.command())
     };

@@ -50,7 +50,8 @@ fn card_of<'a>(view: &'a View, claim: &Claim) -> Option<&'a NodeCard> {
     view.nodes.iter().find(|card| Some(card.id) == claim.node)
 }
 
-/// The writes in the log of a node: index, key and value.
+/// The writes in the log of a node: index, key and value. `Protocol` exposes the content of a slot only as a label, so
+/// this relies on the fixed grammar of [`LabelContent`].
 fn logged_writes(card: &NodeCard) -> impl Iterator<Item = (u64, &str, &str)> {
     card.node.slots.iter().filter_map(|slot| match LabelContent::read(&slot.text)? {
         LabelContent::Put { key, value } => Some((slot.index, key, value)),
@@ -85,13 +86,26 @@ fn read_misses_write(view: &View, claims: &[Claim]) -> bool {
     let [answered, committed] = claims else { return false };
     let Some(reader) = card_of(view, answered) else { return false };
     let Some(read_key) = key_being_read(view, reader.id) else { return false };
-    view.nodes.iter().any(|card| {
-        logged_writes(card).any(|(index, key, value)| {
-            let is_due = Some(index) > answered.slot && Some(index) <= committed.slot;
-            let is_applied_by = |card| applied_writes(card).any(|write| write == (key, value));
-            key == read_key && is_due && is_applied_by(card) && !is_applied_by(reader)
-        })
-    })
+
+    // The slots that were committed when the read began, but come after the state that the answer is based on.
+    let is_missed = |index: u64| answered.slot < Some(index) && Some(index) <= committed.slot;
+
+    for card in &view.nodes {
+        for (index, key, value) in logged_writes(card) {
+            if key != read_key || !is_missed(index) {
+                continue;
+            }
+            // A log also holds puts that the store has rejected, and missing one of those does no harm.
+            if has_applied(card, key, value) && !has_applied(reader, key, value) {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+fn has_applied(card: &NodeCard, key: &str, value: &str) -> bool {
+    applied_writes(card).any(|write| write == (key, value))
 }
 
 /// The key of the reads whose answers are on their way from this node. `None` if they read different keys.

@@ -36,6 +36,7 @@ impl Pool {
         let mut last_seed = first_seed;
         let mut seen = BTreeSet::new();
         let mut candidates = Vec::new();
+
         let mut wanted = count;
         let selection = loop {
             while candidates.len() < wanted
@@ -47,6 +48,7 @@ impl Pool {
                 }
                 last_seed = seed;
             }
+
             let keys: Vec<AnswerKey> = candidates.iter().map(|candidate| candidate.key).collect();
             let selection = select(&keys, count);
             let is_complete = selection.is_balanced && selection.positions.len() == count;
@@ -56,6 +58,7 @@ impl Pool {
             }
             wanted *= 2;
         };
+
         let variants = selection.positions.iter().map(|position| candidates[*position]).collect();
         Pool { kind, level, variants, candidates: candidates.len(), last_seed }
     }

@@ -97,9 +97,9 @@ impl Record {
         }
     }
 
-    /// Follows causes back from some events. Returns up to `max_events` events, the nearest first; of equally near ones the
+    /// Follows causes back from some events. Returns up to `limit` events, the nearest first; of equally near ones the
     /// latest. This is Dijkstra's algorithm.
-    fn nearest_first(&self, from: &[usize], max_events: usize, causes: impl Fn(usize) -> Vec<Cause>) -> Vec<usize> {
+    fn nearest_first(&self, from: &[usize], limit: usize, causes: impl Fn(usize) -> Vec<Cause>) -> Vec<usize> {
         let mut heap: BinaryHeap<(Reverse<u32>, usize)> = from.iter().map(|event| (Reverse(0), *event)).collect();
         let mut seen = vec![false; self.events.len()];
         let mut order = Vec::new();
@@ -109,7 +109,7 @@ impl Record {
             }
             seen[event] = true;
             order.push(event);
-            if order.len() == max_events {
+            if order.len() == limit {
                 break;
             }
             for cause in causes(event) {

@@ -44,17 +44,21 @@ impl<'a> Explainer<'a> {
         let is_question = |card: &MessageCard| !card.reply && (card.from, card.to) == (waiting.into(), other.into());
         let is_reply = |card: &MessageCard| card.reply && (card.from, card.to) == (other.into(), waiting.into());
         let mut messages = self.view.messages.iter().filter(|card| card.lost.is_none());
+
         match awaited {
             Awaited::Support => {
+                // Messages from before the timer was last started belong to an earlier election.
                 let mut timers = self.view.nodes[waiting.index()].timers.iter();
                 let begun = timers.find(|timer| Some(timer.name) == self.words.main_timer)?.started;
                 let mut current = messages.filter(|card| card.shape == Shape::Triangle && card.sent >= begun);
                 current.find(|card| is_question(card) || is_reply(card))
             }
             Awaited::LogUpTo(slot) if self.view.nodes[other.index()].node.last_slot < slot => {
-                messages.find(|card| matches!(card.shape, Shape::Square | Shape::Block) && is_question(card))
+                let carries_log = |card: &MessageCard| matches!(card.shape, Shape::Square | Shape::Block);
+                messages.find(|card| carries_log(card) && is_question(card))
             }
             Awaited::LogUpTo(slot) => {
+                // The other node has the slot, but only a reply that it has sent since can acknowledge it.
                 let stored = self.record.events[self.arrival_of_slot(other, slot)?].at;
                 messages.find(|card| card.shape == Shape::Square && is_reply(card) && card.sent >= stored)
             }

@@ -260,6 +260,7 @@ impl Record {
             let is_first = self.is_complete && self.attempts.is_empty() && incumbent.is_none();
             let opens_script = is_first && event.is_forced;
             let is_told = is_start && event.is_election_requested() && !opens_script;
+
             let refused_epoch = if is_start { self.refused_epochs[node.index()].take() } else { None };
             let challenge = match incumbent {
                 Some(leader) if is_start && leader.id != node => {
@@ -277,6 +278,7 @@ impl Record {
                 }
                 _ => None,
             };
+
             let epoch = self.nodes[node.index()].election.epoch;
             let index = self.events.len();
             let is_imposed = !is_start && event.forces_cluster;

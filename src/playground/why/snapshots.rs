@@ -11,11 +11,14 @@ impl Explainer<'_> {
 
         let process = Process::Node(node);
         let events = self.record.events_of.get(&process).map_or(&[][..], Vec::as_slice);
-        let has = |index: usize, kind: &str| {
+        let has_own_line = |index: usize, kind: &str| {
             self.record.events[index].lines.iter().any(|line| line.kind == kind && line.line.who == Some(process))
         };
-        let since_last_entry = events.iter().rev().copied().take_while(|index| !has(*index, "entries-stored"));
-        let installs: Vec<usize> = since_last_entry.filter(|index| has(*index, "snapshot-installed")).collect();
+        let since_last_entry = events.iter().rev().copied().take_while(|index| !has_own_line(*index, "entries-stored"));
+        let installs: Vec<usize> =
+            since_last_entry.filter(|index| has_own_line(*index, "snapshot-installed")).collect();
+
+        // One snapshot is an ordinary way to catch up, so the claim takes at least two.
         if let [_, .., earliest] = installs[..] {
             let since = self.record.events[earliest].at;
             let claim = claim!(

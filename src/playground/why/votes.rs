@@ -37,12 +37,16 @@ pub(crate) fn granted_vote(
     candidate: NodeId,
     view_after: &dyn Fn(u64) -> Option<View>,
 ) -> Option<Claim> {
+    // A node grants its vote again if the request is repeated, but the logs at the first time decided it.
     let vote = record.events.iter().rposition(|event| {
-        let mut own_lines = event.lines.iter().filter(|line| line.line.who == Some(voter.into()));
-        own_lines.any(|line| line.kind == "vote-granted" && line.values.get("again") == Some(&Value::Bool(false)))
+        let own_lines = event.lines.iter().filter(|line| line.line.who == Some(voter.into()));
+        let mut grants = own_lines.filter(|line| line.kind == "vote-granted");
+        grants.any(|line| line.values.get("again") == Some(&Value::Bool(false)))
     })?;
     let at_vote = view_after(record.events[vote].steps)?;
     let term = at_vote.nodes[voter.index()].epoch_number();
+
+    // The request describes the candidate's log as it was when the election started.
     let mut starts = record.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Started);
     let start = starts.rfind(|attempt| attempt.node == candidate && attempt.epoch == term)?;
     let at_start = view_after(record.events[start.event].steps)?;

@@ -145,6 +145,7 @@ impl Designer<'_> {
     /// The goals of replays without the latest changes of the leader.
     fn steady_leadership(&self) -> Vec<Leadership> {
         let Some(first) = self.facts.last_stretch().first() else { return Vec::new() };
+
         // A leadership ends a timeout before the next election, or long before it if all other nodes were down.
         let record = self.facts.record;
         let timeout_before = Time(first.at.0.saturating_sub(self.facts.stable_period().0));
@@ -152,10 +153,12 @@ impl Designer<'_> {
         let quiet_events = earlier_attempt.map_or(0, |attempt| attempt.event)..first.event;
         let loss = record.leaders_gone.iter().find(|loss| quiet_events.contains(&loss.event));
         let since = loss.map_or(timeout_before, |loss| record.events[loss.event].at.min(timeout_before));
+
         let strict = Leadership::Steady { since, transfer_time: None };
         if !self.has_transfer_since(since) {
             return vec![strict];
         }
+
         // A transfer is a cause of a change, but whatever has spoiled it is the more interesting one.
         let transfer_time = Some(Span(2 * self.facts.longest_timeout().0));
         vec![Leadership::Steady { since, transfer_time }, strict]

@@ -145,6 +145,7 @@ pub(super) fn make_plan(subject: &Subject<'_>, design: &Design, start: &dyn Expe
 fn note_circumstances(plan: &mut [PlannedStep], start: &dyn ExperimentCluster) {
     let mut copy = start.fork();
     for planned in plan {
+        // Stop one step short, to see what the last step before the planned one changes.
         while copy.steps() + 1 < planned.before && copy.step_until(planned.when.at) {}
         if copy.steps() < planned.before {
             let earlier = Progress::of(&*copy);
@@ -153,12 +154,14 @@ fn note_circumstances(plan: &mut [PlannedStep], start: &dyn ExperimentCluster) {
                 planned.trigger = Trigger::since(&earlier, &*copy);
             }
         }
+
         copy.take(&Step::Until(planned.when.at));
         planned.leader = copy.leader().map(|leader| leader.node);
         if let Step::Drop(id) | Step::Duplicate(id) | Step::Delay(id, _) = planned.step {
             let kind = copy.messages().into_iter().find(|(other, _)| *other == id).map(|(_, kind)| kind);
             planned.message = kind.map(|kind| MessageInRun { kind, was_link_cut: copy.is_cut(id.from, id.to) });
         }
+
         copy.take(&planned.step);
     }
 }

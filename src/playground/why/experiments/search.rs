@@ -94,16 +94,23 @@ pub(super) fn worth_naming(mut causes: Vec<Cause>) -> Vec<Cause> {
 pub(super) fn find_suspects<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Suspects<'f> {
     let budget = runner.budget;
     let necessary = budget.with_half(|| find_necessary(runner, faults));
-    budget.with_half(|| {
-        let mut direct = necessary.clone();
-        direct.retain(|fault| !only_picks_victim(runner, fault, &necessary));
-        match find_essential(runner, faults, &direct) {
-            Some(essential) => Suspects { faults: essential, are_essential: true },
-            None => Suspects { faults: direct, are_essential: false },
-        }
-    })
+
+    // Each stage leaves half of the remaining steps, because the suspects have yet to be tested in other schedules.
+    budget.with_half(|| narrow_down(runner, faults, &necessary))
 }
 
+/// Drops the necessary faults that matter only indirectly, and then, if possible, those that matter only by chance.
+fn narrow_down<'f>(runner: &mut Runner<'_>, faults: &[Fault], necessary: &[&'f Fault]) -> Suspects<'f> {
+    let mut direct = necessary.to_vec();
+    direct.retain(|fault| !only_picks_victim(runner, fault, necessary));
+
+    match find_essential(runner, faults, &direct) {
+        Some(essential) => Suspects { faults: essential, are_essential: true },
+        None => Suspects { faults: direct, are_essential: false },
+    }
+}
+
+/// Undoes one fault at a time, and returns those without which the run's own schedule ends well.
 fn find_necessary<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Vec<&'f Fault> {
     let mut necessary = Vec::new();
     for fault in faults {
@@ -111,6 +118,7 @@ fn find_necessary<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Vec<&'f F
             necessary.push((fault, trial.skipped));
         }
     }
+
     // Without a crash there is no wipe either. If the wipe is a cause, the crash is none of its own.
     let is_necessary = |before: &u64| necessary.iter().any(|(fault, _)| fault.undo.from == Some(*before));
     necessary.iter().filter(|(_, skipped)| !skipped.iter().any(is_necessary)).map(|(fault, _)| *fault).collect()
@@ -119,10 +127,14 @@ fn find_necessary<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Vec<&'f F
 /// Whether a fault matters only because it decided which node a later fault hit. After an earlier pause of n1, for
 /// example, n3 leads, and so `crash n3` hits the leader.
 fn only_picks_victim(runner: &mut Runner<'_>, fault: &Fault, necessary: &[&Fault]) -> bool {
-    let failures = necessary.iter().filter(|other| other.class == Class::Failure).filter_map(|other| other.undo.from);
-    let is_later = |before: &u64| fault.undo.from.is_none_or(|own| own < *before);
-    let Some(next) = failures.filter(is_later).min() else { return false };
-    ends_badly(runner, &Change { keeps_roles_from: Some(next), ..fault.undo.clone() }) == Some(true)
+    let failures = necessary.iter().filter(|other| other.class == Class::Failure);
+    let failure_steps = failures.filter_map(|failure| failure.undo.from);
+    let is_later = |step: &u64| fault.undo.from.is_none_or(|own_step| own_step < *step);
+    let Some(next_failure) = failure_steps.filter(is_later).min() else { return false };
+
+    // Undo the fault, but aim the later failures at the same roles as in the run.
+    let with_same_roles = Change { keeps_roles_from: Some(next_failure), ..fault.undo.clone() };
+    ends_badly(runner, &with_same_roles) == Some(true)
 }
 
 /// Any fault shifts the timing of a run, and so may decide by chance whether it goes wrong. This looks for the fewest

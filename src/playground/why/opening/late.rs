@@ -102,6 +102,7 @@ impl Explainer<'_> {
         let origin = Some((request.client, request.seq));
         let (&slot, _) = self.record.first_applied.iter().find(|(_, (_, applied))| applied.request.origin == origin)?;
         let committed = self.commit_event(slot).filter(|event| during.contains(event))?;
+
         let events = &self.record.events;
         let before_commit = *during.start()..committed;
         let appended = if self.words.has_elections() {
@@ -112,6 +113,7 @@ impl Explainer<'_> {
             let first = self.record.last_slots.iter().find(|change| change.reaches(slot))?;
             (!has_election && before_commit.contains(&first.event)).then_some(first.event)?
         };
+
         let since = events[appended].at;
         let until = events[committed].at;
         let waited = until.since(since);
@@ -145,15 +147,19 @@ impl Explainer<'_> {
     fn wait_for_transfer(&self, request: &LoggedRequest, during: &RangeInclusive<usize>) -> Option<Wait> {
         let events = &self.record.events[during.clone()];
         let command = Value::text(&request.request.command);
-        let (index, held) = events.iter().enumerate().find_map(|(index, event)| {
+        let (held_in, held) = events.iter().enumerate().find_map(|(index, event)| {
             let is_from_client = event.arrived.iter().any(|id| id.from == request.client.into());
-            let held = event.lines.iter().find(|line| line.kind == "request-held")?;
-            (is_from_client && held.values.get("command") == Some(&command)).then_some((index, held))
+            let line = event.lines.iter().find(|line| line.kind == "request-held")?;
+            let is_same_command = line.values.get("command") == Some(&command);
+            (is_from_client && is_same_command).then_some((index, line))
         })?;
+
+        // The transfer ends when the leader gives it up or stops leading.
         let node = held.line.who?;
         let gives_up = |event: &Event| event.has("transfer-aborted") && event.who.contains(&node);
-        let end = events[index..].iter().find(|event| gives_up(event) || event.changes_election_of(node))?;
-        let since = events[index].at;
+        let end = events[held_in..].iter().find(|event| gives_up(event) || event.changes_election_of(node))?;
+
+        let since = events[held_in].at;
         let until = end.at;
         let waited = until.since(since);
         let sentence = claim!(
@@ -226,17 +232,25 @@ impl Explainer<'_> {
     fn last_lost_message(&self, request: &LoggedRequest, during: RangeInclusive<usize>) -> Option<(usize, MessageId)> {
         let events = &self.record.events;
         let client = Process::Client(request.client);
-        let carries_it_out =
+        let executes_request =
             |event: &Event| event.applied.iter().any(|(_, it)| it.request.origin == request.request.origin);
+
         // An earlier request of the client can still have had a message on its way.
         let is_own = |id: MessageId, lost_in: usize| {
             let Some(sent_in) = self.record.sent_in(id, lost_in) else { return false };
             let is_attempt = id.from == client && during.contains(&sent_in);
-            let is_result = id.to == client && carries_it_out(&events[sent_in]);
+            let is_result = id.to == client && executes_request(&events[sent_in]);
             is_attempt || is_result
         };
-        let mut losses =
-            during.clone().rev().flat_map(|index| events[index].lost.iter().map(move |(id, _)| (index, *id)));
-        losses.find(|&(index, id)| (id.from == client || id.to == client) && is_own(id, index))
+
+        for index in during.clone().rev() {
+            for &(id, _) in &events[index].lost {
+                let involves_client = id.from == client || id.to == client;
+                if involves_client && is_own(id, index) {
+                    return Some((index, id));
+                }
+            }
+        }
+        None
     }
 }

@@ -1,5 +1,7 @@
 //! The openings about leaders: none leads, they keep changing, or one commits nothing.
 
+use std::ops::RangeInclusive;
+
 use super::Opening;
 use crate::playground::view::NodeCard;
 use crate::playground::why::answer::Explainer;
@@ -81,15 +83,18 @@ impl Explainer<'_> {
         if !self.has_votes() || has_winner || self.has_candidate() {
             return None;
         }
+
         let voters = self.view.nodes.iter().filter(|card| card.up && card.epoch_number() == term);
-        let nodes = Listed(voters.filter_map(|card| card.node.vote).collect());
+        let candidates: NodeSet = voters.filter_map(|card| card.node.vote).collect();
         let has_given_up = |node: NodeId| {
             let last_change = self.last_election_event(node.into());
             last_change.is_some_and(|index| self.record.events[index].has("election-lost"))
         };
-        if nodes.0.len() < 2 || !nodes.0.iter().all(has_given_up) {
+        if candidates.len() < 2 || !candidates.iter().all(has_given_up) {
             return None;
         }
+
+        let nodes = Listed(candidates);
         self.summary(&claim!("votes-split"(nodes, term), "The votes of term {term} were split between {nodes}."))
     }
 
@@ -122,9 +127,12 @@ impl Explainer<'_> {
             let without_majority = self.fact(&["leader-without-majority"])?;
             return Some(Opening::of([Some(without_majority), self.rule_for(Mechanism::Commit)]));
         }
+
+        // The first uncommitted slot can be waiting for a disk, including that of the leader.
         let slot = leader.node.committed + 1;
         let needed = self.run.claims(Topic::Uncommitted(slot, Some(leader.id))).waiting_for.with(leader.id);
         let writing = self.nodes_where(needed, &|card| card.unflushed > 0);
+
         let noun = self.noun();
         let stalled = if writing.0.is_empty() {
             claim!("commit-stalled"(node = leader.id, slot, writing), "{node} has not committed {} {slot}.", noun)
@@ -163,10 +171,12 @@ impl Explainer<'_> {
                 self.fact(&["other-leader"]),
             ]));
         }
+
         let takeovers = self.takeovers();
         let (Some(first), Some(last)) = (takeovers.first(), takeovers.last()) else {
             return self.open_challenges();
         };
+
         let before = last.predecessor?;
         let node = last.node;
         let count = takeovers.len() as u64;
@@ -199,53 +209,73 @@ impl Explainer<'_> {
             Challenge::Refused => Mechanism::StaleHeartbeats,
             Challenge::CutOff | Challenge::LeaderPaused | Challenge::Unheard => Mechanism::Timeout,
         };
+
         let why = Value::Text(challenge.name().into());
-        let is_it = |claim: &&Claim| claim.kind == "challenges" && claim.values.get("why") == Some(&why);
-        let happened = self.fact(&["most-elections"]).or_else(|| self.claims.iter().find(is_it).cloned());
-        let is_at_work = challenge == Challenge::Told || self.has_timed_out(challenger);
-        Some(Opening::of([happened, if is_at_work { self.rule_for(mechanism) } else { None }]))
+        let tells_challenge = |claim: &&Claim| claim.kind == "challenges" && claim.values.get("why") == Some(&why);
+        let happened = self.fact(&["most-elections"]).or_else(|| self.claims.iter().find(tells_challenge).cloned());
+
+        // Unless the election was requested, each of these rules is about a timer that ran out by itself.
+        let rule_applies = challenge == Challenge::Told || self.has_timed_out(challenger);
+        let rule = if rule_applies { self.rule_for(mechanism) } else { None };
+        Some(Opening::of([happened, rule]))
     }
 
-    /// The rule behind whatever first went against the leader `before`, whose successor has `won`.
-    fn rule_for_takeover(&self, won: &Attempt, before: NodeId) -> Option<Claim> {
-        let earlier = || self.record.attempts.iter().take_while(|attempt| attempt.event < won.event);
-        let last_win = earlier().filter(|attempt| attempt.step == LeadAttempt::Won).last();
-        let tenure = last_win.map_or(0, |attempt| attempt.event)..=won.event;
-        let loss = self.record.leaders_gone.iter().find(|loss| loss.node == before && tenure.contains(&loss.event));
+    /// The rule behind whatever first went against `old_leader`, whose successor has `won`.
+    fn rule_for_takeover(&self, won: &Attempt, old_leader: NodeId) -> Option<Claim> {
+        // The events from the previous win to this one. That win can be older than the record.
+        let earlier_attempts = self.record.attempts.iter().take_while(|attempt| attempt.event < won.event);
+        let previous_win = earlier_attempts.filter(|attempt| attempt.step == LeadAttempt::Won).last();
+        let tenure = previous_win.map_or(0, |attempt| attempt.event)..=won.event;
+
+        // An election that began after the leader had crashed or stepped down is not what ended its tenure.
+        let loss = self.record.leaders_gone.iter().find(|gone| gone.node == old_leader && tenure.contains(&gone.event));
         let challenger = self.last_stretch().iter().find(|attempt| {
             let is_before_loss = loss.is_none_or(|loss| attempt.event < loss.event);
             attempt.challenge.is_some() && tenure.contains(&attempt.event) && is_before_loss
         });
+
+        let unchallenged_until = challenger.unwrap_or(won).event;
+        let resigns = |event: &Event| event.has("leader-retired") && event.who.contains(&old_leader.into());
+        if self.record.events[*tenure.start()..unchallenged_until].iter().any(resigns) {
+            return self.rule_for(Mechanism::RemovedLeader);
+        }
+        if let Some(challenger) = challenger {
+            return self.rule_for_challenge(challenger, won, old_leader);
+        }
+
+        let stepped_down = loss.is_some_and(|loss| !loss.crashed);
+        if stepped_down && let Some(rule) = self.rule_for(Mechanism::CheckQuorum) {
+            return Some(rule);
+        }
+        self.rule_for_election_start(won, &tenure)
+    }
+
+    /// The rule that started the election which a node has `won` at the end of these events.
+    fn rule_for_election_start(&self, won: &Attempt, during: &RangeInclusive<usize>) -> Option<Claim> {
+        let is_start = |attempt: &&Attempt| attempt.step == LeadAttempt::Started && during.contains(&attempt.event);
+        let starts = || self.record.attempts.iter().filter(is_start);
+        let own_start = starts().rfind(|attempt| attempt.node == won.node);
+        // In some protocols, the winner joins a change that another node has begun.
+        let start = own_start.or_else(|| starts().next())?;
+
+        if self.record.events[start.event].is_election_for("transfer") {
+            return self.rule_for(self.kind_of_request(start, won));
+        }
+        if self.has_timed_out(start) { self.rule_for(Mechanism::Timeout) } else { None }
+    }
+
+    /// The rule behind an election that began while `old_leader` still led.
+    fn rule_for_challenge(&self, challenger: &Attempt, won: &Attempt, old_leader: NodeId) -> Option<Claim> {
         // The links and disks are known only as they are now, which says nothing about a stretch that has ended.
         let timing = || if self.is_over(self.last_stretch()) { None } else { self.rule_for_timing() };
 
-        let until = challenger.map_or(won.event, |challenger| challenger.event);
-        let resigns = |event: &Event| event.has("leader-retired") && event.who.contains(&before.into());
-        if self.record.events[*tenure.start()..until].iter().any(resigns) {
-            return self.rule_for(Mechanism::RemovedLeader);
-        }
-
-        let Some(challenger) = challenger else {
-            let stepped_down = loss.is_some_and(|loss| !loss.crashed);
-            if stepped_down && let Some(rule) = self.rule_for(Mechanism::CheckQuorum) {
-                return Some(rule);
-            }
-            // In some protocols, the winner joins a change that another node has begun.
-            let is_start = |attempt: &&Attempt| attempt.step == LeadAttempt::Started && tenure.contains(&attempt.event);
-            let starts = || self.record.attempts.iter().filter(is_start);
-            let start = starts().rfind(|start| start.node == won.node).or_else(|| starts().next())?;
-            if self.record.events[start.event].is_election_for("transfer") {
-                return self.rule_for(self.kind_of_request(start, won));
-            }
-            return if self.has_timed_out(start) { self.rule_for(Mechanism::Timeout) } else { None };
-        };
         match challenger.challenge? {
             Challenge::Told => self.rule_for(self.kind_of_request(challenger, won)),
             _ if !self.has_timed_out(challenger) => None,
             Challenge::Removed => self.rule_for(Mechanism::RemovedNode),
             Challenge::Refused => self.rule_for(Mechanism::StaleHeartbeats),
             Challenge::Unheard => timing()
-                .or_else(|| self.rule_for_early_timeout(challenger, before))
+                .or_else(|| self.rule_for_early_timeout(challenger, old_leader))
                 .or_else(|| self.rule_for(Mechanism::LaterEpoch)),
             Challenge::CutOff | Challenge::LeaderPaused => self.rule_for(Mechanism::LaterEpoch),
         }
@@ -279,9 +309,11 @@ impl Explainer<'_> {
         if !events[requested.event].is_election_for("transfer") {
             return Mechanism::RequestedElection;
         }
-        let asked = events[requested.event].arrived.first().and_then(|id| self.record.sent_in(*id, requested.event));
-        let was_aborted =
-            events[asked.unwrap_or(requested.event)..won.event].iter().any(|event| event.has("transfer-aborted"));
+
+        // The leader can give up while its message is still in flight, so look back to when it was sent.
+        let trigger = events[requested.event].arrived.first();
+        let sent_in = trigger.and_then(|id| self.record.sent_in(*id, requested.event)).unwrap_or(requested.event);
+        let was_aborted = events[sent_in..won.event].iter().any(|event| event.has("transfer-aborted"));
         if was_aborted { Mechanism::TransferTimeout } else { Mechanism::Transfer }
     }
 }

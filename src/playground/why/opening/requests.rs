@@ -21,8 +21,12 @@ impl Explainer<'_> {
         if let Some(running) = card.running.as_ref().filter(|running| seq.is_none_or(|seq| seq == running.seq)) {
             return Some(self.open_waiting(client, running)?.after(self.fact(&["waiting"])));
         }
+
         let requests = &self.record.requests;
-        let request = requests.find(client, seq.or(card.last.as_ref().map(|last| last.seq))?)?;
+        let last_answered = card.last.as_ref().map(|last| last.seq);
+        let request = requests.find(client, seq.or(last_answered)?)?;
+
+        // A wrong result takes precedence over one that is only unknown or late.
         if let Some(write) = requests.missed_write(request) {
             return self.open_stale_read(request, write);
         }
@@ -37,6 +41,7 @@ impl Explainer<'_> {
         if let Some(read) = requests.read_that_missed(request) {
             return self.open_missed_write(request, read);
         }
+
         if let Some(unknown) = self.fact(&["outcome-unknown"]) {
             return Some(Opening::of([self.fact(&[Claim::EVENT]), Some(unknown), self.rule_for(Mechanism::Commit)]));
         }
@@ -52,6 +57,8 @@ impl Explainer<'_> {
         if let Some(hold) = self.fact(&HOLDS) {
             return Some(Opening::of([Some(hold)]));
         }
+
+        // The lack of a leader does not hold up a local read, or a first attempt that is still in flight.
         let is_uncommitted = self.has_fact(&["in-log"]) && !self.has_fact(&["committed", "superseded"]);
         let is_on_its_way = running.attempts == 1 && !is_uncommitted && self.has_fact(&["in-flight"]);
         let request = self.record.requests.find(client, running.seq);
@@ -61,6 +68,7 @@ impl Explainer<'_> {
             opening.0.truncate(2);
             return Some(opening);
         }
+
         if let Some(superseded) = self.fact(&["superseded"]) {
             return Some(Opening::of([Some(superseded), self.rule_for(Mechanism::Retry)]));
         }
@@ -75,6 +83,8 @@ impl Explainer<'_> {
         if is_uncommitted || self.has_fact(&COMMIT_WAITS) {
             return Some(Opening::of([self.fact(&["dropped", "queued", "in-log"]), self.rule_for_commit()]));
         }
+
+        // No commit is pending, so what remains is the exchange between the client and the nodes.
         if let Some(turned_away) = self.fact(&["turned-away"]) {
             return Some(Opening::of([Some(turned_away), self.rule_for(Mechanism::NeedsLeader)]));
         }

@@ -62,11 +62,13 @@ fn unconfirmed_read(state: &State<'_>, raft: &Raft, leader: &Leader, read: &Lead
         out.add("dissertation §6.4", claim);
         return entries::uncommitted(state, raft.commit.0 + 1, Some(node), out);
     }
+
     // A read without a round waits for the round in progress first.
     let round_in_progress = leader.reads.iter().find_map(|read| read.round);
     let awaited_round = read.round.or(round_in_progress);
     let has_reached_round = |peer: &Progress| awaited_round.is_some_and(|awaited| peer.round >= awaited);
     let has_answered = |id: &NodeId| *id == node || leader.progress.get(id.index()).is_some_and(has_reached_round);
+
     out.waiting = Some(node);
     add_joint(state, raft, out);
     for VoterGroup { prefix, voters } in voter_groups(raft.members()) {
