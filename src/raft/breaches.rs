@@ -72,14 +72,17 @@ impl Raft {
         if !is_watched(config, out) {
             return;
         }
+
         let is_in_log = |(index, entry): &(u64, &Entry)| {
             LogIndex(*index) <= self.log.base().index || self.log.term_at(LogIndex(*index)) == Some(entry.term)
         };
         let matching = (append.prev_index.0 + 1..).zip(append.entries.iter()).take_while(is_in_log).count();
+
         let has_later_entries = self.log.last_index() > append.last_index();
         let has_no_conflict = matching == append.entries.len();
         if present > matching {
-            out.breach(Breach::new("bug-keeps-conflict").toward(leader).at(append.index_of_entry(matching).next().0));
+            let first_conflict = append.index_of_entry(matching).next();
+            out.breach(Breach::new("bug-keeps-conflict").toward(leader).at(first_conflict.0));
         } else if present < matching && has_no_conflict && has_later_entries {
             out.breach(Breach::new("bug-deletes-without-conflict").toward(leader).at(self.log.last_index().0));
         }
@@ -159,12 +162,16 @@ impl Raft {
     pub(super) fn report_late_read_ack(&self, from: NodeId, round: u64, out: Out<'_>) {
         let Role::Leader(leader) = &self.role else { return };
         for read in &leader.reads {
-            let (Some(own_round), Some((client, _))) = (read.round, read.reader.origin()) else { continue };
+            let Some(own_round) = read.round else { continue };
+            let Some((client, _)) = read.reader.origin() else { continue };
+
+            // A correct leader counts only answers to the read's own round or a later one.
             let has_answered = |id: &NodeId| {
                 let is_this_answer = *id == from && round >= own_round;
                 is_this_answer || leader.progress.get(id.index()).is_some_and(|peer| peer.round >= own_round)
             };
             let rightly_counted: NodeSet = self.members().all().iter().filter(has_answered).collect();
+
             let is_confirmed = |acks: NodeSet| self.members().is_majority(acks.with(self.id));
             if is_confirmed(leader.acks_by_client.acks(client)) && !is_confirmed(rightly_counted) {
                 out.breach(Breach::new("bug-late-read-ack"));

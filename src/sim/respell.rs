@@ -165,6 +165,7 @@ fn sentence_end(words: &[&str]) -> usize {
     let starts_reason = |at: &usize| words[*at - 1].eq_ignore_ascii_case("because") && words[*at].starts_with(QUOTES);
     let first_end = words.iter().position(|word| word.ends_with(QUOTES)).unwrap_or(words.len());
     let before_reason = (first_end + 1..words.len()).find(starts_reason).unwrap_or(words.len());
+
     let quote_ends = || (0..before_reason).filter(|at| words[*at].ends_with(QUOTES));
     // The condition can have quotation marks too, as in `answer c1 = "a"`.
     let is_compared_value = |at: usize| at > 0 && words[at - 1].ends_with('=');

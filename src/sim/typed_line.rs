@@ -55,23 +55,30 @@ fn other_readings(line: &str, kinds: &[&str]) -> Vec<Reading> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let ends = possible_ends(&words);
     let respelled = |words: &[&str]| respell(words, kinds).join(" ");
+
     let mut readings = Vec::new();
     for end in &ends {
         readings.push(Reading { text: Ok(respelled(&words[..*end])), is_likely: *end == ends[0], is_rewritten: false });
     }
+
     for end in &ends {
         let words = &words[..*end];
+        let is_likeliest_end = *end == ends[0];
+
+        // The last words may be a request in the form that the page shows.
         for start in words.len().saturating_sub(MAX_REQUEST_WORDS)..words.len() {
-            let (before, typed) = words.split_at(start);
+            let (leading_words, typed) = words.split_at(start);
             let Some(request) = request_in_script(typed) else { continue };
-            let before = respelled(before);
+            let before = respelled(leading_words);
             let is_after_time = before.split(' ').count() == 2 && before.starts_with("at ");
             let is_likely = before.is_empty() || is_after_time || is_request_verb(typed[0]);
             let text = request.map(|request| format!("{before} {request}").trim_start().to_string());
-            readings.push(Reading { text, is_likely: is_likely && *end == ends[0], is_rewritten: true });
+            readings.push(Reading { text, is_likely: is_likely && is_likeliest_end, is_rewritten: true });
         }
-        let rewritten = with_spaced_pairs(words).map(|words| respelled(&words));
-        for text in rewritten.into_iter().chain(with_plain_switch(respell(words, kinds))) {
+
+        let spaced_pairs = with_spaced_pairs(words).map(|spaced| respelled(&spaced));
+        let plain_switch = with_plain_switch(respell(words, kinds));
+        for text in spaced_pairs.into_iter().chain(plain_switch) {
             readings.push(Reading { text: Ok(text), is_likely: false, is_rewritten: true });
         }
     }
@@ -143,9 +150,11 @@ pub(crate) fn second_step(line: &str, is_step: impl Fn(&str) -> bool) -> Option<
         let follows_conjunction = is_conjunction(words[*at - 1]) && !is_conjunction(words[*at]);
         follows_conjunction || Step::is_first_word(&word)
     };
+
     for start in (1..words.len()).filter(may_start_step).take(SECOND_STEP_TRIES) {
         let (first, rest) = words.split_at(start);
         let first_end = first.iter().rposition(|word| !is_conjunction(word))? + 1;
+
         // The rest may be several steps again, so its first word has to do.
         let rest_text = rest.join(" ");
         let has_second = Step::is_first_word(&rest[0].to_ascii_lowercase()) || is_step(&rest_text);

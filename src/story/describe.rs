@@ -122,13 +122,15 @@ impl Highlight {
     /// The node that has just been elected although it lacks a committed write, and the first such write.
     fn leader_without_write(&self, prior: &View) -> Option<Caption> {
         let election = self.events.iter().find(|event| event.kind == "elected")?;
-        let first_slot = node_of(&self.view, election.node()?)?.first_slot;
-        let entries = prior.nodes.iter().flat_map(|card| &card.node.slots);
+        let leader = election.node()?;
+
         // What the leader has in its snapshot, or before the part of its log that the view shows, cannot be compared.
-        let first_shown = first_slot.max((self.view.last_slot + 1).saturating_sub(WINDOW));
+        let window_start = (self.view.last_slot + 1).saturating_sub(WINDOW);
+        let first_shown = node_of(&self.view, leader)?.first_slot.max(window_start);
+
+        let entries = prior.nodes.iter().flat_map(|card| &card.node.slots);
         let committed = entries.filter(|entry| entry.committed && entry.index >= first_shown);
-        let lost =
-            committed.filter_map(TrackedWrite::of).find(|write| !write.is_held_by(&self.view, election.node()))?;
+        let lost = committed.filter_map(TrackedWrite::of).find(|write| !write.is_held_by(&self.view, Some(leader)))?;
         Some(lost.named_in(Caption::quote(election).into_kind("leads-without-write")))
     }
 
@@ -160,6 +162,7 @@ impl Highlight {
             };
             return caption.into_kind(several).with_nodes("nodes", subjects);
         }
+
         // A name such as `leader 1` tells the role already, and lost writes are the greater news.
         let card = bounds.before.nodes.iter().find(|card| subjects.contains(card.id));
         let was_leader = card.is_some_and(|card| card.node.role == "leader" && card.name == card.id.to_string());
@@ -228,6 +231,7 @@ impl Highlight {
         if !has_counted_majority || lacking_majority(self.quorums(), voters).is_some() {
             return caption;
         }
+
         match bounds.tracked_write.as_ref().filter(|write| write.fate(&self.view) == Fate::Open) {
             Some(write) if write.is_held_by(&self.view, event.node()) => {
                 write.named_in(caption.into_kind("won-with-write"))
@@ -308,10 +312,14 @@ impl Highlight {
         let commit = self.events.iter().find(|event| event.kind == "entries-committed")?;
         let term = epoch_of(node_of(&self.view, commit.node()?)?)?;
         let last = entry_of(&self.view, commit.node(), commit.number("last"))?;
+
         let has_majority = lacking_majority(self.quorums(), holders(&self.view, commit)).is_none();
-        if !has_majority || last.epoch.number != term || term <= write.term() {
+        let commits_own_term = last.epoch.number == term;
+        let is_later_leader = term > write.term();
+        if !has_majority || !commits_own_term || !is_later_leader {
             return None;
         }
+
         let kind = match write.fate(&self.view) {
             Fate::Committed => "write-committed-late",
             Fate::Lost => "write-ruled-out",

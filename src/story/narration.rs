@@ -40,13 +40,16 @@ impl Narration {
         let verdict = |view| bounds.tracked_write.as_ref()?.verdict(view, &retries);
         let state = |view| verdict(view).unwrap_or_else(|| situation(view));
         let states: Vec<Caption> = shown.iter().map(state).collect();
-        let position = match highlight {
+
+        // The sentence becomes true in the first view that has its event, or else after the last change of state.
+        let first_true = match highlight {
             Some(told) => shown.iter().position(|view| view.event_count >= told.event.line.number),
             None => states.iter().rposition(|state| Some(state) != states.last()).map(|last_other| last_other + 1),
         };
         // The first view is the end of the scene before.
-        let position = position.unwrap_or(0).max(1);
+        let position = first_true.unwrap_or(0).max(1);
         let cue = shown.get(position).map(|view| view.steps);
+
         let holds_until_cue =
             |first: &&Caption| cue.is_some() && states[..position].iter().all(|state| state == *first);
         Narration {

@@ -127,10 +127,12 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
     let cluster = run.cluster();
     let after = story_view(run.cluster());
     let mut memory = Memory::new(&after);
+
     // A breach is known only of the last step, and must not be told about the events of others.
     let breach = if after.steps == before.view.steps + 1 { cluster.breach() } else { None };
     let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full)
         .map(|highlight| highlight.with_breach(breach, &memory, Telling::Full));
+
     memory.track_write(cluster, &before.view, &after);
     let bounds = Bounds {
         before: &before.view,
@@ -141,9 +143,13 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
         messages: &picked_messages(cluster, before.view.steps, &before.messages),
     };
     let narration = Narration::of_action(highlight.as_ref(), bounds);
-    highlight.iter().for_each(|highlight| memory.remember(highlight));
+    if let Some(highlight) = &highlight {
+        memory.remember(highlight);
+    }
+
     let ending = if task::is_open(run) {
-        (task::is_readers_turn(run) && task::holds_time(&run.scenario().script)).then_some(Ending::Held)
+        let waits_for_reader = task::is_readers_turn(run) && task::holds_time(&run.scenario().script);
+        waits_for_reader.then_some(Ending::Held)
     } else {
         before.has_open_task.then_some(Ending::Solved)
     };
@@ -432,10 +438,12 @@ impl Draft {
                 shown.push(story_view(cluster));
             }
         }
+
         let after = shown.last().unwrap_or(&self.before);
         let prior = highlight.and_then(|told| shown.iter().rfind(|view| view.steps < told.view.steps));
         let is_about_message = highlight.is_some_and(|told| told.event.is_about_message());
         let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
+
         self.memory.track_write(cluster, &self.before, after);
         let bounds = Bounds {
             before: &self.before,
@@ -446,7 +454,10 @@ impl Draft {
             messages: &picked_messages(cluster, self.before.steps, &in_flight),
         };
         let narration = Narration::new(highlight, bounds, &shown);
-        highlight.iter().for_each(|highlight| self.memory.remember(highlight));
+
+        if let Some(highlight) = highlight {
+            self.memory.remember(highlight);
+        }
         Ok(Scene { first, to, narration, ending: None, bound: None, place: None, memory: self.memory })
     }
 }

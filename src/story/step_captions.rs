@@ -78,13 +78,15 @@ fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedVi
     let mut events = cluster.logged_events(before.event_count);
     events.retain(|event| !event.is_detail());
     let memory = Memory::new(after);
-    let find = |events| Highlight::find(events, after.clone(), &memory, Telling::Full);
+    let highlight_among = |events| Highlight::find(events, after.clone(), &memory, Telling::Full);
+
     let is_about_message = events.iter().any(LoggedEvent::is_about_message);
     let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
     let messages = picked_messages(cluster, before.steps, &in_flight);
     let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &messages };
+
     let describe = |event: &LoggedEvent| {
-        let mut highlight = find(vec![event.clone()])?;
+        let mut highlight = highlight_among(vec![event.clone()])?;
         // Events of its own kind would share its sentence, but here each has one.
         highlight.events.extend(events.iter().filter(|other| other.kind != event.kind).cloned());
         // A scene counts the copies of such an entry, which tells how things stand and not what this node has done.
@@ -93,7 +95,7 @@ fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedVi
         Some(EventCaption { number: event.line.number, caption })
     };
     StepCaptions {
-        main: find(events.clone()).map(|highlight| highlight.event.line.number),
+        main: highlight_among(events.clone()).map(|highlight| highlight.event.line.number),
         events: events.iter().filter_map(describe).collect(),
     }
 }

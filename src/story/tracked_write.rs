@@ -99,25 +99,27 @@ impl TrackedWrite {
     /// Its fate with the reason, once that is decided and a later leader is at work.
     pub(super) fn verdict(&self, view: &DetailedView, retries: &[Retry]) -> Option<Caption> {
         let leader = working_leader(view).filter(|leader| epoch_of(&leader.node) > Some(self.term))?;
-        let mut committed = leader.node.slots.iter().filter(|entry| entry.committed);
+        let committed = || leader.node.slots.iter().filter(|entry| entry.committed);
+
         let caption = match self.fate(view) {
             Fate::Committed if self.is_held_by(view, Some(leader.id)) => {
-                let is_committed_retry = |retry: &&Retry| {
-                    let is_retry = |entry: &Slot| entry.index == retry.slot && entry.epoch.number == retry.epoch;
-                    retry.first == self.index && committed.clone().any(is_retry)
-                };
-                let retry = retries.iter().find(is_committed_retry);
+                let mut own_retries = retries.iter().filter(|retry| retry.first == self.index);
+                let retry = own_retries.find(|retry| committed().any(|entry| is_entry_of(retry, entry)));
                 Caption::new("write-survived")
                     .with("isRetried", &retry.is_some())
                     .with("isSkipped", &retry.is_some_and(|retry| retry.is_skipped))
             }
             Fate::Lost => {
-                Caption::new("write-lost").with("isRetried", &committed.any(|entry| self.is_repeated_by(entry)))
+                Caption::new("write-lost").with("isRetried", &committed().any(|entry| self.is_repeated_by(entry)))
             }
-            _ => return None,
+            Fate::Committed | Fate::Open | Fate::Unknown => return None,
         };
         Some(self.named_in(caption.about(leader.id)))
     }
+}
+
+fn is_entry_of(retry: &Retry, entry: &Slot) -> bool {
+    entry.index == retry.slot && entry.epoch.number == retry.epoch
 }
 
 fn all_entries(view: &View) -> impl Iterator<Item = &Slot> {
@@ -154,6 +156,7 @@ impl TrackedWrite {
         if cluster.settings().protocol != "raft" || after.violation.is_some() {
             return None;
         }
+
         let was_open = |write: &TrackedWrite| write.fate(before) == Fate::Open;
         let is_decided_now = followed.as_ref().is_some_and(|write| was_open(write) && write.fate(after) != Fate::Open);
         if is_decided_now {
@@ -161,16 +164,20 @@ impl TrackedWrite {
         }
 
         let retries = cluster.retries();
-        let is_retry = |entry: &Slot| retries.iter().any(|it| it.slot == entry.index && it.epoch == entry.epoch.number);
+        let is_retry = |entry: &Slot| retries.iter().any(|retry| is_entry_of(retry, entry));
         // A crash can take an entry with it that was not on disk yet, so the logs before the scene count, too.
         let entries = all_entries(before).chain(all_entries(after)).filter(|it| !it.committed && !is_retry(it));
         let is_in_doubt = |write: &TrackedWrite| was_open(write) && write.is_orphaned(after);
         let in_doubt = entries.filter_map(TrackedWrite::of).chain(followed.clone()).filter(is_in_doubt);
+
         // If two entries have the same value, it would be confusing to hear that a leader lacks one while it has the
         // other.
         let leader = working_leader(after).map(|leader| leader.id);
-        let chosen = in_doubt
-            .min_by_key(|write| (!write.is_held_by(after, leader), Some(write) != followed.as_ref(), write.index));
+        let chosen = in_doubt.min_by_key(|write| {
+            let leader_lacks_it = !write.is_held_by(after, leader);
+            let is_new_to_reader = Some(write) != followed.as_ref();
+            (leader_lacks_it, is_new_to_reader, write.index)
+        });
         chosen.or(followed)
     }
 }

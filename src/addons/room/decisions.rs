@@ -27,37 +27,44 @@ impl Card {
         let view_from = |slot| cluster.brief_view(Some(slot), ShownKeys::None).nodes.swap_remove(id.index());
         let machine = view_from(1);
         let node = machine.node;
+
         let mut match_index: BTreeMap<_, _> =
             node.peers.iter().map(|peer| (peer.node.to_string(), peer.matched)).collect();
         if node.mark == RoleMark::Crown {
             match_index.insert(id.to_string(), node.durable.unwrap_or(node.last_slot));
         }
-        let counted = match_index.values().copied().chain([index]);
+
         let mut shown: BTreeSet<u64> = (1..=node.last_slot).rev().take(SHOWN_ENTRIES).collect();
-        shown.extend(counted.filter(|at| *at > node.committed).chain([index]));
+        shown.insert(index);
+        shown.extend(match_index.values().filter(|matched| **matched > node.committed));
+        shown.retain(|at| (node.first_slot..=node.last_slot).contains(at));
+
+        let mut log = Vec::new();
         // Of a snapshot that overlaps the log, the view does not tell the term before the first entry.
-        let snapshot = node.snapshot.filter(|snapshot| snapshot.slot + 1 == node.first_slot);
-        let snapshot =
-            snapshot.map(|last| LogEntry { index: last.slot, term: last.epoch.number, text: "snapshot".into() });
+        if let Some(snapshot) = node.snapshot
+            && snapshot.slot + 1 == node.first_slot
+        {
+            log.push(LogEntry { index: snapshot.slot, term: snapshot.epoch.number, text: "snapshot".into() });
+        }
         let entry = |slot: &Slot| LogEntry { index: slot.index, term: slot.epoch.number, text: slot.text.clone() };
-        let kept = shown.into_iter().filter(|at| (node.first_slot..=node.last_slot).contains(at));
+        for at in shown {
+            log.extend(view_from(at).node.slots.first().map(entry));
+        }
+
+        let role = if machine.paused {
+            "paused"
+        } else if machine.up {
+            node.role
+        } else {
+            "crashed"
+        };
         Card {
-            role: if machine.paused {
-                "paused"
-            } else if machine.up {
-                node.role
-            } else {
-                "crashed"
-            }
-            .into(),
+            role: role.into(),
             is_active: machine.up && !machine.paused && node.mark != RoleMark::Absent,
             current_term: node.epoch.map_or(0, |epoch| epoch.number),
             voted_for: node.vote.map(|id| id.to_string()),
             commit_index: node.committed,
-            log: snapshot
-                .into_iter()
-                .chain(kept.filter_map(|at| view_from(at).node.slots.first().map(entry)))
-                .collect(),
+            log,
             voters: node.quorums.iter().map(|group| group.iter().map(|id| id.to_string()).collect()).collect(),
             match_index,
         }

@@ -178,9 +178,10 @@ impl Definitions {
     /// the shipped scenario of that name, so it has to go first.
     pub(crate) fn without(&self, typed: &str) -> Result<Definitions, String> {
         let (Source { name, revision, .. }, found) = self.find(typed, None)?;
-        revision.ok_or_else(|| {
-            format!("cannot remove `{name}`: it is built in, and only applied definitions can be removed")
-        })?;
+        if revision.is_none() {
+            return Err(format!("cannot remove `{name}`: it is built in, and only applied definitions can be removed"));
+        }
+
         let removed = [Story::Named(name.clone())];
         let names_it = |latest: &Arc<Revision>| found.kind == Kind::Scenario && latest.is_lecture_with_any(&removed);
         if let Some((lecture, _)) = self.0.iter().find(|(_, revisions)| revisions.last().is_some_and(names_it)) {
@@ -188,6 +189,7 @@ impl Definitions {
                 "the lecture `{lecture}` uses `{name}`: remove that lecture first, or apply it again without this part"
             ));
         }
+
         let mut next = self.clone();
         next.0.remove(&name);
         Ok(next)

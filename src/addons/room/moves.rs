@@ -253,8 +253,10 @@ impl Room {
                 "there is no part {part}: expected a number from -1 (the title page) to {end} (the end)"
             ));
         }
+
         let scenario = usize::try_from(part).ok().and_then(|part| self.scenarios.get(part)?.as_ref());
         let show = scenario.map(|scenario| Show::open(scenario, scene)).transpose()?;
+
         let previous_show = std::mem::replace(&mut self.lecture, show);
         if let Some(previous_part) = self.part()
             && let Some(previous_show) = previous_show
@@ -262,6 +264,7 @@ impl Room {
             self.saved.left.insert(previous_part, previous_show.run_to_take_home());
             self.left_clients.insert(previous_part, requests::clients(previous_show.cluster()));
         }
+
         // Leaving the cluster of the class ends its team play.
         if self.saved.is_class {
             self.saved.teams = None;

@@ -64,15 +64,23 @@ impl Picture {
         let end = run.view(None);
         let is_large = |card: &NodeCard| card.node.store.as_ref().is_some_and(|store| store.len() > MAX_KEYS);
         let has_stores = end.last_slot == 0 || !end.nodes.iter().any(is_large);
-        let frames = MAX_SHOWN_STEPS * MAX_MESSAGES as u64 / end.messages.len().max(MAX_MESSAGES) as u64;
-        let from = from.clamp(to.saturating_sub(frames), to);
-        let last = last.map(|last| last.cluster).filter(|last| last.is_live() && last.steps() <= from);
-        let mut cluster = last.map_or_else(|| run.copy_at(from), Ok)?;
-        while cluster.steps() < from && follow(&mut cluster, run)? {}
+        let shown_keys = if has_stores { ShownKeys::All } else { ShownKeys::None };
+
+        // Each view is built with all its messages, so a run with more than `MAX_MESSAGES` gets fewer views.
+        let message_count = end.messages.len().max(MAX_MESSAGES) as u64;
+        let max_steps = MAX_SHOWN_STEPS * MAX_MESSAGES as u64 / message_count;
+        let first_step = from.clamp(to.saturating_sub(max_steps), to);
+
+        let mut cluster = match last {
+            Some(Picture { cluster, .. }) if cluster.is_live() && cluster.steps() <= first_step => cluster,
+            _ => run.copy_at(first_step)?,
+        };
+        while cluster.steps() < first_step && follow(&mut cluster, run)? {}
+
         let mut tables = Tables::default();
         let mut shown = Vec::new();
         loop {
-            let view = cluster.view_with_keys(if has_stores { ShownKeys::All } else { ShownKeys::None });
+            let view = cluster.view_with_keys(shown_keys);
             // A whole scene has its narration already.
             if !matches!(topic, Topic::Scene(_)) {
                 shown.push(story::story_view(&cluster));
@@ -82,12 +90,10 @@ impl Picture {
                 break;
             }
         }
+
         let narration = topic.narrate(&cluster, &shown).map(without_nulls);
-        let mut tables = json!(tables);
-        strip(&mut tables, &UNREAD);
-        let tables = to_raw_value(&tables).map_err(|error| Refused(error.to_string()))?;
-        let length = Duration::from_millis((MIN_LENGTH + STEP_LENGTH * (to - from)).min(MAX_LENGTH));
-        Ok(Picture { cluster, tables, narration, length })
+        let length = Duration::from_millis((MIN_LENGTH + STEP_LENGTH * (to - first_step)).min(MAX_LENGTH));
+        Ok(Picture { cluster, tables: tables.to_json()?, narration, length })
     }
 }
 
@@ -167,6 +173,12 @@ impl Tables {
             "clients": place_all(&mut self.clients, view.clients),
             "links": place(&mut self.links, view.links),
         }));
+    }
+
+    fn to_json(&self) -> Result<Box<RawValue>, Refused> {
+        let mut tables = json!(self);
+        strip(&mut tables, &UNREAD);
+        to_raw_value(&tables).map_err(|error| Refused(error.to_string()))
     }
 }
 

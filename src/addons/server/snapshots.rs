@@ -114,6 +114,8 @@ impl Snapshots {
             self.wait = None;
             return None;
         }
+
+        // A slow disk is not stuck, so any progress restarts the wait.
         let progress = self.files.snapshot_progress();
         self.wait.take_if(|wait| wait.progress != progress);
         let wait = self.wait.get_or_insert(Wait { progress, began: now, next_warning: now });
@@ -121,12 +123,14 @@ impl Snapshots {
         if waited < STUCK_TIME {
             return None;
         }
+
         let problem = format!("{id} is taking a snapshot, but has been waiting for its disk for {waited:.1?}");
         for wanted in self.wanted.drain(..) {
             drop(
                 wanted.reply.send(Err(RequestError::Unfinished(format!("{problem}: check the disk, then try again")))),
             );
         }
+
         if now < wait.next_warning {
             return None;
         }

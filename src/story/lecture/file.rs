@@ -89,19 +89,23 @@ impl LecturePart {
             read_keys(table, PART_KEYS, place, warnings);
         let story_key = scenario.or(text);
         let span = story_key.or(slide).unwrap_or(table).span();
+
         let mut changes = SceneChanges::default();
         let story = if let (Some(slide), None) = (slide, story_key) {
             for (key, value) in [("skip", skip), ("skip_questions", skip_questions), ("say", say)] {
-                let why = format!("`{key}` in {place} is ignored: a slide has no scenes.");
-                warnings.extend(value.map(|value| (value.span(), why)));
+                if let Some(value) = value {
+                    warnings.push((value.span(), format!("`{key}` in {place} is ignored: a slide has no scenes.")));
+                }
             }
             Story::Slide(Slide::parse(source, slide, note, place, warnings)?)
         } else {
             let story = read_story(table, scenario, text, place, warnings).map_err(|why| (span.clone(), why))?;
-            let why = format!(
-                "`slide` in {place} is ignored because that part already has a story: add [[part]] above the slide."
-            );
-            warnings.extend(slide.map(|slide| (slide.span(), why)));
+            if let Some(slide) = slide {
+                let why = format!(
+                    "`slide` in {place} is ignored because that part already has a story: add [[part]] above the slide."
+                );
+                warnings.push((slide.span(), why));
+            }
             changes = SceneChanges {
                 skip: read_scenes(skip, "skip", place)?,
                 skip_questions: read_scenes(skip_questions, "skip_questions", place)?,
@@ -111,6 +115,7 @@ impl LecturePart {
             };
             story
         };
+
         let title = read_text(source, title, &format!("`title` in {place}"))?;
         let mut questions = read_questions(source, question, place, warnings);
         if let Story::Slide(_) = story {
@@ -120,6 +125,7 @@ impl LecturePart {
                 warnings.push((span.clone(), why));
             }
         }
+
         Ok(LecturePart {
             story,
             span,

@@ -161,6 +161,7 @@ impl LecturePart {
                 ..PreparedPart::default()
             });
         }
+
         // To print an old saved run, its format must be known, and only playing it tells that. A text that stays as it
         // is leaves this to the moment at which it opens.
         let SceneChanges { skip, skip_questions, .. } = &self.changes;
@@ -174,25 +175,26 @@ impl LecturePart {
         for ScenarioError { line, why, .. } in suspects {
             warnings.push(format!("In the text of {place}, line {line}: {why}."));
         }
-        let scenes = script_scenes(&scenario.script);
+
+        let original_scenes = script_scenes(&scenario.script);
         let story = match &self.story {
-            Story::Named(name) if !scenes.is_empty() && !self.has_own_sentences() => Some(name.clone()),
+            Story::Named(name) if !original_scenes.is_empty() && !self.has_own_sentences() => Some(name.clone()),
             _ => None,
         };
+
         warnings.extend(self.edit(&mut scenario, place).into_iter().map(|(_, why)| why));
         remove_questions(&mut scenario.script, &self.spoiled_questions);
-        self.changes = self.changes_for(&scenes);
+        self.changes = self.changes_for(&original_scenes);
         self.predates_inserted_scenes = false;
+
+        let first_edited_scene = script_scenes(&scenario.script).into_iter().next();
+        let original_ids = original_scenes.into_iter().map(|scene| scene.id);
         Ok(PreparedPart {
             title: if self.title.is_empty() { scenario.title.clone() } else { self.title.clone() },
-            sentence: script_scenes(&scenario.script)
-                .into_iter()
-                .next()
-                .map(|scene| scene.sentence)
-                .unwrap_or_default(),
+            sentence: first_edited_scene.map(|scene| scene.sentence).unwrap_or_default(),
             text: if is_edited { scenario.to_string() } else { text.to_string() },
             story,
-            scene_ids: scenes.into_iter().map(|scene| scene.id).filter(|id| !self.changes.skip.contains(id)).collect(),
+            scene_ids: original_ids.filter(|id| !self.changes.skip.contains(id)).collect(),
             last_asking_scene: last_asking_scene(&scenario.script, &self.questions),
             ..PreparedPart::default()
         })

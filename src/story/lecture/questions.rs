@@ -71,6 +71,7 @@ fn read_question(
     if !table.get_ref().is_table() {
         return wrong("write [[part.question]], with `text`, `choices` and `right` below it.");
     }
+
     let [text, choices, right, why, scene] = read_keys(table, KEYS, place, warnings);
     let texts = |list, name| -> Result<Vec<String>, Remark> {
         items(list).iter().map(|item| read_text(source, Some(item), name)).collect()
@@ -79,6 +80,7 @@ fn read_question(
     let labels = texts(choices, "each choice")?;
     let reasons = texts(why, "each reason")?;
     let right_values = texts(right, "`right`")?;
+
     let is_blank = |text: &String| text.trim().is_empty();
     if is_blank(&text) {
         return wrong("it needs a `text`, such as text = \"Who leads?\".");
@@ -86,6 +88,7 @@ fn read_question(
     if !(2..=LETTERS.len()).contains(&labels.len()) || labels.iter().any(is_blank) {
         return wrong("it needs 2 to 8 non-empty `choices`, such as choices = [\"Yes\", \"No\"].");
     }
+
     let marked = RightChoices::read(&right_values, &labels).map_err(|why| (table.span(), why))?;
     if reasons.len() > 1 && reasons.len() != labels.len() {
         return wrong("`why` must be a single string, or a list with one string per choice.");
@@ -93,6 +96,7 @@ fn read_question(
     if let Some(why) = &marked.warning {
         warnings.push((right.unwrap_or(table).span(), format!("`right` in {place} {why}")));
     }
+
     let choice = |(at, label)| LectureChoice {
         id: String::from(LETTERS[at]),
         label,
@@ -102,6 +106,7 @@ fn read_question(
     };
     let choices: Vec<_> = labels.into_iter().enumerate().map(choice).collect();
     let kind = if choices.iter().filter(|choice| choice.is_right).count() == 1 { "one" } else { "several" };
+
     let scene = match scene {
         // A list or a table becomes an ID that no scene has, which later causes a warning.
         Some(scene) => read_scene(&scalar(scene).unwrap_or("?".into())),

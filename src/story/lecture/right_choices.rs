@@ -66,10 +66,15 @@ fn read_plain(value: &str, labels: &[String]) -> Option<Vec<usize>> {
 /// A warning if `value`, or a letter in it, is also the text of a choice that isn't among the `right` ones.
 fn other_meaning(value: &str, right: &[usize], labels: &[String]) -> Option<String> {
     let is_letters = value.split(',').all(|piece| position_of_letter(piece.trim(), labels).is_some());
-    let letters = value.split(',').filter(|_| is_letters);
-    for typed in [value].into_iter().chain(letters).map(str::trim) {
+    let mut readings = vec![value];
+    if is_letters {
+        readings.extend(value.split(','));
+    }
+
+    for typed in readings.into_iter().map(str::trim) {
         let is_other = |at: &usize| !right.contains(at) && labels[*at].trim().eq_ignore_ascii_case(typed);
         let Some(other) = (0..labels.len()).find(is_other) else { continue };
+
         let taken: Vec<&str> = read_plain(typed, labels)?.into_iter().map(|at| LETTERS[at]).collect();
         return Some(format!(
             "marks choice {} as right, but “{}” is also the text of choice {}. To say which you mean, write \"{})\" or \

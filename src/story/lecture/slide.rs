@@ -50,15 +50,17 @@ impl Slide {
             lines.extend(typed.lines().map(str::trim).filter(|line| !line.is_empty()).map(String::from));
         }
         let text = lines.join("\n");
+
         let characters = text.chars().count();
         if lines.len() > MAX_LINES || characters > MAX_CHARACTERS {
+            let length = if lines.len() == 1 { "1 line".to_string() } else { format!("{} lines", lines.len()) };
             let why = format!(
-                "The text on the slide in {place} may be too small to read: it has {} and {characters} characters. \
-                 Split it into slides of at most {MAX_LINES} lines and {MAX_CHARACTERS} characters.",
-                if lines.len() == 1 { "1 line".to_string() } else { format!("{} lines", lines.len()) }
+                "The text on the slide in {place} may be too small to read: it has {length} and {characters} \
+                 characters. Split it into slides of at most {MAX_LINES} lines and {MAX_CHARACTERS} characters."
             );
             warnings.push((slide.span(), why));
         }
+
         let note = read_text(source, note, &format!("`note` of the slide in {place}"))?;
         Ok(Slide { text, note })
     }

@@ -116,6 +116,7 @@ impl Cluster {
         let mut folders = Folders::open(folder, self.nodes)?;
         // Decide this up front, because starting a lost node gives it a log again.
         let lost: Vec<_> = NodeId::all(self.nodes).filter(|id| folders.is_lost(*id)).collect();
+
         let mut running = Vec::new();
         let mut not_started = Vec::new();
         for id in NodeId::all(self.nodes) {
@@ -124,6 +125,7 @@ impl Cluster {
             if lost.contains(&id) {
                 arguments.push("--join".into());
             }
+
             let has_run_before = folders.has_run_before(id);
             match processes.start(id, &folders.of(id), &arguments)? {
                 Start::Listening => running.push(id),
@@ -145,7 +147,8 @@ impl Cluster {
                 folders.of(id).display()
             ));
         }
-        let member = &addresses[member];
+
+        let address = &addresses[member];
         let curl = if secret.exists() {
             format!("curl -H {}", output::quoted("Authorization: Bearer SECRET"))
         } else {
@@ -153,16 +156,17 @@ impl Cluster {
         };
         for id in lost {
             let folder = folders.of(id);
-            let route = format!("{member}/v1/members/{id}");
+            let route = format!("{address}/v1/members/{id}");
             log::warn(format!(
                 "{id} has lost its log in {}, so it was started with --join and is waiting: if the other nodes form a \
                  majority, remove it with `{curl} -X DELETE {route}`, then add it again with `{curl} -X PUT {route}`",
                 folder.display()
             ));
         }
+
         let body = output::quoted(r#"{"value":"7"}"#);
-        log::plain(format!("Write with: {curl} -X PUT {member}/v1/keys/x -d {body}"));
-        log::plain(format!("Read with:  {curl} {member}/v1/keys/x"));
+        log::plain(format!("Write with: {curl} -X PUT {address}/v1/keys/x -d {body}"));
+        log::plain(format!("Read with:  {curl} {address}/v1/keys/x"));
         Ok(())
     }
 

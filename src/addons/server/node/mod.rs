@@ -199,11 +199,13 @@ impl NodeCommand {
         if !is_founder {
             return Ok(());
         }
+
         let folder = self.data.display();
         if self.join {
             let remedy = "omit --join, or pass an empty directory with --data if the node was removed";
             return Err(Refused(format!("{folder} belongs to a founding member of a cluster: {remedy}")));
         }
+
         // A cluster of one or two can't change its membership without this node. In a larger one, or after a change,
         // the extra peers may have become members while this node was down.
         let Some(members) = first_members.filter(|members| (1..=2).contains(&members.len())) else { return Ok(()) };
@@ -255,12 +257,14 @@ impl NodeCommand {
         if let Some(warning) = warning {
             log::warn(format!("warning: {warning}"));
         }
+
         let election_timeout = self.tuning.election_timeout.unwrap_or(DEFAULT_ELECTION_TIMEOUT);
         let settings = Settings::new(election_timeout, self.tuning.snapshot_every);
         let seed = getrandom::u64().map_err(failed)?;
         let Some(replica) = Replica::new(&storage, settings, seed, Instant::now()) else {
             return Err(Refused(format!("the snapshot in {} was written by a different release", self.data.display())));
         };
+
         self.check_founders(storage.files.identity.founders, replica.first_members())?;
         Ok((storage, replica))
     }
