@@ -1,7 +1,7 @@
 //! Says which rules of Figure 2 a node applies to an input, and to which values. The page lights them.
 //!
-//! A report has only numbers; a test below writes their names to `www/views/why/records.js`. It states what the node did,
-//! which differs from Figure 2 under some options and injected bugs. Unlike a note, it is no event of the run.
+//! A report has only numbers; a test below writes their names to `www/views/why/records.js`. It states what the node
+//! did, which differs from Figure 2 under some options and injected bugs. Unlike a note, it is no event of the run.
 //!
 //! Only an `ObservedRun` keeps reports, and only those of its last step, so they change neither hashes nor events.
 

@@ -75,7 +75,8 @@ pub(super) enum Telling {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Memory {
     /// The topics that have been told since the last fault or the last new leader.
-    // `tracked_write` keeps its write here, too, and for longer. A master stores this list, so its format need not change.
+    // `tracked_write` keeps its write here, too, and for longer. A master stores this list, so its format need not
+    // change.
     pub(crate) told: Vec<String>,
     /// How many entries were committed at the last fault. A node that stores one of these is catching up.
     pub(crate) committed: u64,

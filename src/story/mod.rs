@@ -32,8 +32,9 @@
 //!
 //! # What a scene says
 //!
-//! No sentence is written here. A scene has a *caption*: a kind with values, like an event, for which `www/core/texts/` has
-//! the words in each language. A master sends the same caption to the phones of its room, which therefore need no wasm.
+//! No sentence is written here. A scene has a *caption*: a kind with values, like an event, for which `www/core/texts/`
+//! has the words in each language. A master sends the same caption to the phones of its room, which therefore need no
+//! wasm.
 //!
 //! # What must not change
 //!

@@ -23,8 +23,8 @@ const MAX_KEYS: usize = 24;
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
-/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most. `www/views/stage/animation.js`
-/// has the motion, and `tests/addons/room/e2e/room-scenes.spec.js` checks that it fits.
+/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most.
+/// `www/views/stage/animation.js` has the motion, and `tests/addons/room/e2e/room-scenes.spec.js` checks that it fits.
 const MIN_LENGTH: u64 = 2_400;
 const STEP_LENGTH: u64 = 700;
 const MAX_LENGTH: u64 = 5_600;

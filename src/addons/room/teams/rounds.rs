@@ -1,8 +1,8 @@
 //! Chooses the decisions for which the class stops, and gathers them into rounds.
 //!
-//! A round takes the time of the whole class, so only a real choice begins one: a [`Difficulty::Contested`] decision that
-//! the class has not had, or the first [`Difficulty::Plain`] one of its kind in a term. The other nodes that get such a
-//! message decide along, which also keeps a question from giving its answer away.
+//! A round takes the time of the whole class, so only a real choice begins one: a [`Difficulty::Contested`] decision
+//! that the class has not had, or the first [`Difficulty::Plain`] one of its kind in a term. The other nodes that get
+//! such a message decide along, which also keeps a question from giving its answer away.
 //!
 //! The decisions of a round are independent: each is of another node, its message is already in flight when the round
 //! begins, and nothing that the node knows changes before the message arrives.

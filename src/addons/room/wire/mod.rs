@@ -9,8 +9,9 @@
 //! A client sends [`Request`]s, and the master sends [`Push`]es. These are states, not changes, so a client that was
 //! away needs only the latest message of each type.
 //!
-//! The master writes these types, `apply` and `steer` read them, and a test makes `www/addons/room/protocol.d.ts` of them for
-//! the pages. A few are also a part of a master's stored state, and say so: they can only get fields with a default.
+//! The master writes these types, `apply` and `steer` read them, and a test makes `www/addons/room/protocol.d.ts` of
+//! them for the pages. A few are also a part of a master's stored state, and say so: they can only get fields with a
+//! default.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -37,8 +38,8 @@ pub(crate) use room::*;
 pub(crate) use scene::*;
 pub(crate) use teams::*;
 
-/// The version of these messages. `www/addons/room/connection.js` offers the same. A new version disconnects every phone that
-/// is open during an upgrade, so don't raise it for a field that an older page can ignore.
+/// The version of these messages. `www/addons/room/connection.js` offers the same. A new version disconnects every
+/// phone that is open during an upgrade, so don't raise it for a field that an older page can ignore.
 pub(crate) const PROTOCOL: &str = "raft-room-1";
 
 /// A message of the master. On connecting, a client gets `hello`, and then the latest states in this order.

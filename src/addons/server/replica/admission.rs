@@ -1,5 +1,5 @@
-//! Whose frames a replica takes: none from another cluster ([`identity`](crate::addons::server::identity)), and none that would
-//! make it count as a former member of its name ([`joining`](crate::addons::server::joining)).
+//! Whose frames a replica takes: none from another cluster ([`identity`](crate::addons::server::identity)), and none
+//! that would make it count as a former member of its name ([`joining`](crate::addons::server::joining)).
 
 use super::Replica;
 use crate::addons::server::identity::{ClusterId, Facts};
