@@ -155,8 +155,7 @@ export const playUntilViolation = (page, property, key = 'ArrowRight') =>
     )
     .toContain(property);
 
-// ---------------------------------------------------------------------------------------------------- parts of the
-//   page
+// --------------------------------------------------------------------------------------------------- parts of the page
 
 /** A figure in the ring, by the start of its accessible name. */
 export const findInRing = (page, name) => page.locator('.ring-host').getByRole('button', { name });

@@ -18,7 +18,8 @@ import { SharedSteps } from './shared-steps.js';
 /**
  * A story or a slide, with the lecturer's own questions.
  *
- * @typedef {import('../../core/model/types.js').PreparedLecture['parts'][number] & { questions?: Question[] }} LoadedPart
+ * @typedef {import('../../core/model/types.js').PreparedLecture['parts'][number]
+ *   & { questions?: Question[] }} LoadedPart
  */
 
 /**

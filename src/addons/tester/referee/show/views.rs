@@ -20,8 +20,8 @@ const CLIENT: ClientId = ClientId(1);
 /// How many entries at the end of a log the stage shows.
 const SHOWN_ENTRIES: i64 = 12;
 
-/// One step in the form that `www/views/diagram/history.js` reads. Its view holds only the messages that are sent or lost in
-/// that step.
+/// One step in the form that `www/views/diagram/step-graph.js` reads. Its view holds only the messages that are sent
+/// or lost in that step.
 #[derive(Serialize)]
 pub(crate) struct ReadStep {
     #[serde(flatten)]
