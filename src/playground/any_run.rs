@@ -6,7 +6,7 @@ use std::any::Any;
 use super::explore::AnyExplorer;
 use crate::check::Gap;
 use crate::drive::explore::{Bounds, Search};
-use crate::kv::ShownKeys;
+use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState};
 use crate::playground::view::{CheckCard, MessageDetails, OptionCard, ShownMessages, Transition, View};
@@ -15,7 +15,7 @@ use crate::protocol::explore::Explorable;
 use crate::protocol::view::{Epoch, Landmark, Retry};
 use crate::protocol::{Breach, NO_BUG, TimerName};
 use crate::sim::{Links, Refusal, Refused, Step};
-use crate::types::{MessageId, Process, Time};
+use crate::types::{MessageId, NodeId, Process, Time};
 
 /// Whether the model checker, fault runs and replays are compiled for each protocol. The page leaves searches to its
 /// workers, but the linker keeps every method of a trait object, and these would make the page's package a third
@@ -40,6 +40,7 @@ pub(super) trait AnyRun: RunState + Any {
     fn breach(&self) -> Option<Breach>;
     fn refused(&self) -> &[u64];
     fn retries(&self) -> Vec<Retry>;
+    fn command_in_slot(&self, node: NodeId, slot: u64) -> Option<Command>;
     fn events(&self, since: u64) -> Vec<LoggedEvent>;
     fn record(&mut self);
     fn requests(&self) -> Vec<&RequestRow>;
@@ -49,7 +50,6 @@ pub(super) trait AnyRun: RunState + Any {
     fn checks(&self) -> Vec<CheckCard>;
     fn gaps(&self) -> &[Gap];
     fn hash(&self) -> u64;
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
     fn clients(&self) -> &[crate::sim::Client];
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
     fn last_arrival(&self) -> Option<Time>;
@@ -111,6 +111,10 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
         super::view::retries(self.cluster())
     }
 
+    fn command_in_slot(&self, node: NodeId, slot: u64) -> Option<Command> {
+        if HAS_SEARCHES { super::view::command_in_slot(self.cluster(), node, slot) } else { None }
+    }
+
     fn events(&self, since: u64) -> Vec<LoggedEvent> {
         self.logged_events(since)
     }
@@ -148,7 +152,6 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
         self.cluster().trace_hash()
     }
 
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
     fn clients(&self) -> &[crate::sim::Client] {
         self.cluster().clients()
     }

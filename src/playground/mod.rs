@@ -69,7 +69,7 @@ use crate::playground::view::{
 use crate::protocol::Protocol;
 use crate::protocol::view::{Kind, Retry};
 use crate::sim::{Links, Refusal, Refused, Roles, Step, read_as_typed, second_step};
-use crate::types::{MessageId, Process, Span, Time, read_switch};
+use crate::types::{MessageId, NodeId, Process, Span, Time, read_switch};
 use any_run::AnyRun;
 #[doc(hidden)]
 pub use explanations::Explanations;
@@ -400,8 +400,12 @@ impl Playground {
         client_history::check(self, steps)
     }
 
+    /// The command in a slot of a node's log, for the shrinker. Always `None` in a build without searches.
+    pub(crate) fn command_in_slot(&self, node: NodeId, slot: u64) -> Option<Command> {
+        self.present().command_in_slot(node, slot)
+    }
+
     /// The clients with their commands and answers, of which a view has only the texts.
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
     pub(crate) fn clients(&self) -> &[crate::sim::Client] {
         self.present().clients()
     }

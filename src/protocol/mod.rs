@@ -80,7 +80,7 @@ pub use crate::compat::protocol::*;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use crate::kv::ShownKeys;
+use crate::kv::{Command, ShownKeys};
 use crate::protocol::view::{
     DescribeMessage, DescribeNote, NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window,
 };
@@ -196,6 +196,16 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<u64> {
         let _ = origin;
         None
+    }
+
+    /// The client's command in a slot that this node shows. A protocol is only required to describe a slot as text, so
+    /// the default has to parse that.
+    #[doc(hidden)]
+    fn command_in_slot(&self, config: &Self::Config, slot: u64) -> Option<Command> {
+        let view = self.observe(config, Window { from: slot, count: 1 });
+        let shown = view.slots.iter().find(|shown| shown.index == slot)?;
+        let words: Vec<&str> = shown.text.split(' ').collect();
+        Command::read(&words).ok()
     }
 
     /// The slots from `from` on that repeat the request of an earlier one among them.

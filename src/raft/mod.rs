@@ -155,7 +155,7 @@ use fired::fired;
 use show::{options, vocabulary, why};
 use verify::invariants;
 
-use crate::kv::{Read, ShownKeys};
+use crate::kv::{Command, Read, ShownKeys};
 use crate::protocol::view::{NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window};
 use crate::protocol::{
     self, AdminCommand, After, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant,
@@ -265,6 +265,11 @@ impl Protocol for Raft {
             request.is_some_and(|request| request.origin == Some(origin))
         };
         (self.log.base().index.0 + 1..=self.log.last_index().0).rev().find(has_request)
+    }
+
+    fn command_in_slot(&self, _: &Config, slot: u64) -> Option<Command> {
+        let request = self.log.get(LogIndex(slot))?.request()?;
+        Some(request.command.clone())
     }
 
     fn retried_slots(&self, from: u64) -> Vec<Retry> {

@@ -121,6 +121,11 @@ pub(crate) fn retries<P: Protocol>(cluster: &Cluster<P>) -> Vec<Retry> {
     all
 }
 
+/// The command in a slot of a node's log, or of its disk if the node is down.
+pub(crate) fn command_in_slot<P: Protocol>(cluster: &Cluster<P>, id: NodeId, slot: u64) -> Option<Command> {
+    state(cluster, id)?.command_in_slot(cluster.config_of(id), slot)
+}
+
 fn ids<P: Protocol>(cluster: &Cluster<P>) -> impl Iterator<Item = NodeId> + use<P> {
     NodeId::all(cluster.count())
 }

@@ -23,7 +23,7 @@ use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
 #[cfg(test)]
 pub(crate) use build::MESSAGE_CARDS;
-pub(crate) use build::{ShownMessages, retries};
+pub(crate) use build::{ShownMessages, command_in_slot, retries};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) use details::{DetailedView, NodeDetails, node_details};
 pub use timeline::TimelineStatus;

@@ -54,7 +54,7 @@ pub use crate::compat::multi_paxos::*;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::kv::{Request, ShownKeys};
+use crate::kv::{Command, Request, ShownKeys};
 use crate::protocol::view::{NodeView, Quorum, Vocabulary, Window};
 use crate::protocol::{
     Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
@@ -296,6 +296,16 @@ impl Protocol for MultiPaxos {
 
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<u64> {
         why::slot_of(self, origin)
+    }
+
+    fn command_in_slot(&self, _: &Config, slot: u64) -> Option<Command> {
+        let slot = SlotId(slot);
+        let request = match self {
+            MultiPaxos::Acceptor(acceptor) => acceptor.accepted.get(slot).map(|(_, request)| request),
+            MultiPaxos::Leader(leader) => leader.learned.chosen.get(slot),
+            MultiPaxos::Replica(replica) => replica.learned.chosen.get(slot),
+        };
+        request.map(|request| request.command.clone())
     }
 
     fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
