@@ -15,8 +15,9 @@ const linkField = /** @type {HTMLInputElement} */ (find('link'));
 const place = find('exercise');
 const count = Number(place.dataset.count);
 /**
- * Those of the chosen kind and level. @type {Promise<import('../../core/model/types.js').ExerciseQuestion[] |
- *   undefined>}
+ * Those of the chosen kind and level.
+ *
+ * @type {Promise<import('../../core/model/types.js').ExerciseQuestion[] | undefined>}
  */
 let exercises = Promise.resolve(undefined);
 
