@@ -116,8 +116,6 @@ fn shorten(why: &str) -> String {
         // Text outside backticks can be a long list of names, which must stay whole. It is very long only if the file
         // has backticks of its own.
         let is_outside_backticks = index.is_multiple_of(2);
-
-        // Empty lines and comments are not part of the parsed script, so `index` does not count them.
         let is_kept = is_outside_backticks && part.len() < 10 * SHOWN_WIDTH;
         parts.push(if is_kept { part.into() } else { excerpt(part) });
     }
@@ -195,6 +193,8 @@ impl Scenario {
         let card = crate::playground::card(&self.settings.protocol).ok()?;
         let script =
             read_entries(&source).ok()?.into_iter().find(|located| fold_name(&located.entry.name) == "script")?;
+
+        // Empty lines and comments are not part of the parsed script, so `index` does not count them.
         let is_kept = |(_, text): &(_, &str)| super::Line::parse(text, &card) != Ok(None);
         let (bytes, _) = script_lines(&script.entry.value).filter(is_kept).nth(index)?;
         let span = span_in_string(&source, script.value, &script.entry.value, bytes);
@@ -245,7 +245,7 @@ fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ReadError> {
 }
 
 /// Locates an error of the TOML parser, and replaces its message with advice if the mistake is a common one.
-fn syntax_error(source: &str, error: &toml::de::Error) -> ScenarioError {
+fn syntax_error(source: &str, error: &toml::de::Error) -> ReadError {
     // Only the error about a name with too many dots has no place.
     let dots_in_name = |(_, line): &(_, &str)| line.split('=').next().map(|name| name.matches('.').count());
     let line_with_most_dots = || script_lines(source).max_by_key(dots_in_name).map(|(bytes, _)| bytes);
@@ -254,8 +254,7 @@ fn syntax_error(source: &str, error: &toml::de::Error) -> ScenarioError {
     let message = error.message();
     let advice =
         misspelt_header(source, span.clone(), message).or_else(|| unknown_escape(source, span.clone(), message));
-    let why = advice.map_or_else(|| format!("invalid TOML: {message}"), String::from);
-    ScenarioError::at(source, span, why)
+    ReadError { is_syntax: advice.is_none(), error: ScenarioError::at(source, span, advice.unwrap_or(message)) }
 }
 
 /// An entry with the places of its name and its value in the file.
