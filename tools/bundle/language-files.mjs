@@ -29,9 +29,8 @@ export const recordedLanguages = { ${TRANSLATIONS.map((tag) => `'${tag}': () => 
 
 /**
  * index.html has the header, the hero section and the words of its recording in every language, and these rules show
- * one.
- * A hero shows only once something follows it: if the browser painted a part of it while reading index.html, the rest
- * would shift that part.
+ * one. A hero shows only once something follows it: if the browser painted a part of it while reading index.html, the
+ * rest would shift that part.
  *
  * @param {string} tag
  */
