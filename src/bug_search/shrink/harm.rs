@@ -147,7 +147,8 @@ mod tests {
     fn the_logged_writes_are_those_that_a_node_shows_even_if_it_is_down() {
         let mut count = 0;
         for protocol in protocols() {
-            let mut cluster = open(&Settings { protocol: protocol.name.into(), ..Settings::default() }).unwrap();
+            let mut cluster =
+                open(&Settings { protocol: protocol.words.protocol.into(), ..Settings::default() }).unwrap();
             for step in ["put c1 x 1", "delete c1 x", "put c1 y 2", "crash n1"] {
                 cluster.apply(step).unwrap();
                 cluster.advance(Span::secs(2)).unwrap();
@@ -158,7 +159,7 @@ mod tests {
                 let shown: Vec<_> = puts.map(|slot| (slot.index, slot.text.clone())).collect();
                 let describe = |write: LoggedWrite| (write.index, format!("put {} {}", write.key, write.value));
                 let found: Vec<_> = logged_writes(&cluster, card).map(describe).collect();
-                assert_eq!(found, shown, "{} in {}", card.name, protocol.name);
+                assert_eq!(found, shown, "{} in {}", card.name, protocol.words.protocol);
                 count += found.len();
             }
         }
