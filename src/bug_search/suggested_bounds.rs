@@ -14,7 +14,7 @@ use crate::sim::Refused;
 pub struct SuggestedBounds {
     /// The name of the bug.
     pub bug: &'static str,
-    /// Names and values for [`crate::bug_search::ExploreConfig::set`].
+    /// Names and values for [`crate::search::ExploreConfig::set`].
     pub bounds: Vec<(&'static str, String)>,
     /// Names and values of settings to change in the run, in addition to those that the bug itself needs.
     pub with: Vec<(&'static str, &'static str)>,
