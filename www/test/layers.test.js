@@ -24,9 +24,9 @@ const LAYERS = [
 const layerOf = (path) =>
   LAYERS.findIndex((names) => names.some((name) => path === name || (name.endsWith('/') && path.startsWith(name))));
 
-/** The files that a source imports, also in types and in `import()`. */
+/** The files that a source imports, also in types, in `import()` and in CSS. */
 const importsOf = ({ path, text }) =>
-  [...text.matchAll(/(?:from |import |import\()'(\.[^']+)'/g)].map(([, target]) =>
+  [...text.matchAll(/(?:from |import |import\(\s*|url\()['"`](\.[^'"`]+)['"`]/g)].map(([, target]) =>
     new URL(target, `http://page/${path}`).pathname.slice(1),
   );
 
