@@ -44,7 +44,7 @@
 //! - **An answer of your own**, with [`Context::answer`].
 //!
 //! By default a put of a key that has a value must fail. With the setting `overwrite = true` it must replace the value;
-//! see [`Store::execute`].
+//! see [`Store::execute`](crate::kv::Store::execute).
 //!
 //! # What is checked
 //!
