@@ -4,6 +4,7 @@
 //
 // Counts the simulated events that the page reports within some seconds of real time. The peer is the same page if the
 // browser claims to have one core. Both take turns, and the medians are compared.
+import { openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
@@ -17,7 +18,7 @@ const MILLISECONDS = IS_SMOKE ? 100 : 3000;
  * @param {boolean} hasOneCore
  */
 async function measure(browser, url, hasOneCore) {
-  const page = await browser.newPage();
+  const page = await openPage(browser);
   if (hasOneCore) await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
   await page.goto(`${url}?view=break`);
   await page.waitForSelector('html[data-ready]');

@@ -11,7 +11,7 @@
 // Style and layout of the browser are not included. The peer is one frame at 60 Hz, 16.7 ms. Prints
 // `bench NAME ms ours=N peer=16.7 ratio=X` for the median and the 95th percentile.
 import { chromium } from '@playwright/test';
-import { browsers } from '../tools/shared/browsers.js';
+import { browsers, openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
@@ -24,7 +24,7 @@ await new Promise((done) => server.listen(0, '127.0.0.1', () => done(undefined))
 const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
 const browser = await chromium.launch(browsers.chromium.launchOptions);
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  const page = await openPage(browser, { viewport: { width: 1280, height: 720 } });
   await page.goto(`http://127.0.0.1:${port}/?seed=1&traffic=on&speed=1/20`);
   await page.waitForSelector('html[data-ready]');
   await page.getByRole('button', { name: 'Diagram', exact: true }).click();

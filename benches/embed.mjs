@@ -6,6 +6,7 @@
 // The work is processor time, so other programs do not change it much. An empty document's share is subtracted. Each
 // number is the median of several documents.
 import { gzipSync } from 'node:zlib';
+import { openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
@@ -24,7 +25,7 @@ const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length
  * @param {number} count of figures in one document
  */
 async function measure(browser, url, count) {
-  const page = await browser.newPage({ viewport: { width: 1600, height: 1500 } });
+  const page = await openPage(browser, { viewport: { width: 1600, height: 1500 } });
   /** @type {Promise<number>[]} */
   const sizes = [];
   let isVisible = false;

@@ -11,7 +11,7 @@
 // Style and layout of the browser are not included. The peer is one frame at 60 Hz, 16.7 ms. Prints
 // `bench NAME ms ours=N peer=16.7 ratio=X` for the median and the 95th percentile.
 import { chromium } from '@playwright/test';
-import { browsers } from '../tools/shared/browsers.js';
+import { browsers, openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
@@ -25,7 +25,7 @@ await new Promise((done) => server.listen(0, '127.0.0.1', () => done(undefined))
 const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
 const browser = await chromium.launch(browsers.chromium.launchOptions);
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  const page = await openPage(browser, { viewport: { width: 1280, height: 720 } });
   await page.goto(`http://127.0.0.1:${port}/${QUERY}`);
   await page.waitForSelector('html[data-ready]');
   await page.evaluate(fillNetwork, MIN_IN_FLIGHT * 1.15);
@@ -72,7 +72,8 @@ function report(kind, times) {
  */
 function fillNetwork(count) {
   const { session } = /** @type {any} */ (window).raftPlayground;
-  const advance = (/** @type {number} */ millis) => session.runUntil(session.view.now + millis * 1000);
+  // The default budget of one frame would stop early, and give a slow computer a different run to measure.
+  const advance = (/** @type {number} */ millis) => session.runUntil(session.view.now + millis * 1000, Infinity);
   advance(1000);
   // The links become slower step by step, so that the leader stays.
   for (let millis = 20; session.view.messages.length < count && millis < 2000; millis += 20) {

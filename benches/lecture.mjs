@@ -2,6 +2,7 @@
 // figures move, and how large the smallest texts are on an old projector.
 //
 //   node benches/lecture.mjs dist
+import { openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
@@ -21,7 +22,7 @@ function measureTexts() {
 }
 
 await visit(staticServer(folder), async (browser, url) => {
-  const page = await browser.newPage({ viewport: SIZE, reducedMotion: IS_SMOKE ? 'reduce' : 'no-preference' });
+  const page = await openPage(browser, { viewport: SIZE, reducedMotion: IS_SMOKE ? 'reduce' : 'no-preference' });
   await page.goto(`${url}?lecture=ten_minutes`);
   await page.waitForSelector('html[data-ready]');
   const card = page.locator('.stage-page[data-card]');
@@ -36,7 +37,7 @@ await visit(staticServer(folder), async (browser, url) => {
     // The title page is a card like the last page, and stays until the first part has loaded.
     if (parts.size === 0) await card.waitFor({ state: 'detached' });
     await page.waitForTimeout(60);
-    await page.waitForFunction(isStill, undefined, { polling: 20, timeout: 120_000 });
+    await page.waitForFunction(isStill, undefined, { polling: 20 });
     const seconds = (Date.now() - start) / 1000;
     if (await card.count()) break;
     // A slide has neither a motion nor a figure to measure.

@@ -13,6 +13,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { openPage } from '../tools/shared/browsers.js';
 import { TYPES, fileFor } from '../tools/shared/serve.mjs';
 import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
@@ -89,7 +90,7 @@ function pursue(action) {
  * @returns {Promise<Record<Goal, Cost>>}
  */
 async function measure(browser, url, action) {
-  const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
+  const page = await openPage(browser, { viewport: { width: 390, height: 844 } });
   if (IS_SLOW) {
     const cdp = await page.context().newCDPSession(page);
     await cdp.send('Network.enable');
@@ -99,7 +100,7 @@ async function measure(browser, url, action) {
   await page.addInitScript(pursue, action);
   await page.goto(url, { waitUntil: 'commit' });
   const read = () => /** @type {any} */ (window).costs;
-  const costs = await (await page.waitForFunction(read, undefined, { timeout: 60_000, polling: 500 })).jsonValue();
+  const costs = await (await page.waitForFunction(read, undefined, { polling: 500 })).jsonValue();
   await page.close();
   return costs;
 }

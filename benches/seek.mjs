@@ -6,7 +6,7 @@
 // seek goes to a random event of the hour and reads its view. The memory is the growth of the wasm memory, which never
 // shrinks.
 import { chromium, firefox } from '@playwright/test';
-import { browsers } from '../tools/shared/browsers.js';
+import { browsers, openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
@@ -24,7 +24,7 @@ try {
     ['idle', false, 1],
     ['busy', true, 64],
   ])) {
-    const page = await browser.newPage();
+    const page = await openPage(browser);
     await page.goto(`http://127.0.0.1:${port}/?speed=1/1000`);
     await page.waitForSelector('html[data-ready]');
     const { megabytes, times, events } = await page.evaluate(measure, { traffic, seconds: SECONDS, seeks: SEEKS });

@@ -6,7 +6,7 @@
 // A time is the shortest of some repeats. Each has a run of its own, because a run keeps what its first answer has
 // recorded. The peer is the limit that the project has set for shipped stories.
 import { chromium } from '@playwright/test';
-import { browsers } from '../tools/shared/browsers.js';
+import { browsers, openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
 import { App } from '../www/core/session/app.js';
 import { SessionPlayer } from '../www/core/session/session-player.js';
@@ -57,7 +57,7 @@ const { port } = /** @type {import('node:net').AddressInfo} */ (server.address()
 const { channel, launchOptions } = browsers.chromium;
 const browser = await chromium.launch({ channel, ...launchOptions });
 try {
-  const page = await browser.newPage();
+  const page = await openPage(browser);
   await page.goto(`http://127.0.0.1:${port}/?speed=1/1000`);
   await page.waitForSelector('html[data-ready]');
   const results = [];

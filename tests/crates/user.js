@@ -1,21 +1,21 @@
 // What a user does outside of the repository: starts programs and servers, and opens browsers. All end with the tests.
 
 import { chromium, expect as quickExpect, firefox } from '@playwright/test';
-import { browsers } from '../../tools/shared/browsers.js';
+import { STEP_TIMEOUT, browsers, openPage } from '../../tools/shared/browsers.js';
 import { cleanups } from './programs.js';
 
 export * from './programs.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-export const expect = quickExpect.configure({ timeout: 180_000 });
+export const expect = quickExpect.configure({ timeout: STEP_TIMEOUT });
 
 /** In Chromium the page rests at its start, because it reduces motion. @param {'chromium' | 'firefox'} [name] */
 export async function newPage(name = 'chromium') {
   const { channel, launchOptions } = browsers[name];
   const browser = await { chromium, firefox }[name].launch({ channel, ...launchOptions });
   cleanups.push(() => browser.close());
-  return (await browser.newContext(name === 'chromium' ? { reducedMotion: 'reduce' } : {})).newPage();
+  return openPage(browser, name === 'chromium' ? { reducedMotion: 'reduce' } : {});
 }
 
 /** Undefined while the page reloads. @param {Page} page @returns {Promise<any>} */

@@ -72,7 +72,7 @@ test('the invited click plays without the simulation, and the run goes on live a
   expect(await readCrashed(page)).toEqual(['n3']);
   expect(await readView(page, 'timeline')).toMatchObject({ live: true, branches: 1 });
   await button(page, 'Play').click();
-  await expect(callout(page)).toHaveText('Click n3 to restart it', { timeout: 20_000 });
+  await expect(callout(page)).toHaveText('Click n3 to restart it');
 });
 
 test('other actions wait for the simulation, say so, and happen once and in their order', async ({ page }) => {

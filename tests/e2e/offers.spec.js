@@ -58,6 +58,6 @@ test('the front page loads its offers only after a crash, and they lead to the f
   await waitUntilReady(page);
   expect(requested.filter((url) => url.includes('offers'))).toEqual([]);
   await inBar(page, 'crash').click();
-  await page.getByRole('link', { name: /^Lesson 1 · \d+ min/ }).click({ timeout: 30_000 });
+  await page.getByRole('link', { name: /^Lesson 1 · \d+ min/ }).click();
   await expect(page).toHaveURL(/learn\/one-server\.html$/);
 });

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, extname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { browsers } from '../../tools/shared/browsers.js';
+import { browsers, openPage } from '../../tools/shared/browsers.js';
 import { staticServer, TYPES } from '../../tools/shared/serve.mjs';
 
 const FOLDER = resolve('target/hosts');
@@ -86,7 +86,7 @@ export class Browser {
   /** @param {string} url @param {import('@playwright/test').BrowserContextOptions} [options] */
   async open(url, options) {
     this.#browser ??= await chromium.launch(browsers.chromium.launchOptions);
-    const page = await this.#browser.newPage(options);
+    const page = await openPage(this.#browser, options);
     await page.route(/^https:/, answerCdn);
     await page.goto(url);
     return page;

@@ -10,7 +10,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { browsers } from '../../tools/shared/browsers.js';
+import { browsers, openPage } from '../../tools/shared/browsers.js';
 import { Master, PROGRAM } from '../addons/room/e2e/master.js';
 import { LIMIT } from './host.js';
 
@@ -67,7 +67,7 @@ for (const [name, recipe] of [
     const { code } = await presenter.send({ do: 'start', definition: 'mine' });
     const browser = await chromium.launch(browsers.chromium.launchOptions);
     context.after(() => browser.close());
-    const phone = await browser.newPage({ ignoreHTTPSErrors: true });
+    const phone = await openPage(browser, { ignoreHTTPSErrors: true });
     await phone.goto(url + code.toLowerCase());
     await phone.getByText('Through the proxy').first().waitFor();
     assert.equal(phone.url(), `${url}room/?code=${code}`);

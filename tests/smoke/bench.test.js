@@ -12,7 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { PROGRAM } from '../addons/room/e2e/master.js';
 
-const TIME_LIMIT = 240_000;
+const TIME_LIMIT = 600_000;
 /** These are parts of the benchmarks. */
 const MODULES = ['benches/measure.mjs', 'benches/smoke.mjs'];
 

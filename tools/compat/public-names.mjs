@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { listObserved, observeElement } from './element-names.mjs';
+import { openPage } from '../shared/browsers.js';
 import { staticServer } from '../shared/serve.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 
@@ -148,7 +149,7 @@ async function listInBrowser(checkout) {
   // Tests in Node import this file, and need no browser.
   const { visit } = await import('../shared/visit.mjs');
   return visit(staticServer(join(checkout, 'dist'), false), async (browser, url) => {
-    const page = await browser.newPage();
+    const page = await openPage(browser);
     await page.goto(url);
     await page.waitForSelector('html[data-ready]');
     const members = await page.evaluate(listMembers);

@@ -27,6 +27,16 @@ export default [
     // The page shows its messages to the user.
     rules: { 'no-console': ['error', { allow: ['warn', 'error'] }] },
   },
+  {
+    // Playwright's test runner gives its pages the timeouts from tests/playwright.config.js.
+    ignores: ['**/*.spec.js'],
+    rules: {
+      'no-restricted-properties': [
+        'error',
+        { object: 'browser', property: 'newPage', message: 'Use openPage, which waits longer on a busy computer.' },
+      ],
+    },
+  },
   { files: nodeOnly, languageOptions: { globals: globals.node } },
   { files: nodeAndBrowser, languageOptions: { globals: { ...globals.browser, ...globals.node } } },
 ];

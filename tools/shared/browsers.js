@@ -46,3 +46,21 @@ export const browsers = /** @type {any} */ ({
     },
   },
 });
+
+/**
+ * How long a script waits for one step of a page, in milliseconds. This only has to end a hang. Playwright's default of
+ * 30 s is too short: when test stages share two cores, a step can take six times as long as it does alone.
+ */
+export const STEP_TIMEOUT = 180_000;
+
+/**
+ * Opens a page in a new context, for scripts that don't use Playwright's test runner.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ * @param {import('@playwright/test').BrowserContextOptions} [options]
+ */
+export async function openPage(browser, options) {
+  const context = await browser.newContext(options);
+  context.setDefaultTimeout(STEP_TIMEOUT);
+  return context.newPage();
+}

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { FIRST_STORY } from '../../www/views/story/recording.js';
+import { openPage } from '../shared/browsers.js';
 import { addPolicy } from '../shared/csp.mjs';
 import { OVERVIEW_PAGES } from './overview-pages.mjs';
 import { PICTURE, SITE, addToHead, pictureTags, withPreview } from '../shared/preview-tags.mjs';
@@ -43,7 +44,7 @@ const sceneOption = ({ scene }) => (scene ? `&amp;scene=${scene}` : '');
  */
 const takePictures = (folder, stories) =>
   visit(staticServer(folder), async (browser, url) => {
-    const page = await browser.newPage({ viewport: PICTURE, colorScheme: 'light', reducedMotion: 'reduce' });
+    const page = await openPage(browser, { viewport: PICTURE, colorScheme: 'light', reducedMotion: 'reduce' });
     await page.addInitScript(() => addEventListener('refused', () => (window.name = 'refused')));
     // The offer of the next story is no part of a preview.
     await page.route('**/offers-*.json', (route) => route.abort());
