@@ -2,6 +2,7 @@
 
 import { unzipSync } from 'fflate';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
 import { join, resolve } from 'node:path';
 import { staticServer } from '../../tools/shared/serve.mjs';
 import { addServiceWorker, makeSite, registerServiceWorker } from '../../tools/site/site.mjs';
@@ -13,6 +14,8 @@ const ADDRESS = 'https://raft.example/play';
 
 let server;
 let [folder, url] = ['', ''];
+/** Requests wait for this. A browser checks for updates whenever it likes, and must not read a half-written version. */
+let upload = Promise.resolve();
 
 test.beforeAll(async ({ browserName }, { workerIndex }) => {
   const root = `target/e2e-site/${workerIndex}`;
@@ -25,7 +28,11 @@ test.beforeAll(async ({ browserName }, { workerIndex }) => {
     await registerServiceWorker(folder);
     await addServiceWorker(folder);
   }
-  server = staticServer(root);
+  const files = staticServer(root);
+  server = createServer(async (request, response) => {
+    await upload;
+    files.emit('request', request, response);
+  });
   await new Promise((done) => server.listen(0, '127.0.0.1', () => done(undefined)));
   url = `http://127.0.0.1:${server.address().port}/play/`;
 });
@@ -35,6 +42,12 @@ const stopServer = () => {
   return new Promise((done) => server.close(done));
 };
 test.afterAll(stopServer);
+
+async function writeVersion(title) {
+  const index = join(folder, 'index.html');
+  await writeFile(index, String(await readFile(index)).replace(/(og:title" content=")[^"]*/, `$1${title}`));
+  await addServiceWorker(folder, { answer: 600_000, files: 600_000 });
+}
 
 test('a link to a story has a preview, and leads to its scene', async ({ page }) => {
   const read = (name) => readFile(join(folder, name));
@@ -124,15 +137,15 @@ test(
     await expect.poll(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller))).toBe(true);
 
     const version = () => page.locator('meta[property="og:title"]');
+    const checkForUpdate = () => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     const publish = async (title) => {
-      const index = join(folder, 'index.html');
-      await writeFile(index, String(await readFile(index)).replace(/(og:title" content=")[^"]*/, `$1${title}`));
-      await addServiceWorker(folder, { answer: 600_000, files: 600_000 });
+      // A check that has already read the old version must end first, or it would answer for the next one.
+      await checkForUpdate();
+      upload = writeVersion(title);
+      await upload;
     };
     await publish('New Raft Playground');
-    await page.evaluate(async () => {
-      await (await navigator.serviceWorker.ready).update();
-    });
+    await checkForUpdate();
     const hasUpdate = () => page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
     await expect.poll(hasUpdate).toBe(true);
     // A page that is open keeps its version.
@@ -148,8 +161,6 @@ test(
     // The page cannot read this link, and the update will.
     await page.evaluate(() => (location.hash = '#v2.abc'));
     await expect(page.getByRole('dialog')).toContainText('other tabs and reload');
-    // A check for updates that is still on its way would answer for the next one.
-    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     await publish('Newer');
     await page.evaluate(
       (link) => {
