@@ -224,6 +224,8 @@ export const narration = {
   'timer-triggered': 'The {timer} timer of {who} runs out.',
   'admin-command-received': 'An operator gives {who} the command `{command}`.',
   cargo: payload,
+  'heartbeats-sent': ({ count }) => `{who} sends ${count === 1 ? 'a heartbeat' : 'a round of heartbeats'}.`,
+  'disk-written': '{who} finishes a write to its disk.',
   later: 'This takes effect later.',
   'not-linearizable': 'Linearizability is broken: no order of the requests explains all answers.',
   broken: 'A guarantee is broken: {text}',
