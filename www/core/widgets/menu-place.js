@@ -7,7 +7,9 @@
  * @property {number} x
  * @property {number} y
  * @property {boolean} [isAbove] whether the menu ends at `y`
+ * @property {boolean} [isInSky] whether it is about a message
  * @property {DOMRect} [subject] the thing that the menu is about, which it never covers
+ * @property {Element} [element] of the subject, which is highlighted while the menu is open
  * @property {DOMRect} [context] what it leaves visible if it can, such as the other servers
  */
 /** @typedef {{ width: number, height: number }} Size */
@@ -38,6 +40,10 @@ export function placeMenu(menu, at) {
     menu.style.maxHeight = `${maxHeight}px`;
     return;
   }
+  if (at.subject) {
+    const roomBeside = Math.max(at.subject.left, innerWidth - at.subject.right) - 2 * MARGIN;
+    if (menu.offsetWidth > roomBeside) menu.style.maxWidth = `${roomBeside}px`;
+  }
   const size = { width: menu.offsetWidth, height: menu.offsetHeight };
   const { left, top } = popupPlace(at, size, { width: innerWidth, height: innerHeight });
   // In a browser without popovers, the place counts from the corner of an embedded figure. So measure where (0, 0) is.
@@ -54,7 +60,7 @@ export function placeMenu(menu, at) {
  * @param {Size} menu
  * @param {Size} window
  */
-export function popupPlace({ x, y, isAbove, subject, context }, menu, window) {
+export function popupPlace({ x, y, isAbove, isInSky, subject, context }, menu, window) {
   const maxLeft = window.width - menu.width - MARGIN;
   const maxTop = window.height - menu.height - MARGIN;
   let left = x;
@@ -63,18 +69,15 @@ export function popupPlace({ x, y, isAbove, subject, context }, menu, window) {
     left = fitsOnTheRight ? subject.right + MARGIN : subject.left - MARGIN - menu.width;
   }
   let top = isAbove ? y - menu.height : y;
-  // The menu of a message in the air ends above the servers if it can, so that the receiver stays visible.
-  if (context && y < context.top) {
-    const raisedTop = context.top - menu.height;
-    if (raisedTop >= MARGIN) top = Math.min(top, raisedTop);
-  }
+  // The menu of a message begins below the servers, so that they and the other messages stay visible.
+  if (context && isInSky) top = context.bottom + MARGIN;
   return { left: Math.max(MARGIN, Math.min(left, maxLeft)), top: Math.max(MARGIN, Math.min(top, maxTop)) };
 }
 
 /**
  * A sheet prefers the lower edge, where the thumb is. It scrolls if it has less room than it needs.
  *
- * @param {MenuAnchor} at
+ * @param {Pick<MenuAnchor, 'subject' | 'context'>} at
  * @param {number} height that the sheet needs
  * @param {number} windowHeight
  * @returns {{ edge: 'top' | 'bottom', maxHeight: number }}
@@ -86,5 +89,6 @@ export function sheetPlace({ subject, context }, height, windowHeight) {
   const above = Math.min(...boxes.map(({ top }) => top)) - MARGIN;
   const below = windowHeight - Math.max(...boxes.map(({ bottom }) => bottom)) - MARGIN;
   const room = below >= Math.min(height, above) ? below : above;
+  if (context && room < MIN_SHEET_HEIGHT) return sheetPlace({ subject }, height, windowHeight);
   return { edge: room === below ? 'bottom' : 'top', maxHeight: Math.max(MIN_SHEET_HEIGHT, Math.min(room, limit)) };
 }

@@ -39,6 +39,7 @@ export function openMenu(host, at, title, actions, facts = '') {
     closeOpenMenu = undefined;
     controller.abort();
     menu.remove();
+    at.element?.removeAttribute('data-selected');
     if (restoresFocus) restoreFocus({ byPointer });
     resolve(chosen);
   };
@@ -54,6 +55,7 @@ export function openMenu(host, at, title, actions, facts = '') {
 
   host.append(menu);
   placeMenu(menu, at);
+  at.element?.setAttribute('data-selected', '');
   (items[0] ?? menu).focus({ preventScroll: true });
   return promise;
 }

@@ -624,8 +624,8 @@ class Scheduler {
   #clientsInSight() {
     const showsFirst = this.#look.isSteady || this.#look.showsClient;
     const inSight = [...this.#clients].filter(([, track], i) => {
-      const hasRequest = track.some(({ value }) => value.request);
-      return hasRequest || (i === 0 && showsFirst);
+      const isUsed = track.some(({ value }) => value.request || value.isDisconnected);
+      return isUsed || (i === 0 && showsFirst);
     });
     return new Map(inSight);
   }

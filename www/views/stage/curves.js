@@ -73,6 +73,22 @@ export function pointAt(curve, share) {
   return ahead[0];
 }
 
+/**
+ * An arch between the ends of a curve, in two parts that meet at a point.
+ *
+ * @param {Curve} curve
+ * @param {Point} point
+ * @returns {[Curve, Curve]}
+ */
+export function bendThrough([start, , , end], point) {
+  const steep = (/** @type {Point} */ { x, y }) => ({ x: mix(x, point.x, 0.1), y: mix(y, point.y, 0.7) });
+  const level = (/** @type {Point} */ { x }) => ({ x: mix(x, point.x, 0.5), y: point.y });
+  return [
+    [start, steep(start), level(start), point],
+    [point, level(end), steep(end), end],
+  ];
+}
+
 /** @param {Point} point */
 const coordinates = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
 

@@ -33,7 +33,7 @@ const ARRIVAL = { share: 1, isSmall: false };
  * @param {Canvas} canvas
  * @param {Flight} flight
  */
-function isInFlight({ time }, { sentAt, end, isWaiting, isLost }) {
+export function isInFlight({ time }, { sentAt, end, isWaiting, isLost }) {
   const goneAt = isLost ? end : end + LANDING_MS;
   return sentAt <= time && (isWaiting || time < goneAt);
 }

@@ -14,9 +14,12 @@
 export function compareMessages(before, after) {
   const earlier = new Map(before.messages.map((message) => [message.id, message]));
   const remaining = new Set(after.messages.map(({ id }) => id));
+  // A disconnected client retries forever, which is not worth showing.
+  const disconnected = after.clients.filter(({ isDisconnected }) => isDisconnected).map(({ id }) => id);
+  const isFutile = (/** @type {Frame['messages'][number]} */ { from, isLost }) => isLost && disconnected.includes(from);
   return {
     arrivals: before.messages.filter(({ id, isLost }) => !isLost && !remaining.has(id)),
-    sent: after.messages.filter(({ id }) => !earlier.has(id)),
+    sent: after.messages.filter((message) => !earlier.has(message.id) && !isFutile(message)),
     lost: after.messages.filter(({ id, isLost }) => isLost && !earlier.get(id)?.isLost),
   };
 }
@@ -58,4 +61,5 @@ export const sameNode = (a, b) => a === b || JSON.stringify(a) === JSON.stringif
  * @param {FrameClient | undefined} a
  * @param {FrameClient} b
  */
-export const sameClient = (a, b) => a?.request === b.request && a?.answer === b.answer;
+export const sameClient = (a, b) =>
+  a?.request === b.request && a?.answer === b.answer && a?.isDisconnected === b.isDisconnected;

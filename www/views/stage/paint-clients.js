@@ -21,8 +21,17 @@ const HALF_PERSON = 4;
 /** The path from a client to the node that it waits for is paler than that of a message. */
 const WAITING_PATH_OPACITY = 0.6;
 
+/** Strikes out a client that is disconnected. @type {import('./text.js').Shape} */
+const SLASH = ['path', { class: 'crack', d: 'M-3 3L3 -3' }];
+
 /** @param {FrameClient} client */
 const isWaiting = ({ request, answer }) => request !== undefined && answer === undefined;
+
+/** @param {FrameClient} client */
+function stateOf(client) {
+  if (client.isDisconnected) return 'disconnected';
+  return isWaiting(client) ? 'busy' : 'idle';
+}
 
 /**
  * @param {Canvas} canvas
@@ -32,12 +41,15 @@ export function paintClients(canvas) {
   const { animation, time, options } = canvas;
   /** @type {Box[]} */
   const boxes = [];
+  const [firstId] = animation.clients.keys();
   for (const [id, track] of animation.clients) {
     const { at: changedAt, value: client } = changeAt(track, time);
     const changesInScene = track.length > 1;
     const keepsAnswer = options.keptAnswers?.includes(id);
     const takesPart =
       keepsAnswer ||
+      client.isDisconnected ||
+      (options.showsClient && id === firstId) ||
       changesInScene ||
       isWaiting(client) ||
       animation.flights.some(({ message }) => message.from === id || message.to === id);
@@ -47,8 +59,8 @@ export function paintClients(canvas) {
     const joinsLater = changedAt > time;
     if (!place || joinsLater) continue;
 
-    boxes.push(paintPerson(canvas, id, place));
-    if (isWaiting(client) && client.to) {
+    boxes.push(paintPerson(canvas, client, place));
+    if (isWaiting(client) && client.to && !client.isDisconnected) {
       const route = routeOf(canvas, { from: id, to: client.to });
       if (route) paintPath(canvas, id, route, { opacity: WAITING_PATH_OPACITY });
     }
@@ -62,11 +74,12 @@ export function paintClients(canvas) {
 
 /**
  * @param {Canvas} canvas
- * @param {string} id
+ * @param {FrameClient} client
  * @param {Place} place
  * @returns {Box} the room that the person and the name below it take
  */
-function paintPerson(canvas, id, { x, y, nameWidth }) {
+function paintPerson(canvas, client, { x, y, nameWidth }) {
+  const { id, isDisconnected } = client;
   const { layout, pen, options } = canvas;
   const { u } = layout;
   const number = id.slice(1);
@@ -76,12 +89,12 @@ function paintPerson(canvas, id, { x, y, nameWidth }) {
   canvas.add({
     key: `client ${id}`,
     layer: 'clients',
-    classes: 'client',
+    classes: `client ${stateOf(client)}`,
     thing: { kind: 'client', id },
     target: box,
     transform: canvas.at(x, y),
-    content: `${names} ${nameWidth}`,
-    draw: () => drawClient(names, nameWidth, pen),
+    content: `${names} ${nameWidth} ${isDisconnected}`,
+    draw: () => [...drawClient(names, nameWidth, pen), ...(isDisconnected ? [SLASH] : [])],
   });
   return box;
 }
@@ -93,7 +106,7 @@ function paintPerson(canvas, id, { x, y, nameWidth }) {
  * @param {import('./text.js').Pen} pen
  */
 function noteTexts({ request, answer, failure }, pen) {
-  if (answer === undefined) return [`${request} …`, '…'];
+  if (answer === undefined) return [`${request} …`, `${request}`, '…'];
   if (!failure) return [`${answer} ✓`, '✓'];
   const translated = answer.replace(failure, say(pen, failure));
   const texts = [translated, say(pen, failure), '✗'];

@@ -1,6 +1,6 @@
 // The lines in the sky: the path of a message, and links that are cut.
 
-import { curvePath, split } from './curves.js';
+import { bendThrough, curvePath, split } from './curves.js';
 import { canyonOpenness } from './ground.js';
 import { routeOf } from './routes.js';
 import { round } from './text.js';
@@ -25,11 +25,15 @@ const CRACK_SWING = 1.2;
  * @param {Canvas} canvas
  * @param {string} id of the message, or of a client that waits
  * @param {import('./curves.js').Curve} route
- * @param {{ share?: number, opacity?: number }} [how] `share` is how much of the route is behind the message
+ * @param {object} [how]
+ * @param {number} [how.share] how much of the route is behind the message
+ * @param {number} [how.opacity]
+ * @param {import('./curves.js').Point} [how.through] where the message is, if it has left its route
  */
-export function paintPath(canvas, id, route, { share = 0, opacity = 1 } = {}) {
+export function paintPath(canvas, id, route, { share = 0, opacity = 1, through } = {}) {
   if (opacity === 0) return;
-  const [behind, ahead] = split(route, share).map(curvePath);
+  const parts = through ? bendThrough(route, through) : split(route, share);
+  const [behind, ahead] = parts.map(curvePath);
   const { u } = canvas.layout;
   const line = { class: 'path', 'stroke-width': round(PATH_WIDTH * u) };
   canvas.add({

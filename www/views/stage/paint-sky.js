@@ -3,7 +3,7 @@
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { boxAround, covers, overlap } from './boxes.js';
 import { between, clamp, ease, mix, pointAt, split } from './curves.js';
-import { hasAppeared, progressOf } from './flight-progress.js';
+import { hasAppeared, isInFlight, progressOf } from './flight-progress.js';
 import { drawMessage } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
 import { paintCracks, paintCuts, paintPath } from './paint-paths.js';
@@ -40,9 +40,11 @@ export function paintSky(canvas) {
   paintCuts(canvas);
   if (animation.hidesVerdicts) paintCracks(canvas);
   canvas.clientBoxes = paintClients(canvas);
+  options.pausedMessages?.arrange(canvas);
   const inSight = animation.flights.filter((flight) => {
     const goneAt = flight.end + (flight.isLost ? LOSS_MS : LANDING_MS);
-    return hasAppeared(canvas, flight) && (flight.isWaiting || time < goneAt);
+    const isOnSpot = options.pausedMessages && options.stays && isInFlight(canvas, flight);
+    return (isOnSpot || hasAppeared(canvas, flight)) && (flight.isWaiting || time < goneAt);
   });
   const isBusy = animation.isCrowded || inSight.length > MAX_LARGE_MESSAGES;
   // A still shows the paths of the whole scene.
@@ -102,20 +104,25 @@ function endingPose(canvas, flight, { place, scale }, ended) {
  * @param {{ isBusy: boolean }} sky whether it has too many messages for words and paths
  */
 function paintFlight(canvas, flight, route, { isBusy }) {
-  const { time, pen, layout } = canvas;
+  const { time, pen, layout, options } = canvas;
   const { message, end, isLost, isWaiting } = flight;
   const isFalling = isLost && time >= end;
-  const ended = isWaiting ? 0 : clamp((time - end) / (isLost ? LOSS_MS : LANDING_MS));
   const { share, isSmall, growth } = progressOf(canvas, flight);
-  if (!isBusy) paintPath(canvas, message.id, route, { share, opacity: 1 - ended });
+  const point = pointAt(route, share);
+  const paused = options.pausedMessages?.lookOf(canvas, flight, point);
+  // A pause takes back a landing that has only begun, since the reader can still drop that message.
+  const isOnSpot = paused && options.stays && !isFalling;
+  const ended = isWaiting || isOnSpot ? 0 : clamp((time - end) / (isLost ? LOSS_MS : LANDING_MS));
+  if (!isBusy) paintPath(canvas, message.id, route, { share, opacity: 1 - ended, through: paused?.place });
 
   // A message without room loses its words and goes behind the others.
-  let isBehind = isSmall;
-  let isWordless = isBusy || isBehind;
-  const onRoute = { place: pointAt(route, share), scale: isWordless ? growth * WORDLESS_SCALE : growth };
+  let isBehind = !paused && isSmall;
+  let isWordless = !paused && (isBusy || isSmall);
+  const scale = isOnSpot ? 1 : growth;
+  const onRoute = { place: paused?.place ?? point, scale: isWordless ? scale * WORDLESS_SCALE : scale };
   const pose = endingPose(canvas, flight, onRoute, ended);
   // A falling message passes behind the others, so it takes no room from them.
-  const hasRoom = isFalling || claimRoom(canvas, drawMessage(message, pen, { isWordless }), pose);
+  const hasRoom = isFalling || paused || claimRoom(canvas, drawMessage(message, pen, { isWordless }), pose);
   if (!hasRoom) {
     // In a crowd, even the small ones would pile up.
     if (canvas.animation.isCrowded) return;
@@ -124,11 +131,11 @@ function paintFlight(canvas, flight, route, { isBusy }) {
     pose.scale *= WORDLESS_SCALE;
   }
 
-  const shapes = drawMessage(message, pen, { isWordless });
+  const shapes = paused?.shapes ?? drawMessage(message, pen, { isWordless });
   const mark = {
     classes: `message ${message.kind} ${epochClass(message.epoch)}${canvas.undecidedClass}`,
     transform: canvas.at(pose.place.x, pose.place.y, pose.scale),
-    content: `${message.kind} ${message.text} ${message.epoch?.text} ${isWordless}`,
+    content: `${message.kind} ${message.text} ${message.epoch?.text} ${isWordless} ${Boolean(paused)}`,
     draw: () => shapes,
   };
   // The renderer never moves an element to another layer, so each layer needs its own key.

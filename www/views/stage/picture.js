@@ -43,6 +43,8 @@ export const LAYERS = ['columns', 'ground', 'statuses', 'entries', 'paths', 'hea
  * @property {number} [frozenAt] when the picture was last frozen, on the clock of the animation. Entries that were
  *   falling then are in their rows, since they would be behind a head or cover a count.
  * @property {import('./flight-progress.js').Pins} [pins] where a frozen picture has put messages
+ * @property {import('./paused-messages.js').PausedMessages} [pausedMessages] while the reader has paused
+ * @property {boolean} [stays] whether the picture is frozen, and not on its way to the next event
  * @property {Map<string, import('./shapes.js').Tick>} [ticks] marks on the nodes that a question offers
  * @property {(text: string) => string} [translate] the words in the picture
  */

@@ -74,13 +74,14 @@ export function restingPlaces({ animation, sceneLayout, options }) {
  * The room that heads and crowns take.
  *
  * @param {Canvas} canvas
+ * @param {{ isWhole?: boolean }} [how] whether nothing may touch a head
  */
-function headBoxes({ heads, nodes, layout: { u, radius } }) {
+export function headBoxes({ heads, nodes, layout: { u, radius } }, { isWhole = false } = {}) {
   /** @type {Box[]} */
   const boxes = [];
   for (const [id, { x, y }] of heads) {
     // A head is round, so a message may come closer than the square around it.
-    boxes.push({ x, y, halfWidth: 0.8 * radius, halfHeight: 0.85 * radius });
+    boxes.push({ x, y, halfWidth: (isWhole ? 1 : 0.8) * radius, halfHeight: (isWhole ? 1 : 0.85) * radius });
     const { isUp, mark } = nodes.get(id) ?? {};
     if (isUp && (mark === 'crown' || mark === 'seeking')) {
       const height = mark === 'crown' ? LEADER_CROWN : CANDIDATE_CROWN;

@@ -3,8 +3,10 @@
 // It knows only frames. A live run or a file can produce them.
 
 import { withTexts } from '../../core/texts/languages.js';
+import { animate } from './animation.js';
 import { describesPicture } from './position.js';
 import { Stage } from './stage.js';
+import { findVisibleSteps } from './visible-steps.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./animation.js').Look} Look */
@@ -105,6 +107,13 @@ export class ScenePlayer {
     this.draw();
   }
 
+  /** Set for as long as the reader has paused, which outlasts the motion of an action. */
+  set pausedMessages(/** @type {Stage['pausedMessages']} */ messages) {
+    if (messages === this.#stage.pausedMessages) return;
+    this.#stage.pausedMessages = messages;
+    this.#stage.redraw();
+  }
+
   /** @returns {Frame | undefined} the frame on screen, or the one that `showFrame` is moving to */
   get frame() {
     return this.#frames[this.#index];
@@ -125,7 +134,10 @@ export class ScenePlayer {
 
   /** The indexes of the frames of the scene at which something visible happens, in ascending order. */
   get events() {
-    return this.#stage.events;
+    if (!this.frame) return [];
+    // The stage may have only a part of the scene, which lacks the messages of the other parts.
+    const scene = animate(this.#frames, this.#stage.look, { carried: this.#carried });
+    return findVisibleSteps(scene, this.hidden);
   }
 
   /** @returns {Position} the picture on screen, or the one that `showFrame` is moving to */

@@ -92,8 +92,8 @@ export class Stage {
   pins = {};
   /** See `Drawing` in picture.js. @type {number | undefined} */
   #frozenAt;
-  /** The key of the mark that is highlighted. @type {string | undefined} */
-  #selected;
+  /** @type {import('./paused-messages.js').PausedMessages | undefined} */
+  pausedMessages;
   /** @type {Look} */
   look = {};
   /** The marks of a question on the nodes. @type {Map<string, import('./shapes.js').Tick>} */
@@ -125,7 +125,7 @@ export class Stage {
     watchSize(host, signal, () => {
       this.#size = { width: host.clientWidth, height: host.clientHeight };
       this.#layout = undefined;
-      this.draw(this.#time, this.#how);
+      this.redraw();
     });
   }
 
@@ -197,7 +197,7 @@ export class Stage {
     this.#hidden = hidden;
     this.#hasQuestion ||= hidden !== 'nothing';
     this.#drawnAnimation = this.#animation && animationEvidence(this.#animation, hidden);
-    this.draw(this.#time, this.#how);
+    this.redraw();
     this.updateNames();
   }
 
@@ -230,7 +230,7 @@ export class Stage {
     const layout = this.#usableLayout();
     const animation = this.#drawnAnimation;
     if (!animation || !layout) return;
-    const stays = how.isFrozen && !how.isStepping;
+    const stays = this.#stays;
     if (stays) {
       this.#frozenAt = clockAt(animation, time);
       this.pins = pinMessages(this.#measuringCanvas(animation, layout));
@@ -246,9 +246,17 @@ export class Stage {
     if (focused && !this.#renderer.drawn.has(focused.key)) this.#keepFocus(focused);
   }
 
+  redraw() {
+    this.draw(this.#time, this.#how);
+  }
+
+  get #stays() {
+    return this.#how.isFrozen && !this.#how.isStepping;
+  }
+
   /** @returns {import('./picture.js').PictureOptions} */
   #pictureOptions() {
-    const { look, translate, ticks, pins } = this;
+    const { look, translate, ticks, pins, pausedMessages } = this;
     const { isStill } = this.#how;
     return {
       ...look,
@@ -257,6 +265,8 @@ export class Stage {
       isStill,
       ticks,
       pins,
+      pausedMessages,
+      stays: this.#stays,
       frozenAt: this.#frozenAt,
     };
   }
@@ -299,10 +309,15 @@ export class Stage {
     return [...this.#renderer.drawn.values()].map(({ mark }) => mark).filter(({ thing }) => thing);
   }
 
-  /** Tab reaches messages only while they stand still. Otherwise new ones could keep it from leaving the figure. */
+  /**
+   * Tab reaches messages only while they stand still. Otherwise new ones could keep it from leaving the figure. It
+   * passes over idle clients.
+   */
   #updateTabStops() {
     for (const { element, mark } of this.#renderer.drawn.values()) {
       if (mark.thing?.kind === 'message') updateAttribute(element, 'tabindex', this.#standsStill ? '0' : '-1');
+      if (mark.thing?.kind === 'client')
+        updateAttribute(element, 'tabindex', mark.classes.includes('idle') ? '-1' : '0');
     }
   }
 
@@ -359,22 +374,13 @@ export class Stage {
    */
   #setName(element, { thing }) {
     if (!thing || !this.#handlers.labelOf) return;
-    const [title, ...details] = [...element.children].filter(({ tagName }) => tagName === 'text');
+    const texts = [...element.children].filter(({ tagName }) => tagName === 'text');
+    const title = texts.find((text) => text.getAttribute('class') !== 'address');
+    const details = texts.filter((text) => text !== title);
     // The name spells out what the second line of a mark may abbreviate, such as `t2`.
     for (const detail of details) updateAttribute(detail, 'aria-hidden', 'true');
     const name = this.evidenceLabel(thing) ?? this.#handlers.labelOf(thing);
     updateAttribute(element, 'aria-label', nameWith(title?.textContent ?? '', name));
-  }
-
-  /**
-   * Highlights the mark with this key.
-   *
-   * @param {string} [key]
-   */
-  #highlight(key) {
-    if (this.#selected !== undefined) this.#renderer.elementOf(this.#selected)?.removeAttribute('data-selected');
-    if (key !== undefined) this.#renderer.elementOf(key)?.setAttribute('data-selected', '');
-    this.#selected = key;
   }
 
   /** @param {AbortSignal} signal */
@@ -465,7 +471,6 @@ export class Stage {
    * @param {{ opensMenu: boolean }} [how]
    */
   #choose(mark, how = { opensMenu: false }) {
-    this.#highlight(mark?.key);
     this.#handlers.onSelect(mark?.thing, how);
   }
 
@@ -476,10 +481,19 @@ export class Stage {
   #openMenu(mark, at) {
     const { key, thing } = mark;
     if (!thing) return;
-    const subject = this.#renderer.elementOf(key)?.getBoundingClientRect() ?? this.#lastBoxOf(mark);
+    const element = this.#renderer.elementOf(key);
+    const subject = element?.getBoundingClientRect() ?? this.#lastBoxOf(mark);
     const context = this.#renderer.layers.heads.getBoundingClientRect();
     this.#choose(mark, { opensMenu: thing.kind !== 'entry' });
-    const anchor = { x: subject.right, y: subject.top, ...at, subject, context };
+    const anchor = {
+      x: subject.right,
+      y: subject.top,
+      ...at,
+      subject,
+      context,
+      element,
+      isInSky: thing.kind === 'message',
+    };
     this.#handlers.onMenu(thing, anchor);
   }
 

@@ -4,6 +4,8 @@
 // rely on that. Once the reader stops the picture or is about to act, the session goes back to the step on screen, and
 // follows the picture for the rest of the scene. So menus, "Why?" and Share just read the session.
 
+import { PausedMessages } from '../stage/paused-messages.js';
+
 /** @typedef {import('../stage/scene-player.js').ScenePlayer['position']} Position */
 
 /**
@@ -18,6 +20,7 @@ export class Playhead {
   #root;
   #source;
   #display;
+  #events;
   #onChange;
   /** Whether a pause stops the motion now. While paused, the scene of an action or of Next still moves. */
   #isStopped = false;
@@ -25,6 +28,8 @@ export class Playhead {
   #holds = new Set();
   /** Whether the reader has chosen the frame on screen, which may then lie before their last action. */
   #isChosen = false;
+  /** Where the messages stand during this pause. @type {PausedMessages | undefined} */
+  #pausedMessages;
   /** Whether the reader has paused. That lasts until Play, so that no consequence of an action follows by itself. */
   isPaused = false;
   /** Whether only a seek has paused the stage. A script may have made it, and expects its next change to play out. */
@@ -36,12 +41,14 @@ export class Playhead {
    * @param {HTMLElement} root of the stage
    * @param {import('./source.js').SceneSource} source
    * @param {import('./display.js').SceneDisplay} display
+   * @param {import('./event-steps.js').EventSteps} events
    * @param {() => void} onChange after the picture has stopped, moved to another step by hand, or been released
    */
-  constructor(root, source, display, onChange) {
+  constructor(root, source, display, events, onChange) {
     this.#root = root;
     this.#source = source;
     this.#display = display;
+    this.#events = events;
     this.#onChange = onChange;
   }
 
@@ -83,6 +90,7 @@ export class Playhead {
   /** Stops the picture where it is. */
   freeze() {
     this.isPaused = true;
+    this.#pausedMessages ??= new PausedMessages();
     this.isPausedBySeek = false;
     this.#isStopped = true;
     this.#display.matchWordsToPicture();
@@ -93,12 +101,14 @@ export class Playhead {
   unfreeze() {
     this.#isStopped = false;
     this.#holds.clear();
+    this.#display.tellsEvent = false;
     this.#update();
   }
 
   /** Ends the pause. */
   resume() {
     this.isPaused = false;
+    this.#pausedMessages = undefined;
     this.isPausedBySeek = false;
     this.unfreeze();
   }
@@ -141,6 +151,7 @@ export class Playhead {
    */
   showFrame(index, { isAnimated = false } = {}) {
     this.#isChosen = true;
+    this.#display.tellsEvent = false;
     this.#display.motion.showFrame(index, { isAnimated });
     this.#display.matchWordsToPicture();
     this.#update();
@@ -166,29 +177,14 @@ export class Playhead {
     this.#isChosen = true;
     this.#display.motion.showPosition(position);
     this.#display.matchWordsToPicture();
+    this.#display.tellsEvent = false;
+    if (position.tellsEvent) this.#events.tell();
     this.#update();
-  }
-
-  /**
-   * The frame of the next or the previous event in this scene. Steps that change nothing on screen don't count.
-   *
-   * @param {1 | -1} direction
-   * @returns {number | undefined} its index; undefined if the event belongs to another scene
-   */
-  findEvent(direction) {
-    const { scene, motion } = this.#display;
-    const frames = scene?.frames ?? [];
-    const shownStep = motion.frame?.step ?? 0;
-    const shown = motion.events.filter((index) => frames[index].step <= shownStep);
-    if (direction < 0) return shown.at(-2);
-    if (!motion.isMoving) return undefined;
-    // The last event takes the invisible steps after it along, and so ends the scene.
-    const isLast = shown.length + 1 >= motion.events.length;
-    return isLast ? frames.length - 1 : motion.events[shown.length];
   }
 
   #update() {
     this.#display.motion.isFrozen = this.#isStill;
+    this.#display.motion.pausedMessages = this.#pausedMessages;
     this.followPicture();
     this.#onChange();
   }

@@ -109,7 +109,7 @@ export class Surroundings {
     this.#root.toggleAttribute('data-task', hasTask);
     const sentence = this.#find('sentence');
     render(layOutAnswer(this.#root, player.answer, language) ?? this.#heading(quiz, task), sentence);
-    const fitted = `${hasTask} ${sentence.textContent}`;
+    const fitted = `${hasTask} ${this.#root.dataset.panel} ${sentence.textContent}`;
     if (fitted !== this.#fitted) fitSentence(sentence);
     this.#fitted = fitted;
     const error = this.error || (source.live?.app.feedback('caption') ?? '');

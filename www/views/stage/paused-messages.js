@@ -1,0 +1,149 @@
+// The messages of a paused stage. Each names its sender and its receiver, and has a spot where it covers no other.
+//
+// The routes lie too close together for that, so a spot can be off its route, and the path bends to reach it. Unlike
+// the rest of the picture, this has a memory: a message keeps its spot while the reader drops or delivers the others.
+
+import { boxAround, overlap } from './boxes.js';
+import { between, pointAt, progress } from './curves.js';
+import { isInFlight, progressOf } from './flight-progress.js';
+import { drawMessage } from './message-shapes.js';
+import { headBoxes, restingPlaces } from './resting-places.js';
+import { routeOf } from './routes.js';
+import { BASELINE, round, say, textAt, textWidth } from './text.js';
+
+/** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./boxes.js').Box} Box */
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./curves.js').Point} Point */
+/** @typedef {import('./text.js').Shape} Shape */
+
+// Lengths in units.
+/** Between two spots that are tried. */
+const GRID = 1.5;
+/** Around each message. */
+const MARGIN = 0.4;
+
+/** The height of an address, as a multiple of the size of its text. */
+const ADDRESS_HEIGHT = 1.2;
+
+/**
+ * A message with `n1→n2` below it.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @returns {{ shapes: Shape[], box: Box }} the box is around both, measured from the middle of the message
+ */
+function drawAddressed({ pen, nodes, layout: { u, minText: size } }, { message }) {
+  const nameOf = (/** @type {string} */ id) => nodes.get(id)?.name ?? `${say(pen, 'client')} ${id.slice(1)}`;
+  const address = `${nameOf(message.from)}→${nameOf(message.to)}`;
+  const shapes = drawMessage(message, pen);
+  const body = boxAround(shapes, { x: 0, y: 0 }, 1);
+  const width = round(textWidth(address, size));
+  const height = round(ADDRESS_HEIGHT * size);
+  const y = round(body.halfHeight + MARGIN / 2);
+  return {
+    shapes: [
+      ...shapes,
+      ['rect', { class: 'sky', x: -width / 2, y, width, height }],
+      textAt('address', address, 0, y + height / 2 + BASELINE * size, size),
+    ],
+    box: {
+      x: 0,
+      y: (height / 2) * u,
+      halfWidth: (Math.max(body.halfWidth, width / 2) + MARGIN) * u,
+      halfHeight: (body.halfHeight + height / 2 + MARGIN) * u,
+    },
+  };
+}
+
+/** @type {(box: Box, by: Point) => Box} */
+const moved = (box, by) => ({ ...box, x: box.x + by.x, y: box.y + by.y });
+
+/**
+ * The free spot that is nearest to a point. It lies below the heads only if the sky is full.
+ *
+ * @param {Canvas} canvas
+ * @param {Box} box of the message
+ * @param {Point} wanted
+ * @param {Box[]} taken
+ * @returns {Point | undefined}
+ */
+function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, taken) {
+  let best;
+  let lowestCost = Infinity;
+  for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < floor; y += GRID * u) {
+    for (let x = box.halfWidth; x + box.halfWidth < width; x += GRID * u) {
+      const cost = Math.hypot(x - wanted.x, y - wanted.y) + (y > headY ? width : 0);
+      if (cost >= lowestCost || !isFree(moved(box, { x, y }), taken)) continue;
+      best = { x, y };
+      lowestCost = cost;
+    }
+  }
+  return best;
+}
+
+/** @type {(box: Box, taken: Box[]) => boolean} */
+const isFree = (box, taken) => !taken.some((other) => overlap(other, box));
+
+export class PausedMessages {
+  /** By the ID of the message. @type {Map<string, Point>} */
+  #spots = new Map();
+  /** The size of the picture and the order of its columns, for which the spots were chosen. */
+  #arrangement = '';
+
+  /**
+   * Gives a spot to each message that stands still, or will at the end of this motion.
+   *
+   * @param {Canvas} canvas with its clients painted
+   */
+  arrange(canvas) {
+    const { animation, layout, heads, options } = canvas;
+    const arrangement = `${layout.width} ${layout.height} ${layout.top} ${[...heads.values()].map(({ x }) => x)}`;
+    if (arrangement !== this.#arrangement) this.#spots.clear();
+    this.#arrangement = arrangement;
+
+    const staying = animation.flights.filter((flight) =>
+      options.stays ? isInFlight(canvas, flight) : flight.isWaiting,
+    );
+    const taken = [...canvas.clientBoxes, ...headBoxes(canvas, { isWhole: true })];
+    const unplaced = [];
+    for (const flight of staying) {
+      const { box } = drawAddressed(canvas, flight);
+      const spot = this.#spots.get(flight.message.id);
+      const route = routeOf(canvas, flight.message);
+      if (spot && isFree(moved(box, spot), taken)) taken.push(moved(box, spot));
+      else if (route) unplaced.push({ flight, box, route, span: Math.abs(route[3].x - route[0].x) });
+    }
+
+    // A short route has the fewest spots near it, so its message chooses first.
+    for (const { flight, box, route } of unplaced.sort((a, b) => a.span - b.span)) {
+      const rest = options.stays ? undefined : restingPlaces(canvas).atEnd.get(flight);
+      const { share } = rest ?? progressOf(canvas, flight);
+      const spot = findSpot(canvas, box, pointAt(route, share), taken);
+      this.#spots.delete(flight.message.id);
+      if (!spot) continue;
+      this.#spots.set(flight.message.id, spot);
+      taken.push(moved(box, spot));
+    }
+  }
+
+  /**
+   * How a message looks and where it is: on its spot, or on the way to or from that.
+   *
+   * @param {Canvas} canvas
+   * @param {Flight} flight
+   * @param {Point} onRoute where it would be without the pause
+   * @returns {{ shapes: Shape[], place: Point } | undefined} undefined if it has no spot
+   */
+  lookOf(canvas, flight, onRoute) {
+    const { message, start, end, isWaiting, isLost, isResumed } = flight;
+    const spot = this.#spots.get(message.id);
+    if (!spot) return undefined;
+    const { shapes } = drawAddressed(canvas, flight);
+    const endsOnSpot = isWaiting || isLost;
+    if (canvas.options.stays || (isResumed && endsOnSpot)) return { shapes, place: spot };
+    if (!isResumed && !isWaiting) return undefined;
+    const flown = progress(canvas.time, start, Math.max(1, end - start));
+    return { shapes, place: between(onRoute, spot, isWaiting ? flown : 1 - flown) };
+  }
+}
