@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  abbreviateNodes,
   changeAllStep,
   changeOneByOneSteps,
   jointMembers,
@@ -143,17 +142,6 @@ test('a new member that does not know it yet is joining', () => {
     cards.map((card) => `${card.node.role} ${card.node.mark}`),
     ['leader crown', 'joining plain', 'joining passive', 'outsider absent'],
   );
-});
-
-test('a list of members is abbreviated', () => {
-  for (const [ids, short] of [
-    [['n1', 'n2', 'n3'], 'n1–n3'],
-    [['n1', 'n2', 'n3', 'n4', 'n5'], 'n1–n5'],
-    [['n1', 'n2', 'n4', 'n5', 'n6'], 'n1 n2 n4–n6'],
-    [[], 'none'],
-  ]) {
-    assert.equal(abbreviateNodes(ids), short);
-  }
 });
 
 test('a leader counts in both sets who has the next slot, itself included when it is on disk', () => {

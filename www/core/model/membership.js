@@ -163,15 +163,9 @@ export function jointTallies(card) {
 }
 
 /**
- * A list of nodes in a few characters: `n1–n3 n5` for n1, n2, n3 and n5.
+ * Whether the members have changed in this run. The logs also tell of a change that a later one has reverted.
  *
- * @param {string[]} ids in order
+ * @param {View} view
  */
-export function abbreviateNodes(ids) {
-  if (ids.length === 0) return 'none';
-  const number = (/** @type {string | undefined} */ id) => Number(id?.slice(1));
-  const isInsideRange = (/** @type {number} */ at) =>
-    number(ids[at - 1]) + 1 === number(ids[at]) && number(ids[at]) + 1 === number(ids[at + 1]);
-  const shown = ids.map((id, at) => (isInsideRange(at) ? '–' : id));
-  return shown.join(' ').replace(/ –( –)* /g, '–');
-}
+export const hasMembershipChanged = ({ nodes }) =>
+  nodes.some((card) => card.has_other_members || card.node.slots.some(({ content }) => content?.type === 'members'));

@@ -51,6 +51,8 @@ const PARTS = [
   // The only two sentences with a command outside of backticks. Elsewhere, "get a majority" is English.
   [new RegExp(`(is answered: )(${COMMAND})( →)`), withCommand],
   [new RegExp(`(applies entry \\d+, )(${COMMAND})(: )`), withCommand],
+  // A joint configuration gets the arrow that it has on the stage.
+  [/`[n\d ]+ -> n\d[^`]*`|\bn\d+ -> n\d+/, (members) => members.replace('->', '→')],
   // Steps of scripts, values, answers of the store, and the IDs of messages.
   [/`[^`]*`|"[^"]*"|\S+=\S+|key (?:already exists|not found): \S+|\S+->\S+#\S+/, keep],
   [/\b(?:[Cc]lient )?(c\d+)\b/, (_, id) => clientName(id)],

@@ -64,8 +64,9 @@ export class Canvas {
     this.sceneLayout = layout;
     this.layout = scrollRows(layout, animation, time, options.frozenAt);
     this.options = options;
+    const { minText: min, configurationHeight } = layout;
     /** @type {import('./text.js').Pen} */
-    this.pen = { epochWord: options.epochWord, translate: options.translate, min: layout.minText };
+    this.pen = { epochWord: options.epochWord, translate: options.translate, min, configurationHeight };
     const { at, value: now, before } = changeAt(animation.network, time);
     /** The last change of the network, and the milliseconds since then. */
     this.network = { since: time - at, now, before };

@@ -1,7 +1,7 @@
 // The short texts on entries, messages and clients, made from what Rust says they contain.
 
 import { commandLabel } from '../../core/model/commands.js';
-import { abbreviateNodes } from '../../core/model/membership.js';
+import { splitNames } from '../../core/model/name-lines.js';
 
 /** @typedef {import('../../core/model/types.js').LabelContent} LabelContent */
 
@@ -10,7 +10,7 @@ import { abbreviateNodes } from '../../core/model/membership.js';
  *
  * @param {string} text as the protocol writes it
  * @param {LabelContent} [content] what it stands for
- * @returns {{ text: string, labels?: string[] }}
+ * @returns {{ text: string, labels?: string[], lines?: string[] }}
  */
 export function wordsOf(text, content) {
   switch (content?.type) {
@@ -19,7 +19,7 @@ export function wordsOf(text, content) {
     case 'delete':
       return { text, labels: [text, `del ${content.key}`, `−${content.key}`] };
     case 'members':
-      return { text, labels: memberLabels(content) };
+      return configurationWords(content);
     case 'entries':
       return { text: `+${content.count}` };
     case 'snapshot':
@@ -34,19 +34,21 @@ export function wordsOf(text, content) {
 }
 
 /**
- * Wordings of a configuration entry, from long to short.
+ * A configuration names every server: `n1 n2 n3`, `n1 n2, learner n3`, or `n1 n2 → n2 n3` if it is joint. Where that
+ * doesn't fit, a word says what it is, since an abbreviation would be a second notation to learn.
  *
  * @param {Extract<LabelContent, { type: 'members' }>} members
  */
-function memberLabels({ old_voters: oldVoters, voters, learners }) {
-  const after = abbreviateNodes(voters);
+function configurationWords({ old_voters: oldVoters, voters, learners }) {
   const isJoint = oldVoters.length > 0;
-  if (isJoint) {
-    const before = abbreviateNodes(oldVoters);
-    const numbersOnly = `${before}→${after}`.replaceAll('n', '').replaceAll(' ', ',');
-    return [`${before} → ${after}`, `${before}→${after}`, numbersOnly, 'joint'];
-  }
-  if (learners.length === 0) return [`voters ${after}`, after, 'config', 'cfg'];
-  const learnerList = `${learners.length === 1 ? 'learner' : 'learners'} ${learners.join(' ')}`;
-  return [`${after}, ${learnerList}`, learnerList, 'config', 'cfg'];
+  const parts = isJoint ? [`${oldVoters.join(' ')} →`] : [];
+  if (learners.length === 0) parts.push(voters.join(' '));
+  else parts.push(`${voters.join(' ')},`, `${learners.length === 1 ? 'learner' : 'learners'} ${learners.join(' ')}`);
+
+  const whole = parts.join(' ');
+  return {
+    text: `members ${whole}`,
+    labels: isJoint ? [whole, 'joint'] : [whole, 'config', 'cfg'],
+    lines: parts.length > 1 ? [parts[0], parts.slice(1).join(' ')] : splitNames(voters, 2),
+  };
 }

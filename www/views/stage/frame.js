@@ -3,7 +3,7 @@
 // A recording is a list of frames, one for each step of the simulation. It is plain JSON: a live run produces it, and a
 // file can contain it.
 
-import { findObserver, markJoiningNodes, quorumsOf } from '../../core/model/membership.js';
+import { findObserver, hasMembershipChanged, markJoiningNodes, quorumsOf } from '../../core/model/membership.js';
 import { wordsOf } from './frame-words.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
@@ -20,6 +20,7 @@ import { wordsOf } from './frame-words.js';
  * @property {Epoch} epoch
  * @property {string} text `x=7`
  * @property {string[]} [labels] what the picture writes in place of `text`, from long to short
+ * @property {string[]} [lines] the first label of a configuration, broken into two lines
  * @property {string} digest entries with the same digest are equal
  * @property {boolean} [isCommitted] missing while verdicts are hidden; see verdicts.js
  * @property {boolean} [isRefused] whether the store refused its command. The entry is committed all the same.
@@ -39,6 +40,12 @@ import { wordsOf } from './frame-words.js';
  */
 
 /**
+ * The voters that a node goes by, and how many of them it needs. A joint configuration has the old voters first.
+ *
+ * @typedef {Pick<Count, 'voters' | 'needed'>[]} Configuration
+ */
+
+/**
  * @typedef {object} FrameNode
  * @property {string} id
  * @property {string} name
@@ -51,6 +58,7 @@ import { wordsOf } from './frame-words.js';
  * @property {boolean} isBroken whether it has broken a guarantee
  * @property {boolean} [isOutside] whether the cluster does not count it as a member, whatever it believes itself
  * @property {Count[]} counts during a change of members two: the old voters, then the new ones
+ * @property {Configuration} [configuration] once the members have changed; empty if a new node knows none yet
  * @property {string} [vote]
  * @property {number} first the first entry that the log still has; a snapshot holds those before
  * @property {number} last
@@ -110,12 +118,16 @@ const MAX_WAITING = 4;
  */
 export function frameOf(view) {
   const waitingClients = view.clients.filter(({ running }) => running).length;
+  const showsConfigurations = hasMembershipChanged(view);
   return {
     step: view.steps,
     time: view.now,
     timers: Object.fromEntries(view.nodes.flatMap(electionTimer)),
     committed: view.committed,
-    nodes: markJoiningNodes(view).map((card) => frameNode(card, view)),
+    nodes: markJoiningNodes(view).map((card) => ({
+      ...frameNode(card, view),
+      ...(showsConfigurations && { configuration: configurationOf(card) }),
+    })),
     clients: view.clients.map(frameClient),
     messages: view.messages.map(frameMessage),
     cuts: view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`),
@@ -170,6 +182,12 @@ function frameNode(card, view) {
     ...(view.last_slot === 0 && storeAsEntries(node.store ?? [])),
   };
 }
+
+/** @param {NodeCard} card */
+const configurationOf = (card) =>
+  quorumsOf(card)
+    .filter(({ voters }) => voters.length > 0)
+    .reverse();
 
 /**
  * The first claim of a violation is about the offender, and the others are evidence. Two leaders of one term claim the

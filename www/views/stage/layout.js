@@ -4,12 +4,13 @@
 // hundredth of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing
 // jumps; only the rows of long logs scroll. Where the rows that a scene is about would not fit, the heads shrink.
 
+import { configurationHeight } from './configurations.js';
 import { progress } from './curves.js';
 import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
 import { SMALL_TEXT, smallSize, textWidth } from './text.js';
 
 /**
- * Lengths are in pixels, except for `minText`.
+ * Lengths are in pixels, except for `minText` and `configurationHeight`.
  *
  * @typedef {object} Layout
  * @property {number} width
@@ -29,6 +30,7 @@ import { SMALL_TEXT, smallSize, textWidth } from './text.js';
  *   sight
  * @property {number} canyonWidth
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
+ * @property {number} configurationHeight the part of that room for its configuration, in units
  * @property {number} numbersX the middle of the numbers of the rows
  * @property {boolean} isBare whether the logs are long and mostly without commands, so that such an entry shows only
  *   its epoch
@@ -125,6 +127,7 @@ const SCROLL_MS = 250;
  * @property {number} [partitions] the highest number of partitions in the scene
  * @property {boolean} [isBare] whether most entries have no command, so that their epoch says all
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
+ * @property {import('./frame.js').Configuration[]} [configurations] those that the nodes show in the scene
  * @property {boolean} [hasCounts] whether a node counts anything in the scene
  * @property {boolean} [hasQuestion] whether the reader must answer a question from this picture
  * @property {number} [firstConflict] the lowest index that has different entries in the scene
@@ -275,7 +278,7 @@ export function layoutStage(size) {
   const isBare = Boolean(size.isBare) && size.lastEntry > MAX_TALL_ROWS;
   const defaults = { overwritten: 0, partitions: 1, isJoint: false, hasQuestion: false, firstConflict: Infinity };
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
-  const input = { ...defaults, ...size, hasCounts: true, isTall, isBare };
+  const input = { ...defaults, configurations: [], ...size, hasCounts: true, isTall, isBare };
   const needed = neededRows(input);
   const usual = layoutWithUnit(input, preferredUnit(input));
   if (usual.rows >= needed) return usual;
@@ -317,11 +320,12 @@ function layoutWithUnit(input, unit) {
   const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : MIN_TEXT_PIXELS;
   const pen = { min: Math.max(MIN_TEXT_UNITS, minPixels / u) };
   const floor = height - bottom - bottomMargin;
-  const statusHeight = statusUnits(input, pen) * u;
+  const configurationUnits = configurationHeight(input.configurations, columns.columnWidth / u, pen.min);
+  const statusHeight = (statusUnits(input, pen) + configurationUnits) * u;
   const rowLayout = layoutRows(input, floor - top - 2 * radius - statusHeight, u, pen);
 
   const firstRow = Math.max(1, lastEntry - rowLayout.rows + 1);
-  const outline = { width, height, top, floor, isTall, isBare, word };
+  const outline = { width, height, top, floor, isTall, isBare, word, configurationHeight: configurationUnits };
   const layout = { ...outline, ...columns, ...rowLayout, statusHeight, firstRow, minText: pen.min };
   return { ...layout, headY: headLevel(input, layout) };
 }
@@ -367,6 +371,7 @@ export function layoutScene(frames, { entries, network }, room) {
     isBare: noOps.length > entries.length / 2,
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
+    configurations: allNodes.flatMap(({ configuration }) => (configuration ? [configuration] : [])),
     firstConflict: findFirstConflict(entries),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
   });

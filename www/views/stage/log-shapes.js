@@ -1,8 +1,9 @@
 // The marks of a log: entries and snapshots. Their origin is the middle of their upper edge; see shapes.js.
 
-import { BASELINE, SMALL_TEXT, epochTexts, label, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, SMALL_TEXT, epochTexts, fitSize, label, round, say, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
+/** @typedef {import('./frame.js').Epoch} Epoch */
 /** @typedef {import('./text.js').Shape} Shape */
 /** @typedef {import('./text.js').Pen} Pen */
 
@@ -56,7 +57,7 @@ function retryTexts({ isSkipped }, pen) {
   return [isSkipped ? 'retry, no effect' : 'retry, runs again', 'retry'].map((text) => say(pen, text));
 }
 
-/** @typedef {Pick<Entry, 'text' | 'labels' | 'isRefused' | 'retry'> & { epoch?: Entry['epoch'] }} ShownEntry */
+/** @typedef {Pick<Entry, 'text' | 'labels' | 'lines' | 'isRefused' | 'retry'> & { epoch?: Epoch }} ShownEntry */
 
 /**
  * The wordings of what an entry says besides its command: its epoch, or that it is a retry. A retry can do without its
@@ -122,6 +123,33 @@ function textSideBySide(commands, details, line, { min = 0 }) {
 }
 
 /**
+ * A configuration that is too long for one line takes both, with the epoch beside the shorter one.
+ *
+ * @param {ShownEntry} entry
+ * @param {string[]} details
+ * @param {number} width available for text
+ * @param {number} height of the row
+ * @param {Pen} pen
+ * @returns {Shape[] | undefined} undefined if it is no such entry, or two lines are not enough either
+ */
+function wrappedText({ lines = [] }, details, width, height, pen) {
+  const { min = 0 } = pen;
+  const fits = (/** @type {string} */ text) => textWidth(text, min) <= width;
+  if (lines.length < 2 || fits(lines.join(' ')) || !lines.every(fits)) return undefined;
+
+  const shorter = lines[0].length < lines[1].length ? 0 : 1;
+  const sizes = lines.map((text, at) =>
+    fitSize(at === shorter ? `${text} ${details.at(-1)}` : text, SMALL_TEXT, width),
+  );
+  const size = Math.max(min, Math.min(...sizes));
+  return lines.flatMap((text, at) => {
+    const line = { y: height / 2 + (at - 0.5) * 1.1 * size, size, width };
+    const withEpoch = at === shorter ? textSideBySide([text], details.slice(-1), line, pen) : undefined;
+    return withEpoch ?? label('entry-text', [text], line, pen);
+  });
+}
+
+/**
  * The command with its detail beside it if there is room, and otherwise only the more important of the two.
  *
  * @param {ShownEntry} entry
@@ -162,10 +190,15 @@ export function drawEntry(entry, width, height, pen) {
   const details = detailsOf(entry, pen);
   const hasTwoLines = details.length > 0 && height >= twoLineHeight(pen);
   const drawText = hasTwoLines ? textOnTwoLines : textOnOneLine;
+  const room = width - PADDING;
+  const wrapped = hasTwoLines ? wrappedText(entry, details, room, height, pen) : undefined;
+  // The servers of a configuration say more in small letters than the word "config" does in large ones.
+  const names = entry.lines?.join(' ');
+  const shown = names && textWidth(names, pen.min ?? 0) <= room ? { ...entry, labels: [names] } : entry;
   return [
     ['rect', { class: 'entry-back', ...box }],
     ['rect', { class: 'entry-box', ...box }],
-    ...drawText(entry, details, width - PADDING, height, pen),
+    ...(wrapped ?? drawText(shown, details, room, height, pen)),
   ];
 }
 

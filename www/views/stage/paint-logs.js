@@ -353,9 +353,9 @@ function placeInPile({ layout, pen, bandOwner }, { node, log }, stored) {
   const pile = log.filter(({ until, isSnapshot }) => until < Infinity && !isSnapshot);
   const finalIndex = Math.max(firstRow - 1, ...surviving.map(({ entry }) => entry.index));
   const bottom = rowY(layout, finalIndex) - 1.2 * u;
-  // Without a count, only the role stands below the head.
+  // Without a count, only the role and the configuration stand below the head.
   const hasCount = node.counts.length > 0 || bandOwner !== undefined;
-  const textHeight = hasCount ? statusHeight : (3.2 + smallSize(pen)) * u;
+  const textHeight = hasCount ? statusHeight : (3.2 + smallSize(pen) + layout.configurationHeight) * u;
   const room = bottom - headY - radius - textHeight;
   const height = Math.max(minRow, Math.min(LIFTED_HEIGHT * rowHeight, room / pile.length));
   const lift = height * (pile.indexOf(stored) + 1);

@@ -2,6 +2,7 @@
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { changeAt } from './animation.js';
+import { drawConfiguration } from './configurations.js';
 import { clamp } from './curves.js';
 import {
   STATUS_SHARE,
@@ -15,6 +16,7 @@ import {
   drawTimer,
   headClass,
 } from './shapes.js';
+import { smallSize } from './text.js';
 import { timerAt } from './timers.js';
 import { ROLE_CHANGE_MS } from './timing.js';
 
@@ -40,6 +42,7 @@ export function paintNodes(canvas) {
     paintHead(canvas, head, change);
     paintTick(canvas, head, id);
     paintStatus(canvas, head, node, node === bandOwner ? [] : node.counts);
+    paintConfiguration(canvas, head, node);
   }
   if (bandOwner) paintBands(canvas, bandOwner.counts);
 }
@@ -113,16 +116,38 @@ function paintStatus(canvas, head, node, counts) {
   const { layout, pen } = canvas;
   const width = canvas.units(layout.columnWidth * STATUS_SHARE);
   const textWidth = counts.length === 1 ? canvas.units(countTextWidth(canvas, head, node)) : width;
+  const sizes = [width, textWidth, pen.configurationHeight];
   canvas.add({
     key: `status ${node.id}`,
     layer: 'statuses',
     classes: 'status',
     transform: canvas.at(head.x, head.y + layout.radius),
-    content: JSON.stringify([node.role, node.isUp, node.isPaused, counts, node.isDeposed, node.mark, width, textWidth]),
+    content: JSON.stringify([node.role, node.isUp, node.isPaused, counts, node.isDeposed, node.mark, sizes]),
     draw: () => [
       ...drawRole(node, canvas.units(layout.columnWidth), pen),
       ...drawCounts(counts, width, pen, textWidth),
     ],
+  });
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {FrameNode} node
+ */
+function paintConfiguration(canvas, head, { id, configuration }) {
+  if (!configuration) return;
+  const { layout, pen } = canvas;
+  // Not rounded, because the lines must break exactly as the layout has counted them.
+  const width = layout.columnWidth / layout.u;
+  const belowRole = 2.4 + smallSize(pen);
+  canvas.add({
+    key: `configuration ${id}`,
+    layer: 'statuses',
+    classes: 'status',
+    transform: canvas.at(head.x, head.y + layout.radius),
+    content: JSON.stringify([configuration, width]),
+    draw: () => drawConfiguration(configuration, belowRole, width, pen),
   });
 }
 

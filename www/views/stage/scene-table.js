@@ -36,7 +36,7 @@ class Describer {
    *
    * @param {FrameNode} node
    */
-  stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside }) {
+  stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside, configuration }) {
     const { words } = this;
     const role = this.#translate(name);
     const parts = [isUp ? role : words.crashed];
@@ -44,6 +44,7 @@ class Describer {
     // The role of an absent node says already that it is no member.
     if (isOutside && mark !== 'absent') parts.push(words.outside);
     if (epoch) parts.push(`${this.#epochWord} ${epoch.text}`);
+    if (configuration?.length) parts.push(words.configuration(configuration));
     // Two counts get sentences of their own; see `#describeJointCounts`.
     if (counts.length === 1) parts.push(this.#describeCount(counts[0], mark));
     return parts.filter(Boolean).join(', ');

@@ -210,10 +210,11 @@ const abbreviations = (word) =>
  */
 export function countY(row, rows, pen) {
   const small = smallSize(pen);
-  if (rows <= 1) return round(4.3 + small);
+  const top = 4.3 + (pen.configurationHeight ?? 0);
+  if (rows <= 1) return round(top + small);
   // Each of several rows has a text in it, and so needs more room than discs alone.
   const rowHeight = small + 3.2;
-  return round(4.3 + 1.5 * small + row * rowHeight);
+  return round(top + 1.5 * small + row * rowHeight);
 }
 
 /**

@@ -9,6 +9,7 @@
  * @property {string} epochWord `term` in Raft
  * @property {(text: string) => string} [translate]
  * @property {number} [min] the size of the smallest text that can be read, in units
+ * @property {number} [configurationHeight] see `Layout`
  */
 
 /** The size of secondary text in units, unless that is too small to read. */

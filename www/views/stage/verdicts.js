@@ -56,6 +56,7 @@ function nodeEvidence(node, hidden) {
     isDeposed: false,
     isBroken: false,
     counts: node.counts.map((count) => ({ ...count, needed: undefined })),
+    ...(node.configuration && { configuration: node.configuration.map(({ voters }) => ({ voters })) }),
     entries: node.entries.map(entryEvidence),
   };
   const takesPartInElections = ['plain', 'seeking', 'crown'].includes(node.mark);

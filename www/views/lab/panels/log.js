@@ -3,9 +3,7 @@
 // The panel shows as many slots as fit, and follows the end until the user scrolls.
 
 import { html, nothing, render } from 'lit-html';
-import { contentText } from '../../../core/model/commands.js';
 import { epochClass } from '../../../core/model/epoch-colors.js';
-import { abbreviateNodes } from '../../../core/model/membership.js';
 import { rewordValue } from '../../../core/model/names.js';
 import {
   contradictionOf,
@@ -14,6 +12,7 @@ import {
   firstVisibleSlot,
   nodeProblem,
 } from '../../../core/model/selectors.js';
+import { wordsOf } from '../../stage/frame-words.js';
 import { frameEntry } from '../../stage/frame.js';
 import { icon } from '../../../core/widgets/icons.js';
 
@@ -217,7 +216,7 @@ export class LogPanel {
   #slotTitle(name, node, { index, text, content, epoch, committed }, differs, contradiction) {
     const { vocabulary } = this.#app.session;
     const parts = [
-      `${name}, ${vocabulary.slot} ${index}: ${contentText({ text, content })}`,
+      `${name}, ${vocabulary.slot} ${index}: ${wordsOf(text, content).text}`,
       `${vocabulary.epoch} ${epoch.text}`,
       committed ? 'committed' : 'not committed',
       committed && index > node.committed && `but ${name} does not know it`,
@@ -343,19 +342,17 @@ function slotClasses(node, { index, committed }) {
   return classes.join(' ');
 }
 
+/** A cell is as wide as the names of three servers. Its tooltip has the whole text. */
+const MAX_LINE_LETTERS = 8;
+
 /**
- * The text of a slot: its command, or the members in two lines as far as they fit.
+ * The text of a slot: its command, or the members in two lines if they fit.
  *
  * @param {Slot} slot
  */
 function slotLines(slot) {
-  const { content } = slot;
-  if (content?.type !== 'members') return [frameEntry(slot).text];
-  const voters = abbreviateNodes(content.voters);
-  const learners = content.learners.length > 0 ? `+${abbreviateNodes(content.learners)}` : '';
-  const isJoint = content.old_voters.length > 0;
-  if (isJoint) return [abbreviateNodes(content.old_voters), `→ ${voters} ${learners}`.trimEnd()];
-  if (learners) return [voters, learners];
-  const ids = voters.split(' ');
-  return [ids.slice(0, 2).join(' '), ids.slice(2).join(' ')];
+  const { text, lines, labels = [] } = frameEntry(slot);
+  if (!lines) return [text];
+  const [, word] = labels;
+  return lines.every((line) => line.length <= MAX_LINE_LETTERS) ? lines : [word];
 }

@@ -53,7 +53,7 @@ export function memberSetFigures(view, layout) {
     return {
       key: `member-set ${when}`,
       classes: `member-set ${when}`,
-      label: `${when}: ${needed} of ${ids.join(', ')} must agree`,
+      label: `${when}: ${needed} of ${ids.join(' ')} must agree`,
       x: 0,
       y: 0,
       draw: () => /** @type {ElementSpec[]} */ ([['path', { d: path }]]),

@@ -435,7 +435,12 @@ function messageFigure(message, mark, vocabulary, selected) {
     label: messageLabel(message, vocabulary),
     x: 0,
     y: 0,
-    draw: () => drawMessage(mark, `${message.kind} ${commandLabel(message.content) ?? message.label}`.trim(), isLost),
+    draw: () =>
+      drawMessage(
+        mark,
+        `${message.kind} ${commandLabel(message.content) ?? rewordValue(message.label)}`.trim(),
+        isLost,
+      ),
     content: mark.content,
   };
 }

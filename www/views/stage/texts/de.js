@@ -21,6 +21,8 @@ export const texts = {
   retry: (first) => `eine Wiederholung der Anfrage in Eintrag ${first}`,
   skipped: (first) => `eine Wiederholung der Anfrage in Eintrag ${first}, die nur einmal wirkt`,
   repeated: (first) => `eine Wiederholung der Anfrage in Eintrag ${first}, die ohne Sitzung erneut ausgeführt wird`,
+  configuration: (groups) =>
+    `nutzt ${groups.map(({ voters, needed }) => voters.join(' ') + (needed ? ` (braucht ${needed})` : '')).join(' → ')}`,
   outside: 'kein Mitglied',
   snapshot: (range) => `Snapshot der Einträge ${range}`,
   incoming: (percent) => `${percent} % eines Snapshots sind angekommen`,
@@ -39,7 +41,7 @@ export const texts = {
   cut: (from, to) => `Die Verbindung von ${from} nach ${to} ist unterbrochen.`,
   group(name, isOld, { voters, granted, needed }) {
     const needs = needed === undefined ? '' : ` und braucht ${needed}`;
-    return `Von den ${isOld ? 'alten' : 'neuen'} Wählern (${voters.join(', ')}) hat ${name} ${granted.length}${needs}.`;
+    return `Von den ${isOld ? 'alten' : 'neuen'} Wählern (${voters.join(' ')}) hat ${name} ${granted.length}${needs}.`;
   },
   timers: (list) => `So viel ist von den Wahl-Timern übrig: ${list}.`,
 };

@@ -21,6 +21,9 @@ export const texts = {
   skipped: (/** @type {number} */ first) => `a retry of the request in entry ${first}, which takes effect only once`,
   repeated: (/** @type {number} */ first) =>
     `a retry of the request in entry ${first}, which runs again without a session`,
+  /** @type {(configuration: import('../frame.js').Configuration) => string} */
+  configuration: (groups) =>
+    `uses ${groups.map(({ voters, needed }) => voters.join(' ') + (needed ? ` (needs ${needed})` : '')).join(' → ')}`,
   outside: 'not a member',
   snapshot: (/** @type {string} */ range) => `snapshot of entries ${range}`,
   incoming: (/** @type {number} */ percent) => `${percent}% of a snapshot has arrived`,
@@ -43,7 +46,7 @@ export const texts = {
   /** @type {(name: string, isOld: boolean, count: import('../frame.js').Count) => string} */
   group(name, isOld, { voters, granted, needed }) {
     const needs = needed === undefined ? '' : ` and needs ${needed}`;
-    return `Of the ${isOld ? 'old' : 'new'} voters (${voters.join(', ')}), ${name} has ${granted.length}${needs}.`;
+    return `Of the ${isOld ? 'old' : 'new'} voters (${voters.join(' ')}), ${name} has ${granted.length}${needs}.`;
   },
   timers: (/** @type {string} */ list) => `What is left of the election timers: ${list}.`,
 };

@@ -1,0 +1,61 @@
+// The configuration that a node uses, written below its role: `needs 2 of` and `n1 n2 n3`. A joint configuration
+// continues with `and 3 of` and the new voters.
+
+import { splitNames } from '../../core/model/name-lines.js';
+import { LINE_HEIGHT } from './log-shapes.js';
+import { label, say, textWidth } from './text.js';
+
+/** @typedef {import('./frame.js').Configuration} Configuration */
+
+/** More lines of names would crowd out the logs, so such a group of voters is only counted. */
+const MAX_NAME_LINES = 3;
+/** The rest of a column's width keeps its names apart from those of its neighbors. */
+const WIDTH_SHARE = 0.88;
+
+/**
+ * @param {Configuration} configuration
+ * @param {number} columnWidth in units
+ * @param {number} size of the text
+ * @returns {{ texts: string[], isNames?: boolean }[]} for each line, its wordings from long to short
+ */
+function linesOf(configuration, columnWidth, size) {
+  return configuration.flatMap(({ voters, needed }, group) => {
+    const verb = needed === undefined ? 'uses' : 'needs';
+    const word = group === 0 ? verb : 'and';
+    const heading = {
+      texts: needed === undefined ? [word, ''] : [`${word} ${needed} of`, `${needed} of`, `${needed}/`],
+    };
+
+    for (let count = 1; count <= MAX_NAME_LINES; count++) {
+      const lines = splitNames(voters, count);
+      const fits = lines.every((line) => textWidth(line, size) <= WIDTH_SHARE * columnWidth);
+      if (fits) return [heading, ...lines.map((line) => ({ texts: [line], isNames: true }))];
+    }
+    return [heading, { texts: [`${voters.length}`] }];
+  });
+}
+
+/**
+ * The height of the longest of some configurations, in units.
+ *
+ * @param {Configuration[]} configurations
+ * @param {number} columnWidth in units
+ * @param {number} size of the text
+ */
+export const configurationHeight = (configurations, columnWidth, size) =>
+  LINE_HEIGHT * size * Math.max(0, ...configurations.map((each) => linesOf(each, columnWidth, size).length));
+
+/**
+ * @param {Configuration} configuration
+ * @param {number} top of its first line
+ * @param {number} width of the column
+ * @param {import('./text.js').Pen} pen
+ */
+export function drawConfiguration(configuration, top, width, pen) {
+  const size = pen.min ?? 0;
+  return linesOf(configuration, width, size).flatMap(({ texts, isNames }, line) => {
+    const place = { y: top + (line + 0.5) * LINE_HEIGHT * size, size, width };
+    const wordings = texts.map((text) => say(pen, text));
+    return label(isNames ? 'role strong' : 'role', wordings, place, pen);
+  });
+}
