@@ -395,8 +395,11 @@ export class Views {
     this.#stage.setVisible(isVisible);
   }
 
-  /** @param {ViewName} view */
-  async #open(view) {
+  /**
+   * @param {ViewName} view
+   * @param {ViewName} before
+   */
+  async #open(view, before) {
     if (view === 'stage')
       return { setVisible: (/** @type {boolean} */ isVisible) => isVisible && this.#showStage(true) };
     const page = { stage: this.#stage, showStage: this.#showStage.bind(this), menu: () => moreMenu(this.#app) };
@@ -405,7 +408,7 @@ export class Views {
       return openBreak(this.#app, page);
     }
     const [{ openLab }] = await Promise.all([import('../../views/lab/lab.js'), loadLabStyles(), loadLateStyles()]);
-    return openLab(this.#app, page);
+    return openLab(this.#app, page, { isFromStage: before === 'stage' });
   }
 
   /** @param {ViewName} view */
@@ -414,7 +417,7 @@ export class Views {
     document.documentElement.dataset.view = view;
     this.place.update();
     scrollTo(0, 0);
-    if (!this.#views.has(view)) this.#views.set(view, this.#open(view));
+    if (!this.#views.has(view)) this.#views.set(view, this.#open(view, before));
     if (before !== view) (await this.#views.get(before))?.setVisible(false);
     (await this.#views.get(view))?.setVisible(this.#current === view);
     this.#app.update();

@@ -1,5 +1,6 @@
 // Compares protocols: the same size, clients, seed and faults side by side. One clock moves all clusters, and each step
-// of the user applies to all, by role. A cluster that refuses a step says so. Panels show only the first cluster.
+// of the user applies to all, by role. A cluster that refuses a step says so. The State tab shows all clusters,
+// and the other tabs show the first.
 
 import { html, render } from 'lit-html';
 import { App } from '../../core/session/app.js';
@@ -7,10 +8,11 @@ import { Session } from '../../core/session/session.js';
 import { ClusterView } from './cluster-view.js';
 import { formatCount } from '../../core/model/format.js';
 import { keptSettings } from '../../core/model/selectors.js';
+import { comparedApps } from './model/compared-apps.js';
 import { sizesBeside, spareLeaders } from './model/compared-sizes.js';
 import { counterpartStep } from './model/counterparts.js';
 
-/** @typedef {{ session: Session, view: ClusterView, title: HTMLElement, element: HTMLElement }} Column */
+/** @typedef {{ app: App, session: Session, view: ClusterView, title: HTMLElement, element: HTMLElement }} Column */
 
 /** More clusters do not fit next to the first one. */
 const MAX_OTHERS = 2;
@@ -75,6 +77,7 @@ export class Comparison {
       column.element.remove();
     }
     this.#columns = [];
+    comparedApps.delete(this.#app);
     this.#stopped = [];
     player.planStep = undefined;
     this.#title.remove();
@@ -91,6 +94,8 @@ export class Comparison {
     if (this.#app.compared.length === 0) return;
     this.#rings.firstElementChild?.prepend(this.#title);
     this.#columns = this.#app.compared.map((protocol) => this.#createColumn(protocol));
+    const apps = this.#columns.map(({ app }) => app);
+    comparedApps.set(this.#app, apps);
     player.planStep = (step, own) => this.#planStep(step, own);
   }
 
@@ -141,6 +146,8 @@ export class Comparison {
     const sizes = { ...(card && sizesBeside(card, session)), num_clients: clients.length };
     const other = new Session(session.wasm, { protocol, seed, ...keptSettings(session), ...sizes });
     const app = new App(other, player);
+    // The panels render with the first cluster.
+    app.subscribe(() => this.#app.update());
     player.addSession(other, (error) => app.setFeedback('caption', error));
     const element = document.createElement('div');
     element.className = 'column';
@@ -149,7 +156,7 @@ export class Comparison {
     const title = Object.assign(document.createElement('p'), { className: 'column-title' });
     element.append(title);
     this.#rings.append(element);
-    return { session: other, view: new ClusterView(app, element, this.#menuHost), title, element };
+    return { app, session: other, view: new ClusterView(app, element, this.#menuHost), title, element };
   }
 }
 

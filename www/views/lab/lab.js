@@ -13,16 +13,17 @@ import { DEFAULT_PANELS, PANEL_NAMES } from './panels/index.js';
 /**
  * @param {App} app
  * @param {import('../story/surroundings.js').Page} page
+ * @param {{ isFromStage: boolean }} visit
  * @returns {Promise<{ setVisible(isVisible: boolean): void }>}
  */
-export async function openLab(app, page) {
+export async function openLab(app, page, visit) {
   const { session } = app;
   const query = new URLSearchParams(location.search);
   const read = (/** @type {string} */ name) => query.get(name);
   const { panels, compared, errors } = parseOptions(read, session.wasm, PANEL_NAMES, DEFAULT_PANELS);
   const [main, menuHost] = ['main', '.menus'].map((name) => /** @type {HTMLElement} */ (document.querySelector(name)));
   const lab = new LabView(main, app, { panels, areNamed: (read('panels') ?? 'all') !== 'all', menuHost, page });
-  lab.choosePicture(pictureOf(location));
+  lab.choosePicture(pictureOf(location, visit));
   const hasScript = session.scenario.lines.length > 0;
   // Without scenes, only its lines tell what a script does.
   lab.tabs.choose(read('tab') ?? (hasScript && !page.stage.scenes?.total ? 'events' : null));

@@ -11,11 +11,13 @@ const SETTINGS =
 
 /**
  * @param {{ search: string, hash: string }} address
+ * @param {{ isFromStage?: boolean }} [visit] whoever comes from the stage keeps its picture, whatever opened the run
  * @returns {Picture}
  */
-export function pictureOf({ search, hash }) {
+export function pictureOf({ search, hash }, { isFromStage = false } = {}) {
   const query = new URLSearchParams(search);
   const named = query.get('picture') ?? '';
   if (Object.hasOwn(PICTURES, named)) return /** @type {Picture} */ (named);
+  if (isFromStage) return 'columns';
   return hash.startsWith('#v') || [...query.keys()].some((name) => SETTINGS.test(name)) ? 'ring' : 'columns';
 }

@@ -157,7 +157,7 @@ export class Bar {
     });
     return [
       { ...tool('undo', 'Undo', `Undo: ${undo ?? 'no changes'}`), isDisabled: undo === undefined },
-      tool('branches', branches === 1 ? '1 branch' : `${branches} branches`, 'Branches of this run'),
+      ...(branches > 1 ? [tool('branches', `${branches} branches`, 'Branches of this run')] : []),
     ];
   }
 

@@ -1,6 +1,7 @@
 // The clients with their requests, and the form for a new request.
 
 import { html, nothing, render } from 'lit-html';
+import { findFreeClient } from '../../../core/model/clients.js';
 import { commandText, contentText } from '../../../core/model/commands.js';
 import { clientName } from '../../../core/model/names.js';
 import { displayName, findLastKey, suggestWrite } from '../../../core/model/selectors.js';
@@ -96,6 +97,7 @@ export class ClientsPanel {
           @input=${() => this.render()}
         />
         <select name="client" aria-label="Client">
+          <option value="">any client</option>
           ${view.clients.map(({ id }) => html`<option value=${id}>${clientName(id)}</option>`)}
         </select>
         <select name="to" aria-label="Server">
@@ -144,7 +146,7 @@ export class ClientsPanel {
       return this.#app.setFeedback('clients', `“${text('request')}” is not a valid request. ${advice}`);
     }
     // What is typed wins over what is chosen in the lists.
-    const client = request.client ?? text('client');
+    const client = request.client ?? (text('client') || findFreeClient(this.#app.session.view));
     const target = request.to ?? text('to');
     const to = ['', 'leader'].includes(target) ? undefined : target;
     const chosenRead = request.operation === 'get' ? text('by') : '';

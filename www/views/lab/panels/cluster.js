@@ -82,15 +82,17 @@ export class ClusterPanel {
     >`;
   }
 
-  /** A new run gets new fields with its values. During a run the fields keep what the user types. */
+  /** A field keeps what the user types until a new run starts, or its own value changes. */
   #numberFields() {
     const { vocabulary, settings, view, runId } = this.#app.session;
     const counts = vocabulary.counts.map((count) => ({ ...count, value: settings[count.name] ?? count.value }));
+    // The first count is that of the servers, and more may have started since the run began.
+    if (vocabulary.can_add_nodes) counts[0].value = view.nodes.length;
     // A seed can have more digits than a field for numbers keeps.
     const seed = { name: 'seed', label: 'seed', min: undefined, max: undefined, value: view.seed };
     return repeat(
       [...counts, seed],
-      ({ name }) => `${runId} ${name}`,
+      ({ name, value }) => `${runId} ${name} ${value}`,
       ({ name, label, min, max, value }) =>
         html`<label
           >${capitalize(reword(label))}

@@ -28,6 +28,7 @@ import * as summaries from '../model/summaries.js';
  * @property {(session: App['session']) => string} [summary] what it says while it is folded
  * @property {() => Promise<new (host: HTMLElement, app: App, stage?: Stage) => Panel<SectionRequests[Name]>>} load
  * @property {boolean} [isOpen] whether it starts unfolded
+ * @property {boolean} [isPerCluster] whether a comparison repeats it for each cluster
  * @property {boolean} [isExtra] whether it appears only if `panels` names it, because the site has it in another place
  * @property {boolean} [loadsEarly] whether a key leads into its form: otherwise what the user types next would get lost
  * @property {(session: App['session']) => boolean} [applies] whether the protocol has such a thing
@@ -50,12 +51,13 @@ export const SECTIONS = [
     title: 'Servers',
     summary: summaries.servers,
     load: async () => (await import('./servers.js')).ServersPanel,
+    isPerCluster: true,
     isOpen: true,
   },
   {
     id: 'inspector',
     tab: 'state',
-    title: ({ selection, session }) => `Selected: ${selection ? thingName(selection, session.view) : 'nothing'}`,
+    title: ({ selection, session }) => (selection ? `Selected: ${thingName(selection, session.view)}` : 'Details'),
     load: async () => (await import('./inspector.js')).InspectorPanel,
     isOpen: true,
   },
@@ -65,6 +67,7 @@ export const SECTIONS = [
     title: 'Logs as a table',
     summary: summaries.logs,
     load: async () => (await import('./log.js')).LogPanel,
+    isPerCluster: true,
   },
   {
     id: 'checks',
@@ -72,6 +75,7 @@ export const SECTIONS = [
     title: 'Guarantees',
     summary: summaries.guarantees,
     load: async () => (await import('./guarantees.js')).GuaranteesPanel,
+    isPerCluster: true,
   },
   {
     id: 'legend',
@@ -135,19 +139,20 @@ export const SECTIONS = [
     loadsEarly: true,
   },
   {
+    id: 'rules',
+    tab: 'setup',
+    title: 'Options',
+    summary: summaries.options,
+    load: async () => (await import('./options.js')).OptionsPanel,
+    isOpen: true,
+  },
+  {
     id: 'network',
     tab: 'setup',
     title: 'Network',
     summary: summaries.network,
     load: async () => (await import('./network.js')).NetworkPanel,
     loadsEarly: true,
-  },
-  {
-    id: 'rules',
-    tab: 'setup',
-    title: 'Options',
-    summary: summaries.options,
-    load: async () => (await import('./options.js')).OptionsPanel,
   },
   {
     id: 'members',

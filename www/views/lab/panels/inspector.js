@@ -1,8 +1,10 @@
 // The inspector: details of the selected thing, and hints if nothing is selected.
 
 import { html, nothing, render } from 'lit-html';
+import { thingName } from '../../../core/model/labels.js';
 import { suggestWrite } from '../../../core/model/selectors.js';
 import { readPreference, savePreference } from '../../../core/widgets/preferences.js';
+import { appsOnScreen } from '../model/compared-apps.js';
 import { SelectionView } from './selection.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -11,6 +13,8 @@ export class InspectorPanel {
   #host;
   #app;
   #selection;
+  /** Of the compared clusters. @type {WeakMap<App, SelectionView>} */
+  #otherSelections = new WeakMap();
 
   /**
    * @param {HTMLElement} host
@@ -35,11 +39,26 @@ export class InspectorPanel {
   render() {
     const { selection } = this.#app;
     const invitation = html`<p class="muted">Select a server, a message, a link or a client to see its details.</p>`;
+    const own = selection && this.#selection.template(selection);
+    const others = appsOnScreen(this.#app)
+      .slice(1)
+      .flatMap((app) => this.#comparedTemplate(app) ?? []);
     render(
-      html`${(selection && this.#selection.template(selection)) ?? [invitation, this.#hint()]}
+      html`${own || others.length > 0 ? [own, others] : [invitation, this.#hint()]}
         <p class="error" role="alert">${this.#app.feedback('inspector')}</p>`,
       this.#host,
     );
+  }
+
+  /** @param {App} app of a compared cluster */
+  #comparedTemplate(app) {
+    const { selection, session } = app;
+    if (!selection) return undefined;
+    const view = this.#otherSelections.get(app) ?? new SelectionView(app, () => this.render());
+    this.#otherSelections.set(app, view);
+    return html`<h3 class="cluster-name">${session.vocabulary.title}: ${thingName(selection, session.view)}</h3>
+      ${view.template(selection)}
+      <p class="error" role="alert">${app.feedback('inspector')}</p>`;
   }
 
   /** Three things to try, until the user hides them. */

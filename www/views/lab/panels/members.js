@@ -12,6 +12,7 @@ import {
 import { reword } from '../../../core/model/names.js';
 import { startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader, nodeProblem } from '../../../core/model/selectors.js';
+import { NO_LEADER } from '../model/resize-cluster.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -165,7 +166,7 @@ export class MembersPanel {
    * @param {string[]} steps
    */
   #describeSteps(leader, steps) {
-    if (!leader) return 'There is no leader, and only a leader can change the membership.';
+    if (!leader) return NO_LEADER;
     const names = steps.map((step) => step.split(' ').slice(2).join(' '));
     if (names.length > 0) return `One at a time: ${names.join(', then ')}.`;
     const command = this.#commandForAll();

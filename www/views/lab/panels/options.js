@@ -16,6 +16,9 @@ import { switchStore } from './store.js';
 /** @typedef {import('../../../core/model/types.js').View} View */
 
 const STORE = 'store';
+/** The panel opens with this group, which repeats the options that the classic experiments need. */
+const COMMON = 'common';
+const COMMON_OPTIONS = ['pre_vote', 'reads', 'overwrite'];
 /** The option that no `set` step can change, because all nodes must apply an entry in the same way. */
 const FIXED_RULE = 'retries_renew';
 
@@ -94,11 +97,12 @@ export class OptionsPanel {
     }
     if (this.#app.feedback('options') === '') this.#invalidOption = '';
     const groups = [...new Set(this.#options.map(({ group }) => group))].filter((group) => group !== PRESETS);
+    if (this.#optionsIn(COMMON).length > 1) groups.unshift(COMMON);
     if (!groups.includes(this.#group)) this.#group = groups[0] ?? '';
     render(
       html`<div class="row option-groups" role="group" aria-label="Groups of options">
           ${groups.map((group) => this.#groupButton(group))}
-          ${this.#options.filter(({ group }) => group === PRESETS).map((option) => this.#presetButtons(option))}
+          ${this.#optionsIn(PRESETS).map((option) => this.#presetButtons(option))}
         </div>
         <div class="options" role="group" aria-label=${this.#group}>${this.#groupTemplate()}</div>`,
       this.#host,
@@ -106,8 +110,15 @@ export class OptionsPanel {
   }
 
   /** @param {string} group */
+  #optionsIn(group) {
+    return this.#options.filter((option) =>
+      group === COMMON ? COMMON_OPTIONS.includes(option.name) : option.group === group,
+    );
+  }
+
+  /** @param {string} group */
   #groupButton(group) {
-    const isChanged = this.#options.some((option) => option.group === group && !isDefault(option));
+    const isChanged = !this.#optionsIn(group).every(isDefault);
     const choose = () => {
       this.#group = group;
       this.render();
@@ -133,7 +144,7 @@ export class OptionsPanel {
   }
 
   #groupTemplate() {
-    const options = this.#options.filter(({ group }) => group === this.#group);
+    const options = this.#optionsIn(this.#group);
     const isUnsafe = options.every(({ safety }) => safety);
     return html`${isUnsafe ? html`<p><b>Without these options, guarantees can break.</b></p>` : nothing}
     ${repeat(

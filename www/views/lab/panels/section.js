@@ -2,6 +2,8 @@
 
 import { html, render } from 'lit-html';
 import { errorMessage } from '../../../core/model/format.js';
+import { appsOnScreen } from '../model/compared-apps.js';
+import { EachCluster } from './each-cluster.js';
 
 /**
  * `SECTIONS` and `App.show` check the type of the request, which a section only passes on.
@@ -49,13 +51,19 @@ export class Section {
     );
   }
 
+  #summarize() {
+    const { summary, isPerCluster } = this.info;
+    const apps = isPerCluster ? appsOnScreen(this.#app) : [this.#app];
+    return apps.map(({ session }) => summary?.(session)).join(' | ');
+  }
+
   render() {
-    const { summary, applies } = this.info;
+    const { applies } = this.info;
     const { session } = this.#app;
     const { open } = this.element;
     this.element.hidden = applies?.(session) === false;
     if (this.element.hidden) return;
-    this.#renderHeading(open ? '' : summary?.(session));
+    this.#renderHeading(open ? '' : this.#summarize());
     if (open && this.#panel) this.#panel.render();
     else if (open) this.load();
   }
@@ -84,7 +92,9 @@ export class Section {
       const PanelClass = await this.info.load();
       if (this.#app.signal.aborted) return;
       this.#body.textContent = '';
-      this.#panel = new PanelClass(this.#body, this.#app, this.#stage);
+      this.#panel = this.info.isPerCluster
+        ? new EachCluster(this.#body, this.#app, (host, app) => new PanelClass(host, app))
+        : new PanelClass(this.#body, this.#app, this.#stage);
       if (this.element.open && !this.element.closest('[hidden]')) this.#panel.render();
     } catch (error) {
       this.#body.textContent = `This section could not be loaded: ${errorMessage(error)}.`;

@@ -51,9 +51,10 @@ export class SelectionView {
     if (!description) return undefined;
     const { title, state, facts } = description;
     const askWhy = () => 'id' in thing && this.#app.show('causes', { question: `${thing.kind} ${thing.id}` });
+    const canAsk = thing.kind !== 'link' && this.#app.canShow('causes');
     return html`<p class="row">
         <span class="state">${state}</span>
-        ${thing.kind === 'link' ? nothing : html`<button type="button" class="link" @click=${askWhy}>Why?</button>`}
+        ${canAsk ? html`<button type="button" class="link" @click=${askWhy}>Why?</button>` : nothing}
       </p>
       ${this.#buttons(thing, title)} ${this.#form ? this.#formTemplate(this.#form) : nothing} ${facts}`;
   }

@@ -4,6 +4,7 @@
 import { html, nothing, render } from 'lit-html';
 import { findOutliers, nodeProblem } from '../../../core/model/selectors.js';
 import { epochBadge } from './inspector-facts.js';
+import { resizeButtons } from './resize-buttons.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -45,21 +46,22 @@ export class ServersPanel {
     };
     render(
       html`<div class="scroll">
-        <table class="plain servers">
-          <thead>
-            <tr>
-              <th scope="col"><span class="visually-hidden">server</span></th>
-              <th scope="col">role</th>
-              ${hasEpochs ? html`<th scope="col">${vocabulary.epoch}</th>` : nothing}
-              <th scope="col">${vocabulary.committed || 'committed'}</th>
-              <th scope="col">store</th>
-            </tr>
-          </thead>
-          <tbody>
-            ${servers.map(row)}
-          </tbody>
-        </table>
-      </div>`,
+          <table class="plain servers">
+            <thead>
+              <tr>
+                <th scope="col"><span class="visually-hidden">server</span></th>
+                <th scope="col">role</th>
+                ${hasEpochs ? html`<th scope="col">${vocabulary.epoch}</th>` : nothing}
+                <th scope="col">${vocabulary.committed || 'committed'}</th>
+                <th scope="col">store</th>
+              </tr>
+            </thead>
+            <tbody>
+              ${servers.map(row)}
+            </tbody>
+          </table>
+        </div>
+        ${resizeButtons(this.#app)}`,
       this.#host,
     );
   }

@@ -1,0 +1,48 @@
+// Adds or removes one server in a single action. Both functions return why that failed, or nothing.
+
+import { NON_MEMBER, membershipOf } from '../../../core/model/membership.js';
+import { nextNodeId, startNodeAction } from '../../../core/model/operator-actions.js';
+import { findLeader } from '../../../core/model/selectors.js';
+
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
+
+export const NO_LEADER = 'There is no leader, and only a leader can change the membership.';
+
+/** @param {App} app */
+export function addServer(app) {
+  return askLeader(app, (leader) => {
+    const { view } = app.session;
+    // If the leader has refused an earlier attempt, that server is still waiting.
+    const waiting = view.nodes.find(
+      ({ id, up, node }) => up && node.last_slot === 0 && membershipOf(leader, id) === NON_MEMBER,
+    );
+    if (waiting) return app.tryApply(`tell ${leader.id} add ${waiting.id}`);
+
+    const id = nextNodeId(view);
+    if (!id) return `${startNodeAction(view).disabledReason}.`;
+    return app.tryApply(`start ${id}`, `tell ${leader.id} add ${id}`);
+  });
+}
+
+/**
+ * @param {App} app
+ * @param {string} id
+ */
+export const removeServer = (app, id) => askLeader(app, (leader) => app.tryApply(`tell ${leader.id} remove ${id}`));
+
+/**
+ * @param {App} app
+ * @param {(leader: NodeCard) => string | undefined} change
+ */
+function askLeader(app, change) {
+  app.playhead?.alignSession();
+  const leader = findLeader(app.session.view);
+  if (!leader) return NO_LEADER;
+
+  const error = change(leader);
+  // A leader that appends no no-op, like the front page's, would wait forever for a commit in its own term.
+  const { slots, epoch } = leader.node;
+  const lacksOwnEntry = slots.length > 0 && slots.every((slot) => slot.epoch.number !== epoch?.number);
+  return error && lacksOwnEntry ? `${error} Write a value to give it an entry to commit.` : error;
+}
