@@ -33,7 +33,7 @@ pub(super) trait AnyRun: RunState + Any {
     fn timers(&self) -> Vec<&'static str>;
     fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View;
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
-    fn node_details(&self, view: &View) -> Vec<super::view::NodeDetails>;
+    fn with_details(&self, view: View) -> super::view::DetailedView;
     fn message(&self, id: MessageId) -> Result<MessageDetails, String>;
     fn transition(&self) -> Transition;
     fn rules(&self) -> &[u64];
@@ -83,8 +83,8 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
     }
 
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
-    fn node_details(&self, view: &View) -> Vec<super::view::NodeDetails> {
-        super::view::node_details(self.cluster(), view)
+    fn with_details(&self, view: View) -> super::view::DetailedView {
+        super::view::DetailedView::new(self.cluster(), view)
     }
 
     fn message(&self, id: MessageId) -> Result<MessageDetails, String> {

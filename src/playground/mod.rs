@@ -273,7 +273,7 @@ impl Playground {
     /// Adds the details to a view of the present moment.
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
     pub(crate) fn with_details(&self, view: View) -> view::DetailedView {
-        view::DetailedView { details: self.present().node_details(&view), view }
+        self.present().with_details(view)
     }
 
     /// The events with a number above `since`; only the latest ones are kept.

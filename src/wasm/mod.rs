@@ -164,6 +164,7 @@ impl Playground {
         let view: JsView = plain(&detailed.view)?;
         add_node_details(&view, &detailed.details)?;
         set(&view, "overtaken", &plain(&detailed.overtaken_leaders())?);
+        set(&view, "disconnected_clients", &plain(&detailed.disconnected_clients)?);
         set(&view, "rules", &plain(self.run.cluster().rules())?);
         set(&view, "refused", &plain(self.run.cluster().refused_slots())?);
         set(&view, "retries", &plain(&self.run.cluster().retries())?);

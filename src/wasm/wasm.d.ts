@@ -1748,4 +1748,6 @@ export interface View {
   retries?: Array<RetriedSlot>;
   /** The leaders that have lost their majority while others have gone on to a later epoch. */
   overtaken?: Array<string>;
+  /** The clients whose links to all nodes lose every message. */
+  disconnected_clients?: Array<string>;
 }

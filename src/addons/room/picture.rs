@@ -144,7 +144,7 @@ struct ShownNode {
 
 impl Tables {
     fn add(&mut self, view: View, cluster: &Playground, has_stores: bool) {
-        let DetailedView { mut view, details } = cluster.with_details(view);
+        let DetailedView { mut view, details, .. } = cluster.with_details(view);
         let mut nodes = Vec::new();
         for (mut card, details) in view.nodes.into_iter().zip(details) {
             let log = place_all(&mut self.slots, std::mem::take(&mut card.node.slots));

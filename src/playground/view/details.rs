@@ -8,8 +8,8 @@ use serde::Serialize;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::Protocol;
 use crate::protocol::view::{Quorum, SnapshotProgress};
-use crate::sim::Cluster;
-use crate::types::{NodeId, NodeSet};
+use crate::sim::{Cluster, LinkTable};
+use crate::types::{ClientId, NodeId, NodeSet, Process, Ratio};
 
 /// What JavaScript gets about a node in addition to its [`NodeCard`], which is public and cannot get fields.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -35,7 +35,7 @@ impl NodeDetails {
 }
 
 /// The details of each node in a view of this cluster.
-pub(crate) fn node_details<P: Protocol>(cluster: &Cluster<P>, view: &View) -> Vec<NodeDetails> {
+fn node_details<P: Protocol>(cluster: &Cluster<P>, view: &View) -> Vec<NodeDetails> {
     let details = |card: &NodeCard| {
         let quorums = P::required_quorums(cluster.config_of(card.id), &card.node.quorums);
         let incoming_snapshot = cluster.states()[card.id.index()].as_ref().and_then(P::snapshot_progress);
@@ -45,14 +45,34 @@ pub(crate) fn node_details<P: Protocol>(cluster: &Cluster<P>, view: &View) -> Ve
     view.nodes.iter().map(details).collect()
 }
 
+/// The clients whose own links to and from all nodes lose every message. No step stops a client's retries, so this is
+/// how a user takes one out of an experiment.
+fn disconnected_clients(links: &LinkTable, view: &View) -> Vec<ClientId> {
+    let loses_all = |from, to| links.get(from, to).rules.is_some_and(|rules| rules.loss == Ratio::percent(100));
+    let is_disconnected = |id: &ClientId| {
+        let client = Process::Client(*id);
+        view.nodes.iter().all(|card| loses_all(client, card.id.into()) && loses_all(card.id.into(), client))
+    };
+    view.clients.iter().map(|client| client.id).filter(is_disconnected).collect()
+}
+
 /// A view with the details of its nodes, in the same order.
 #[derive(Clone)]
 pub(crate) struct DetailedView {
     pub(crate) view: View,
     pub(crate) details: Vec<NodeDetails>,
+    pub(crate) disconnected_clients: Vec<ClientId>,
 }
 
 impl DetailedView {
+    pub(crate) fn new<P: Protocol>(cluster: &Cluster<P>, view: View) -> DetailedView {
+        DetailedView {
+            details: node_details(cluster, &view),
+            disconnected_clients: disconnected_clients(&cluster.network().links, &view),
+            view,
+        }
+    }
+
     pub(crate) fn reaches_quorum(&self, id: NodeId) -> bool {
         self.details.get(id.index()).is_none_or(|details| details.reaches_quorum)
     }

@@ -25,7 +25,7 @@ use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 pub(crate) use build::MESSAGE_CARDS;
 pub(crate) use build::{ShownMessages, command_in_slot, retries};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
-pub(crate) use details::{DetailedView, NodeDetails, node_details};
+pub(crate) use details::{DetailedView, NodeDetails};
 pub use timeline::TimelineStatus;
 
 pub use crate::playground::timeline::EventLine;
