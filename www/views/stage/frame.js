@@ -92,6 +92,7 @@ import { wordsOf } from './frame-words.js';
  * @property {string} [answer] missing while it waits
  * @property {boolean} [isOk]
  * @property {string} [failure] the end of `answer` if it is not ok: `refused`, `not found`
+ * @property {boolean} [isDisconnected] whether all its links lose every message
  */
 
 /**
@@ -128,7 +129,10 @@ export function frameOf(view) {
       ...frameNode(card, view),
       ...(showsConfigurations && { configuration: configurationOf(card) }),
     })),
-    clients: view.clients.map(frameClient),
+    clients: view.clients.map((client) => ({
+      ...frameClient(client),
+      ...(view.disconnected_clients?.includes(client.id) && { isDisconnected: true }),
+    })),
     messages: view.messages.map(frameMessage),
     cuts: view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`),
     // A field that says nothing is left out, here and below, which keeps recordings small.
