@@ -930,6 +930,8 @@ export interface NodeDetails {
   reaches_quorum: boolean;
   /** Whether members can change. If so, a node that is neither a voter nor a learner is outside the cluster. */
   lists_members: boolean;
+  /** Whether its voters or learners differ from those with which the cluster started. */
+  has_other_members: boolean;
   /** The snapshot of which it has received only a part. */
   incoming_snapshot?: SnapshotProgress;
 }

@@ -87,7 +87,7 @@ test('each majority of joint consensus has a band, which is solid only when it i
     [0, 1].map((row) => shapesOf(`band ${row}`)[0][1].class),
     ['band settled', 'band'],
   );
-  assert.ok(sentences.includes('Of the new voters (n3, n4, n5), n1 has 1 and needs 2.'));
+  assert.ok(sentences.includes('Of the new voters (n3 n4 n5), n1 has 1 and needs 2.'));
 });
 
 test('both bands are solid before the ground rises', () => {
@@ -192,7 +192,7 @@ test('a learner has no timer, and a removed node no column', () => {
   assert.deepEqual([textsOf('status n4'), shapesOf('timer n4')], [['learner'], []]);
   assert.deepEqual([textsOf('status n3'), shapesOf('column n3')], [['removed'], []]);
   assert.equal(shapesOf('column n4').length, 1);
-  assert.ok(textsOf('entry n1 2').includes('learner n4'));
+  assert.ok(textsOf('entry n1 2').join(' ').includes('learner n4'));
 });
 
 test('a read that waits is told in words', () => {
@@ -276,7 +276,21 @@ test('a retry is marked, and takes effect once only with a session; another requ
 });
 
 test('a joint entry names its members', () => {
-  assert.match(endOf('joint_consensus').textsOf('entry n3 3')[0], /^n1–n3 ?→ ?n3–n5$/);
+  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3 → n3 n4 n5');
+});
+
+test('once the members have changed, each server shows its own configuration and what it needs', () => {
+  const ready = 'put c1 x 1\nsettle\nstart n4';
+  assert.deepEqual(play(ready).textsOf('configuration'), []);
+
+  const { textsOf, rows } = play(`${ready}\nisolate n3\ntell n1 members n1 n2 n3 n4 stay\nsettle`);
+  assert.deepEqual(textsOf('configuration n2'), ['needs 2 of', 'n1 n2 n3', 'and 3 of', 'n1 n2 n3 n4']);
+  assert.deepEqual(textsOf('configuration n3'), ['needs 2 of', 'n1 n2 n3']);
+  assert.match(rows[2][1], /uses n1 n2 n3 \(needs 2\)/);
+
+  const compact = ['n1', 'n2', 'n3', 'n4'].map((id) => `tell ${id} compact`).join('\n');
+  const compacted = play(`${ready}\ntell n1 add n4\nat 500ms settle\n${compact}`);
+  assert.deepEqual(compacted.textsOf('configuration n4'), ['needs 3 of', 'n1 n2 n3 n4']);
 });
 
 test('only the offender is red, and two leaders of one term are both', () => {

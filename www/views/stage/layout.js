@@ -268,6 +268,17 @@ function neededRows({ lastEntry, firstConflict, isBare, hasQuestion }) {
 }
 
 /**
+ * In a small figure, the configurations can push the counts into the logs, which never have fewer than `MIN_ROWS`.
+ *
+ * @param {Layout} layout
+ */
+function hasRoomForConfigurations(layout) {
+  const { headY, radius, statusHeight, floor, rows, rowHeight } = layout;
+  const overlap = headY + radius + statusHeight - (floor - rows * rowHeight);
+  return layout.configurationHeight === 0 || overlap < 1;
+}
+
+/**
  * The layout for a stage of this size with this much content.
  *
  * @param {Room & Content} size
@@ -281,12 +292,13 @@ export function layoutStage(size) {
   const input = { ...defaults, configurations: [], ...size, hasCounts: true, isTall, isBare };
   const needed = neededRows(input);
   const usual = layoutWithUnit(input, preferredUnit(input));
-  if (usual.rows >= needed) return usual;
+  const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);
+  if (fits(usual)) return usual;
 
   const tight = { ...input, isTight: true };
   for (let unit = usual.u; unit > MIN_UNIT_PIXELS; unit *= UNIT_STEP) {
     const layout = layoutWithUnit(tight, unit);
-    if (layout.rows >= needed) return layout;
+    if (fits(layout)) return layout;
   }
   return layoutWithUnit({ ...tight, hasCounts: size.hasCounts ?? true }, Math.min(usual.u, MIN_UNIT_PIXELS));
 }

@@ -5,7 +5,6 @@ import { render } from 'lit-html';
 import { SPEEDS, speedText } from '../../../core/session/clock.js';
 import { formatMoment } from '../../../core/model/format.js';
 import { stepForGroups } from '../../../core/model/partitions.js';
-import { suggestWrite } from '../../../core/model/selectors.js';
 import { suggestChanges } from '../../story/suggestions.js';
 import { ENGLISH } from '../../../core/texts/languages.js';
 import { actionBar } from '../../../core/widgets/action-bar.js';
@@ -130,11 +129,11 @@ export class Bar {
   /** @returns {BarButton[]} */
   #actions() {
     const app = this.#app;
-    const { view, settings } = app.session;
+    const { view } = app.session;
     /** @type {import('../../story/suggestions.js').Target} */
     const target = {
       app,
-      write: (to) => app.submit({ client: 'c1', operation: 'put', to, ...suggestWrite(view, settings) }),
+      write: (to) => app.submit(app.suggestedWrite({ to })),
       partition: (groups) => app.apply('caption', stepForGroups(groups)),
     };
     return suggestChanges(headFrame(view), ENGLISH).map(({ change, ...words }) => ({

@@ -2,7 +2,6 @@
 
 import { html, nothing, render } from 'lit-html';
 import { thingName } from '../../../core/model/labels.js';
-import { suggestWrite } from '../../../core/model/selectors.js';
 import { readPreference, savePreference } from '../../../core/widgets/preferences.js';
 import { appsOnScreen } from '../model/compared-apps.js';
 import { SelectionView } from './selection.js';
@@ -65,8 +64,7 @@ export class InspectorPanel {
   #hint() {
     const { session } = this.#app;
     if (readPreference('hint') === 'dismissed' || session.scenario.lines.length > 0) return nothing;
-    const write = () =>
-      this.#app.submit({ client: 'c1', operation: 'put', ...suggestWrite(session.view, session.settings) });
+    const write = () => this.#app.submit(this.#app.suggestedWrite());
     const dismiss = () => {
       savePreference('hint', 'dismissed');
       this.render();
