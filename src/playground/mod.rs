@@ -24,6 +24,8 @@ mod explanations;
 mod explore;
 mod fault_runs;
 mod impossible_states;
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+pub(crate) mod outcomes;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod past_steps;
 mod registry;

@@ -215,6 +215,13 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
         Vec::new()
     }
 
+    /// Whether this node has all slots in a message that it has just received, and also later ones.
+    #[doc(hidden)]
+    fn is_late_copy(&self, message: &Self::Message) -> bool {
+        let _ = message;
+        false
+    }
+
     /// Whether a message that this node has just sent is about a client's request. Replies need not say so.
     #[doc(hidden)]
     fn is_about_request(&self, message: &Self::Message, origin: (ClientId, u64)) -> bool {

@@ -276,6 +276,13 @@ impl Protocol for Raft {
         self.retries_from(from)
     }
 
+    fn is_late_copy(&self, message: &Message) -> bool {
+        let Message::AppendEntries(append) = message else { return false };
+        let Some(last_entry) = append.entries.last() else { return false };
+        let last = append.index_of_entry(append.entries.len());
+        append.term == self.term && last < self.log.last_index() && self.log.term_at(last) == Some(last_entry.term)
+    }
+
     fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
         match message {
             Message::AppendEntries(append) if append.entries.is_empty() => self.confirms_read(append.round, origin),

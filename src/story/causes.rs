@@ -5,8 +5,8 @@
 
 use super::caption::Caption;
 use super::events::read_command;
-use super::situation::{entry_of, epoch_of, node_of};
 use crate::playground::timeline::LoggedEvent;
+use crate::playground::view::lookup::{entry_of, epoch_of, node_of};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::{Breach, HarmlessIf, Value};
 use crate::types::NodeId;

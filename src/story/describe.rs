@@ -8,21 +8,24 @@ use super::caption::Caption;
 use super::events::read_command;
 use super::highlights::{Highlight, Rank};
 use super::payload::name_payload;
-use super::situation::{entry_of, epoch_of, lacking_majority, node_of, nodes_where, sides};
-use super::tracked_write::{Fate, TrackedWrite};
+use super::situation::{lacking_majority, sides};
+use super::tracked_write::{Fate, TrackedWrite, is_retry};
 use crate::kv::{Command, KvError};
 use crate::playground::Playground;
+use crate::playground::outcomes::Outcome;
 use crate::playground::timeline::LoggedEvent;
+use crate::playground::view::lookup::{entry_of, epoch_of, node_of, nodes_where};
 use crate::playground::view::{DetailedView, MessageCard, View, WINDOW};
 use crate::protocol::Value;
 use crate::protocol::view::SlotKind;
+use crate::quorum::majority;
 use crate::sim::{LastAnswer, Step};
 use crate::types::{NodeId, NodeSet, Process};
 
 /// The views at the start and at the end of a scene, and the cluster at its end.
 #[derive(Clone, Copy)]
 pub(super) struct Bounds<'a> {
-    pub(super) before: &'a View,
+    pub(super) before: &'a DetailedView,
     /// The view before the step of the highlight, or an earlier one of the scene.
     pub(super) prior: &'a View,
     pub(super) after: &'a DetailedView,
@@ -61,6 +64,7 @@ impl Highlight {
             },
             "partitioned" => self.partition(caption),
             "links-cut" | "links-healed" => self.link_fault(caption),
+            "link-rule-set" => self.client_fault(bounds).unwrap_or(caption),
             "message-lost" => self.payload("lost", bounds).unwrap_or_else(|| self.loss(caption)),
             "message-duplicated" => self.payload("duplicated", bounds).unwrap_or(caption),
             "message-delayed" => self.payload("delayed", bounds).unwrap_or(caption),
@@ -72,8 +76,10 @@ impl Highlight {
             "elected" => self.victory(caption, bounds),
             "request-sent" => caption.into_kind("client-asks").with_command(&read_command(event.word("request"))),
             "entry-proposed" => self.proposal(caption, bounds),
-            "entries-removed" => self.removal(caption, bounds.prior),
+            "entries-removed" => self.outcome(bounds).unwrap_or(caption),
             "slot-proposed" => caption.into_kind("proposed").with_command(&read_command(event.word("command"))),
+            "stepped-down" => self.step_down(caption),
+            "leader-recognized" => self.recognition(caption, bounds),
             "entries-stored" if self.rank >= Rank::Major => caption.into_kind("caught-up"),
             "entries-stored" if self.rank >= Rank::Minor => self.copies(caption, bounds.after),
             "entries-committed" => self.decision(bounds).unwrap_or_else(|| self.commit(caption, bounds)),
@@ -83,6 +89,16 @@ impl Highlight {
             "joint-change-started" | "members-changed" => self.members(caption, bounds.before),
             _ => caption,
         }
+    }
+
+    fn outcome(&self, bounds: Bounds<'_>) -> Option<Caption> {
+        Some(Outcome::of_event(&self.event, bounds.prior, &self.view)?.caption(&self.view, &[]))
+    }
+
+    /// Adds this election to the caption of an outcome.
+    pub(super) fn name_winner(&self, caption: Caption) -> Caption {
+        let winner = self.event.line.who.map(Value::Process);
+        caption.with_optional("winner", winner).with("wonTerm", &self.event.number("term"))
     }
 
     /// The highlight, and the other events of its kind that share its scene.
@@ -113,6 +129,11 @@ impl Highlight {
             && let Some(loss) = self.leader_without_write(prior)
         {
             return loss;
+        }
+        if invariant == "fresh-reads"
+            && let Some(read) = self.events.iter().find(|event| event.kind == "read-answered")
+        {
+            return Caption::quote(read).into_kind("stale-read").with("committed", &self.view.committed);
         }
         let mut violations = cluster.checks().into_iter().filter_map(|check| check.violation);
         let text = violations.find(|violation| violation.invariant == invariant).map(|violation| violation.text);
@@ -153,6 +174,17 @@ impl Highlight {
     fn node_fault(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
         let kind = self.event.kind;
         let subjects = self.subjects();
+        let were_all_down = bounds.before.nodes.iter().all(|card| !card.up);
+        let has_only_its_log = |id: NodeId| {
+            let node = &self.view.nodes[id.index()].node;
+            node.committed == 0 && node.last_slot > 0
+        };
+        let is_commit_index_lost =
+            self.view.is_raft && self.view.committed > 0 && subjects.iter().all(has_only_its_log);
+        if kind == "restarted" && were_all_down && is_commit_index_lost {
+            return caption.into_kind("commit-index-lost").with_nodes("nodes", subjects).with("count", &subjects.len());
+        }
+
         if subjects.len() > 1 {
             let several = match kind {
                 "crashed" => "several-crashed",
@@ -195,6 +227,16 @@ impl Highlight {
         let links: Vec<Value> = self.alike().filter_map(|event| event.values.get("links").cloned()).collect();
         let several = if self.event.kind == "links-cut" { "several-links-cut" } else { "several-links-healed" };
         if links.len() > 1 { caption.into_kind(several).with_list("links", links) } else { caption }
+    }
+
+    /// None unless a client has been disconnected or reconnected.
+    fn client_fault(&self, bounds: Bounds<'_>) -> Option<Caption> {
+        self.view.clients.iter().find_map(|client| {
+            let was_disconnected = bounds.before.disconnected_clients.contains(&client.id);
+            let is_disconnected = self.view.disconnected_clients.contains(&client.id);
+            let kind = if is_disconnected { "client-disconnected" } else { "client-reconnected" };
+            (was_disconnected != is_disconnected).then(|| Caption::new(kind).about(client.id))
+        })
     }
 
     /// Names the sender and the receiver only if all lost messages have the same one.
@@ -244,6 +286,26 @@ impl Highlight {
         }
     }
 
+    /// Points out a leader that could have gone on, and that nobody has replaced.
+    fn step_down(&self, caption: Caption) -> Caption {
+        let event = &self.event;
+        let was_healthy = event.flag("led") && event.node().is_some_and(|id| self.view.reaches_quorum(id));
+        let later = nodes_where(&self.view, |card| epoch_of(&card.node) > Some(event.number("old")));
+        let has_successor = later.iter().any(|id| self.view.nodes[id.index()].node.leader.is_some());
+        if was_healthy && !has_successor { caption.into_kind("deposed") } else { caption }
+    }
+
+    /// A node that has come back finds its leader. What else happens in that step teaches more.
+    fn recognition(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
+        let term = Some(self.event.number("term"));
+        let earlier = self.event.node().and_then(|id| node_of(bounds.before, id));
+        if earlier.is_some_and(|node| node.role == "pre-candidate" && epoch_of(node) == term) {
+            return caption.into_kind("pre-vote-kept-term");
+        }
+        let rejection = self.events.iter().find(|event| event.kind == "log-mismatch");
+        rejection.map_or(caption, |rejection| Caption::quote(rejection).into_kind("follows-but-rejects"))
+    }
+
     /// A leader appends a request, which may be the client's second attempt at the tracked write.
     fn proposal(&self, caption: Caption, bounds: Bounds<'_>) -> Caption {
         let text = self.event.word("command");
@@ -255,21 +317,10 @@ impl Highlight {
                 let has_original = write.is_held_by(&self.view, self.event.node());
                 write.named_in(caption.into_kind("retry-appended")).with("hasOriginal", &has_original)
             }
-            _ => caption.into_kind("appended").with_command(&read_command(text)),
-        }
-    }
-
-    /// Names the write if a follower removes just one.
-    fn removal(&self, caption: Caption, prior: &View) -> Caption {
-        let first = self.event.number("first");
-        let Some(entry) = entry_of(prior, self.event.node(), first) else { return caption };
-        // An injected bug can make a follower remove the very entry that it then stores again.
-        let is_gone = |write: &TrackedWrite| !write.is_held_by(&self.view, self.event.node());
-        match TrackedWrite::of(entry).filter(is_gone) {
-            Some(write) if first == self.event.number("last") => {
-                write.named_in(caption.into_kind("write-removed")).with("isCommitted", &entry.committed)
+            (_, Some(entry)) if is_retry(entry, &bounds.cluster.retries()) => {
+                caption.into_kind("retry-appended").with_command(&read_command(text)).with("hasOriginal", &true)
             }
-            _ => caption,
+            _ => caption.into_kind("appended").with_command(&read_command(text)),
         }
     }
 
@@ -307,7 +358,7 @@ impl Highlight {
     }
 
     /// What the commit in this step means for the tracked write, if a later leader decides its fate with it.
-    fn decision(&self, bounds: Bounds<'_>) -> Option<Caption> {
+    pub(super) fn decision(&self, bounds: Bounds<'_>) -> Option<Caption> {
         let write = bounds.tracked_write.as_ref().filter(|write| write.fate(bounds.prior) == Fate::Open)?;
         let commit = self.events.iter().find(|event| event.kind == "entries-committed")?;
         let term = epoch_of(node_of(&self.view, commit.node()?)?)?;
@@ -360,6 +411,7 @@ impl Highlight {
                     .into_kind("new-members")
                     .with("isAgreed", &self.events.iter().any(is_agreed))
                     .with_nodes("voters", voters)
+                    .with("needed", &majority(voters.len()))
                     .with_optional("learners", (!node.learners.is_empty()).then_some(Value::Nodes(node.learners)))
             }
             _ => caption,

@@ -1,43 +1,20 @@
-//! Reads the subject and the values of an event. `docs/kinds.md` lists the kinds with their values.
+//! Sorts events into the classes that matter to a story.
 
 use crate::kv::Command;
 use crate::playground::timeline::LoggedEvent;
-use crate::protocol::Value;
+use crate::playground::view::DetailedView;
 use crate::protocol::view::Weight;
-use crate::types::{NodeId, Process};
+use crate::types::Process;
 
 impl LoggedEvent {
-    /// The subject, if it is a node.
-    pub(super) fn node(&self) -> Option<NodeId> {
-        match self.line.who? {
-            Process::Node(id) => Some(id),
-            Process::Client(_) => None,
-        }
-    }
-
-    pub(super) fn node_named(&self, name: &str) -> Option<NodeId> {
-        match self.values.get(name)? {
-            Value::Process(Process::Node(id)) => Some(*id),
-            _ => None,
-        }
-    }
-
-    /// Zero if the event has no such number.
-    pub(super) fn number(&self, name: &str) -> u64 {
-        if let Some(Value::Number(number)) = self.values.get(name) { *number } else { 0 }
-    }
-
-    pub(super) fn flag(&self, name: &str) -> bool {
-        self.values.get(name) == Some(&Value::Bool(true))
-    }
-
-    /// A value that a script writes as a text, or the kind of a reason. Empty if the event has none.
-    pub(super) fn word(&self, name: &str) -> &str {
-        if let Some(Value::Text(text)) = self.values.get(name) { text } else { "" }
-    }
-
     pub(super) fn is_detail(&self) -> bool {
         self.line.event.weight == Weight::Detail
+    }
+
+    /// Whether it belongs to the endless retries of a disconnected client, which change nothing.
+    pub(super) fn is_futile_retry(&self, view: &DetailedView) -> bool {
+        let is_retry = self.kind == "request-timed-out" || (self.kind == "request-sent" && self.number("attempt") > 1);
+        is_retry && view.disconnected_clients.iter().any(|id| self.line.who == Some(Process::Client(*id)))
     }
 
     pub(super) fn is_about_message(&self) -> bool {

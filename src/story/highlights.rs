@@ -3,14 +3,18 @@
 use serde::Serialize;
 
 use super::causes::Cause;
-use super::situation::{entry_of, node_of};
 use super::tracked_write::{Fate, TrackedWrite};
 use crate::playground::Playground;
+use crate::playground::outcomes::Outcome;
 use crate::playground::timeline::LoggedEvent;
+use crate::playground::view::lookup::{entry_of, node_of};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::Breach;
 use crate::protocol::view::{Landmark, RoleMark, SlotKind, Weight};
 use crate::types::NodeId;
+
+/// Begins the topic of an outcome that the last scene had no room to name.
+const POSTPONED: &str = "postponed ";
 
 /// How much an event matters, from least to most. One step often causes a chain of events, and the order chooses the
 /// one that explains the others: a crash and not the messages that it loses, an election and not the entry that follows
@@ -99,6 +103,15 @@ impl Memory {
         }
     }
 
+    pub(super) fn is_postponed(&self, outcome: &Outcome) -> bool {
+        self.told.iter().any(|topic| topic.strip_prefix(POSTPONED) == Some(outcome.kind()))
+    }
+
+    pub(super) fn set_postponed(&mut self, outcomes: &[Outcome]) {
+        self.told.retain(|topic| !topic.starts_with(POSTPONED));
+        self.told.extend(outcomes.iter().map(|outcome| format!("{POSTPONED}{}", outcome.kind())));
+    }
+
     pub(super) fn tracked_write(&self) -> Option<TrackedWrite> {
         self.told.iter().find_map(|topic| TrackedWrite::from_topic(topic))
     }
@@ -185,7 +198,7 @@ impl Judge<'_> {
         let kind = event.kind;
         let of_subject = || format!("{kind} {}", event.line.who.map(|who| who.to_string()).unwrap_or_default());
         match kind {
-            _ if event.is_detail() => (Rank::Detail, None),
+            _ if event.is_detail() || event.is_futile_retry(self.view) => (Rank::Detail, None),
             "election-started" | "pre-vote-started" | "prepare-sent" => self.campaign(event, of_subject()),
             "vote-refused" => self.refused_vote(event),
             "leader-recognized" if self.telling == Telling::Full && self.has_node_returned() => {

@@ -48,6 +48,7 @@
 //! | `scenes` | where a scene ends; begin here |
 //! | `highlights` | the ranks of events, and the memory |
 //! | `describe` | what to say about a highlight |
+//! | `outcome_captions` | when a split vote, two leaders or the like take over the caption |
 //! | `tracked_write` | whether a write survives the loss of its leader, and why |
 //! | `causes` | the steps in which an injected bug makes a difference |
 //! | `payload` | what a message carries that somebody drops or delivers |
@@ -64,6 +65,7 @@ mod describe;
 mod events;
 mod highlights;
 mod narration;
+mod outcome_captions;
 mod payload;
 mod scenes;
 mod situation;

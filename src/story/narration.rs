@@ -7,8 +7,10 @@ use serde::Serialize;
 
 use super::caption::Caption;
 use super::describe::{Bounds, silent_steps};
-use super::highlights::{Highlight, Rank};
+use super::highlights::{Highlight, Memory, Rank};
+use super::outcome_captions::News;
 use super::situation::situation;
+use crate::playground::outcomes::Outcome;
 use crate::playground::view::DetailedView;
 
 /// What a scene without a sentence of a script says, and when.
@@ -35,10 +37,14 @@ impl Narration {
 
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
     pub(super) fn new(highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Narration {
-        let retries = if bounds.tracked_write.is_some() { bounds.cluster.retries() } else { Vec::new() };
+        let retries = bounds.cluster.retries();
         // The verdict on a write is what the reader has been waiting for, so it stays when the cluster is at rest.
         let verdict = |view| bounds.tracked_write.as_ref()?.verdict(view, &retries);
-        let state = |view| verdict(view).unwrap_or_else(|| situation(view));
+        let outcome = |view| {
+            let outcome = Outcome::in_state(view).into_iter().max_by_key(Outcome::importance)?;
+            Some(outcome.caption(view, &retries))
+        };
+        let state = |view| verdict(view).or_else(|| outcome(view)).unwrap_or_else(|| situation(view));
         let states: Vec<Caption> = shown.iter().map(state).collect();
 
         // The sentence becomes true in the first view that has its event, or else after the last change of state.
@@ -57,6 +63,44 @@ impl Narration {
             is_state: highlight.is_none_or(|highlight| highlight.rank < Rank::Major),
             cue,
             meanwhile: states.first().filter(holds_until_cue).cloned(),
+        }
+    }
+
+    /// Gives the caption to the most important outcome of the scene, if it has one. Returns those that must wait for
+    /// the next scene.
+    pub(super) fn name_outcome(
+        &mut self,
+        highlight: Option<&Highlight>,
+        bounds: Bounds<'_>,
+        shown: &[DetailedView],
+        memory: &Memory,
+    ) -> Vec<Outcome> {
+        let all = News::find(bounds.cluster, shown, &|outcome| memory.is_postponed(outcome));
+        let has_room = |news: &&News| {
+            highlight.is_none_or(|highlight| news.outcome.outranks(highlight) && highlight.decision(bounds).is_none())
+        };
+        let named = all.iter().filter(has_room).max_by_key(|news| news.outcome.importance());
+
+        if let Some(News { outcome, position, .. }) = named {
+            self.caption = outcome.caption(&shown[*position], &bounds.cluster.retries());
+            match highlight.filter(|highlight| highlight.event.kind == "elected") {
+                // The caption then names the winner too, so it keeps the cue of the election.
+                Some(election) => self.caption = election.name_winner(self.caption.clone()),
+                None => self.move_cue(shown, *position),
+            }
+        }
+
+        let is_named = |news: &News| named.is_some_and(|named| named.outcome == news.outcome);
+        all.iter().filter(|news| news.lasts && !is_named(news)).map(|news| news.outcome.clone()).collect()
+    }
+
+    /// Lets the caption appear with the view at this position, unless it stands from the start.
+    fn move_cue(&mut self, shown: &[DetailedView], position: usize) {
+        let Some(old_cue) = self.cue else { return };
+        let cue = shown[position.max(1)].steps;
+        self.cue = Some(cue);
+        if cue > old_cue {
+            self.meanwhile = None;
         }
     }
 }

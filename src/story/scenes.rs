@@ -122,8 +122,9 @@ impl BeforeAction {
     }
 }
 
-/// The steps that somebody has just taken, as one scene whatever their events are.
-pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEvent>) -> Scene {
+/// The steps that somebody has just taken, as one scene whatever their events are. It starts with a fresh memory,
+/// and takes only the postponed outcomes from that of the `earlier` scene.
+pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEvent>, earlier: &Memory) -> Scene {
     let cluster = run.cluster();
     let after = story_view(run.cluster());
     let mut memory = Memory::new(&after);
@@ -142,10 +143,12 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
         tracked_write: &memory.tracked_write(),
         messages: &picked_messages(cluster, before.view.steps, &before.messages),
     };
-    let narration = Narration::of_action(highlight.as_ref(), bounds);
+    let mut narration = Narration::of_action(highlight.as_ref(), bounds);
+    let postponed = narration.name_outcome(highlight.as_ref(), bounds, &[before.view.clone(), after.clone()], earlier);
     if let Some(highlight) = &highlight {
         memory.remember(highlight);
     }
+    memory.set_postponed(&postponed);
 
     let ending = if task::is_open(run) {
         let waits_for_reader = task::is_readers_turn(run) && task::holds_time(&run.scenario().script);
@@ -390,7 +393,8 @@ impl Draft {
     /// Of several requests in a row only the answers are told, up to the last one, which has no queue behind it any
     /// more.
     fn choose_telling(&mut self, extent: Extent) -> Telling {
-        if self.before.clients.iter().any(|client| client.queued > 0) {
+        let is_connected = |id| !self.before.disconnected_clients.contains(id);
+        if self.before.clients.iter().any(|client| client.queued > 0 && is_connected(&client.id)) {
             self.memory.add(QUEUE);
         }
         match extent {
@@ -409,7 +413,6 @@ impl Draft {
     /// The highlight of the last step, unless it has only details. Most steps have, and so need no view.
     fn find_news(&mut self, cluster: &Playground, mut events: Vec<LoggedEvent>, telling: Telling) -> Option<Highlight> {
         let breach = cluster.breach();
-        let has_only_details = events.iter().all(LoggedEvent::is_detail);
         // The events of a breach can all be details, and then only these tell which node has acted.
         if breach.is_none() {
             events.retain(|event| !event.is_detail());
@@ -419,7 +422,7 @@ impl Draft {
         }
         let found = Highlight::find(events, story_view(cluster), &self.memory, telling)?;
         let found = found.with_breach(breach, &self.memory, telling);
-        if has_only_details && found.cause.is_none() {
+        if found.rank == Rank::Detail {
             return None;
         }
         self.first_news.get_or_insert(cluster.steps());
@@ -453,11 +456,13 @@ impl Draft {
             tracked_write: &self.memory.tracked_write(),
             messages: &picked_messages(cluster, self.before.steps, &in_flight),
         };
-        let narration = Narration::new(highlight, bounds, &shown);
+        let mut narration = Narration::new(highlight, bounds, &shown);
+        let postponed = narration.name_outcome(highlight, bounds, &shown, &self.memory);
 
         if let Some(highlight) = highlight {
             self.memory.remember(highlight);
         }
+        self.memory.set_postponed(&postponed);
         Ok(Scene { first, to, narration, ending: None, bound: None, place: None, memory: self.memory })
     }
 }
@@ -469,7 +474,10 @@ impl Draft {
 pub(crate) fn narrate(cluster: &Playground, shown: &[DetailedView], events: Vec<LoggedEvent>) -> Option<Narration> {
     let before = shown.first()?;
     let after = shown.last()?;
-    let highlight = Highlight::find(events, after.clone(), &Memory::new(before), Telling::Full);
+    let memory = Memory::new(before);
+    let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full);
     let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &[] };
-    Some(Narration::new(highlight.as_ref(), bounds, shown))
+    let mut narration = Narration::new(highlight.as_ref(), bounds, shown);
+    narration.name_outcome(highlight.as_ref(), bounds, shown, &memory);
+    Some(narration)
 }

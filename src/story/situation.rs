@@ -6,11 +6,12 @@ use std::cmp::Reverse;
 use super::caption::Caption;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
+use crate::playground::view::lookup::{epoch_of, nodes_where};
 use crate::playground::view::{DetailedView, NodeCard, View};
 use crate::protocol::Value;
-use crate::protocol::view::{NodeView, Quorum, RoleMark, Slot};
+use crate::protocol::view::{Quorum, RoleMark};
 use crate::quorum::majority;
-use crate::types::{ClientId, NodeId, NodeSet, Process, Time};
+use crate::types::{ClientId, NodeSet, Process, Time};
 
 /// A view with all that a story asks about. It has no messages, of which thousands can wait for a paused node, and it
 /// has the stores only if there is no log to compare instead.
@@ -20,23 +21,6 @@ pub(crate) fn story_view(cluster: &Playground) -> DetailedView {
         view = cluster.view_without_messages(None);
     }
     cluster.with_details(view)
-}
-
-pub(super) fn node_of(view: &View, id: NodeId) -> Option<&NodeView> {
-    view.nodes.get(id.index()).map(|card| &card.node)
-}
-
-/// The entry of a node at an index, if the view shows it.
-pub(super) fn entry_of(view: &View, id: Option<NodeId>, index: u64) -> Option<&Slot> {
-    node_of(view, id?)?.slots.iter().find(|slot| slot.index == index)
-}
-
-pub(super) fn epoch_of(node: &NodeView) -> Option<u64> {
-    node.epoch.as_ref().map(|epoch| epoch.number)
-}
-
-pub(super) fn nodes_where(view: &View, test: impl Fn(&NodeCard) -> bool) -> NodeSet {
-    view.nodes.iter().filter(|card| test(card)).map(|card| card.id).collect()
 }
 
 /// The groups of nodes between which no message gets through, not even in one direction or by way of other nodes.
@@ -65,9 +49,10 @@ pub(super) fn is_stuck(view: &DetailedView) -> bool {
     !view.running().any(|card| (knows_members(card) || !has_members) && view.reaches_quorum(card.id))
 }
 
-/// The first client that waits for an answer.
-pub(super) fn waiting_client(view: &View) -> Option<ClientId> {
-    view.clients.iter().find(|client| client.running.is_some()).map(|client| client.id)
+/// The first client that waits for an answer. One that is disconnected would wait forever, and doesn't count.
+pub(super) fn waiting_client(view: &DetailedView) -> Option<ClientId> {
+    let mut waiting = view.clients.iter().filter(|client| client.running.is_some()).map(|client| client.id);
+    waiting.find(|id| !view.disconnected_clients.contains(id))
 }
 
 /// Whether a node tries to lead, and could succeed.
@@ -96,6 +81,7 @@ pub(super) fn situation(view: &DetailedView) -> Caption {
         _ if is_stuck(view) => no_majority(view).with_optional("client", waiting).with("hasLeader", &leader.is_some()),
         (Some(client), _) => Caption::new("client-waits").about(client),
         (None, Some(leader)) => leadership(view, leader).about(leader.id),
+        (None, None) if view.is_raft => Caption::new("election-due"),
         (None, None) => without_leader(view),
     }
 }
@@ -136,6 +122,10 @@ fn leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
     }
     if !view.reaches_quorum(leader.id) {
         return Caption::new(if view.overtaken_leaders().contains(leader.id) { "believes" } else { "leads-minority" });
+    }
+    let has_own_entry = leader.node.slots.last().map(|entry| entry.epoch.number) == epoch_of(&leader.node);
+    if view.is_raft && leader.node.committed == 0 && view.committed > 0 && !has_own_entry {
+        return Caption::new("leads-without-commit-index");
     }
     match other_with(RoleMark::Seeking) {
         Some(seeker) => {

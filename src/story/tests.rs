@@ -23,7 +23,7 @@ fn a_sentence_has_its_cue_at_the_step_that_makes_it_true() {
     let Scene { to, narration, .. } = &scenes[0];
     assert_eq!(
         (narration.cue, narration.meanwhile.as_ref().map(|state| state.kind)),
-        (Some(*to), Some("nobody-leads"))
+        (Some(*to), Some("election-due"))
     );
     assert_eq!(scenes.iter().map(|scene| scene.ending).collect::<Vec<_>>(), [None, None, Some(Ending::Calm)]);
     assert!(run.cluster().is_live());

@@ -8,9 +8,9 @@
 
 use super::caption::Caption;
 use super::events::read_command;
-use super::situation::{entry_of, epoch_of, nodes_where};
 use crate::kv::Command;
 use crate::playground::Playground;
+use crate::playground::view::lookup::{entry_of, epoch_of, nodes_where};
 use crate::playground::view::{DetailedView, NodeCard, View, WINDOW};
 use crate::protocol::view::{Retry, Slot};
 use crate::types::NodeId;
@@ -105,7 +105,12 @@ impl TrackedWrite {
             Fate::Committed if self.is_held_by(view, Some(leader.id)) => {
                 let mut own_retries = retries.iter().filter(|retry| retry.first == self.index);
                 let retry = own_retries.find(|retry| committed().any(|entry| is_entry_of(retry, entry)));
+                // Without a no-op, the retry can be the first entry of a later term, whose commit covers the write.
+                let first_of_later_term = committed().find(|entry| entry.epoch.number > self.term);
+                let is_committed_by_retry =
+                    retry.zip(first_of_later_term).is_some_and(|(retry, entry)| is_entry_of(retry, entry));
                 Caption::new("write-survived")
+                    .with("isCommittedByRetry", &is_committed_by_retry)
                     .with("isRetried", &retry.is_some())
                     .with("isSkipped", &retry.is_some_and(|retry| retry.is_skipped))
             }
@@ -116,6 +121,11 @@ impl TrackedWrite {
         };
         Some(self.named_in(caption.about(leader.id)))
     }
+}
+
+/// Whether an entry repeats the request of an earlier one in its log.
+pub(super) fn is_retry(entry: &Slot, retries: &[Retry]) -> bool {
+    retries.iter().any(|retry| is_entry_of(retry, entry))
 }
 
 fn is_entry_of(retry: &Retry, entry: &Slot) -> bool {
@@ -153,7 +163,7 @@ impl TrackedWrite {
         after: &DetailedView,
     ) -> Option<TrackedWrite> {
         // With a broken guarantee, being committed no longer settles anything.
-        if cluster.settings().protocol != "raft" || after.violation.is_some() {
+        if !after.is_raft || after.violation.is_some() {
             return None;
         }
 
@@ -164,9 +174,9 @@ impl TrackedWrite {
         }
 
         let retries = cluster.retries();
-        let is_retry = |entry: &Slot| retries.iter().any(|retry| is_entry_of(retry, entry));
         // A crash can take an entry with it that was not on disk yet, so the logs before the scene count, too.
-        let entries = all_entries(before).chain(all_entries(after)).filter(|it| !it.committed && !is_retry(it));
+        let entries =
+            all_entries(before).chain(all_entries(after)).filter(|it| !it.committed && !is_retry(it, &retries));
         let is_in_doubt = |write: &TrackedWrite| was_open(write) && write.is_orphaned(after);
         let in_doubt = entries.filter_map(TrackedWrite::of).chain(followed.clone()).filter(is_in_doubt);
 

@@ -22,6 +22,7 @@ const LAYERS: &[&[&str]] = &[
     &["drive"],
     &["playground::timeline"],
     &["playground::view"],
+    &["playground::outcomes"],
     &["playground::why", "playground::tla_trace"],
     &["playground"],
     &["scenario"],

@@ -37,7 +37,7 @@ export async function openNarrated(text, maxScenes = 100) {
 
   /** Replaces a link and a kind, as in `drop n1->n2 AppendEntries`, by the ID of the oldest such message. */
   const withMessageId = (step) =>
-    step.replace(/(\w+->\w+) ([A-Z]\w+)/, (_, link, wanted) => {
+    step.replace(/(\w+->\w+) ([A-Z]\w+|answer)/, (_, link, wanted) => {
       return inFlight().find(({ id, kind }) => id.startsWith(`${link}#`) && kind === wanted).id;
     });
 

@@ -396,7 +396,7 @@ impl Show {
     /// For the same reason an action has no ending.
     fn cut_action(&self, before: &BeforeAction) -> story::Scene {
         let events = self.cluster().logged_events(before.event_count());
-        story::Scene { ending: None, ..story::cut_action(&self.run, before, events) }
+        story::Scene { ending: None, ..story::cut_action(&self.run, before, events, &self.scene().memory()) }
     }
 
     fn push(&mut self, scene: PlayedScene) {

@@ -6,10 +6,11 @@ use std::ops::Deref;
 use serde::Serialize;
 
 use crate::playground::view::{NodeCard, View};
-use crate::protocol::Protocol;
 use crate::protocol::view::{Quorum, SnapshotProgress};
-use crate::sim::{Cluster, LinkTable};
-use crate::types::{ClientId, NodeId, NodeSet, Process, Ratio};
+use crate::protocol::{NO_BUG, Protocol};
+use crate::rng::Ratio;
+use crate::sim::{Cluster, LinkTable, Payload, StepEvent};
+use crate::types::{ClientId, NodeId, NodeSet, Process};
 
 /// What JavaScript gets about a node in addition to its [`NodeCard`], which is public and cannot get fields.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -56,12 +57,27 @@ fn disconnected_clients(links: &LinkTable, view: &View) -> Vec<ClientId> {
     view.clients.iter().map(|client| client.id).filter(is_disconnected).collect()
 }
 
-/// A view with the details of its nodes, in the same order.
+fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<NodeId> {
+    cluster.events().iter().find_map(|event| {
+        let StepEvent::Delivered(flight) = event else { return None };
+        let Process::Node(id) = flight.id.to else { return None };
+        let Payload::Protocol(message) = &flight.payload else { return None };
+        cluster.states()[id.index()].as_ref()?.is_late_copy(message).then_some(id)
+    })
+}
+
+/// A view, with the facts for which that public type has no fields.
 #[derive(Clone)]
 pub(crate) struct DetailedView {
     pub(crate) view: View,
+    /// In the order of the nodes.
     pub(crate) details: Vec<NodeDetails>,
     pub(crate) disconnected_clients: Vec<ClientId>,
+    /// The node that has received a late copy in the last step; see [`Protocol::is_late_copy`].
+    pub(crate) late_copy_receiver: Option<NodeId>,
+    pub(crate) is_raft: bool,
+    /// Whether a bug is injected.
+    pub(crate) has_bug: bool,
 }
 
 impl DetailedView {
@@ -69,12 +85,21 @@ impl DetailedView {
         DetailedView {
             details: node_details(cluster, &view),
             disconnected_clients: disconnected_clients(&cluster.network().links, &view),
+            late_copy_receiver: late_copy_receiver(cluster),
+            is_raft: P::VOCABULARY.protocol == "raft",
+            has_bug: P::bug_option()
+                .is_some_and(|option| cluster.configs().any(|config| (option.get)(config) != NO_BUG)),
             view,
         }
     }
 
     pub(crate) fn reaches_quorum(&self, id: NodeId) -> bool {
         self.details.get(id.index()).is_none_or(|details| details.reaches_quorum)
+    }
+
+    /// The first quorum of a node for which these supporters are too few.
+    pub(crate) fn unmet_quorum(&self, id: NodeId, supporters: NodeSet) -> Option<Quorum> {
+        self.details.get(id.index())?.quorums.iter().copied().find(|quorum| !quorum.is_met_by(supporters))
     }
 
     /// The leaders that have lost their quorum while others have gone on to a later epoch. They only believe that they

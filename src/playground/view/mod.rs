@@ -10,6 +10,8 @@
 mod build;
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 mod details;
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+pub(crate) mod lookup;
 mod serialize;
 mod timeline;
 mod transition;

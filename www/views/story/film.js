@@ -42,11 +42,11 @@ export function seekTo(session, { to, now }, budget) {
  *
  * @param {Session} session
  * @param {number} from
- * @param {{ lastEvent: number } | undefined} previous the scene that ends there
+ * @param {{ lastEvent: number, memory?: Cut['memory'] } | undefined} previous the scene that ends there
  * @returns {Cut | undefined}
  */
 export const cutAction = (session, from, previous) =>
-  session.query((core) => core.cut_action(from, previous?.lastEvent ?? 0));
+  session.query((core) => core.cut_action(from, previous?.lastEvent ?? 0, previous?.memory));
 
 /**
  * The frames and the words of a scene that the simulation has cut, at once. The session ends after them.

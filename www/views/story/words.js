@@ -18,7 +18,7 @@ import { translateKind } from '../../core/texts/phrases.js';
  */
 const listItem = (item, view) =>
   item
-    .replace(/n\d+/g, (id) => displayName(view, id))
+    .replace(/[nc]\d+/g, (id) => displayName(view, id))
     .replace('->', '→')
     .replace('--', '–');
 
@@ -54,3 +54,26 @@ export const wordScene = ({ saying, is_state: isState, cue, meanwhile }, view, f
   cue: cue && Math.max(1, cue - first),
   meanwhile: meanwhile && wordCaption(meanwhile, view),
 });
+
+/**
+ * What a step has done, and what has set it off. Only the latter is sure not to answer a question.
+ *
+ * @typedef {{ main: string, trigger: string }} StepSentences
+ */
+
+/**
+ * @param {import('../../core/session/session.js').Session} session
+ * @param {number} step of its current branch
+ * @param {import('../../core/texts/languages.js').Language} language
+ * @returns {StepSentences | undefined} undefined while the session travels
+ */
+export function wordStep(session, step, language) {
+  /** @type {{ main: Caption, trigger: Caption } | undefined} */
+  const summary = session.query((core) => core.step_summary(step));
+  if (!summary) return undefined;
+  const word = (/** @type {Caption} */ caption) => {
+    const { sentence, event } = wordCaption(caption, session.view);
+    return language.translate(sentence, event);
+  };
+  return { main: word(summary.main), trigger: word(summary.trigger) };
+}

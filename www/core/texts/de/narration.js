@@ -52,7 +52,8 @@ const entry = (/** @type {Values} */ { verb }) => (verb === 'put' ? '{key}={valu
 function survived(values) {
   const verdict = `Der ${writeEntry(values)} hat überlebt: {who} hatte ihn und gewann.`;
   if (!values.isRetried) return verdict;
-  return `${verdict} Die Wiederholung des Clients ${values.isSkipped ? 'änderte nichts' : 'führte ihn erneut aus'}.`;
+  if (!values.isSkipped) return `${verdict} Die Wiederholung des Clients führte ihn erneut aus.`;
+  return `${verdict} Die Wiederholung ${values.isCommittedByRetry ? 'bestätigte ihn, lief aber' : 'lief'} nicht erneut.`;
 }
 
 /** @param {Values} values */
@@ -61,6 +62,32 @@ function lost(values) {
     ? 'Erst die Wiederholung des Clients brachte ihn zurück.'
     : 'Er war nie bestätigt.';
   return `Der ${writeEntry(values)} ging verloren: {who} gewann ohne ihn. ${afterward}`;
+}
+
+const commandOrEntry = (/** @type {Values} */ values) => (values.key === false ? 'Eintrag {index}' : command(values));
+
+/** @param {Values} values */
+function splitVote({ votes, isTie, winner }) {
+  if (winner) return 'Nach geteilten Stimmen in Amtszeit {term} gewinnt {winner} Amtszeit {wonTerm}.';
+  const count = `${isTie ? '' : 'höchstens '}{votes} ${votes === 1 ? 'Stimme' : 'Stimmen'}`;
+  return `Geteilte Wahl: {nodes} erhalten je ${count}, zu wenig für Amtszeit {term}.`;
+}
+
+/** @param {Values} values */
+function twoLeaders({ count = 2, who, winner }) {
+  const latest = winner === who ? '{who} gewinnt Amtszeit {wonTerm}' : '{who} führt jetzt';
+  if (count !== 2) return `{count} Leader: ${latest}, aber {old} glauben noch, selbst zu führen.`;
+  return `Zwei Leader: ${latest}, aber {old} glaubt noch, selbst zu führen.`;
+}
+
+/** @param {Values} values */
+function discarded(values) {
+  const { verb, others, isCommitted, isRetryCommitted, wasOnMajority } = values;
+  const what = verb === 'put' || verb === 'delete' ? writeEntry(values) : 'Eintrag {index}';
+  const start = `{who} verwirft den ${isCommitted ? 'bestätigten' : 'unbestätigten'} ${what} aus Amtszeit {oldTerm}`;
+  if (others) return `${start} und ${others === 1 ? 'einen weiteren' : '{others} weitere'}.`;
+  if (isRetryCommitted) return `${start}. Seine Wiederholung ist bestätigt.`;
+  return wasOnMajority ? `${start}, obwohl eine Mehrheit ihn hatte.` : `${start}: Das Log von {leader} weicht ab.`;
 }
 
 /**
@@ -183,6 +210,8 @@ export const narration = {
       : Number(sides) > 2
         ? 'Das Netz zerfällt in {sides} Teile.'
         : 'Alle Server erreichen einander.',
+  'client-disconnected': '{who} ist getrennt, also erreicht keine Wiederholung einen Server.',
+  'client-reconnected': '{who} ist wieder verbunden.',
   'several-links-cut': 'Die Verbindungen {links} sind getrennt.',
   'several-links-healed': 'Die Verbindungen {links} funktionieren wieder.',
   lost: ({ count, from, to }) =>
@@ -227,14 +256,40 @@ export const narration = {
   'caught-up': (values) => `{who} holt auf: Er kopiert ${entries(values)} von {leader}.`,
   duplicate: 'er hat diese Anfrage schon ausgeführt',
   'joint-change-started': '{who} braucht jetzt zwei Mehrheiten: von {old} und von {new}.',
-  'new-members': ({ isAgreed, learners }) =>
+  'new-members': ({ isAgreed, learners, needed }) =>
     learners
       ? '{who} ändert die Mitglieder: {voters} mit Stimmrecht, {learners} ohne.'
       : isAgreed
         ? 'Beide Mehrheiten stimmen zu, also braucht {who} nur noch eine: von {voters}.'
-        : '{who} ändert die Mitglieder zu {voters}.',
+        : `{who} ändert die Mitglieder zu {voters}${needed ? ': Die Mehrheit liegt bei {needed}' : ''}.`,
   proposed: (values) => `{who} schlägt ${command(values)} für Slot {slot} vor.`,
   'slot-applied': '{who} führt Slot {slot} aus.',
+
+  'split-vote': splitVote,
+  'two-lead': twoLeaders,
+  'cannot-commit': (values) =>
+    `{who} führt noch, kann aber mit {count} von {of} Servern ${commandOrEntry(values)}${values.isRetry ? ' samt Wiederholung' : ''} nicht bestätigen.`,
+  'uncommitted-on-majority': (values) =>
+    values.winner
+      ? `{winner} gewinnt Amtszeit {wonTerm}. Eine Mehrheit hat ${commandOrEntry(values)} aus Amtszeit {oldTerm}, aber unbestätigt.`
+      : `Eine Mehrheit hat ${commandOrEntry(values)}, aber unbestätigt: Der Eintrag ist aus der alten Amtszeit {oldTerm}.`,
+  'write-removed': discarded,
+  'follows-but-rejects': ({ why }) =>
+    `{who} folgt {from}, lehnt aber sein AppendEntries ab: Eintrag {index} ${why === 'entry-differs' ? 'weicht ab' : 'fehlt ihm'}.`,
+  'log-repaired': (values) => `{who} holt auf: {leader} repariert sein Log und ergänzt ${entries(values)}.`,
+  'retry-skipped': (values) => `{who} erkennt die Wiederholung und führt ${command(values)} nicht zweimal aus.`,
+  'late-copy': 'Eine späte Kopie erreicht {who} und ändert nichts: Seine späteren Einträge bleiben.',
+  'commit-index-lost': ({ count }) =>
+    count === 1
+      ? '{nodes} startet neu. Sein Log hat überlebt, sein Commit-Index nicht.'
+      : '{nodes} starten neu. Ihre Logs haben überlebt, der Commit-Index nicht.',
+  'leads-without-commit-index':
+    '{who} führt. Sein Log hat überlebt, aber sein Commit-Index bleibt 0, bis jemand schreibt.',
+  deposed: '{who} erreicht eine Mehrheit, aber die höhere Amtszeit {new} von {from} setzt ihn ab.',
+  'pre-vote-kept-term':
+    '{who} folgt wieder {leader}. Dank Pre-Vote blieb er in Amtszeit {term} und setzt niemanden ab.',
+  'stale-read':
+    'Veraltete Antwort: {who} liest den Stand von Eintrag {index}, aber Eintrag {committed} ist schon bestätigt.',
 
   'leader-crashed-early': (values) => `Der Leader {who} stürzt ab, bevor ${write(values)} bestätigt ist.`,
   'leader-isolated-early': (values) => `Der Leader {node} wird abgeschnitten, bevor ${write(values)} bestätigt ist.`,
@@ -243,9 +298,7 @@ export const narration = {
   'won-without-write': (values) =>
     `{who} gewinnt Amtszeit {term} ohne ${write(values)}${values.isUnknownToVoters ? ', denn auch seinen Wählern fehlt der Eintrag' : ', das nie bestätigt war'}.`,
   'retry-appended': (values) =>
-    `Der Client sendet ${write(values)} erneut, und {who} hängt es ${values.hasOriginal ? 'ein zweites Mal' : 'als neuen Eintrag'} an.`,
-  'write-removed': (values) =>
-    `{who} entfernt den ${values.isCommitted ? 'bestätigten' : 'unbestätigten'} ${writeEntry(values)} aus Amtszeit {oldTerm}: Das Log von {leader} weicht ab.`,
+    `Der Client sendet ${command(values)} erneut, und {who} hängt es ${values.hasOriginal ? 'als Wiederholung' : 'als neuen Eintrag'} an.`,
   'write-committed-late': (values) =>
     `{who} bestätigt einen Eintrag seiner Amtszeit {term} und damit auch ${write(values)} aus Amtszeit {oldTerm}.`,
   'write-ruled-out': (values) =>
@@ -259,9 +312,9 @@ export const narration = {
   'no-majority': noMajority,
   'client-waits': '{who} wartet noch auf seine Antwort.',
   'nobody-leads': 'Im Moment ist kein Server Leader.',
+  'election-due': 'Die Server müssen einen Leader wählen.',
   'stores-equal': 'Alle laufenden Server haben dieselben Werte.',
   'stores-differ': 'Die Server haben verschiedene Werte.',
-  'two-lead': '{who} führt jetzt, aber {old} glaubt noch, selbst zu führen.',
   believes: '{who} glaubt noch zu führen.',
   'leads-minority': '{who} führt noch, erreicht aber keine Mehrheit.',
   'leads-despite': ({ isInVain }) => `{who} führt, und {seeker} bittet${isInVain ? ' vergeblich' : ''} um Stimmen.`,

@@ -61,13 +61,41 @@ const entry = (/** @type {Values} */ { verb }) => (verb === 'put' ? '{key}={valu
 function survived(values) {
   const verdict = `${writeAsSubject(values)} survived: {who} had it and won.`;
   if (!values.isRetried) return verdict;
-  return `${verdict} The client’s retry ${values.isSkipped ? 'changed nothing' : 'ran it a second time'}.`;
+  if (!values.isSkipped) return `${verdict} The client’s retry ran it a second time.`;
+  return `${verdict} The retry ${values.isCommittedByRetry ? 'got it committed, but ' : ''}wasn’t applied again.`;
 }
 
 /** @param {Values} values */
 function lost(values) {
   const afterward = values.isRetried ? 'Only the client’s retry brought it back.' : 'It was never committed.';
   return `${writeAsSubject(values)} was lost: {who} won without it. ${afterward}`;
+}
+
+/** A client's command, or any other entry by its index. */
+const commandOrEntry = (/** @type {Values} */ values) => (values.key === false ? 'entry {index}' : command(values));
+
+/** @param {Values} values */
+function splitVote({ votes, isTie, winner }) {
+  if (winner) return 'After a split vote in term {term}, {winner} wins term {wonTerm}.';
+  const count = `${isTie ? '' : 'at most '}{votes} ${votes === 1 ? 'vote' : 'votes'}`;
+  return `Split vote: {nodes} get ${count} each, too few to win term {term}.`;
+}
+
+/** @param {Values} values */
+function twoLeaders({ count = 2, who, winner }) {
+  const latest = winner === who ? '{who} wins term {wonTerm}' : '{who} leads now';
+  if (count !== 2) return `{count} leaders: ${latest}, while {old} still believe that they lead.`;
+  return `Two leaders: ${latest}, while {old} still believes that it ${winner === who ? 'leads' : 'does'}.`;
+}
+
+/** @param {Values} values */
+function discarded(values) {
+  const { verb, others, isCommitted, isRetryCommitted, wasOnMajority } = values;
+  const what = verb === 'put' || verb === 'delete' ? write(values) : 'entry {index}';
+  const start = `{who} discards the ${isCommitted ? 'committed' : 'uncommitted'} ${what} of term {oldTerm}`;
+  if (others) return `${start}, and {others} more ${others === 1 ? 'entry' : 'entries'}.`;
+  if (isRetryCommitted) return `${start}. Its retry was committed instead.`;
+  return wasOnMajority ? `${start}, although a majority stored it.` : `${start}, where the log of {leader} differs.`;
 }
 
 /**
@@ -214,6 +242,8 @@ export const narration = {
         : 'All servers can reach each other.',
   isolated: '{node} is cut off from all other servers.',
   'links-healed': ({ links }) => (links === 'all' ? 'The network works again.' : undefined),
+  'client-disconnected': '{who} is disconnected, so no retry will reach a server.',
+  'client-reconnected': '{who} is connected again.',
   'several-links-cut': 'The links {links} are cut.',
   'several-links-healed': 'The links {links} work again.',
   lost: ({ count, from, to }) =>
@@ -283,6 +313,30 @@ export const narration = {
   'entry-skipped': ({ why }) =>
     why === 'duplicate' ? '{who} skips entry {index}: it has applied this request before.' : undefined,
 
+  // The outcomes of the classic experiments.
+  'split-vote': splitVote,
+  'two-lead': twoLeaders,
+  'cannot-commit': (values) =>
+    `{who} still leads, but {count} of {of} servers can’t commit ${commandOrEntry(values)}${values.isRetry ? ' or its retry' : ''}.`,
+  'uncommitted-on-majority': (values) =>
+    values.winner
+      ? `{winner} wins term {wonTerm}. A majority stores ${commandOrEntry(values)} of term {oldTerm}, but it isn’t committed.`
+      : `A majority stores ${commandOrEntry(values)}, but it isn’t committed: it is from the old term {oldTerm}.`,
+  'write-removed': discarded,
+  'follows-but-rejects': ({ why }) =>
+    `{who} follows {from}, but rejects its AppendEntries: ${why === 'entry-differs' ? 'their logs differ at' : 'it lacks'} entry {index}.`,
+  'log-repaired': (values) => `{who} catches up: {leader} repairs its log with ${entries(values)}.`,
+  'retry-skipped': (values) => `{who} recognizes the retry of ${command(values)}, and doesn’t apply it twice.`,
+  'late-copy': 'A late copy reaches {who} and changes nothing: {who} keeps its later entries.',
+  'commit-index-lost': ({ count }) =>
+    count === 1
+      ? '{nodes} restarts. Its log survived, but its commit index didn’t.'
+      : '{nodes} restart. Their logs survived, but the commit index didn’t.',
+  'leads-without-commit-index': '{who} leads. Its log survived, but its commit index stays 0 until a new write.',
+  deposed: '{who} reaches a majority, but the higher term {new} of {from} deposes it.',
+  'pre-vote-kept-term': '{who} follows {leader} again. Pre-vote kept it in term {term}, so it deposes nobody.',
+  'stale-read': 'Stale read: {who} answers as of entry {index}, but entry {committed} is already committed.',
+
   // A write whose leader is gone before it is committed.
   'leader-crashed-early': (values) => `The leader {who} crashes before ${command(values)} is committed.`,
   'leader-isolated-early': (values) => `The leader {node} is cut off before ${command(values)} is committed.`,
@@ -293,9 +347,7 @@ export const narration = {
       ? `{who} wins term {term} without ${command(values)}, because its voters lack that entry, too.`
       : `{who} wins term {term} without ${command(values)}, which was never committed.`,
   'retry-appended': (values) =>
-    `The client sends ${command(values)} again, and {who} appends it ${values.hasOriginal ? 'a second time' : 'as a new entry'}.`,
-  'write-removed': (values) =>
-    `{who} removes the ${values.isCommitted ? 'committed' : 'uncommitted'} ${write(values)} of term {oldTerm}, where the log of {leader} differs.`,
+    `The client sends ${command(values)} again, and {who} appends it ${values.hasOriginal ? 'as a retry' : 'as a new entry'}.`,
   'write-committed-late': (values) =>
     `{who} commits an entry of its own term {term}, and with it the ${write(values)} of term {oldTerm}.`,
   'write-ruled-out': (values) =>
@@ -307,12 +359,12 @@ export const narration = {
 
   // Members and snapshots.
   'joint-change-started': '{who} now needs two majorities: of {old}, and of {new}.',
-  'new-members': ({ isAgreed, learners }) =>
+  'new-members': ({ isAgreed, learners, needed }) =>
     learners
       ? '{who} changes the members: {voters} with a vote, {learners} without.'
       : isAgreed
         ? 'Both majorities agree, so {who} now needs only one: of {voters}.'
-        : '{who} changes the members to {voters}.',
+        : `{who} changes the members to {voters}${needed ? ': a majority is {needed}' : ''}.`,
   'member-removed': '{who} learns that its removal is committed.',
   'snapshot-taken': '{who} takes a snapshot of its store up to entry {index}.',
   'snapshot-sent': '{who} no longer has the next entries for {to}, and sends its snapshot.',
@@ -338,9 +390,9 @@ export const narration = {
   'no-majority': noMajority,
   'client-waits': '{who} still waits for its answer.',
   'nobody-leads': 'No server leads at this moment.',
+  'election-due': 'The servers need to elect a leader.',
   'stores-equal': 'All running servers hold the same values.',
   'stores-differ': 'The servers hold different values.',
-  'two-lead': '{who} leads now, while {old} still believes that it does.',
   believes: '{who} still believes that it leads.',
   'leads-minority': '{who} still leads, but reaches no majority.',
   'leads-despite': ({ isInVain }) => `{who} leads, while {seeker} asks for votes${isInVain ? ' in vain' : ''}.`,

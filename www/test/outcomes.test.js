@@ -1,0 +1,153 @@
+// The stage names each classic outcome when it occurs, and never otherwise. Random runs compare it with an oracle.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { viewAt } from '../views/story/film.js';
+import { wordCaption } from '../views/story/words.js';
+import { assertWorded } from './narrated.js';
+import { NODES, Oracle } from './outcome-oracle.js';
+import { openText } from './packages.js';
+
+const RUNS = Number(process.env.OUTCOME_RUNS ?? 60);
+const ACTIONS_PER_RUN = 16;
+/** The oracle needs whole logs, and a view shows only 24 entries. */
+const MAX_ENTRIES = 18;
+
+/** From the most important to the least. A scene has one caption, so it names the first that applies. */
+const KINDS = [
+  'write-removed',
+  'retry-skipped',
+  'two-lead',
+  'split-vote',
+  'uncommitted-on-majority',
+  'cannot-commit',
+  'log-repaired',
+];
+/** The commit that decides the fate of a write keeps its caption. */
+const DECISIONS = ['write-committed-late', 'write-ruled-out'];
+
+const kindOf = (outcome) => outcome.split(' ')[0];
+
+/** @returns a function that picks from a list, reproducibly */
+function seededPicker(seed) {
+  let state = seed * 7919;
+  return (items) => {
+    state = (state * 48271) % 2147483647;
+    return items[state % items.length];
+  };
+}
+
+/** The steps of something that a visitor might do. Some may be impossible at the moment. */
+function randomSteps(view, pick) {
+  const leader = pick(view.nodes.filter(({ up, node }) => up && node.role === 'leader'))?.id ?? pick(NODES);
+  const client = view.clients.find(({ running }) => !running)?.id ?? 'c1';
+  const write = `put ${client} k${view.steps} 1 to ${leader}`;
+  return pick([
+    [write],
+    [write],
+    [write, `partition ${leader} ${pick(NODES)}`],
+    [`crash ${leader}`],
+    [`crash ${pick(NODES)}`],
+    [`crash ${leader}`, `timeout ${pick(NODES)}`, `timeout ${pick(NODES)}`, `timeout ${pick(NODES)}`],
+    [`isolate ${leader}`],
+    [`drop ${pick(view.messages)?.id}`],
+    ['resume'],
+    ['heal'],
+    ['resume', 'heal'],
+  ]);
+}
+
+/** Yields the scenes of a random run. The run is at the end of each. */
+function* randomScenes(core, pick) {
+  let scene = core.cut_future('opening');
+  yield scene;
+  for (let action = 0; action < ACTIONS_PER_RUN; action += 1) {
+    for (const step of randomSteps(core.view(), pick)) {
+      const { steps, event_count: eventCount } = core.view();
+      try {
+        core.apply(step);
+      } catch {
+        continue;
+      }
+      scene = core.cut_action(steps, eventCount, scene.memory);
+      yield scene;
+    }
+    for (let left = pick([1, 1, 2, 4, 20]); left > 0 && !scene.ending; left -= 1) {
+      scene = core.cut_future('news', scene.memory);
+      yield scene;
+    }
+  }
+}
+
+/** Replays a scene for the oracle. */
+function observeScene(core, oracle, start, { to, narration }) {
+  const happened = [];
+  const startStates = oracle.statesIn(start);
+  let atCue = startStates;
+  let hasElection = false;
+  let view = start;
+  while (view.steps < to) {
+    const before = view;
+    view = viewAt(core, before.steps + 1);
+    const events = core.events(before.event_count);
+    const inStep = oracle.recordStep(before, view, events);
+    const states = oracle.statesIn(view);
+    happened.push(...inStep, ...states.filter((state) => kindOf(state) === 'split-vote'));
+    hasElection ||= events.some(({ kind }) => kind === 'elected');
+    if (view.steps === (narration.cue ?? to)) atCue = [...inStep, ...states];
+  }
+  const endStates = oracle.statesIn(view);
+  const arisen = [...happened, ...endStates].filter((outcome) => !startStates.includes(outcome));
+  return { view, atCue, arisen, endStates, hasElection };
+}
+
+/** Whether a scene has a reason to leave an outcome unnamed. */
+function hasGreaterNews({ place, narration: { saying } }, outcome, { hasElection }) {
+  const kind = kindOf(outcome);
+  const isAction = place === 0;
+  const namesGreaterOutcome = KINDS.slice(0, KINDS.indexOf(kind) + 1).includes(saying.kind);
+  const yieldsToElection = hasElection && ['retry-skipped', 'cannot-commit', 'log-repaired'].includes(kind);
+  return isAction || namesGreaterOutcome || yieldsToElection || DECISIONS.includes(saying.kind);
+}
+
+/** @returns {string[]} the kinds of the outcomes that were named */
+function checkRun(seed) {
+  const core = openText(`seed = ${seed}\nnum_nodes = 5\nnum_clients = 3\ntraffic = false\nnoop = ${seed % 2 === 0}`);
+  const oracle = new Oracle();
+  const kinds = [];
+  let view = core.view();
+  let postponed = [];
+  for (const scene of randomScenes(core, seededPicker(seed))) {
+    if (core.view().last_slot > MAX_ENTRIES) break;
+    const seen = observeScene(core, oracle, view, scene);
+    view = seen.view;
+    const { kind, who, values } = scene.narration.saying;
+    const named = `${kind} ${who ?? values.term}`;
+    const words = wordCaption(scene.narration.saying, view);
+    const where = `seed ${seed}, step ${scene.to}: ${words.sentence}`;
+
+    if (KINDS.includes(kind)) {
+      // A caption that also names a winner waits for the election.
+      const trueOutcomes = values.winner ? [...seen.atCue, ...seen.arisen, ...postponed] : seen.atCue;
+      assert.ok(trueOutcomes.includes(named), `untrue at ${where}`);
+      assertWorded(words);
+      kinds.push(kind);
+    }
+
+    const stillHolds = (outcome) => seen.endStates.includes(outcome);
+    const due = [...seen.arisen, ...postponed.filter(stillHolds)].filter((outcome) => outcome !== named);
+    for (const outcome of due) assert.ok(hasGreaterNews(scene, outcome, seen), `${outcome} is unnamed at ${where}`);
+    postponed = due.filter(stillHolds);
+  }
+  core.free();
+  return kinds;
+}
+
+test('each outcome is named when it occurs, and never otherwise', (context) => {
+  const named = Array.from({ length: RUNS }, (_, index) => checkRun(index + 1)).flat();
+  for (const kind of KINDS) {
+    const count = named.filter((each) => each === kind).length;
+    context.diagnostic(`${kind}: ${count}`);
+    assert.ok(count >= 5, `the runs have only ${count} cases of ${kind}`);
+  }
+});
