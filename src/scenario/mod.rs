@@ -63,6 +63,8 @@ mod run_state;
 mod seek;
 mod tidy;
 mod trial;
+#[cfg(target_arch = "wasm32")]
+mod undo;
 mod validate;
 mod warnings;
 

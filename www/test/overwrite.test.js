@@ -20,7 +20,7 @@ test('the address names the store only if it overwrites', () => {
 });
 
 test('suggested writes succeed in both stores, and replace a value if they can', () => {
-  for (const [query, store] of Object.entries({ '': 'a,1,b,2', 'overwrite=on': 'a,2' })) {
+  for (const [query, store] of Object.entries({ '': 'a,1,b,2', 'overwrite=on': 'x,2' })) {
     const run = new wasm.Playground(parse(`protocol=single_server&${query}`).settings);
     for (let count = 0; count < 2; count += 1) {
       const { key, value } = suggestWrite(run.view(), run.settings());

@@ -1,5 +1,6 @@
 //! Moving through a run: seek, step back, undo and redo.
 
+use crate::playground::timeline::action::start_of_last_action;
 use crate::playground::timeline::branch::{Branch, PlayedLine, Position, RecordedStep};
 use crate::playground::timeline::observed_run::RunState;
 use crate::playground::timeline::{Moment, RedoPoint, Timeline};
@@ -166,10 +167,11 @@ impl<M: RunState> Timeline<M> {
         !self.present.landmarks().is_empty()
     }
 
-    /// The step that [`Timeline::undo`] would undo: the last one that a person applied.
+    /// The step that [`Timeline::undo`] would undo: the last one that a person applied. The `loss` steps that
+    /// disconnect or reconnect a client are undone together, and this is then the first of them.
     pub fn step_to_undo(&self) -> Option<&RecordedStep> {
         let branch = self.branch();
-        branch.script[..self.replayed].iter().rev().find(|recorded| branch.by_hand(recorded))
+        start_of_last_action(self.script().iter().rev().filter(|recorded| branch.by_hand(recorded)))
     }
 
     /// Whether there is something to redo.

@@ -72,10 +72,7 @@ export function menuHeading(thing, view, vocabulary, { fields = [], translate = 
   if (card.isolated) facts.push('isolated');
   facts.push(...nodeFacts(card, vocabulary));
 
-  return {
-    title: translate(nodeSentence(card, vocabulary)),
-    facts: translate([facts.join(', '), peersLabel(card, vocabulary)].filter(Boolean).join('. ')),
-  };
+  return { title: translate(nodeSentence(card, vocabulary)), facts: translate(facts.join(', ')) };
 }
 
 /**

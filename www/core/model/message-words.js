@@ -170,9 +170,31 @@ export function messageState(message, vocabulary) {
   return parts;
 }
 
+/** The fields that decide what the receiver of a Raft message does, as the lines of a menu. */
+const FIELD_LINES = [
+  ['term', 'voteGranted', 'success', 'leaderCommit', 'offset', 'readIndex'],
+  ['lastLogIndex', 'lastLogTerm'],
+  ['prevLogIndex', 'prevLogTerm'],
+  ['lastIncludedIndex', 'lastIncludedTerm'],
+  ['entries'],
+];
+
+/**
+ * Lines such as `prevLogIndex: 3, prevLogTerm: 1`. The names are those of the paper in every language.
+ *
+ * @param {Fields} fields
+ * @param {string} entries in brief, because the field lists all of them
+ */
+function fieldLines(fields, entries) {
+  const describe = (/** @type {Fields[number]} */ { name, value }) =>
+    `${name}: ${name === 'entries' ? `[${entries}]` : value}`;
+  const lines = FIELD_LINES.map((names) => fields.filter(({ name }) => names.includes(name)));
+  return lines.filter((line) => line.length > 0).map((line) => line.map(describe).join(', '));
+}
+
 /**
  * What stands above the entries of a message's menu: `n3 → n1: a copy of x=5 (entry 4, term 1)`, and below it the
- * message's name in the protocol.
+ * message's name in the protocol and its fields.
  *
  * @param {MessageCard} message
  * @param {View} view
@@ -200,11 +222,15 @@ export function messageHeading(message, view, vocabulary, { fields, translate })
 
   const hidesProtocolName = ownWording !== undefined && !concernsClient(message, view);
   const name = hidesProtocolName ? [message.kind] : [];
-  const state = messageState(message, vocabulary).map((part) => translate(part));
+  const lines = hidesProtocolName ? fieldLines(fields, message.shape === 'dot' ? '' : values.what) : [];
+  // The fields include the term.
+  const epoch = lines.length > 0 ? undefined : message.epoch;
+  const state = messageState({ ...message, epoch }, vocabulary).map((part) => translate(part));
   const explanation = ownWording ? undefined : vocabulary.messages.find((word) => word.name === message.kind)?.sentence;
+  const summary = [[...name, ...state].join(', '), explanation && translate(explanation)].filter(Boolean).join('. ');
   return {
     title: place.length > 0 ? `${sentence} (${place.join(', ')})` : sentence,
-    facts: [[...name, ...state].join(', '), explanation && translate(explanation)].filter(Boolean).join('. '),
+    facts: [summary, ...lines].join('\n'),
   };
 }
 

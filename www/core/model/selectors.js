@@ -122,25 +122,29 @@ export const keptSettings = ({ view, settings }) => ({
 
 /**
  * A key and a value for a write that succeeds. The default store needs a new key. A store that overwrites gets a new
- * value for a key that it has, which is what it is there to show.
+ * value for a key that it has, which is what it is there to show. Both differ from the writes that are still under way.
  *
  * @param {View} view
  * @param {import('./types.js').Settings} [settings]
  */
 export function suggestWrite({ nodes, clients }, settings = {}) {
-  const stored = new Set(nodes.flatMap(({ node }) => node.store?.map(([key]) => key) ?? []));
+  const stored = nodes.flatMap(({ node }) => node.store?.map(([key, value]) => ({ key, value })) ?? []);
+  // A store lacks uncommitted entries, and is empty after a restart.
+  const commands = [...nodes.flatMap(({ node }) => node.slots), ...clients.map(({ running }) => running)];
+  const writes = [...stored, ...commands.flatMap((each) => (each?.content?.type === 'put' ? [each.content] : []))];
+  // Requests that still wait for their turn have probably taken the first free keys and values.
+  const queued = clients.reduce((sum, client) => sum + client.queued, 0);
+
   if (overwrites(settings)) {
-    const requests = clients.reduce(
-      (sum, { answered, running, queued }) => sum + answered + queued + (running ? 1 : 0),
-      0,
-    );
-    return { key: [...stored][0] ?? 'a', value: String(requests + 1) };
+    const key = writes[0]?.key ?? 'x';
+    const numbers = writes.filter((write) => write.key === key).map(({ value }) => Number(value));
+    return { key, value: String(Math.max(0, ...numbers.filter(Number.isSafeInteger)) + queued + 1) };
   }
-  const requested = clients.map(({ running }) => running && keyOf(running));
-  const free = [...'abcdefghijklmnopqrstuvwxyz'].filter((key) => !stored.has(key) && !requested.includes(key));
-  // Requests that still wait for their turn have probably taken the first free keys.
-  const queued = clients.reduce((sum, client) => sum + (client.queued ?? 0), 0);
-  return { key: free[queued] ?? 'a', value: String(stored.size + 1) };
+
+  const taken = new Set(writes.map(({ key }) => key));
+  const free = [...'abcdefghijklmnopqrstuvwxyz'].filter((key) => !taken.has(key));
+  const value = String(taken.size + queued + 1);
+  return { key: free[queued] ?? `k${value}`, value };
 }
 
 /**

@@ -20,6 +20,9 @@ import { displayName, findLastKey } from './selectors.js';
  * @property {{ kind: string, values: Record<string, string> }} [source] by which a label with a name is translated
  * @property {string} [key]
  * @property {string} [step] what the simulation does, as scripts write it; with a form, its beginning
+ * @property {string[]} [steps] in place of `step`, for an action that takes several
+ * @property {import('./types.js').NewRequest} [request] what a client sends
+ * @property {Action[]} [submenu] the entries of a second menu, which this one opens
  * @property {'request' | 'delay' | 'latency' | 'disk' | 'admin-command' | 'members' | 'recovery'} [form] what asks for
  *   the rest
  * @property {'put' | 'get' | 'delete'} [operation] for the form of a request
@@ -29,6 +32,7 @@ import { displayName, findLastKey } from './selectors.js';
  * @property {string} [disabledReason] why it is not possible now
  * @property {boolean} [startsGroup] whether a separator precedes it
  * @property {boolean} [isForExperts] whether the stage leaves it out
+ * @property {boolean} [isAboutLink] whether it cuts or heals one link of a node
  */
 
 /**
@@ -39,6 +43,7 @@ import { displayName, findLastKey } from './selectors.js';
 export const translateAction = (action, translate) => ({
   ...action,
   label: translate(action.label, action.source),
+  submenu: action.submenu?.map((each) => translateAction(each, translate)),
   hint: action.hint && translate(action.hint),
   disabledReason: action.disabledReason && translate(action.disabledReason),
 });
@@ -168,6 +173,7 @@ function actionsOnLinksOf(id, view) {
       source: { kind: isCut ? 'action-heal-link' : 'action-cut-link', values: { to } },
       step: `${isCut ? 'heal' : 'cut'} ${id}--${other}`,
       startsGroup: i === 0,
+      isAboutLink: true,
     };
   });
 }
@@ -233,7 +239,8 @@ function messageActions(id, view) {
     { label: 'Drop', key: 'X', step: `drop ${id}`, disabledReason: gone },
     { label: 'Duplicate', key: 'M', step: `duplicate ${id}`, disabledReason },
     { label: 'Deliver now', key: 'D', step: `deliver ${id}`, disabledReason },
-    { label: 'Delay by 20ms', step: `delay ${id} 20ms`, disabledReason },
+    // That is long enough for a later write to be committed first, and for the followers to hear of it.
+    { label: 'Delay by 200ms', step: `delay ${id} 200ms`, disabledReason },
     { label: 'Delay…', form: 'delay', disabledReason },
   ];
 }

@@ -3,6 +3,7 @@
 // Each action names the place that asked, and its error appears there. After an action the page updates once. The app
 // knows no DOM, so tests need no browser.
 
+import { findFreeClient, keepClientsDisconnected } from '../model/clients.js';
 import { errorMessage } from '../model/format.js';
 import { suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
@@ -278,7 +279,7 @@ export class App {
    */
   tryApply(...steps) {
     return this.#act(() => {
-      for (const step of steps) {
+      for (const step of keepClientsDisconnected(this.session.view, steps)) {
         const error = this.player.applyNow(step, this.session);
         if (error !== undefined) return error;
       }
@@ -322,8 +323,24 @@ export class App {
    */
   writeRequest(request = {}) {
     if (this.show('clients', request)) return undefined;
-    const { client = 'c1', to } = request;
-    return this.#trySubmit({ client, to, operation: 'put', ...suggestWrite(this.session.view, this.session.settings) });
+    return this.#trySubmit(this.suggestedWrite(request));
+  }
+
+  /**
+   * A write of a new value, by default from a client that can send it right away.
+   *
+   * @param {{ client?: string, to?: string }} [route]
+   * @returns {NewRequest}
+   */
+  suggestedWrite({ client, to } = {}) {
+    const { view, settings } = this.session;
+    return { client: client ?? findFreeClient(view), to, operation: 'put', ...suggestWrite(view, settings) };
+  }
+
+  /** Whether the user has an action to undo, perhaps from before a reload. */
+  get canUndo() {
+    const { session } = this;
+    return session.view.timeline.undo !== undefined || session.query((core) => core.can_undo()) === true;
   }
 
   /**
@@ -373,7 +390,7 @@ export class App {
    * @param {FeedbackPlace} [place]
    */
   runAction(thing, action, place = 'caption') {
-    const { label, form, operation, step, disabledReason } = action;
+    const { label, form, operation, request, step, steps, disabledReason } = action;
     if (disabledReason) {
       this.setFeedback(place, `${label}: not possible because ${disabledReason}.`);
     } else if (form === 'request' && thing.kind !== 'link') {
@@ -385,6 +402,10 @@ export class App {
       this.show('recovery-menu', { thing, place });
     } else if (form) {
       this.show('inspector', { thing, action });
+    } else if (request) {
+      this.setFeedback(place, this.#trySubmit(request));
+    } else if (steps) {
+      this.apply(place, ...steps);
     } else if (step) {
       this.apply(place, step);
     }

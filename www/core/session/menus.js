@@ -1,7 +1,9 @@
 // What the menu of a thing offers in an app. The first action on the stage needs no menu, so this loads after it.
 
+import { findFreeClient, isDisconnected, lossSteps } from '../model/clients.js';
 import { menuHeading } from '../model/labels.js';
-import { suggestWrite } from '../model/selectors.js';
+import { findLastKey, overwrites } from '../model/selectors.js';
+import { shortenMenu } from '../model/short-menu.js';
 import { actionsFor } from '../model/thing-actions.js';
 
 /** @typedef {import('./app.js').App} App */
@@ -20,20 +22,76 @@ const FORM_PANELS = { request: 'clients', members: 'members', recovery: 'recover
  *
  * @param {App} app
  * @param {import('../model/labels.js').Thing} thing
+ * @returns {Action[]}
  */
 export function menuOf(app, thing) {
   const { view, vocabulary } = app.session;
-  return actionsFor(thing, view, vocabulary).map((action) => {
-    const { form, operation, disabledReason } = action;
-    const needsPanel = form !== undefined && operation !== 'put';
-    if (!needsPanel || app.canShow(FORM_PANELS[form] ?? 'inspector')) return action;
-    return { ...action, disabledReason: disabledReason ?? 'this view does not support it' };
+  const actions = actionsFor(thing, view, vocabulary).flatMap((action) => {
+    const { form, operation, key, disabledReason } = action;
+    const isSupported = form === undefined || app.canShow(FORM_PANELS[form] ?? 'inspector');
+    if (operation === 'put' && thing.kind !== 'link') {
+      const write = writeAction(app, thing);
+      const reads = thing.kind === 'node' ? readActions(app, thing.id) : [];
+      return isSupported ? [write, ...reads, action] : [{ ...write, key }, ...reads];
+    }
+    return [isSupported ? action : { ...action, disabledReason: disabledReason ?? 'this view does not support it' }];
   });
+  return thing.kind === 'client' ? [...actions, connectionAction(app, thing.id)] : actions;
 }
 
 /**
- * The entries that the stage offers. It has no forms, and only a write needs none. Of the admin commands it has those
- * that the script uses, so that a reader can do what a story shows or a task needs.
+ * Disconnects a client, or reconnects it.
+ *
+ * @param {App} app
+ * @param {string} client
+ * @returns {Action}
+ */
+function connectionAction({ session }, client) {
+  const { view } = session;
+  // A limit counts the step for each link, so one click would use it up.
+  const isLimited = session.goal()?.limits.some(({ step }) => step === 'steps' || step === 'loss');
+  const common = { key: 'P', startsGroup: true, isForExperts: isLimited };
+  if (!isDisconnected(view, client)) {
+    const source = { kind: 'action-disconnect', values: {} };
+    return { ...common, label: 'Disconnect', source, steps: lossSteps(view, client, '100%') };
+  }
+  const usualLoss = view.network.loss === '100%' ? '0%' : view.network.loss;
+  return { ...common, label: 'Reconnect', steps: lossSteps(view, client, usualLoss) };
+}
+
+/**
+ * A read of the last key at this node. It shows nothing new unless values can change or the script is about reads.
+ *
+ * @param {App} app
+ * @param {string} to
+ * @returns {Action[]}
+ */
+function readActions({ session }, to) {
+  const { view, settings, outline } = session;
+  const key = findLastKey(view);
+  const isTelling = overwrites(settings) || outline.lines.some(({ step }) => step?.verb === 'get');
+  if (!key || !isTelling) return [];
+  const request = { client: findFreeClient(view), operation: 'get', key, to };
+  return [{ label: `Read ${key} here`, source: { kind: 'action-read-here', values: { key } }, request }];
+}
+
+/**
+ * A write that needs no form.
+ *
+ * @param {App} app
+ * @param {{ kind: string, id: string }} thing a client or a node
+ * @returns {Action}
+ */
+function writeAction(app, { kind, id }) {
+  const request = app.suggestedWrite(kind === 'client' ? { client: id } : { to: id });
+  const values = { what: `${request.key}=${request.value}` };
+  if (kind === 'client') return { label: `Write ${values.what}`, source: { kind: 'action-write', values }, request };
+  return { label: `Write ${values.what} here`, source: { kind: 'action-write-here', values }, request };
+}
+
+/**
+ * The entries that the stage offers. It has no forms. Of the admin commands it has those that the script uses,
+ * so that a reader can do what a story shows or a task needs.
  *
  * @param {App} app
  * @param {import('../model/labels.js').Thing} thing
@@ -43,20 +101,8 @@ export function stageMenuOf(app, thing) {
   // The saved run also has the steps of the user, and the solution of a task.
   const used = wasm.read_outline(app.session.script()).lines.flatMap(({ step }) => step?.command ?? []);
   const isUsed = (step = '') => used.includes(wasm.read_step(step, vocabulary.protocol)?.command ?? '');
-  const isOffered = (/** @type {Action} */ { isForExperts, step, form, operation }) => {
-    const needsForm = form !== undefined && operation !== 'put';
-    return !needsForm && (!isForExperts || isUsed(step));
-  };
-  const actions = menuOf(app, thing).filter(isOffered);
-  if (app.canShow('clients')) return actions;
-  // Without the Lab's form, `App.writeRequest` sends this write at once, so the label must not promise a form.
-  const { key, value } = suggestWrite(app.session.view, app.session.settings);
-  const values = { what: `${key}=${value}` };
-  const write =
-    thing.kind === 'client'
-      ? { label: `Write ${values.what}`, source: { kind: 'action-write', values } }
-      : { label: `Write ${values.what} here`, source: { kind: 'action-write-here', values } };
-  return actions.map((action) => (action.operation === 'put' ? { ...action, ...write } : action));
+  const actions = menuOf(app, thing).filter(({ form, isForExperts, step }) => !form && (!isForExperts || isUsed(step)));
+  return thing.kind === 'node' ? shortenMenu(actions) : actions;
 }
 
 /**

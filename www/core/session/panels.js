@@ -8,9 +8,9 @@
 /** @typedef {import('../model/types.js').AnswerClaim} AnswerClaim */
 
 /**
- * `heading` takes the place of what the thing is and knows.
+ * `heading` takes the place of what the thing is and knows. `hidesFacts` is set while they could answer a question.
  *
- * @typedef {{ thing: Thing, at: { x: number, y: number }, heading?: string }} ThingMenuRequest
+ * @typedef {{ thing: Thing, at: { x: number, y: number }, heading?: string, hidesFacts?: boolean }} ThingMenuRequest
  */
 /** @typedef {{ thing: Thing, action: import('../model/thing-actions.js').Action }} ActionRequest */
 /** @typedef {{ client?: string, to?: string, operation?: string }} ClientFormRequest */

@@ -16,10 +16,11 @@ import { headingOf, stageMenuOf } from './menus.js';
  * @param {import('./panels.js').ThingMenuRequest} request
  * @param {import('../texts/languages.js').Language} [language]
  */
-export async function openThingMenu(app, host, { thing, at, heading }, { tag, translate } = ENGLISH) {
+export async function openThingMenu(app, host, { thing, at, heading, hidesFacts }, { tag, translate } = ENGLISH) {
   host.lang = tag;
   const actions = stageMenuOf(app, thing).map((action) => translateAction(action, translate));
   const { title, facts } = heading ? { title: heading, facts: '' } : headingOf(app.session, thing, translate);
-  const action = await openMenu(host, at, title, actions, facts);
+  let action = await openMenu(host, at, title, actions, hidesFacts ? '' : facts);
+  if (action?.submenu) action = await openMenu(host, at, title, action.submenu);
   if (action) app.runAction(thing, action);
 }

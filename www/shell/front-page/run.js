@@ -1,10 +1,13 @@
 // The run of the front page. The build records its scenes, and the page makes the same ones live, with the same
 // functions.
 
-/** The heartbeat is half of the shortest election timeout, as in Raft §9.3, so that the timers drain visibly. */
+/**
+ * The heartbeat is half of the shortest election timeout, as in Raft §9.3, so that the timers drain visibly. A client
+ * sends one request at a time, so there are spare ones, which the stage hides until they are needed.
+ */
 export const RUN = `title = "A running cluster"
 num_nodes = 5
-num_clients = 1
+num_clients = 5
 noop = false
 script = '''
 set heartbeat 75ms

@@ -10,6 +10,7 @@ import { loadWasm } from '../../core/session/wasm.js';
 import { errorMessage } from '../../core/model/format.js';
 import { thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
+import { shortenMenu } from '../../core/model/short-menu.js';
 import { actionsFor, translateAction } from '../../core/model/thing-actions.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { recorderTexts } from './texts.js';
@@ -164,12 +165,14 @@ class Recorder {
     const { vocabulary } = this.#session;
     const { translate } = this.#language;
     const [writeLabel] = this.#words.steps.put(this.#find('.value').value || this.#offeredWrite);
-    const actions = actionsFor(thing, view, vocabulary)
+    const all = actionsFor(thing, view, vocabulary);
+    const actions = (thing.kind === 'node' ? shortenMenu(all) : all)
       .filter(({ isForExperts, form, operation }) => !isForExperts && (!form || operation === 'put'))
       .map((action) => translateAction(action, translate))
       .map((action) => (action.form ? { ...action, label: writeLabel } : action));
     const { title, facts } = headingOf(this.#session, thing, translate);
-    const action = await openMenu(this.#root, at, title, actions, facts);
+    const chosen = await openMenu(this.#root, at, title, actions, facts);
+    const action = chosen?.submenu ? await openMenu(this.#root, at, title, chosen.submenu) : chosen;
     if (action?.form && 'id' in thing) this.#write(thing.kind === 'client' ? { client: thing.id } : { to: thing.id });
     else if (action) this.#act(() => action.step);
   }

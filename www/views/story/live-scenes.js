@@ -4,7 +4,6 @@
 import { Session } from '../../core/session/session.js';
 import { thingFacts, thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
-import { suggestWrite } from '../../core/model/selectors.js';
 import { Scenes } from './scenes.js';
 
 /** @typedef {import('../stage/stage.js').Thing} Thing */
@@ -77,7 +76,6 @@ export class LiveScenes extends Scenes {
    * @param {string} [to] a node
    */
   write(to) {
-    const { key, value } = suggestWrite(this.app.session.view, this.app.session.settings);
-    this.app.submit({ client: 'c1', operation: 'put', to, key, value });
+    this.app.submit(this.app.suggestedWrite({ to }));
   }
 }
