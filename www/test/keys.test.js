@@ -110,3 +110,14 @@ test('no key has two commands', () => {
   assert.equal(new Set(all).size, all.length);
   assert.equal(keyLabel('next-event'), 'S');
 });
+
+test('Ctrl+Z and Cmd+Z undo, and redo with Shift, except in text fields and dialogs', () => {
+  for (const modifier of [{ ctrlKey: true }, { metaKey: true }]) {
+    assert.equal(commandFor(press('z', modifier), { ...noFocus, isControl: true }, false)?.command, 'undo');
+    assert.equal(commandFor(press('Z', { ...modifier, shiftKey: true }), noFocus)?.command, 'redo');
+    assert.equal(commandFor(press('z', modifier), { ...noFocus, isText: true }), undefined);
+    assert.equal(commandFor(press('z', modifier), { ...noFocus, isModal: true }), undefined);
+    // Windows reports AltGr as Ctrl and Alt.
+    assert.equal(commandFor(press('z', { ...modifier, altKey: true }), noFocus), undefined);
+  }
+});

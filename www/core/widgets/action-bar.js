@@ -35,6 +35,7 @@ import { live } from 'lit-html/directives/live.js';
  * @property {unknown} [track] where in the run it is, above the buttons
  * @property {BarButton[]} actions
  * @property {Time} [time] not for those who only watch
+ * @property {BarButton} [undo] can come and go without moving another button
  * @property {BarButton[]} tools
  * @property {BarButton['run']} [openMenu] of all that has no button
  */
@@ -52,6 +53,7 @@ const ICONS = {
   pause: 'M9 7V17M15 7V17',
   'event-back': 'M13 7L6 12L13 17ZM18 7V17',
   'event-forward': 'M11 7L18 12L11 17ZM6 7V17',
+  undo: 'M9 5L4 10L9 15M4 10H15A4.5 4.5 0 0 1 15 19H13',
   more: 'M5 12H5.1M12 12H12.1M19 12H19.1',
 };
 
@@ -121,10 +123,11 @@ function drawTime({ position, isPlaying, invitation, back, togglePlay, next, isA
  * @param {Bar} bar
  * @param {BarTexts} texts
  */
-export const actionBar = ({ track, actions, time, tools, openMenu }, texts) =>
+export const actionBar = ({ track, actions, time, undo, tools, openMenu }, texts) =>
   html`<div class="action-bar">
     ${track ? html`<div class="bar-track">${track}</div>` : nothing}
     <div class="bar-actions">${actions.map((action) => drawButton(action))}</div>
+    ${undo ? drawButton(undo, html`${icon('undo')}<span>${undo.label}</span>`) : nothing}
     ${time ? drawTime(time, texts) : nothing}
     <div class="bar-tools">${tools.map((tool) => drawButton(tool))}</div>
     ${openMenu ? drawButton({ name: 'more', label: texts.more, run: openMenu }, icon('more')) : nothing}

@@ -1,7 +1,8 @@
 // Which key runs which command.
 //
-// Keys with Ctrl, Alt or Meta belong to the browser. A single character (letter, digit, Space) is a shortcut only while
-// no control has the focus, and the user can switch such shortcuts off (WCAG 2.1.4): speech input types characters.
+// Keys with Ctrl, Alt or Meta belong to the browser, except for Undo and Redo outside text fields. A single character
+// (letter, digit, Space) is a shortcut only while no control has the focus, and the user can switch such shortcuts off
+// (WCAG 2.1.4): speech input types characters.
 
 /**
  * keyboard.js handles `close` itself, and passes all other commands to `App.run`.
@@ -107,6 +108,9 @@ export function shortcutKey(press, focus, allowsCharacters = true) {
  * @returns {{ command: KeyCommand, key: string } | undefined}
  */
 export function commandFor(press, focus, allowsCharacters) {
+  const isUndo = (press.ctrlKey || press.metaKey) && !press.altKey && press.key.toLowerCase() === 'z';
+  if (isUndo && !focus.isText && !focus.isModal) return { command: press.shiftKey ? 'redo' : 'undo', key: 'z' };
+
   const key = shortcutKey(press, focus, allowsCharacters);
   if (key === undefined) return undefined;
   const bindings = KEYS.filter(({ keys }) => keys.includes(key));

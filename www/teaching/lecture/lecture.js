@@ -43,13 +43,14 @@ import { SharedSteps } from './shared-steps.js';
 
 /**
  * `change` applies a step of the user after `after` steps of the run, or without that number at the end of the scene.
+ * `more` has the further steps of the same action, and `undo` and `redo` are the user's Undo and Redo.
  * `freeze` and `resume` are Pause and Play. `hold` stops the picture while a menu is open, until the next step, which
  * may be `release`. `end` shows the end of the current scene at once. `answer` shows an answer in place of the
  * sentence, or none. `ask` asks the audience, and then shows the answer. In between, `count` notes the result of a
  * vote, and `again` starts the second one.
  *
  * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'end' } | import('./shared-picture.js').PictureStep
- *   | { do: 'change', step: string, after?: number }
+ *   | { do: 'change', step: string, after?: number, more?: string[] } | { do: 'undo' | 'redo' }
  *   | { do: 'answer', answer?: StageAnswer, isBack?: boolean } | { do: 'ask' | 'again' }
  *   | { do: 'count', counts: number[], isShown: boolean }} LectureStep
  */
@@ -65,6 +66,8 @@ export class Lecture {
   /** The place in the lecture. The scene counts while another run is open. @type {OpenStep | undefined} */
   #place;
   #isApplying = false;
+  /** The further steps of the action that is being recorded. @type {string[] | undefined} */
+  #moreSteps;
   #picture;
   /** Whether this window plays the consequences of a change for all, because the change or Play was made in it. */
   #playsConsequences = false;
@@ -110,6 +113,8 @@ export class Lecture {
     );
     this.#picture = new SharedPicture(stage, (step) => this.#steps.record(step));
     stage.sequence = this;
+    stage.commands.undo = () => void this.#travel('undo');
+    stage.commands.redo = () => void this.#travel('redo');
     const { onStep } = app.session;
     app.session.onStep = (step) => {
       onStep?.(step);
@@ -117,8 +122,28 @@ export class Lecture {
       this.#playsConsequences = true;
       this.#lastHash = this.#hash;
       this.#questions = [];
-      this.#steps.record({ do: 'change', step, after: app.session.view.steps - 1 });
+      this.#recordChange(step);
     };
+  }
+
+  /**
+   * The steps of one action arrive without a break. They travel together, so that every window makes one scene of them.
+   *
+   * @param {string} step
+   */
+  #recordChange(step) {
+    if (this.#moreSteps) {
+      this.#moreSteps.push(step);
+      return;
+    }
+    this.#moreSteps = [];
+    queueMicrotask(() => (this.#moreSteps = undefined));
+    this.#steps.record({ do: 'change', step, after: this.#app.session.view.steps - 1, more: this.#moreSteps });
+  }
+
+  /** @param {'undo' | 'redo'} command */
+  async #travel(command) {
+    if (!this.isPage) await this.#step({ do: command });
   }
 
   /** @param {() => void} listener called after each step */
@@ -401,6 +426,7 @@ export class Lecture {
     try {
       if (step.do === 'open') await this.#show(step);
       else if (step.do === 'change') this.#change(step);
+      else if (step.do === 'undo' || step.do === 'redo') this.#undoOrRedo(step.do);
       await this.#stage.whenReady();
       this.#picture.follow(step, { isReplay });
       if (step.do === 'next') await this.#stage.nextScene();
@@ -422,11 +448,17 @@ export class Lecture {
     }
   }
 
-  /** @param {{ step: string, after?: number }} change */
-  #change({ step, after = Infinity }) {
+  /** @param {'undo' | 'redo'} command */
+  #undoOrRedo(command) {
+    this.#stage.playhead.alignSession();
+    this.#app.setFeedback('caption', this.#app.player[command]());
+  }
+
+  /** @param {{ step: string, after?: number, more?: string[] }} change */
+  #change({ step, after = Infinity, more = [] }) {
     const { playhead } = this.#stage;
     if (after !== playhead.frame?.step) playhead.showStep(after);
-    this.#app.apply('caption', step);
+    this.#app.apply('caption', step, ...more);
   }
 
   /** @param {Question} question */

@@ -66,11 +66,30 @@ export function storyButtons(bar) {
       track: own.track?.() ?? (total ? sceneTrack(player, total) : undefined),
       actions: host.isInteractive ? changes(bar) : tryIt,
       time: timeButtons(player, hasPosition ? texts.sceneOf(label, count) : ''),
+      undo: undoButton(bar),
       tools: (own.tools ?? host.tools)?.() ?? [],
       openMenu: openMenu && ((more) => player.playhead.holdFor(openMenu(more))),
     },
     texts,
   )}`;
+}
+
+/**
+ * Undo appears with the reader's first action. It stays after the last one is undone, so that it keeps the focus.
+ *
+ * @param {Bar} bar
+ * @returns {BarButton | undefined}
+ */
+function undoButton({ player, source, host, own, task }) {
+  const hasOwnUndo = task?.hasBegun || own.tools?.().some(({ name }) => name === 'undo');
+  if (!host.isInteractive || hasOwnUndo) return undefined;
+
+  const app = source.live?.app;
+  // The front page plays the visitor's first crash from its recording.
+  const canUndo = app ? app.canUndo : player.keepsRunning && player.scenes.number > 1;
+  if (!canUndo && !app?.session.view.timeline.redo) return undefined;
+  const run = () => player.whenLive((live) => live.app.run('undo'), true, 'undo');
+  return { name: 'undo', label: player.language.texts.task.undo, isDisabled: !canUndo, run };
 }
 
 /**

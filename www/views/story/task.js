@@ -98,12 +98,12 @@ export class Task {
   get buttons() {
     const { task } = this.#language.texts;
     if (!this.#goal) return nothing;
-    const { steps, hints, has_solution: hasSolution, shows_solution: showsSolution } = this.#goal;
+    const { hints, has_solution: hasSolution, shows_solution: showsSolution } = this.#goal;
     const restart = button(task.restart, () => this.#restart({ showsSolution: false }));
     if (showsSolution) return html`<div class="stage-task">${restart}</div>`;
     return html`<div class="stage-task">
       ${hints.length > 0 ? button(task.hint, () => this.#giveHint()) : nothing}
-      <button type="button" ?disabled=${steps === 0} @click=${() => this.#app.run('undo')}>${task.undo}</button>
+      <button type="button" ?disabled=${!this.#app.canUndo} @click=${() => this.#app.run('undo')}>${task.undo}</button>
       ${restart} ${hasSolution ? button(task.solution, () => this.#restart({ showsSolution: true })) : nothing}
     </div>`;
   }

@@ -14,7 +14,7 @@ const BASICS = {
   'event-back': 'One event back',
   slower: 'Slower',
   faster: 'Faster',
-  undo: 'Undo',
+  undo: 'Undo; also Ctrl+Z or ⌘Z',
   'full-screen': 'Present in full screen',
   close: 'Deselect, or close',
 };
@@ -31,7 +31,7 @@ const GROUPS = {
     request: 'Send a client request',
     'restart-leader': 'Restart the leader',
     'recover-all': 'Restart and reconnect all servers',
-    redo: 'Redo',
+    redo: 'Redo; also Ctrl+Shift+Z or ⇧⌘Z',
   },
   'Keys of the Lab': {
     'switch-view': 'Switch between the stage and the Lab',
