@@ -4,6 +4,7 @@
 //! steps, so the action is recognized by their shape.
 
 use crate::playground::timeline::RecordedStep;
+use crate::protocol::AdminCommand;
 use crate::rng::Ratio;
 use crate::sim::{Links, Rule, Step};
 use crate::types::{ClientId, NodeId, Process};
@@ -21,8 +22,13 @@ pub(crate) fn start_of_last_action<'a>(mut steps: impl Iterator<Item = &'a Recor
     Some(start)
 }
 
-/// Whether `later` goes on to the client's next link, or keeps a disconnected client away from a new node.
+/// Whether `later` goes on to the client's next link, keeps a disconnected client away from a new node, or makes that
+/// node a voter.
 fn continues(earlier: &Step, later: &Step) -> bool {
+    if let Step::AdminCommand(_, AdminCommand::Add(node)) = *later {
+        return *earlier == Step::Start(node) || ClientLoss::of(earlier).is_some_and(|loss| loss.node == node);
+    }
+
     let Some(later) = ClientLoss::of(later) else { return false };
     if *earlier == Step::Start(later.node) {
         return true;

@@ -22,6 +22,8 @@ pub(crate) struct NodeDetails {
     pub(crate) reaches_quorum: bool,
     /// Whether members can change. If so, a node that is neither a voter nor a learner is outside the cluster.
     pub(crate) lists_members: bool,
+    /// Whether its voters or learners differ from those with which the cluster started.
+    pub(crate) has_other_members: bool,
     /// The snapshot of which it has received only a part.
     pub(crate) incoming_snapshot: Option<SnapshotProgress>,
 }
@@ -31,7 +33,7 @@ impl NodeDetails {
         // A paused node counts itself, since the question is what it will find when it resumes.
         let supporters = view.reached_by(id).with(id);
         let reaches_quorum = quorums.iter().all(|quorum| quorum.is_met_by(supporters));
-        NodeDetails { quorums, reaches_quorum, lists_members: false, incoming_snapshot: None }
+        NodeDetails { quorums, reaches_quorum, lists_members: false, has_other_members: false, incoming_snapshot: None }
     }
 }
 
@@ -41,7 +43,11 @@ fn node_details<P: Protocol>(cluster: &Cluster<P>, view: &View) -> Vec<NodeDetai
         let quorums = P::required_quorums(cluster.config_of(card.id), &card.node.quorums);
         let incoming_snapshot = cluster.states()[card.id.index()].as_ref().and_then(P::snapshot_progress);
         let lists_members = !P::VOCABULARY.membership_labels.is_empty();
-        NodeDetails { lists_members, incoming_snapshot, ..NodeDetails::new(view, card.id, quorums) }
+        let founders = NodeSet::first(P::node_count(cluster.config()));
+        // A node that has just started knows no voters yet.
+        let has_other_voters = quorums.iter().any(|quorum| !quorum.voters.is_empty() && quorum.voters != founders);
+        let has_other_members = lists_members && (has_other_voters || !card.node.learners.is_empty());
+        NodeDetails { lists_members, has_other_members, incoming_snapshot, ..NodeDetails::new(view, card.id, quorums) }
     };
     view.nodes.iter().map(details).collect()
 }

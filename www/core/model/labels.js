@@ -4,7 +4,7 @@ import { commandLabel, contentText } from './commands.js';
 import { formatCount } from './format.js';
 import { jointTallies } from './membership.js';
 import { messageHeading, messageName, messageState } from './message-words.js';
-import { clientName, routeLabel } from './names.js';
+import { clientName, routeLabel, reword } from './names.js';
 import { displayName } from './selectors.js';
 
 /** @typedef {import('./types.js').View} View */
@@ -215,7 +215,7 @@ function nodeFacts(card, vocabulary) {
  */
 export function messageLabel(message, vocabulary) {
   const parts = [`${message.kind} from ${clientName(message.from)} to ${clientName(message.to)}`];
-  if (message.label) parts.push(commandLabel(message.content) ?? message.label);
+  if (message.label) parts.push(commandLabel(message.content) ?? reword(message.label));
   if (message.sign) parts.push(message.sign === 'plus' ? 'yes' : 'no');
   return [...parts, ...messageState(message, vocabulary)].join(', ');
 }
