@@ -146,11 +146,6 @@ export class Stage {
     return this.#frames[this.index];
   }
 
-  /** The indexes of the frames whose step does something visible. */
-  get events() {
-    return this.#animation?.events ?? [];
-  }
-
   /** Where the messages in flight are now. */
   get shares() {
     if (!this.#animation) return {};
