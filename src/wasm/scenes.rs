@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use super::{Playground, micros, plain, refuse, text};
 use crate::playground::timeline::Future;
-use crate::story::step_captions::CaptionReader;
+use crate::story::step_captions::{CaptionReader, summarize_step};
 use crate::story::{self, AtGoal, BeforeAction, Extent, Memory};
 use crate::types::Time;
 
@@ -46,7 +46,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the run has not had so many steps.
-    pub fn cut_action(&mut self, from: u32, since: u32) -> Result<JsScene, JsError> {
+    pub fn cut_action(&mut self, from: u32, since: u32, memory: Option<JsMemory>) -> Result<JsScene, JsError> {
         let cluster = self.opened_run().cluster_mut();
         // A replay keeps only the events of its last steps.
         let events = cluster.logged_events(since.into());
@@ -57,7 +57,7 @@ impl Playground {
         cluster.seek(from.into()).map_err(refuse)?;
         let before = BeforeAction::of(&self.run);
         self.run.cluster_mut().seek_moment(end).map_err(refuse)?;
-        plain(&story::cut_action(&self.run, &before, events))
+        plain(&story::cut_action(&self.run, &before, events, &self.memory(memory)?))
     }
 
     /// For the stage; not a stable interface. The next scene among the steps up to `end`. The run moves to its last
@@ -121,5 +121,15 @@ impl Playground {
         let captions = reader.read(number, at).map_err(refuse)?;
         self.caption_reader = Some(reader);
         plain(&captions)
+    }
+
+    /// For the stage; not a stable interface. What to say when the reader stops after `step` steps. The run stays
+    /// where it is.
+    ///
+    /// # Errors
+    ///
+    /// If the current branch has no such step.
+    pub fn step_summary(&self, step: u32) -> Result<JsValue, JsError> {
+        plain(&summarize_step(self.run.cluster(), step.into()).map_err(refuse)?)
     }
 }

@@ -8,7 +8,7 @@ import { Scenes } from '../../www/views/story/scenes.js';
 import { Session } from '../../www/core/session/session.js';
 import { RUN, playCrashScene, playRound } from '../../www/shell/front-page/run.js';
 import { textsOf } from '../../www/views/story/recorded-texts.js';
-import { loadLanguage } from '../../www/core/texts/languages.js';
+import { ENGLISH, loadLanguage } from '../../www/core/texts/languages.js';
 import { pageNames } from '../../www/core/texts/names.js';
 import { TRANSLATIONS } from '../shared/languages.mjs';
 import { packRecording } from './pack-recording.mjs';
@@ -16,6 +16,7 @@ import { openWasm, settingNames } from '../shared/simulation.mjs';
 import { listSourceFiles } from '../shared/source-files.mjs';
 
 /** @typedef {import('../../www/views/story/recording.js').Recording} Recording */
+/** @typedef {import('../../www/views/story/recorded-scenes.js').RecordedSteps} RecordedSteps */
 /** @typedef {import('../../www/core/session/wasm.js').Wasm} Wasm */
 
 /**
@@ -26,20 +27,22 @@ export async function recordStories(from, to) {
   const wasm = await openWasm(from);
   await rm(to, { recursive: true, force: true });
   await mkdir(to, { recursive: true });
-  for (const tag of TRANSLATIONS) await mkdir(join(to, tag));
+  for (const folder of ['steps', ...TRANSLATIONS]) await mkdir(join(to, folder));
   const languages = await Promise.all(TRANSLATIONS.map(loadLanguage));
   /** @type {string[]} */
   const names = [];
   for (const file of await listSourceFiles(join(from, 'scenarios'), '.toml')) {
     if (file === 'list.toml') continue;
     const path = join(from, 'scenarios', file);
-    const recording = await record(wasm, await readFile(path, 'utf8')).catch((cause) => {
+    const story = await record(wasm, await readFile(path, 'utf8'), [ENGLISH, ...languages]).catch((cause) => {
       throw new Error(`cannot record ${path}: ${cause.message}`, { cause });
     });
-    if (!recording) continue;
+    if (!story) continue;
 
+    const { recording, steps } = story;
     const name = file.replace('.toml', '');
     await writeFile(join(to, `${name}.json`), packRecording(recording));
+    await writeFile(join(to, 'steps', `${name}.steps.json`), JSON.stringify(steps));
     for (const language of languages) {
       const { tag, translate } = language;
       // A recording cannot translate the word for a client.
@@ -52,7 +55,9 @@ export async function recordStories(from, to) {
     const translations = TRANSLATIONS.map((tag) => `'${tag}': () => import('./${tag}/${name}.${tag}.json')`);
     await writeFile(
       join(to, `${name}.js`),
-      `export { default } from './${name}.json';\nexport const translations = { ${translations.join(', ')} };\n`,
+      `export { default } from './${name}.json';
+export const translations = { ${translations.join(', ')} };
+export const importSteps = () => import('./steps/${name}.steps.json');\n`,
     );
     names.push(name);
   }
@@ -109,9 +114,10 @@ export async function recordFrontPage(wasm) {
 /**
  * @param {Wasm} wasm
  * @param {string} text of a scenario
- * @returns {Promise<Recording | undefined>} nothing if it has no scenes
+ * @param {import('../../www/core/texts/languages.js').Language[]} languages of the captions of single steps
+ * @returns {Promise<{ recording: Recording, steps: RecordedSteps } | undefined>} nothing if it has no scenes
  */
-async function record(wasm, text) {
+async function record(wasm, text, languages) {
   if (wasm.read_outline(text).scenes.length === 0) return undefined;
 
   const session = new Session(wasm, {});
@@ -127,9 +133,17 @@ async function record(wasm, text) {
     await story.question();
     scenes.push(/** @type {import('../../www/views/story/scenes.js').StoryScene} */ (story.current));
   }
+
+  const shownSteps = scenes.flatMap(({ frames }) => frames.slice(1).map(({ step }) => step));
+  /** @type {RecordedSteps} */
+  const steps = {};
+  for (const language of languages) {
+    steps[language.tag] = Object.fromEntries(shownSteps.map((step) => [step, story.wordStep(step, language)]));
+  }
+
   const { epoch } = session.vocabulary;
   const task = session.goal()?.text;
   session.close();
   const recorded = scenes.map(({ sentence, name, frames, question }) => ({ sentence, name, frames, question }));
-  return { title: session.scenario.title, epoch, ...(task && { task }), scenes: recorded };
+  return { recording: { title: session.scenario.title, epoch, ...(task && { task }), scenes: recorded }, steps };
 }

@@ -9,6 +9,7 @@
  * @property {import('./animation.js').Shares} [carried]
  * @property {import('./animation.js').Part} [part]
  * @property {import('./flight-progress.js').Pins} [pins]
+ * @property {boolean} [tellsEvent] whether the caption is that of the event on screen, and not that of the scene
  */
 
 /** @param {unknown} value */

@@ -43,6 +43,10 @@ export class SceneDisplay {
   scene;
   /** Whether the picture has yet to reach the step that the scene's sentence tells. */
   isBeforeCue = false;
+  /** Whether the reader has come to this picture by single events, so that the caption tells the last of them. */
+  tellsEvent = false;
+  /** In the reader's language; see event-steps.js. @type {import('./words.js').StepSentences | undefined} */
+  eventSentences;
 
   /**
    * @param {HTMLElement} figure
@@ -78,6 +82,7 @@ export class SceneDisplay {
     const continuesPicture = !isFinished && this.motion.frame?.step === scene.frames[0].step;
     this.scene = scene;
     this.#number = number;
+    this.tellsEvent = false;
     this.updateHidden();
     this.#wordsBeforeCue = wordsBefore(scene, earlier.at(-1));
     this.#keptAnswers = keptAnswers(scene.frames, earlier);
@@ -116,6 +121,12 @@ export class SceneDisplay {
   /** @returns {Words | undefined} */
   get words() {
     return this.isBeforeCue ? this.#wordsBeforeCue : this.scene;
+  }
+
+  /** What stands in place of those words while the reader steps by events. */
+  get eventSentence() {
+    if (!this.tellsEvent) return undefined;
+    return this.motion.hidden === 'nothing' ? this.eventSentences?.main : this.eventSentences?.trigger;
   }
 
   get #sceneLook() {

@@ -8,19 +8,22 @@ export class Navigation {
   #display;
   #playhead;
   #questions;
+  #events;
   /** Whether the next scene opens frozen. Reduced motion would otherwise show its end, which can solve a task. */
   #entersByEvent = false;
 
   /**
    * @param {import('./player.js').Parts} parts
    * @param {import('./questions.js').StoryQuestions} questions
+   * @param {import('./event-steps.js').EventSteps} events
    */
-  constructor({ player, source, display, playhead }, questions) {
+  constructor({ player, source, display, playhead }, questions, events) {
     this.#player = player;
     this.#source = source;
     this.#display = display;
     this.#playhead = playhead;
     this.#questions = questions;
+    this.#events = events;
   }
 
   /**
@@ -33,6 +36,11 @@ export class Navigation {
    */
   next({ skipsMotion = false, passesEnd = false } = {}) {
     return this.#source.step(async () => {
+      // After single events, the scene's sentence comes back first, because the reader may never have seen it.
+      const { sentence, scene, sequence, answer } = this.#player;
+      const hidesSentence = this.#display.tellsEvent && sentence !== scene.sentence;
+      const isByAuthor = !this.#display.scene?.event;
+      if (hidesSentence && isByAuthor && !sequence && !answer) return this.#player.finishMotion();
       if (skipsMotion && this.#canSkipMotion) this.#player.finishMotion();
       if (passesEnd || !this.#player.isAtEnd) await this.#next();
     });
@@ -95,6 +103,7 @@ export class Navigation {
 
   async #back() {
     const player = this.#player;
+    this.#display.tellsEvent = false;
     player.pause();
     if (player.sequence) await player.sequence.back();
     else if (player.answer) player.showAnswer();
@@ -182,21 +191,65 @@ export class Navigation {
       const player = this.#player;
       if (player.answer?.isIntroduction) player.showAnswer();
       player.freeze();
-      // The last event of a scene may still be moving, and a quick second press must not be spent on it.
-      const showsLastEvent = player.frame === this.#display.scene?.frames.at(-1);
-      if (direction > 0 && showsLastEvent) player.finishMotion();
-      const index = this.#playhead.findEvent(direction);
-      if (index !== undefined) this.#playhead.showFrame(index, { isAnimated: direction > 0 });
-      else if (direction > 0) await this.#enterNextScene();
-      // The start of a scene is the end of the one before.
-      else if (player.scenes.number > 1) await this.#back();
-      else this.#playhead.showFrame(0);
+      await this.#source.recorded?.loadSteps();
+      const showsEvent = await (direction > 0 ? this.#nextEvent() : this.#previousEvent());
+      if (showsEvent) this.#events.tell();
       player.freeze();
       await player.sequence?.shareFreeze();
     });
   }
 
-  /** Shows the first event of the next scene, unless a question or the end of the story comes first. */
+  /** @returns {Promise<boolean>} false if something else has come first, such as a question or the end of the story */
+  async #nextEvent() {
+    let index = this.#events.next;
+    let emptyEndings = 0;
+    while (index === undefined) {
+      this.#player.finishMotion();
+      // A cluster that has come to rest twice with nothing to show may never show anything again.
+      if (emptyEndings === 2 || !(await this.#enterNextScene())) return false;
+      index = this.#events.next;
+      if (index === undefined && this.#mustShowScene) {
+        this.#player.finishMotion();
+        return false;
+      }
+      if (this.#display.scene?.ending || this.#display.scene?.isIdle) emptyEndings += 1;
+    }
+    this.#playhead.showFrame(index, { isAnimated: true });
+    return true;
+  }
+
+  /** @returns {Promise<boolean>} whether there is one */
+  async #previousEvent() {
+    const index = this.#events.previous;
+    if (index !== undefined) {
+      this.#playhead.showFrame(index);
+      return true;
+    }
+
+    // The start of a scene is the end of the one before.
+    while (this.#player.scenes.number > 1) {
+      const before = this.#display.scene;
+      await this.#back();
+      if (this.#display.scene === before) return false;
+      if (this.#events.current !== undefined) return true;
+      if (this.#mustShowScene) return false;
+    }
+    this.#playhead.showFrame(0);
+    return false;
+  }
+
+  /** Whether the scene gets a press even without an event: it has a result, or is a part of a lecturer's talk. */
+  get #mustShowScene() {
+    const { ending = '', startsTask, event } = this.#display.scene ?? {};
+    const isInTalk = this.#player.sequence !== undefined && !event;
+    return isInTalk || startsTask || ['broken', 'solved', 'held'].includes(ending);
+  }
+
+  /**
+   * Shows the start of the next scene.
+   *
+   * @returns {Promise<boolean>} false if a question or the end of the story comes first
+   */
   async #enterNextScene() {
     const player = this.#player;
     const before = this.#display.scene;
@@ -206,10 +259,9 @@ export class Navigation {
       this.#entersByEvent = true;
       await this.#next().finally(() => (this.#entersByEvent = false));
     }
-    if (this.#display.scene === before) return;
+    if (this.#display.scene === before) return false;
     player.freeze();
     this.#playhead.showFrame(0);
-    const first = this.#playhead.findEvent(1);
-    if (first !== undefined) this.#playhead.showFrame(first, { isAnimated: true });
+    return true;
   }
 }

@@ -5,12 +5,13 @@
 //
 // - source.js has the scenes, display.js shows the current one, and transitions.js brings the next one on screen.
 // - playhead.js freezes the picture, and applies actions at the step on screen.
-// - playback.js is Play and Pause, and navigation.js Back and Next.
+// - playback.js is Play and Pause, and navigation.js Back and Next. event-steps.js finds and tells single events.
 // - surroundings.js draws the sentence and the buttons.
 
 import { isNumbered } from '../../core/model/scene-ids.js';
 import { knownTotal } from './buttons.js';
 import { SceneDisplay } from './display.js';
+import { EventSteps } from './event-steps.js';
 import { figureHandlers, keyCommands } from './handlers.js';
 import { Navigation } from './navigation.js';
 import { Playback } from './playback.js';
@@ -49,6 +50,7 @@ export class StoryPlayer {
   #host;
   #source;
   #display;
+  #events;
   #playhead;
   #playback;
   #navigation;
@@ -86,10 +88,11 @@ export class StoryPlayer {
     this.#questions = new StoryQuestions(this, host, render);
     this.#source = this.#createSource();
     this.#display = this.#createDisplay();
-    this.#playhead = new Playhead(root, this.#source, this.#display, render);
+    this.#events = new EventSteps(this.#source, this.#display, this.language);
+    this.#playhead = new Playhead(root, this.#source, this.#display, this.#events, render);
     const parts = { player: this, source: this.#source, display: this.#display, playhead: this.#playhead };
     this.#playback = new Playback(parts, render);
-    this.#navigation = new Navigation(parts, this.#questions);
+    this.#navigation = new Navigation(parts, this.#questions, this.#events);
     this.#transitions = new Transitions(parts, this.#playback, {
       beforeNews: () => this.#clearScene(),
       afterNews: () => host.send?.('scene', this.scene),
@@ -174,6 +177,10 @@ export class StoryPlayer {
     if (live.number === number) this.#display.scene = live.current;
     await this.open(live);
     this.#display.motion.updateNames();
+    // The recording of the front page has no captions for single events.
+    if (!this.#display.tellsEvent) return;
+    this.#events.tell();
+    this.#render();
   }
 
   /**
@@ -316,7 +323,7 @@ export class StoryPlayer {
 
   /** The sentence on screen. */
   get sentence() {
-    return this.#translate(this.#display.words);
+    return this.#display.eventSentence ?? this.#translate(this.#display.words);
   }
 
   /** @param {import('./autoplay.js').Words} [words] */
@@ -369,6 +376,7 @@ export class StoryPlayer {
 
   /** Shows the end of the current scene at once. */
   finishMotion() {
+    this.#display.tellsEvent = false;
     this.#display.motion.finish();
     this.#render();
   }
@@ -505,7 +513,8 @@ export class StoryPlayer {
 
   /** Where the picture is in its scene. */
   get position() {
-    return this.#display.motion.position;
+    const { motion, tellsEvent } = this.#display;
+    return tellsEvent ? { ...motion.position, tellsEvent } : motion.position;
   }
 
   /** Whether the session is at the step on screen even while the picture moves. */

@@ -21,15 +21,29 @@ export const importRecording = (name) => recordings[/** @type {keyof typeof reco
 
 /** @param {string} name of a story that is recorded */
 export async function loadRecording(name) {
-  return new RecordedScenes(unpackRecording((await importRecording(name)).default));
+  const { default: recording, importSteps } = await importRecording(name);
+  return new RecordedScenes(unpackRecording(recording), importSteps);
 }
+
+/**
+ * The captions of single steps, by language tag and step.
+ *
+ * @typedef {Record<string, Record<number, import('./words.js').StepSentences | undefined>>} RecordedSteps
+ */
 
 export class RecordedScenes {
   #scenes;
+  #importSteps;
+  /** @type {RecordedSteps | undefined} */
+  #steps;
   number = 1;
 
-  /** @param {import('./recording.js').Recording} recording */
-  constructor({ title, scenes, epoch, task }) {
+  /**
+   * @param {import('./recording.js').Recording} recording
+   * @param {() => Promise<{ default: RecordedSteps }>} [importSteps]
+   */
+  constructor({ title, scenes, epoch, task }, importSteps) {
+    this.#importSteps = importSteps;
     this.title = title;
     this.#scenes = scenes;
     this.current = scenes[0];
@@ -86,6 +100,20 @@ export class RecordedScenes {
 
   back() {
     return this.goTo(this.number - 1);
+  }
+
+  /** Few readers step by events, so these captions load late. If that fails, the scenes keep their sentences. */
+  async loadSteps() {
+    const file = await this.#importSteps?.().catch(() => undefined);
+    this.#steps = file?.default;
+  }
+
+  /**
+   * @param {number} step
+   * @param {{ tag: string }} language
+   */
+  wordStep(step, { tag }) {
+    return this.#steps?.[tag]?.[step];
   }
 
   question() {

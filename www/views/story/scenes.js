@@ -10,7 +10,7 @@ import { frameOf } from '../stage/frame.js';
 import { cutAction, film, notesSince, questionSince, seekTo } from './film.js';
 import { shortenScene } from './shorten.js';
 import { endWith, tellsCause } from './verdict.js';
-import { wordScene } from './words.js';
+import { wordScene, wordStep } from './words.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
 /** @typedef {import('../../core/session/result.js').ErrorText} ErrorText */
@@ -212,6 +212,14 @@ export class Scenes {
   /** Brings the session back to the end of the current scene, unless something else has moved it. */
   returnToEnd() {
     if (this.isInsideScene && !this.isBehind && !this.isOutdated) this.moveTo(Infinity);
+  }
+
+  /**
+   * @param {number} step
+   * @param {import('../../core/texts/languages.js').Language} language
+   */
+  wordStep(step, language) {
+    return wordStep(this.#session, step, language);
   }
 
   /** @param {number} step which is on screen */

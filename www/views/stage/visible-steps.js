@@ -1,0 +1,28 @@
+// Finds the steps of a scene after which a picture at rest looks different. Only they are worth a press of a button.
+
+import { frameEvidence } from './verdicts.js';
+
+/** The fields of a frame that the picture leaves out, or that change with time alone. */
+const UNSEEN = new Set(['step', 'time', 'timers', 'rules', 'values', 'vote', 'to']);
+
+/**
+ * @param {import('./animation.js').Animation} animation of the whole scene
+ * @param {import('./verdicts.js').Hidden} hidden
+ * @returns {number[]} indexes of frames, in ascending order
+ */
+export function findVisibleSteps({ frames, flights, events }, hidden) {
+  // Some replies from the scene before appear only to land, so no picture at rest has them.
+  const resting = flights.filter(({ isResumed, sentAt }) => !isResumed || sentAt === 0);
+  // A disconnected client retries forever, so its requests count only if they arrive.
+  const { clients } = frames[frames.length - 1].value;
+  const isFutile = (/** @type {import('./animation.js').Flight} */ { message, isLost, isWaiting }) =>
+    (isLost || isWaiting) && clients.some(({ id, isDisconnected }) => isDisconnected && id === message.from);
+  const shown = new Set(resting.filter((flight) => !isFutile(flight)).map(({ message }) => message.id));
+
+  const contentAt = (/** @type {number} */ index) => {
+    const frame = frameEvidence(frames[index].value, hidden);
+    const messages = frame.messages.filter(({ id, isLost }) => shown.has(id) && !isLost).map(({ id }) => id);
+    return JSON.stringify({ ...frame, messages }, (name, value) => (UNSEEN.has(name) ? undefined : value));
+  };
+  return events.filter((index) => contentAt(index) !== contentAt(index - 1));
+}
