@@ -186,6 +186,8 @@ test('the reader can change the cluster of a figure, from the same scene on', as
   await figure(page).locator('.stage').getByRole('button', { name: /^n1,/ }).click({ button: 'right' });
   await figure(page).getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await expect(sentence(page)).toContainText('leads now, while n2 still believes');
+  await figure(page).getByRole('button', { name: 'Undo' }).press('Control+z');
+  await expect.poll(() => figure(page).evaluate((element) => element.session.view.nodes[0].up)).toBe(true);
 });
 
 test('a figure out of view loads and does nothing, but is printed', async ({ page }) => {

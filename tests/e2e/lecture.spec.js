@@ -97,6 +97,26 @@ test('an action at Figure 8 plays out in both windows, and a reload returns to i
   await expect(sentence(page)).toContainText('n1 leads these five servers');
 });
 
+test('an action of several steps is one scene in both windows, and Undo takes it back in both', async ({ page }) => {
+  await page.route('**/lectures/mine.toml', (route) =>
+    route.fulfill({ body: '[[part]]\nscenario = "figure_8_overwritten"' }),
+  );
+  await openPage(page, '?view=stage&lecture=mine');
+  await page.keyboard.press('PageDown');
+  const presenter = await openPresenter(page);
+  await expect(sentence(presenter)).toContainText('n1 leads these five servers');
+  await presenter.evaluate(() => {
+    const { stage } = window.raftPlayground;
+    stage.finishMotion();
+    stage.scenes.app.apply('caption', ...[1, 2, 3, 4, 5].map((node) => `loss c1--n${node} 100%`));
+  });
+  await expect.poll(() => readView(page, 'disconnected_clients')).toEqual(['c1']);
+  expect(await page.evaluate(() => window.raftPlayground.stage.scenes.actionCount)).toBe(1);
+  await presenter.getByRole('button', { name: 'Undo' }).click();
+  for (const each of [page, presenter]) await expect(sentence(each)).toContainText('n1 leads these five servers');
+  await expectSameRun(page, presenter);
+});
+
 test('questions are answered at any moment, and one key returns to the lecture', async ({ page }) => {
   await openPage(page, '?view=stage&lecture=ten_minutes');
   await page.keyboard.press('PageDown');

@@ -54,7 +54,7 @@ test('the messages of an election and a write say what they are', () => {
   const copy = messageOn(session, 'n1', 'n2');
   assert.deepEqual(headingOf(session, copy, german.translate), {
     title: 'n1 → n2: eine Kopie von x=5 (Eintrag 2, Amtszeit 1)',
-    facts: 'AppendEntries, Amtszeit 1',
+    facts: 'AppendEntries\nterm: 1, leaderCommit: 0\nprevLogIndex: 1, prevLogTerm: 1\nentries: [x=5]',
   });
   const name = thingLabel(copy, session.view, session.vocabulary);
   assert.equal(name, 'copy of x=5, from n1 to n2, term 1');
@@ -65,6 +65,22 @@ test('the messages of an election and a write say what they are', () => {
   assert.equal(deliver(session, 'n1', 'c1'), 'n1 tells client 1 that its request has succeeded');
   apply(session, 'timeout n1 heartbeat');
   assert.equal(deliver(session, 'n1', 'n2'), 'n1 → n2: a heartbeat');
+});
+
+test('a menu shows the fields that decide what becomes of a message', () => {
+  const session = new Session(wasm, { nodes: 3 });
+  const factsOn = (from, to) => {
+    const { facts } = headingOf(session, messageOn(session, from, to));
+    deliver(session, from, to);
+    return facts;
+  };
+  apply(session, 'timeout n1');
+  assert.equal(factsOn('n1', 'n2'), 'RequestVote\nterm: 1\nlastLogIndex: 0, lastLogTerm: 0');
+  assert.equal(factsOn('n2', 'n1'), 'RequestVoteReply\nterm: 1, voteGranted: true');
+  assert.match(factsOn('n1', 'n2'), /prevLogIndex: 0, prevLogTerm: 0\nentries: \[no-?op\]$/);
+  assert.equal(factsOn('n2', 'n1'), 'AppendEntriesReply\nterm: 1, success: true');
+  apply(session, 'timeout n1 heartbeat');
+  assert.match(factsOn('n1', 'n2'), /leaderCommit: 1\n.*\nentries: \[\]$/);
 });
 
 test('a copy gets no term from a log that a later leader may have changed', () => {
@@ -106,7 +122,8 @@ test('every message has a heading in both languages', () => {
       const translated = headingOf(session, thing, german.translate);
       titles.add(english.title);
       assert.doesNotMatch(JSON.stringify([english, translated]), /undefined|NaN|\{\w+\}/);
-      const text = `${translated.title} ${translated.facts}`;
+      // Fields keep their names from the paper.
+      const text = `${translated.title} ${translated.facts.replace(/^(term|entries):/gm, '')}`;
       assert.doesNotMatch(text, /\b(the|a|this|asks|tells|with|entry|entries|term|yes|client|acceptor|lost)\b/);
     }
   });
@@ -130,11 +147,12 @@ test('every entry of a menu on the stage is translated, promises no form, and is
       ...flying.slice(0, 1).map(({ id }) => ({ kind: 'message', id })),
     ];
     for (const thing of things) {
-      for (const action of stageMenuOf(app, thing)) {
+      for (const action of stageMenuOf(app, thing).flatMap((each) => [each, ...(each.submenu ?? [])])) {
         const translated = translateAction(action, german.translate);
         for (const part of ['label', 'hint', 'disabledReason']) {
           if (action[part]) assert.notEqual(translated[part], action[part]);
         }
+        if (action.submenu) continue;
         assert.doesNotMatch(action.label, /…/);
         if (action.disabledReason) continue;
         app.runAction(thing, action);

@@ -79,8 +79,10 @@ for (const isSaved of [false, true]) {
     assert.ok(!stage.app.canUndo);
     assert.doesNotMatch(stage.session.script(), /loss c/);
     for (const expected of states.reverse()) {
+      const { number } = stage.scenes;
       await run(stage, 'redo');
       assert.equal(state(), expected);
+      assert.equal(stage.scenes.number, number + 1);
     }
   });
 }

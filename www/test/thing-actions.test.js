@@ -66,7 +66,7 @@ test('the actions of a message depend on its state', () => {
     'drop n1->n2#1',
     'duplicate n1->n2#1',
     'deliver n1->n2#1',
-    'delay n1->n2#1 20ms',
+    'delay n1->n2#1 200ms',
   ]);
   const allHave = (/** @type {string} */ id, /** @type {string} */ reason) =>
     menuOf(messageThing(id), shown).every(({ disabledReason }) => disabledReason === reason);

@@ -66,7 +66,8 @@ export function storyButtons(bar) {
       track: own.track?.() ?? (total ? sceneTrack(player, total) : undefined),
       actions: host.isInteractive ? changes(bar) : tryIt,
       time: timeButtons(player, hasPosition ? texts.sceneOf(label, count) : ''),
-      undo: undoButton(bar),
+      // A story that still counts its scenes is unchanged, and needs the place for that count.
+      undo: total ? undefined : undoButton(bar),
       tools: (own.tools ?? host.tools)?.() ?? [],
       openMenu: openMenu && ((more) => player.playhead.holdFor(openMenu(more))),
     },

@@ -485,7 +485,9 @@ export class Scenes {
     // These steps come from elsewhere, where the user may have seen all of them.
     this.#seenUpTo = timeline.end_steps;
     const isByHand = timeline.undo !== undefined;
-    if (current?.now === now && isByHand && timeline.live) return this.#addAction(current);
+    // Redo can also bring back an action from before the run was saved.
+    const isAction = isByHand || (hasSwitched && session.query((core) => core.can_undo()));
+    if (current?.now === now && isAction && timeline.live) return this.#addAction(current);
 
     const lastLine = outline.lines[scriptPosition.next - 1];
     // A saved run has the steps of the user in this form.

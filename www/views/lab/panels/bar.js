@@ -145,7 +145,7 @@ export class Bar {
 
   /** @returns {BarButton[]} */
   #tools() {
-    if (!this.#timeline) return [];
+    const { canUndo } = this.#app;
     const { undo, branches } = this.#app.session.view.timeline;
     /** @type {(name: CommandName, label: string, hint: string) => BarButton} */
     const tool = (name, label, hint) => ({
@@ -155,8 +155,8 @@ export class Bar {
       run: () => this.#app.run(name),
     });
     return [
-      { ...tool('undo', 'Undo', `Undo: ${undo ?? 'no changes'}`), isDisabled: undo === undefined },
-      ...(branches > 1 ? [tool('branches', `${branches} branches`, 'Branches of this run')] : []),
+      { ...tool('undo', 'Undo', undo ? `Undo: ${undo}` : 'Undo'), isDisabled: !canUndo },
+      ...(this.#timeline && branches > 1 ? [tool('branches', `${branches} branches`, 'Branches of this run')] : []),
     ];
   }
 
