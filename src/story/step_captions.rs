@@ -10,6 +10,7 @@ use super::situation::story_view;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, MessageCard};
+use crate::protocol::Value;
 use crate::protocol::view::Shape;
 use crate::sim::Refused;
 use crate::types::{Span, Time};
@@ -147,6 +148,10 @@ fn logged_trigger(event: &LoggedEvent, captions: &StepCaptions, messages: &Messa
         // The Lab's sentence would tell whether the node was the leader, or what it has forgotten.
         "crashed" | "restarted" => Some(quote),
         "message-lost" => Some(name_payload(quote, "lost", &messages.lost).unwrap_or(as_in_lab)),
+        "timer-fired" | "timer-triggered" if event.word("timer") == "retry" && messages.asks_for_votes() => {
+            let receivers = messages.sent.iter().map(|card| Value::Process(card.to)).collect();
+            Some(quote.into_kind("asks-again").with_list("nodes", receivers))
+        }
         "timer-fired" | "timer-triggered" => {
             Some(messages.heartbeats().unwrap_or_else(|| quote.into_kind("timer-triggered")))
         }
@@ -192,6 +197,10 @@ impl MessageChanges {
         let plain =
             Caption::new("message-received").about(card.to).with("message", &card.kind).with("from", &card.from);
         Some(name_payload(plain.clone(), "delivered", self.arrived.as_slice()).unwrap_or(plain))
+    }
+
+    fn asks_for_votes(&self) -> bool {
+        self.sent.iter().any(|card| card.shape == Shape::Triangle)
     }
 
     /// None unless the step sends heartbeats and nothing else.

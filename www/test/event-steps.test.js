@@ -106,7 +106,7 @@ const SITUATIONS = {
   'an election': [['crash n3'], /votes for n\d in term 2\..* A majority votes for/],
   'a split vote': [
     ['crash n3', 'timeout n1', 'timeout n5', 'deliver n1->n2', 'deliver n5->n4'],
-    /n4 does not vote for n1: it has voted for n5\..* A majority votes for/,
+    /n4 does not vote for n1: it has voted for n5\..* no answer from n3, so it asks again\..* A majority votes/,
   ],
   'a write': [['put c1 a 4 to n3'], /n3 appends a=4 .* commits it\..* hears that a=4 is stored\./],
   'a partition': [['partition n3 n4 | n1 n2 n5', 'put c1 a 4 to n3'], /The copy of a=4 for n1 is lost\./],

@@ -218,6 +218,7 @@ export const narration = {
     `${count === 1 ? 'Eine Nachricht' : '{count} Nachrichten'}${from ? ' von {from}' : ''}${to ? ' an {to}' : ''} ${count === 1 ? 'geht' : 'gehen'} verloren.`,
   cargo: payload,
   'heartbeats-sent': ({ count }) => `{who} schickt ${count === 1 ? 'einen Heartbeat' : 'eine Runde Heartbeats'}.`,
+  'asks-again': '{who} hat keine Antwort von {nodes} und fragt noch einmal.',
   'disk-written': '{who} schließt einen Schreibvorgang auf seiner Platte ab.',
   later: 'Das wirkt sich erst später aus.',
   'not-linearizable': 'Nicht linearisierbar: Keine Reihenfolge der Anfragen erklärt alle Antworten.',

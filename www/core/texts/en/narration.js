@@ -255,6 +255,7 @@ export const narration = {
   'admin-command-received': 'An operator gives {who} the command `{command}`.',
   cargo: payload,
   'heartbeats-sent': ({ count }) => `{who} sends ${count === 1 ? 'a heartbeat' : 'a round of heartbeats'}.`,
+  'asks-again': '{who} has no answer from {nodes}, so it asks again.',
   'disk-written': '{who} finishes a write to its disk.',
   later: 'This takes effect later.',
   'not-linearizable': 'Linearizability is broken: no order of the requests explains all answers.',
