@@ -16,10 +16,9 @@ export function compareMessages(before, after) {
   const remaining = new Set(after.messages.map(({ id }) => id));
   // A disconnected client retries forever, which is not worth showing.
   const disconnected = after.clients.filter(({ isDisconnected }) => isDisconnected).map(({ id }) => id);
-  const isFutile = (/** @type {Frame['messages'][number]} */ { from, isLost }) => isLost && disconnected.includes(from);
   return {
     arrivals: before.messages.filter(({ id, isLost }) => !isLost && !remaining.has(id)),
-    sent: after.messages.filter((message) => !earlier.has(message.id) && !isFutile(message)),
+    sent: after.messages.filter(({ id, from }) => !earlier.has(id) && !disconnected.includes(from)),
     lost: after.messages.filter(({ id, isLost }) => isLost && !earlier.get(id)?.isLost),
   };
 }
