@@ -90,7 +90,7 @@ test('Next before the simulation has arrived does not block later steps', async 
   const arrive = await openRecorded(page);
   await page.locator('.action-bar:visible [data-do="next"]').click();
   await arrive();
-  await node(page, 'n3').click();
+  await button(page, 'Crash the leader').click();
   await expect.poll(() => readCrashed(page)).toEqual(['n3']);
 });
 

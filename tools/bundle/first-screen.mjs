@@ -55,7 +55,7 @@ async function heroIn(tag) {
   };
   return [
     `<div class="hero" lang="${tag}"><h1>${words.line}</h1><p class="hero-wait">${texts.wait}</p>`,
-    `<p class="hero-hint"><a href="?show=sessions">${words.resume}</a><span>${words.drag}</span></p>`,
+    `<p class="hero-hint"><a href="?show=sessions">${words.resume}</a><span></span></p>`,
     `${bar(true)}${bar(false)}</div>`,
   ].join('');
 }

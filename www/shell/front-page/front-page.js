@@ -1,5 +1,5 @@
-// The front page: the stage with a cluster that keeps running, where a callout invites a click that crashes the leader
-// or restarts a node.
+// The front page: the stage with a cluster that keeps running, where one hint at a time suggests what to try
+// (hints.js).
 //
 // On a slow phone the simulation arrives seconds after the page, so the front page shows the same run from three
 // sources in turn:
@@ -15,9 +15,11 @@
 
 import { recording } from '../../pkg/recordings/front-page.js';
 import { paintHints } from '../../views/stage/paint-hints.js';
+import { fitSentence } from '../../views/story/controls.js';
 import { RecordedScenes } from '../../views/story/recorded-scenes.js';
 import { unpackRecording } from '../../views/story/recording.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
+import { Hints } from './hints.js';
 import { RUN, playCrashScene, playRound } from './run.js';
 import { frontPageTexts } from './texts.js';
 
@@ -27,6 +29,8 @@ const root = document.documentElement;
 
 /** Whether the cluster stands still: because the visitor has paused it, or prefers reduced motion. */
 const isPaused = () => root.hasAttribute('data-paused');
+
+const hasTouch = () => matchMedia('(pointer: coarse)').matches;
 
 export class FrontPage {
   #stage;
@@ -39,8 +43,7 @@ export class FrontPage {
   #look = {};
   /** Whether the cluster ran when the Lab or the recorder hid the stage. */
   #wasInterrupted = false;
-  /** Whether the visitor has found out how to cut the network. */
-  #hasSplit = false;
+  #hints = new Hints();
   /** Whether the last click in the figure has accepted the callout's invitation. */
   #hasAccepted = false;
 
@@ -183,10 +186,11 @@ export class FrontPage {
    * @returns {string | undefined} the step that the callout invites, if the target is the callout or its node
    */
   #invitedStep(target) {
-    const { callout, calloutNode } = this.#look;
+    const { calloutNode } = this.#look;
     const invited = calloutNode ? `[data-key="node ${calloutNode}"]` : '.head.crown';
     const head = document.querySelector(`.stage-figure ${invited}`);
-    if (!callout || !head) return undefined;
+    // The picture leaves out a callout that it has no room for.
+    if (!head || !document.querySelector('.stage-figure .callout')) return undefined;
     if (!target.closest('.callout') && !head.contains(target)) return undefined;
     const id = head.getAttribute('data-key')?.split(' ')[1];
     return `${calloutNode ? 'restart' : 'crash'} ${id}`;
@@ -253,7 +257,7 @@ export class FrontPage {
   }
 
   /**
-   * While nothing else happens, the cluster offers one thing: to restart a node, or else to crash the leader.
+   * While nothing else happens, the hints `crash` and `restart` are callouts in the picture.
    *
    * @param {RecordedScenes | LiveScenes} scenes
    * @returns {import('../../views/stage/animation.js').Look}
@@ -262,8 +266,10 @@ export class FrontPage {
     // The Lab and Break it show the same run, but invite nothing.
     if (root.dataset.view !== 'stage') return { showsClient: true };
     const words = frontPageTexts(root.lang).callouts;
-    const isTouch = matchMedia('(pointer: coarse)').matches;
-    const calloutNode = this.#stage.frameForActions?.nodes.find(({ isUp }) => !isUp)?.id;
+    const isTouch = hasTouch();
+    const { current: hint, crashedNode: calloutNode } = this.#hints;
+    // A visitor who has paused is after the menus.
+    const hasCallout = (hint === 'crash' || hint === 'restart') && !this.#stage.isPaused;
     const callout = calloutNode ? words.restart(isTouch, calloutNode) : words.crash(isTouch);
     // The last scene only sums up, unless it is the action itself.
     const isCalm = isSettled && (current?.isIdle || (current?.place ?? 0) > 1 || !this.#stage.isMoving);
@@ -271,20 +277,44 @@ export class FrontPage {
       paintMore: paintHints,
       showsClient: true,
       hasLabels: number <= 1,
-      ...(isCalm && { callout, calloutNode }),
+      ...(isCalm && hasCallout && { callout, calloutNode }),
     };
+  }
+
+  /** Tells the hints what the visitor has done. */
+  #observeVisitor() {
+    const stage = this.#stage;
+    const app = this.#live?.app;
+    if (stage.frameForActions) this.#hints.observe(stage.frameForActions);
+    if (app?.selection?.kind === 'message') this.#hints.end('message');
+    // That callout takes the click on the leader, whose menu every other experiment needs.
+    if (this.isChanged || stage.isPaused || stage.hasWaitingChange) this.#hints.end('crash');
+  }
+
+  /** The hints `message` and `drag` are a line below the sentence, which makes room for it. */
+  #showHintLine() {
+    const { current } = this.#hints;
+    const isLine = (current === 'message' || current === 'drag') && root.dataset.frontPage === 'told';
+    const hint = isLine ? current : undefined;
+    if (hint === root.dataset.hint) return;
+    if (hint) root.dataset.hint = hint;
+    else delete root.dataset.hint;
+    for (const line of document.querySelectorAll('.hero-hint span')) {
+      line.textContent = hint ? frontPageTexts(root.lang)[hint](hasTouch()) : '';
+    }
+    fitSentence(/** @type {HTMLElement} */ (document.querySelector('.stage-page > .sentence')));
   }
 
   #update() {
     const stage = this.#stage;
+    this.#observeVisitor();
     const look = this.#lookOf(stage.scenes);
     if (JSON.stringify(look) !== JSON.stringify(this.#look)) {
       this.#look = look;
       stage.look = look;
     }
     root.dataset.frontPage = stage.scenes.number > 1 ? 'told' : 'running';
-    this.#hasSplit ||= Boolean(stage.scenes.current?.frames.at(-1)?.cuts.length);
-    root.toggleAttribute('data-hint', look.calloutNode !== undefined && !this.#hasSplit);
+    this.#showHintLine();
     if (!this.#live) return;
     if (!stage.isVisible) this.#wasInterrupted ||= !isPaused();
     else if (this.#wasInterrupted) {

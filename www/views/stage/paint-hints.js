@@ -1,4 +1,4 @@
-// What helps on a first visit: grey words that name the marks, and an invitation above a node.
+// What helps on a first visit: grey words that name the marks, and an invitation at a node.
 
 import { clamp, ease, pointAt } from './curves.js';
 import { rowY } from './layout.js';
@@ -17,9 +17,10 @@ const LABEL_SHARE = 0.75;
 const BUBBLE_TEXT = 3.6;
 const BUBBLE_PADDING_X = 1.5;
 const BUBBLE_PADDING_Y = 1.7;
-/** From the rim of a head to the tip of the bubble's tail. A leader needs room for its crown. */
-const TIP_GAP = 2.5;
-const TIP_GAP_OF_LEADER = 7;
+/** From the rim of the leader to the tip of the bubble's tail, which leaves room for the crown. */
+const TIP_GAP = 7;
+/** What the role below a head takes besides its letters. */
+const ROLE_GAP = 2.2;
 /** The length of the tail: at least, and if there is room, so that heartbeats pass below the bubble. */
 const MIN_TAIL = 1.5;
 const TAIL = 4.5;
@@ -134,37 +135,70 @@ function findFreeX({ clientBoxes, layout: { width } }, { x, y, halfWidth, halfHe
 }
 
 /**
- * A bubble that points at a node, by default at the leader. It is left out if the clients leave no room for it.
+ * Where a bubble is. `middleX` and the tip of its tail are in pixels. `tail` is the way from the tip down to the
+ * bubble, in units.
+ *
+ * @typedef {{ middleX: number, tipY: number, tail: number }} BubblePlace
+ */
+
+/**
+ * @callback PlaceBubble
+ * @param {Canvas} canvas
+ * @param {import('./curves.js').Point} head
+ * @param {number} halfWidth of the bubble with its margin, in pixels
+ * @param {number} height in units
+ * @returns {BubblePlace | undefined} undefined if there is no room
+ */
+
+/** Above the crown and the heartbeats, and clear of the clients. @type {PlaceBubble} */
+function placeAbove(canvas, head, halfWidth, height) {
+  const { u, radius, top, isTall } = canvas.layout;
+  const tipY = head.y - radius - TIP_GAP * u;
+  const roomForTail = (tipY - top) / u - height;
+  const tail = round(Math.max(MIN_TAIL, Math.min(isTall ? TAIL_ON_TALL_STAGE : TAIL, roomForTail)));
+  const y = tipY - (tail + height / 2) * u;
+  const middleX = findFreeX(canvas, { x: head.x, y, halfWidth, halfHeight: (height / 2) * u });
+  return middleX === undefined ? undefined : { middleX, tipY, tail: -tail };
+}
+
+/** Below the role, where no message flies, unless a neighbor needs that room for its count. @type {PlaceBubble} */
+function placeBelow({ layout: { u, radius, width }, pen, heads, nodes }, head, halfWidth) {
+  const middleX = Math.max(halfWidth, Math.min(head.x, width - halfWidth));
+  const coversCount = [...heads].some(
+    ([id, { x }]) => nodes.get(id)?.counts.length && Math.abs(x - middleX) < halfWidth + radius,
+  );
+  if (coversCount) return undefined;
+  return { middleX, tipY: head.y + radius + (ROLE_GAP + smallSize(pen)) * u, tail: MIN_TAIL };
+}
+
+/**
+ * A bubble that points down at the leader, or up at the `calloutNode`.
  *
  * @param {Canvas} canvas
  * @param {string} callout its text
  */
 function paintCallout(canvas, callout) {
-  const { u, width, radius, top, isTall } = canvas.layout;
+  const { u, width } = canvas.layout;
+  const { calloutNode } = canvas.options;
   const leader = [...canvas.nodes.values()].find(({ isUp, mark, isDeposed }) => isUp && mark === 'crown' && !isDeposed);
-  const id = canvas.options.calloutNode ?? leader?.id ?? '';
+  const id = calloutNode ?? leader?.id ?? '';
   const head = canvas.heads.get(id);
   if (!head) return;
 
-  // The mark has its origin at the tip of the tail. `tipY` and `freeX` are in pixels, and all else is in units.
   const { text, size } = fit([callout], BUBBLE_TEXT, width / u - 4 * BUBBLE_PADDING_X, canvas.pen);
   const halfWidth = round(textWidth(text, size) / 2 + BUBBLE_PADDING_X);
   const height = round(size + 2 * BUBBLE_PADDING_Y);
-  const tipY = head.y - radius - (id === leader?.id ? TIP_GAP_OF_LEADER : TIP_GAP) * u;
-  const roomForTail = (tipY - top) / u - height;
-  const tail = round(Math.max(MIN_TAIL, Math.min(isTall ? TAIL_ON_TALL_STAGE : TAIL, roomForTail)));
-  const freeX = findFreeX(canvas, {
-    x: head.x,
-    y: tipY - (tail + height / 2) * u,
-    halfWidth: (halfWidth + 1) * u,
-    halfHeight: (height / 2) * u,
-  });
-  if (freeX === undefined) return;
+  const placeBubble = calloutNode ? placeBelow : placeAbove;
+  const place = placeBubble(canvas, head, (halfWidth + 1) * u, height);
+  if (!place) return;
 
-  const x = round((freeX - head.x) / u);
-  // The tail is upright if the bubble is above the head, and leans otherwise.
+  // The mark has its origin at the tip of the tail.
+  const { middleX, tipY, tail } = place;
+  const x = round((middleX - head.x) / u);
+  const y = round(tail < 0 ? tail - height : tail);
+  // The tail is upright if the bubble is in line with the head, and leans otherwise.
   const tailX = round(Math.max(x - halfWidth + TAIL_INSET, Math.min(0, x + halfWidth - TAIL_INSET)));
-  const box = { x: round(x - halfWidth), y: round(-tail - height), width: 2 * halfWidth, height, rx: 1.6 };
+  const box = { x: round(x - halfWidth), y, width: 2 * halfWidth, height, rx: 1.6 };
   canvas.add({
     key: 'callout',
     layer: 'hints',
@@ -174,8 +208,8 @@ function paintCallout(canvas, callout) {
     transform: canvas.at(head.x, tipY),
     draw: () => [
       ['rect', { class: 'bubble', ...box }],
-      ['path', { class: 'bubble', d: `M${round(tailX - 2)} ${round(-tail - 0.2)}h4L0 0z` }],
-      textAt('bubble-text', text, x, -tail - height / 2 + BASELINE * size, size),
+      ['path', { class: 'bubble', d: `M${round(tailX - 2)} ${round(tail + 0.2 * Math.sign(tail))}h4L0 0z` }],
+      textAt('bubble-text', text, x, y + height / 2 + BASELINE * size, size),
     ],
   });
 }

@@ -23,6 +23,10 @@ const GRID = 1.5;
 /** Around each message. */
 const MARGIN = 0.4;
 
+/** A message keeps this share of its route from both ends, where its path would run flat through the heads. */
+const END_SHARE = 0.3;
+/** More messages than this would bury the cluster, so the others stay small. */
+const MAX_SPOTS = 32;
 /** The height of an address, as a multiple of the size of its text. */
 const ADDRESS_HEIGHT = 1.2;
 
@@ -44,7 +48,7 @@ function drawAddressed({ pen, nodes, layout: { u, minText: size } }, { message }
   return {
     shapes: [
       ...shapes,
-      ['rect', { class: 'sky', x: -width / 2, y, width, height }],
+      ['rect', { class: 'sky address', x: -width / 2, y, width, height }],
       textAt('address', address, 0, y + height / 2 + BASELINE * size, size),
     ],
     box: {
@@ -85,8 +89,44 @@ function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, take
 /** @type {(box: Box, taken: Box[]) => boolean} */
 const isFree = (box, taken) => !taken.some((other) => overlap(other, box));
 
+/**
+ * What no message may cover: clients, heads, and the counts that delivering it would change.
+ *
+ * @param {Canvas} canvas
+ */
+function obstaclesOf(canvas) {
+  const { radius, statusHeight } = canvas.layout;
+  const boxes = [...canvas.clientBoxes, ...headBoxes(canvas, { isWhole: true })];
+  for (const [id, { x, y }] of canvas.heads) {
+    if (canvas.nodes.get(id)?.counts.length)
+      boxes.push({ x, y: y + radius, halfWidth: radius, halfHeight: statusHeight });
+  }
+  return boxes;
+}
+
+/**
+ * A message that needs a spot. `wanted` is where it stops on its route, and `span` is the width of that route.
+ *
+ * @typedef {{ id: string, box: Box, wanted: Point, span: number }} Item
+ */
+
+/**
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @returns {Item | undefined} undefined if its route is not in sight
+ */
+function itemOf(canvas, flight) {
+  const route = routeOf(canvas, flight.message);
+  if (!route) return undefined;
+  const rest = canvas.options.stays ? undefined : restingPlaces(canvas).atEnd.get(flight);
+  const { share } = rest ?? progressOf(canvas, flight);
+  const wanted = pointAt(route, Math.max(END_SHARE, Math.min(share, 1 - END_SHARE)));
+  const { box } = drawAddressed(canvas, flight);
+  return { id: flight.message.id, box, wanted, span: Math.abs(route[3].x - route[0].x) };
+}
+
 export class PausedMessages {
-  /** By the ID of the message. @type {Map<string, Point>} */
+  /** By the ID of the message. @type {Map<string, Point | undefined>} */
   #spots = new Map();
   /** The size of the picture and the order of its columns, for which the spots were chosen. */
   #arrangement = '';
@@ -105,26 +145,44 @@ export class PausedMessages {
     const staying = animation.flights.filter((flight) =>
       options.stays ? isInFlight(canvas, flight) : flight.isWaiting,
     );
-    const taken = [...canvas.clientBoxes, ...headBoxes(canvas, { isWhole: true })];
+    const items = staying.slice(0, MAX_SPOTS).flatMap((flight) => itemOf(canvas, flight) ?? []);
+    // A short route has the fewest spots near it, so its message chooses first.
+    items.sort((a, b) => a.span - b.span);
+    const fitsInSky = this.#place(canvas, items);
+    if (fitsInSky) return;
+
+    // More fit without the gaps between them, packed from left to right.
+    for (const { id } of items) this.#spots.delete(id);
+    items.sort((a, b) => a.wanted.x - b.wanted.x);
+    this.#place(canvas, items, { x: 0, y: layout.top });
+  }
+
+  /**
+   * Finds spots for the messages that have none, or one that is no longer free.
+   *
+   * @param {Canvas} canvas
+   * @param {Item[]} items
+   * @param {Point} [corner] to stay near, in place of their routes
+   * @returns {boolean} whether all new spots are in the sky
+   */
+  #place(canvas, items, corner) {
+    const taken = obstaclesOf(canvas);
     const unplaced = [];
-    for (const flight of staying) {
-      const { box } = drawAddressed(canvas, flight);
-      const spot = this.#spots.get(flight.message.id);
-      const route = routeOf(canvas, flight.message);
-      if (spot && isFree(moved(box, spot), taken)) taken.push(moved(box, spot));
-      else if (route) unplaced.push({ flight, box, route, span: Math.abs(route[3].x - route[0].x) });
+    for (const item of items) {
+      const spot = this.#spots.get(item.id);
+      if (spot && isFree(moved(item.box, spot), taken)) taken.push(moved(item.box, spot));
+      else unplaced.push(item);
     }
 
-    // A short route has the fewest spots near it, so its message chooses first.
-    for (const { flight, box, route } of unplaced.sort((a, b) => a.span - b.span)) {
-      const rest = options.stays ? undefined : restingPlaces(canvas).atEnd.get(flight);
-      const { share } = rest ?? progressOf(canvas, flight);
-      const spot = findSpot(canvas, box, pointAt(route, share), taken);
-      this.#spots.delete(flight.message.id);
-      if (!spot) continue;
-      this.#spots.set(flight.message.id, spot);
+    let fitsInSky = true;
+    for (const { id, box, wanted } of unplaced) {
+      const spot = findSpot(canvas, box, corner ?? wanted, taken);
+      this.#spots.set(id, spot);
+      if (!spot) break;
       taken.push(moved(box, spot));
+      if (spot.y > canvas.layout.headY) fitsInSky = false;
     }
+    return fitsInSky;
   }
 
   /**

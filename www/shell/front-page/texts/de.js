@@ -8,7 +8,8 @@ export const texts = {
   },
   line: 'Raft: wie sich fünf Server auf ein Log einigen, auch wenn manche ausfallen.',
   picture: 'Fünf Server haben dasselbe Log. Ihr Leader, n3, sendet Heartbeats an die anderen.',
-  drag: 'Ziehe einen Server weg, um ihn abzutrennen.',
+  message: (isTouch) => `Halte an und ${isTouch ? 'tippe' : 'klicke'} auf eine Nachricht.`,
+  drag: () => 'Ziehe einen Server weg, um ihn abzutrennen.',
   resume: 'Deinen letzten Lauf fortsetzen',
   title: 'Dein Lauf',
 };

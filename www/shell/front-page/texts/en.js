@@ -9,7 +9,9 @@ export const texts = {
   },
   line: 'Raft: how five servers agree on one log, even when some fail.',
   picture: 'Five servers hold the same log. Their leader, n3, sends heartbeats to the others.',
-  drag: 'Drag a server away to cut it off.',
+  message: (/** @type {boolean} */ isTouch) =>
+    `Pause, then ${isTouch ? 'tap' : 'click'} a message to drop or delay it.`,
+  drag: () => 'Drag a server away to cut it off.',
   resume: 'Resume your last run',
   title: 'Your run',
 };
