@@ -34,7 +34,8 @@ test('a value survives the crash of the leader', { tag: '@firefox' }, async ({ p
   await sendRequest(page, 'b=val_2');
   await sendRequest(page, 'a=?');
   await runFor(page, 3000);
-  await expect(clientRow(page, 'client 1')).toContainText('a=? → "val_1"');
+  // Client 1 was still waiting for a new leader, so the form chose the next client.
+  await expect(clientRow(page, 'client 2')).toContainText('a=? → "val_1"');
 
   await chooseInMenu(page, first, 'Restart');
   await runFor(page);

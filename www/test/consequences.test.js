@@ -273,10 +273,10 @@ test('writes in a row say that they wait, have different keys, and are told by t
   }
   assertReadable(scenes.current);
   assert.deepEqual(await act(() => scenes.write('n1')), [
-    'Client 1 sends one request at a time, so c=1 must wait.',
+    'Client 1 sends one request at a time, so c=3 must wait.',
     'Client 1 hears that a=1 is stored. 2 more requests wait.',
-    'Client 1 hears that b=1 is stored. One more request waits.',
-    'Client 1 hears that c=1 is stored.',
+    'Client 1 hears that b=2 is stored. One more request waits.',
+    'Client 1 hears that c=3 is stored.',
     'n1 leads, and all logs are equal.',
   ]);
 });

@@ -80,7 +80,7 @@ test('a menu shows the fields that decide what becomes of a message', () => {
   assert.match(factsOn('n1', 'n2'), /prevLogIndex: 0, prevLogTerm: 0\nentries: \[no-?op\]$/);
   assert.equal(factsOn('n2', 'n1'), 'AppendEntriesReply\nterm: 1, success: true');
   apply(session, 'timeout n1 heartbeat');
-  assert.match(factsOn('n1', 'n2'), /leaderCommit: 1\n.*\nentries: \[\]$/);
+  assert.match(factsOn('n1', 'n2'), /prevLogIndex: 1, prevLogTerm: 1\nentries: \[\]$/);
 });
 
 test('a copy gets no term from a log that a later leader may have changed', () => {

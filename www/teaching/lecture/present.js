@@ -95,6 +95,7 @@ class LectureWindow {
       locals: {
         'qr-code': () => app.show('qr-code'),
         questions: () => app.show('questions'),
+        undo: () => app.run('undo'),
         play: () => stage.togglePlay(),
         'event-back': () => stage.stepEvent(-1),
         'event-forward': () => stage.stepEvent(1),
@@ -151,11 +152,12 @@ class LectureWindow {
 
   /** The presenter's window has no bar, so it needs these as buttons of its own. */
   get #timeActions() {
-    const { pause, play, eventBack, eventForward } = this.#language.texts;
+    const { pause, play, eventBack, eventForward, task } = this.#language.texts;
     return [
       { label: this.#stage.isRunning ? pause : play, key: 'Space', local: 'play' },
       { label: eventBack, key: '<', local: 'event-back' },
       { label: eventForward, key: '>', local: 'event-forward' },
+      this.lecture.scenes.app.canUndo && { label: task.undo, key: 'U', local: 'undo' },
     ];
   }
 
