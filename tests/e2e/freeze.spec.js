@@ -239,6 +239,14 @@ test('quick steps to the next event all count, also at the end of a scene', asyn
   expect(steps).toEqual([2, 3, 4, 5]);
 });
 
+test('on the untouched front page, the caption of an event takes the place of the headline', async ({ page }) => {
+  await page.goto('/');
+  await waitUntilReady(page);
+  await page.keyboard.press('>');
+  await expect(page.locator('.sentence')).toContainText('heartbeat');
+  await expect(page.locator('.sentence')).toBeVisible();
+});
+
 test('a recording freezes without the simulation, and the live run takes over at that step', async ({ page }) => {
   const release = await holdFiles(page, '**/*.wasm');
   await page.goto('/', { waitUntil: 'commit' });

@@ -43,6 +43,8 @@ export class FrontPage {
   #look = {};
   /** Whether the cluster ran when the Lab or the recorder hid the stage. */
   #wasInterrupted = false;
+  /** Whether the visitor has stepped by events in this pause. Their captions need the place of the headline. */
+  #isStepping = false;
   #hints = new Hints();
   /** Whether the last click in the figure has accepted the callout's invitation. */
   #hasAccepted = false;
@@ -313,7 +315,8 @@ export class FrontPage {
       this.#look = look;
       stage.look = look;
     }
-    root.dataset.frontPage = stage.scenes.number > 1 ? 'told' : 'running';
+    this.#isStepping = stage.isPaused && (this.#isStepping || stage.tellsEvent);
+    root.dataset.frontPage = stage.scenes.number > 1 || this.#isStepping ? 'told' : 'running';
     this.#showHintLine();
     if (!this.#live) return;
     if (!stage.isVisible) this.#wasInterrupted ||= !isPaused();

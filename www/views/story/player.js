@@ -326,6 +326,11 @@ export class StoryPlayer {
     return this.#display.eventSentence ?? this.#translate(this.#display.words);
   }
 
+  /** Whether that sentence is about a single event, to which the reader has stepped. */
+  get tellsEvent() {
+    return this.#display.eventSentence !== undefined;
+  }
+
   /** @param {import('./autoplay.js').Words} [words] */
   #translate(words) {
     return this.language.translate(words?.sentence ?? '', words?.event);
