@@ -81,8 +81,12 @@ export const RENAMED_QUESTIONS = {
   members: {
     'The timer of n1 runs out next. Will n1 win, too?':
       'Entry 2 changes the members from n1–n3 to n1–n5 in one step. If n1’s timer runs out next, will n1 win, too?',
+    'Entry 2 changes the members from n1–n3 to n1–n5 in one step. If n1’s timer runs out next, will n1 win, too?':
+      'Entry 2 changes the members from n1 n2 n3 to n1 n2 n3 n4 n5 in one step. If n1’s timer runs out next, will n1 win, too?',
     'Which servers could win an election now?':
       'Entry 2 is the joint configuration of the old n1–n3 and the new n1–n5. Which servers could win an election now?',
+    'Entry 2 is the joint configuration of the old n1–n3 and the new n1–n5. Which servers could win an election now?':
+      'Entry 2 is the joint configuration of the old n1 n2 n3 and the new n1 n2 n3 n4 n5. Which servers could win an election now?',
   },
   others: {
     'The other two participants have both promised a write when the coordinator n1 crashes. They can still talk to each other. What may they do?':
