@@ -24,6 +24,8 @@ test('a comparison runs up to three protocols with one clock, and the address ke
 
 test('a fault of the leader hits the leader of each protocol, and so do its repair and its undo', async ({ page }) => {
   const leader = await openPaused(page, 'seed=1&beside=multi_paxos,single_server');
+  await expect(page.locator('.panel-stores h3')).toHaveText(['Raft', 'Multi-Paxos', 'Single server']);
+  await expect(page.locator('table.servers')).toHaveCount(3);
   await expect(columnTitles(page)).toHaveCount(3);
   const crashed = page.locator('.column').getByRole('button', { name: /, crashed/ });
   const expectCrashed = async () => {

@@ -2,10 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { App } from '../core/session/app.js';
+import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { sizesBeside, spareLeaders } from '../views/lab/model/compared-sizes.js';
 import { counterpartStep } from '../views/lab/model/counterparts.js';
 import { pictureOf } from '../views/lab/model/picture.js';
+import { NO_LEADER, addServer, removeServer } from '../views/lab/model/resize-cluster.js';
 import * as summaries from '../views/lab/model/summaries.js';
 import { findLeader } from '../core/model/selectors.js';
 import { wasm } from './packages.js';
@@ -30,6 +33,27 @@ test('an address with the settings or the link of a run opens the ring, unless i
   })) {
     assert.equal(pictureOf(new URL(address, 'https://example.org')), picture, address);
   }
+});
+
+test('a shared run keeps its columns on the way from the stage to the Lab', () => {
+  assert.equal(pictureOf({ search: '?view=lab', hash: '#v1.abc' }, { isFromStage: true }), 'columns');
+});
+
+test('one action adds or removes a server, and one Undo reverts it', () => {
+  const session = start();
+  const app = new App(session, new SessionPlayer(session, false));
+  const voters = () => findLeader(session.view).node.quorums[0].join(' ');
+  assert.equal(addServer(app), undefined);
+  assert.equal(voters(), 'n1 n2 n3 n4 n5 n6');
+  app.run('undo');
+  assert.equal(session.view.nodes.length, 5);
+
+  assert.equal(removeServer(app, 'n5'), undefined);
+  assert.equal(voters(), 'n1 n2 n3 n4');
+  for (let attempt = 0; attempt < 2; attempt++) assert.match(addServer(app), /under way/);
+  assert.equal(session.view.nodes.length, 6, 'refused attempts share one new server');
+  app.tryApply('crash n5');
+  assert.equal(addServer(app), NO_LEADER);
 });
 
 test('a folded section says what has changed in it', () => {

@@ -104,9 +104,12 @@ export class LabView {
   #addPanels() {
     const app = this.#app;
     const addSection = (/** @type {Section} */ section) =>
-      app.addPanel(section.info.id, (request) => {
+      app.addPanel(section.info.id, async (request) => {
         this.tabs.choose(section.info.tab);
-        return section.focus(request);
+        await section.focus(request);
+        // A section above may load later, and push the focus out of sight.
+        await this.whenDrawn();
+        section.element.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
       });
     return [
       ...this.#sections.map(addSection),

@@ -20,7 +20,7 @@ export function addServer(app) {
     if (waiting) return app.tryApply(`tell ${leader.id} add ${waiting.id}`);
 
     const id = nextNodeId(view);
-    if (!id) return `${startNodeAction(view).disabledReason}.`;
+    if (!id) return startNodeAction(view).disabledReason;
     return app.tryApply(`start ${id}`, `tell ${leader.id} add ${id}`);
   });
 }
@@ -41,8 +41,11 @@ function askLeader(app, change) {
   if (!leader) return NO_LEADER;
 
   const error = change(leader);
+  if (!error) return undefined;
+
   // A leader that appends no no-op, like the front page's, would wait forever for a commit in its own term.
   const { slots, epoch } = leader.node;
   const lacksOwnEntry = slots.length > 0 && slots.every((slot) => slot.epoch.number !== epoch?.number);
-  return error && lacksOwnEntry ? `${error} Write a value to give it an entry to commit.` : error;
+  if (lacksOwnEntry) return `${leader.name} has not committed an entry of its own term. Write a value, then try again.`;
+  return `The members can’t change now, because ${error}.`;
 }

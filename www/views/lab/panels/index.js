@@ -130,6 +130,14 @@ export const SECTIONS = [
     load: async () => (await import('./history.js')).HistoryPanel,
   },
   {
+    id: 'rules',
+    tab: 'setup',
+    title: 'Options',
+    summary: summaries.options,
+    load: async () => (await import('./options.js')).OptionsPanel,
+    isOpen: true,
+  },
+  {
     id: 'header',
     tab: 'setup',
     title: 'Cluster',
@@ -137,14 +145,6 @@ export const SECTIONS = [
     load: async () => (await import('./cluster.js')).ClusterPanel,
     isOpen: true,
     loadsEarly: true,
-  },
-  {
-    id: 'rules',
-    tab: 'setup',
-    title: 'Options',
-    summary: summaries.options,
-    load: async () => (await import('./options.js')).OptionsPanel,
-    isOpen: true,
   },
   {
     id: 'network',

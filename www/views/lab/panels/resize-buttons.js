@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit-html';
 import { NON_MEMBER, findObserver, membershipOf } from '../../../core/model/membership.js';
-import { nodeProblem } from '../../../core/model/selectors.js';
+import { findLeader, nodeProblem } from '../../../core/model/selectors.js';
 import { pageNames } from '../../../core/texts/names.js';
 import { ENGLISH } from '../../../core/texts/languages.js';
 import { openButtonMenu } from '../../../core/widgets/menu.js';
@@ -10,15 +10,38 @@ import { addServer, removeServer } from '../model/resize-cluster.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
+/** Why the last change failed, and in which situation. @type {WeakMap<App, { text?: string, situation: string }>} */
+const refusals = new WeakMap();
+
+/**
+ * A refusal asks the user to wait for a leader or a commit, so it is no longer true after either.
+ *
+ * @param {App} app
+ */
+function situationOf({ session }) {
+  const leader = findLeader(session.view);
+  return [session.runId, leader?.id, leader?.node.committed, leader?.node.last_slot].join();
+}
+
+/**
+ * @param {App} app
+ * @param {string | undefined} text undefined after a change that has worked
+ */
+function showRefusal(app, text) {
+  refusals.set(app, { text, situation: situationOf(app) });
+  app.update();
+}
+
 /** @param {App} app */
 export function resizeButtons(app) {
   if (!app.session.vocabulary.can_add_nodes) return nothing;
+  if (refusals.get(app)?.situation !== situationOf(app)) refusals.delete(app);
   const choose = (/** @type {Event} */ event) => openRemovalMenu(app, /** @type {HTMLElement} */ (event.currentTarget));
   return html`<div class="row">
-      <button type="button" @click=${() => app.setFeedback('members', addServer(app))}>Add a server</button>
+      <button type="button" @click=${() => showRefusal(app, addServer(app))}>Add a server</button>
       <button type="button" aria-haspopup="menu" @click=${choose}>Remove a server…</button>
     </div>
-    <p class="error" role="alert">${pageNames(app.feedback('members'), ENGLISH)}</p>`;
+    <p class="error" role="alert">${pageNames(refusals.get(app)?.text ?? '', ENGLISH)}</p>`;
 }
 
 /**
@@ -31,7 +54,7 @@ function openRemovalMenu(app, button) {
   const members = view.nodes.filter(({ id }) => membershipOf(observer, id) !== NON_MEMBER);
   const commands = members.map((card) => ({
     label: `Remove ${card.name} (${nodeProblem(card) || card.node.role})`,
-    run: () => app.setFeedback('members', removeServer(app, card.id)),
+    run: () => showRefusal(app, removeServer(app, card.id)),
   }));
   const choice = openButtonMenu(button, commands);
   app.playhead?.holdFor(choice);
