@@ -15,12 +15,15 @@ import { StoryPlayer } from '../views/story/player.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { unpackRecording } from '../views/story/recording.js';
 import { Surroundings } from '../views/story/surroundings.js';
-import { advance, fakeHost } from './fake-figure.js';
+import { fakeHost, media } from './fake-figure.js';
 import { wasm } from './packages.js';
 import { ROOMS } from './stage-boxes.js';
 import { textOf } from './stories.js';
 
 const GERMAN = await loadLanguage('de');
+
+// With reduced motion, each press shows its result at once.
+media.matches = true;
 
 /** What was drawn last. */
 let marks = [];
@@ -38,12 +41,12 @@ async function openPlayer(t, scenes, language = ENGLISH) {
   const root = fakeHost(ROOMS.laptop);
   root.querySelector = (selector) => (/\.(stage|sentence)$/.test(selector) ? root : null);
   const controller = new AbortController();
-  t.after(() => controller.abort());
   const player = new StoryPlayer(root, { language, signal: controller.signal, isInteractive: false });
+  // This leaves out the table for screen readers, which needs a real document.
+  controller.abort();
   const errors = [];
   player.setError = (error) => errors.push(error);
   t.after(() => assert.deepEqual(errors, []));
-  player.speed = 1000;
   await player.open(scenes);
   player.finishMotion();
   player.freeze();
@@ -75,7 +78,6 @@ async function openFrontPage(t, actions, language) {
 async function press(player, direction = 1) {
   const before = { picture: readPicture(), sentence: player.sentence, step: player.frame.step };
   await player.stepEvent(direction);
-  advance(60);
   const { sentence, frame } = player;
   const where = `from step ${before.step} to ${frame.step}: ${sentence}`;
   assert.equal(Math.sign(frame.step - before.step), direction, where);
