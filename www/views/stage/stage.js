@@ -11,6 +11,7 @@
 //
 // The picture depends only on the frames and the time, so going back needs no simulation, and a test can check any
 // moment without a browser. picture-file.js writes the same scene as a file, and scene-table.js as a table.
+// Only paused-messages.js remembers something, for the length of a pause.
 
 import { watchSize } from '../../core/widgets/resize.js';
 import { SvgRenderer, createSvg, updateAttribute } from '../../core/widgets/svg.js';
