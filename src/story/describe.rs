@@ -95,12 +95,6 @@ impl Highlight {
         Some(Outcome::of_event(&self.event, bounds.prior, &self.view)?.caption(&self.view, &[]))
     }
 
-    /// Adds this election to the caption of an outcome.
-    pub(super) fn name_winner(&self, caption: Caption) -> Caption {
-        let winner = self.event.line.who.map(Value::Process);
-        caption.with_optional("winner", winner).with("wonTerm", &self.event.number("term"))
-    }
-
     /// The highlight, and the other events of its kind that share its scene.
     fn alike(&self) -> impl Iterator<Item = &LoggedEvent> {
         let is_told = |event: &LoggedEvent| !event.is_detail() || *event == self.event;
@@ -317,7 +311,7 @@ impl Highlight {
                 let has_original = write.is_held_by(&self.view, self.event.node());
                 write.named_in(caption.into_kind("retry-appended")).with("hasOriginal", &has_original)
             }
-            (_, Some(entry)) if is_retry(entry, &bounds.cluster.retries()) => {
+            (_, Some(entry)) if is_sent_again && is_retry(entry, &bounds.cluster.retries()) => {
                 caption.into_kind("retry-appended").with_command(&read_command(text)).with("hasOriginal", &true)
             }
             _ => caption.into_kind("appended").with_command(&read_command(text)),

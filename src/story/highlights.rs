@@ -173,6 +173,10 @@ impl Highlight {
         Some(Highlight { event: event.clone(), rank, topic, events, view, cause: None })
     }
 
+    pub(super) fn is_election(&self) -> bool {
+        self.event.kind == "elected"
+    }
+
     /// Tells a breach in the step of the event instead, if it is news.
     pub(super) fn with_breach(self, breach: Option<Breach>, memory: &Memory, telling: Telling) -> Highlight {
         let is_brief = telling == Telling::Brief;

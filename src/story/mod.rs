@@ -55,6 +55,7 @@
 //! | `situation` | how things stand: majorities, leaders, rest |
 //! | `narration`, `caption` | the sentence as data, and the step with which it becomes true |
 //! | `step_captions` | the same sentences for each event of a step, for the Lab |
+//! | `step_summary` | one of them for the whole step, for the stage |
 //! | `events`, `task` | what the others ask about an event, and about a task |
 //! | `script_scenes`, `outline` | the scenes and the lines that a script itself has, as data |
 //! | `lecture` | reads the file of a lecture, which joins stories |
@@ -78,6 +79,8 @@ pub(crate) mod outline;
 pub(crate) mod script_scenes;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod step_captions;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod step_summary;
 
 pub(crate) use highlights::Memory;
 pub(crate) use scenes::*;

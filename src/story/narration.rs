@@ -75,18 +75,13 @@ impl Narration {
         shown: &[DetailedView],
         memory: &Memory,
     ) -> Vec<Outcome> {
-        let all = News::find(bounds.cluster, shown, &|outcome| memory.is_postponed(outcome));
-        let has_room = |news: &&News| {
-            highlight.is_none_or(|highlight| news.outcome.outranks(highlight) && highlight.decision(bounds).is_none())
-        };
-        let named = all.iter().filter(has_room).max_by_key(|news| news.outcome.importance());
-
-        if let Some(News { outcome, position, .. }) = named {
-            self.caption = outcome.caption(&shown[*position], &bounds.cluster.retries());
-            match highlight.filter(|highlight| highlight.event.kind == "elected") {
-                // The caption then names the winner too, so it keeps the cue of the election.
-                Some(election) => self.caption = election.name_winner(self.caption.clone()),
-                None => self.move_cue(shown, *position),
+        let all = News::find(bounds.cluster, shown, memory);
+        let named = News::choose(&all, highlight, bounds);
+        if let Some(news) = named {
+            self.caption = news.caption(highlight, bounds, shown);
+            // A caption that names a winner must still wait for the election.
+            if !highlight.is_some_and(Highlight::is_election) {
+                self.move_cue(shown, news.position);
             }
         }
 

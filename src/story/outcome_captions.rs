@@ -4,14 +4,16 @@
 //! in which it arises. If that scene has greater news, an outcome that lasts is postponed to the next one.
 
 use super::caption::Caption;
+use super::describe::Bounds;
 use super::events::read_command;
-use super::highlights::{Highlight, Rank};
+use super::highlights::{Highlight, Memory, Rank};
 use super::situation::lacking_majority;
 use super::tracked_write::is_retry;
 use crate::playground::Playground;
 use crate::playground::outcomes::{Candidate, Outcome};
 use crate::playground::view::lookup::{holders_of, node_of};
 use crate::playground::view::{DetailedView, View};
+use crate::protocol::Value;
 use crate::protocol::view::{Retry, Slot, SlotKind};
 use crate::types::NodeId;
 
@@ -27,11 +29,7 @@ pub(super) struct News {
 impl News {
     /// All in a scene. `shown` has a view before its steps and one after each, and the
     /// cluster is at the last.
-    pub(super) fn find(
-        cluster: &Playground,
-        shown: &[DetailedView],
-        is_postponed: &dyn Fn(&Outcome) -> bool,
-    ) -> Vec<News> {
+    pub(super) fn find(cluster: &Playground, shown: &[DetailedView], memory: &Memory) -> Vec<News> {
         let Some(first) = shown.first() else { return Vec::new() };
         let events = cluster.logged_events(first.event_count);
         let events_up_to = |view: &View| events.partition_point(|event| event.line.number <= view.event_count);
@@ -57,8 +55,26 @@ impl News {
         }
 
         found.extend(states);
-        found.retain(|news| news.position > 0 || is_postponed(&news.outcome));
+        found.retain(|news| news.position > 0 || memory.is_postponed(&news.outcome));
         found
+    }
+
+    /// The one that gets the caption of its scene. The commit that decides the tracked write's fate keeps its own.
+    pub(super) fn choose<'a>(all: &'a [News], highlight: Option<&Highlight>, bounds: Bounds<'_>) -> Option<&'a News> {
+        if highlight.is_some_and(|highlight| highlight.decision(bounds).is_some()) {
+            return None;
+        }
+        let eligible = all.iter().filter(|news| highlight.is_none_or(|highlight| news.outcome.outranks(highlight)));
+        eligible.max_by_key(|news| news.outcome.importance())
+    }
+
+    /// If the highlight is an election, the caption names its winner too.
+    pub(super) fn caption(&self, highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Caption {
+        let caption = self.outcome.caption(&shown[self.position], &bounds.cluster.retries());
+        let Some(Highlight { event, .. }) = highlight.filter(|highlight| highlight.is_election()) else {
+            return caption;
+        };
+        caption.with_optional("winner", event.line.who.map(Value::Process)).with("wonTerm", &event.number("term"))
     }
 }
 
@@ -78,12 +94,12 @@ impl Outcome {
     }
 
     /// Whether it takes the caption from a highlight. What a person or a bug has done is always told.
-    pub(super) fn outranks(&self, highlight: &Highlight) -> bool {
+    fn outranks(&self, highlight: &Highlight) -> bool {
         match self {
             Outcome::LogRepaired { .. } | Outcome::LateCopyIgnored { .. } => highlight.rank < Rank::Rewrite,
             // Their captions can name the winner as well.
             Outcome::TwoLeaders { .. } | Outcome::SplitVote { .. } | Outcome::UncommittedOnMajority { .. }
-                if highlight.event.kind == "elected" =>
+                if highlight.is_election() =>
             {
                 highlight.rank < Rank::Cause
             }

@@ -5,7 +5,8 @@ use wasm_bindgen::prelude::*;
 
 use super::{Playground, micros, plain, refuse, text};
 use crate::playground::timeline::Future;
-use crate::story::step_captions::{CaptionReader, summarize_step};
+use crate::story::step_captions::CaptionReader;
+use crate::story::step_summary::summarize_step;
 use crate::story::{self, AtGoal, BeforeAction, Extent, Memory};
 use crate::types::Time;
 

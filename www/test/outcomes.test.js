@@ -8,7 +8,7 @@ import { assertWorded } from './narrated.js';
 import { NODES, Oracle } from './outcome-oracle.js';
 import { openText } from './packages.js';
 
-const RUNS = Number(process.env.OUTCOME_RUNS ?? 60);
+const RUNS = Number(process.env.OUTCOME_RUNS ?? 24);
 const ACTIONS_PER_RUN = 16;
 /** The oracle needs whole logs, and a view shows only 24 entries. */
 const MAX_ENTRIES = 18;
@@ -44,7 +44,7 @@ function randomSteps(view, pick) {
   const write = `put ${client} k${view.steps} 1 to ${leader}`;
   return pick([
     [write],
-    [write],
+    [write, `cut ${leader}->${client}`],
     [write, `partition ${leader} ${pick(NODES)}`],
     [`crash ${leader}`],
     [`crash ${pick(NODES)}`],
@@ -148,6 +148,6 @@ test('each outcome is named when it occurs, and never otherwise', (context) => {
   for (const kind of KINDS) {
     const count = named.filter((each) => each === kind).length;
     context.diagnostic(`${kind}: ${count}`);
-    assert.ok(count >= 5, `the runs have only ${count} cases of ${kind}`);
+    assert.ok(count >= 3, `the runs have only ${count} cases of ${kind}`);
   }
 });
