@@ -71,6 +71,12 @@ impl News {
     /// If the highlight is an election, the caption names its winner too.
     pub(super) fn caption(&self, highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Caption {
         let caption = self.outcome.caption(&shown[self.position], &bounds.cluster.retries());
+        if let Outcome::LogRepaired { node, .. } = self.outcome {
+            // The rejection that leads to a repair rarely has a scene of its own.
+            let events = bounds.cluster.logged_events(shown[0].event_count);
+            let has_rejected = events.iter().any(|event| event.kind == "log-mismatch" && event.node() == Some(node));
+            return caption.with("hasRejected", &has_rejected);
+        }
         let Some(Highlight { event, .. }) = highlight.filter(|highlight| highlight.is_election()) else {
             return caption;
         };

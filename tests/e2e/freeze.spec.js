@@ -3,6 +3,7 @@
 import { expect, test } from './fixtures.js';
 import { copyLink, openDocument, openPage, readView, waitFrames, waitUntilReady } from './page.js';
 import { holdFiles } from './slow.js';
+import { USERS } from './users.js';
 
 const barButton = (page, name) => page.locator(`.action-bar:visible [data-do="${name}"]`);
 const copies = (page) => page.locator('.stage-figure .message.entry[role="button"]');
@@ -26,33 +27,6 @@ async function expectFrozen(page) {
   await waitFrames(page, 20);
   expect(await readPicture(page)).toEqual(picture);
 }
-
-/** Moves the focus with the Tab key until it is on an element. */
-async function tabTo(page, target) {
-  const hasFocus = () => target.evaluate((element) => element === document.activeElement);
-  for (let presses = 0; !(await hasFocus()); presses += 1) {
-    expect(presses, 'presses of Tab').toBeLessThan(60);
-    const isBefore = await target.evaluate(
-      (element) => element.compareDocumentPosition(document.activeElement) === Node.DOCUMENT_POSITION_FOLLOWING,
-    );
-    await page.keyboard.press(isBefore ? 'Shift+Tab' : 'Tab');
-  }
-}
-
-/** How each kind of user presses a button, a message or an entry of a menu. */
-const USERS = {
-  'left clicks': { press: (_, target) => target.click() },
-  touch: { press: (_, target) => target.tap(), options: { viewport: { width: 390, height: 844 }, hasTouch: true } },
-  keyboard: {
-    async press(page, target) {
-      const isInMenu = (await target.getAttribute('role')) === 'menuitem';
-      const hasFocus = () => target.evaluate((element) => element === document.activeElement);
-      if (!isInMenu) await tabTo(page, target);
-      while (!(await hasFocus())) await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('Enter');
-    },
-  },
-};
 
 /** Opens the front page after two rounds of heartbeats. Their number decides whose election timer runs out first. */
 async function openAfterTwoRounds(page) {

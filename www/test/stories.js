@@ -95,10 +95,10 @@ export function contradictions({ sentence, frames }) {
     ],
     ['(?:all COUNT|COUNT of COUNT)(?: servers)? hold', (_, all, some) => holders() === COUNTS[all ?? some]],
     [
-      '(?<!not |have |the |un|never |before .* is )committed(?! entr| it| before)|commits it',
+      '(?<!not |isn’t |retry was |have |the |un|never |before .* is )committed(?! entr| it| before)|commits it',
       () => !value || isCommitted(),
     ],
-    ['is not committed|still uncommitted|crashes before .* is committed', () => !value || !isCommitted()],
+    ['is(?: not|n’t) committed|still uncommitted|crashes before .* is committed', () => !value || !isCommitted()],
     ['(\\w+=\\w+) is gone', (_, text) => !nodes.some((node) => node.isUp && holds(node, text))],
     ['replaces (\\w+=\\w+)', (_, text) => !nodes.some((node) => node.isUp && holds(node, text))],
     ['network (?:breaks|splits)|cut off', () => cuts.length > 0],

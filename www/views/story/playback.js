@@ -60,7 +60,10 @@ export class Playback {
     this.overridesSeek = live !== undefined && (isBusy || live.isBehind);
     if (recorded?.isOver && !player.isInteractive && !motion.isMoving) this.#source.move(() => recorded.goTo(1));
     const letsTimeRun = player.halt && !player.sequence;
-    const mode = stopsWhenCalm || letsTimeRun || this.autoplay.keepsRunning ? 'consequences' : 'all';
+    // Every scene of a stuck cluster is a last one, so Play would stop again after one round of heartbeats.
+    const wouldStopAgain = scene?.ending === 'stuck';
+    const returnsToHeartbeats = this.autoplay.keepsRunning && !wouldStopAgain;
+    const mode = stopsWhenCalm || letsTimeRun || returnsToHeartbeats ? 'consequences' : 'all';
     this.#pausedMode = undefined;
     this.#playhead.resume();
     // Play leads beyond an end only if the reader has seen that end.

@@ -277,7 +277,8 @@ export const narration = {
   'write-removed': discarded,
   'follows-but-rejects': ({ why }) =>
     `{who} folgt {from}, lehnt aber sein AppendEntries ab: Eintrag {index} ${why === 'entry-differs' ? 'weicht ab' : 'fehlt ihm'}.`,
-  'log-repaired': (values) => `{who} holt auf: {leader} repariert sein Log und ergänzt ${entries(values)}.`,
+  'log-repaired': (values) =>
+    `{who} ${values.hasRejected ? 'lehnt ein AppendEntries ab' : 'holt auf'}: {leader} repariert sein Log und ergänzt ${entries(values)}.`,
   'retry-skipped': (values) => `{who} erkennt die Wiederholung und führt ${command(values)} nicht zweimal aus.`,
   'late-copy': 'Eine späte Kopie erreicht {who} und ändert nichts: Seine späteren Einträge bleiben.',
   'commit-index-lost': ({ count }) =>

@@ -326,7 +326,8 @@ export const narration = {
   'write-removed': discarded,
   'follows-but-rejects': ({ why }) =>
     `{who} follows {from}, but rejects its AppendEntries: ${why === 'entry-differs' ? 'their logs differ at' : 'it lacks'} entry {index}.`,
-  'log-repaired': (values) => `{who} catches up: {leader} repairs its log with ${entries(values)}.`,
+  'log-repaired': (values) =>
+    `{who} ${values.hasRejected ? 'rejects an AppendEntries, so' : 'catches up:'} {leader} repairs its log with ${entries(values)}.`,
   'retry-skipped': (values) => `{who} recognizes the retry of ${command(values)}, and doesn’t apply it twice.`,
   'late-copy': 'A late copy reaches {who} and changes nothing: {who} keeps its later entries.',
   'commit-index-lost': ({ count }) =>
