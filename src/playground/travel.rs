@@ -126,6 +126,18 @@ impl Playground {
         self.timeline.undo()
     }
 
+    /// The steps that a person has applied up to this moment, newest first.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn steps_by_hand(&self) -> impl Iterator<Item = &RecordedStep> {
+        self.timeline.steps_by_hand()
+    }
+
+    /// Like [`Playground::undo`], for this step and all that follow it.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn undo_from(&mut self, first: &RecordedStep) -> Result<(), Refused> {
+        self.timeline.undo_from(first)
+    }
+
     /// Goes back to an earlier moment on a new branch, where the run can go on in another way.
     ///
     /// # Errors

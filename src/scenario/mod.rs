@@ -65,6 +65,8 @@ mod tidy;
 mod trial;
 #[cfg(target_arch = "wasm32")]
 mod undo;
+#[cfg(target_arch = "wasm32")]
+mod undo_groups;
 mod validate;
 mod warnings;
 

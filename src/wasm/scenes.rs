@@ -99,6 +99,20 @@ impl Playground {
         self.run.cluster_mut().set_interruption(future);
     }
 
+    /// For the web app; not a stable interface. Whether `undo_action` has anything to undo.
+    pub fn can_undo_action(&self) -> bool {
+        self.run.can_undo_action()
+    }
+
+    /// For the web app; not a stable interface. Like `undo`, but for all steps of an action, also in a saved run.
+    ///
+    /// # Errors
+    ///
+    /// If there is no action before this moment.
+    pub fn undo_action(&mut self) -> Result<(), JsError> {
+        self.run.undo_action().map_err(refuse)
+    }
+
     /// For the recorder; not a stable interface. Plays all consequences of the last action at once.
     ///
     /// # Errors

@@ -102,18 +102,13 @@ impl Playground {
         self.run.end_script();
     }
 
-    /// Whether `undo` has anything to undo. Unlike the view's `timeline.undo`, this counts the steps of a saved run.
-    pub fn can_undo(&self) -> bool {
-        self.run.can_undo()
-    }
-
-    /// Goes to the moment before the user's last action, on a branch without it.
+    /// Goes to the moment before the user's last step, on a branch without it.
     ///
     /// # Errors
     ///
     /// If there is no such step.
     pub fn undo(&mut self) -> Result<(), JsError> {
-        self.run.undo().map_err(refuse)
+        self.run.cluster_mut().undo().map_err(refuse)
     }
 
     /// Reverts the last `undo`.

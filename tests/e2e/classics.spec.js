@@ -4,11 +4,12 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from './fixtures.js';
-import { openPage, waitForSceneEnd } from './page.js';
+import { openPage } from './page.js';
 import { USERS } from './users.js';
 
 const MAX_CLICKS = { usual: 12, 7: 25, 10: 20, 12: 20, 14: 20, 15: 20, 16: 20 };
-const STEP = /\*(?<target>[^*]+)\*(?: › \*(?<choice>[^*]+)\*)?(?<thrice> three times)?|"(?<caption>[^"]+)"/g;
+const STEP =
+  /\*(?<target>[^*]+)\*(?: › \*(?<choice>[^*]+)\*)?(?<thrice> three times)?|"(?<caption>[^"]+)"|playback stops/g;
 
 /** An experiment with a list of endings counts once for each. */
 function readExperiments() {
@@ -57,26 +58,51 @@ async function locate(page, name) {
   return controls.reduce((all, control) => all.or(control)).first();
 }
 
-/** Keeps every caption that appears, because a busy computer would miss some between two polls. */
-const recordCaptions = (page) =>
-  page.locator('.sentence').evaluate((sentence) => {
+/**
+ * Opens a running front page that goes on to another scene only while the test waits for something. Every press then
+ * hits the same moment of the run, however busy the computer is.
+ */
+async function openInLockstep(page) {
+  // With reduced motion, no heartbeats pass until Play.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.evaluate(() => {
     const { stage } = window.raftPlayground;
-    window.captions = [];
-    const record = () => window.captions.push({ text: sentence.textContent, end: stage.scenes.current?.to });
-    new MutationObserver(record).observe(sentence, { subtree: true, childList: true, characterData: true });
+    window.isWaiting = () => false;
+    const gate = (owner, method) => {
+      const goOn = owner[method].bind(owner);
+      owner[method] = () => (window.isWaiting() ? goOn() : undefined);
+    };
+    gate(stage, 'nextScene');
+    gate(stage.scenes, 'idle');
+    stage.speed = 20;
+    stage.play();
   });
-
-/** Waits for a caption after the last press or expected caption, and for the end of its scene. */
-async function expectCaption(page, caption) {
-  const pattern = forAnyRun(caption);
-  const readCaptions = () => page.evaluate(() => window.captions.map(({ text }) => text).join('\n'));
-  await expect.poll(readCaptions, { intervals: [100] }).toMatch(pattern);
-  const end = await page.evaluate((seen) => {
-    const index = window.captions.findIndex(({ text }) => seen.test(text));
-    return window.captions.splice(0, index + 1)[index].end;
-  }, pattern);
-  await page.waitForFunction((step) => window.raftPlayground.stage.frame.step >= step, end);
 }
+
+/** Plays up to a caption, or without one, until playback stops. */
+async function playUntil(page, { caption }) {
+  if (caption) {
+    const pattern = forAnyRun(caption);
+    await page.evaluate((wanted) => {
+      window.isWaiting = () => !wanted.test(window.raftPlayground.stage.scenes.current?.sentence);
+    }, pattern);
+    await page.waitForFunction(() => !window.isWaiting());
+    await expect(page.locator('.sentence')).toHaveText(pattern);
+  } else {
+    await page.evaluate(() => void (window.isWaiting = () => true));
+    await page.waitForFunction(() => !window.raftPlayground.stage.isRunning);
+  }
+  await page.evaluate(() => void (window.isWaiting = () => false));
+}
+
+/** A pause can leave a scene unfinished. */
+const waitForStillness = (page) =>
+  page.waitForFunction(() => {
+    const { stage } = window.raftPlayground;
+    return !stage.isBusy && !stage.scenes.isBehind && (!stage.isMoving || stage.playhead.isStopped);
+  });
 
 async function takeStep(page, press, { target: name, choice }) {
   // A phone has the header's links in a menu.
@@ -85,11 +111,9 @@ async function takeStep(page, press, { target: name, choice }) {
 
   const target = await locate(page, name);
   await expect(target).toBeEnabled();
-  await page.evaluate(() => void (window.captions = []));
   if (await target.evaluate((element) => element.matches('select'))) return target.selectOption(choice);
   await press(page, target);
   if (choice) await press(page, page.getByRole('menuitem', { name: new RegExp(`^${escape(choice)}( \\w)?$`) }));
-  if (name === 'Next') await waitForSceneEnd(page);
 }
 
 test.describe.configure({ mode: 'parallel' });
@@ -104,11 +128,10 @@ for (const [turn, [user, { press, options = {} }]] of Object.entries(USERS).entr
     for (const { number, title, steps } of own) {
       test(`${number}. ${title} (clicks: ${countClicks(steps)})`, async ({ page }) => {
         expect(countClicks(steps)).toBeLessThanOrEqual(MAX_CLICKS[number] ?? MAX_CLICKS.usual);
-        await openPage(page);
-        await page.evaluate(() => void (window.raftPlayground.stage.speed = 12));
-        await recordCaptions(page);
+        await openInLockstep(page);
         for (const step of steps) {
-          await (step.caption ? expectCaption(page, step.caption) : takeStep(page, press, step));
+          await waitForStillness(page);
+          await (step.target ? takeStep(page, press, step) : playUntil(page, step));
         }
       });
     }

@@ -1,5 +1,7 @@
 // Visitors with a mouse, a touch screen or a keyboard.
 
+import { expect } from './fixtures.js';
+
 /** Moves the focus with the Tab key until it is on an element. */
 async function tabTo(page, target) {
   const hasFocus = () => target.evaluate((element) => element === document.activeElement);

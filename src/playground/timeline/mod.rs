@@ -12,7 +12,6 @@
 //! and snapshots share the parts of logs that are equal. A seek can proceed in slices, so that the page stays
 //! responsive and can cancel it.
 
-mod action;
 mod branch;
 mod event_log;
 mod interruption;
@@ -22,8 +21,6 @@ mod strip;
 mod travel;
 mod tree;
 
-#[cfg(target_arch = "wasm32")]
-pub(crate) use action::start_of_last_action;
 pub(crate) use branch::RoleStep;
 pub use event_log::LoggedEvent;
 pub(crate) use interruption::Future;

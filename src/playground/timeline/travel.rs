@@ -1,6 +1,5 @@
 //! Moving through a run: seek, step back, undo and redo.
 
-use crate::playground::timeline::action::start_of_last_action;
 use crate::playground::timeline::branch::{Branch, PlayedLine, Position, RecordedStep};
 use crate::playground::timeline::observed_run::RunState;
 use crate::playground::timeline::{Moment, RedoPoint, Timeline};
@@ -167,11 +166,14 @@ impl<M: RunState> Timeline<M> {
         !self.present.landmarks().is_empty()
     }
 
-    /// The step that [`Timeline::undo`] would undo: the last one that a person applied. The `loss` steps that
-    /// disconnect or reconnect a client are undone together, and this is then the first of them.
+    /// The step that [`Timeline::undo`] would undo: the last one that a person applied.
     pub fn step_to_undo(&self) -> Option<&RecordedStep> {
-        let branch = self.branch();
-        start_of_last_action(self.script().iter().rev().filter(|recorded| branch.by_hand(recorded)))
+        self.steps_by_hand().next()
+    }
+
+    /// The steps that a person has applied up to this moment, newest first.
+    pub(crate) fn steps_by_hand(&self) -> impl Iterator<Item = &RecordedStep> {
+        self.script().iter().rev().filter(|recorded| self.branch().by_hand(recorded))
     }
 
     /// Whether there is something to redo.
@@ -189,6 +191,11 @@ impl<M: RunState> Timeline<M> {
         let Some(recorded) = self.step_to_undo() else {
             return Err(Refused("there is nothing to undo before this moment".to_string()));
         };
+        self.undo_from(&recorded.clone())
+    }
+
+    /// Like [`Timeline::undo`], for this step and all that follow it.
+    pub(crate) fn undo_from(&mut self, recorded: &RecordedStep) -> Result<(), Refused> {
         let continuation = self.branch().continuation_after(recorded.before);
         self.rewind_to(Moment { at: recorded.when.at, steps: Some(recorded.before) })?;
         if let Some(continuation) = continuation {

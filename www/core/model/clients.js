@@ -21,7 +21,7 @@ export function findFreeClient(view) {
 
 /**
  * The steps that set the loss on all links of a client. Unlike a cut, a loss outlasts `heal` and spares the messages
- * that are in flight. src/playground/timeline/action.rs relies on their order to undo them together.
+ * that are in flight. src/scenario/undo_groups.rs relies on their order to undo them together.
  *
  * @param {View} view
  * @param {string} client

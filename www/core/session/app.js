@@ -340,7 +340,7 @@ export class App {
   /** Whether the user has an action to undo, perhaps from before a reload. */
   get canUndo() {
     const { session } = this;
-    return session.view.timeline.undo !== undefined || session.query((core) => core.can_undo()) === true;
+    return session.view.timeline.undo !== undefined || session.query((core) => core.can_undo_action()) === true;
   }
 
   /**

@@ -212,9 +212,9 @@ export class SessionPlayer {
   undo() {
     const { undo: step } = this.#session.view.timeline;
     return this.travel((session) => {
-      const error = session.undo();
+      const error = session.undoAction();
       if (error !== undefined) return error;
-      for (const { session: other, pairs } of this.#others) if (pairs.has(pairOf(step, other))) other.undo();
+      for (const { session: other, pairs } of this.#others) if (pairs.has(pairOf(step, other))) other.undoAction();
       return undefined;
     });
   }

@@ -475,6 +475,15 @@ export class Session extends SessionQueries {
     return toErrorText(this.#jump((core) => core.undo()));
   }
 
+  /**
+   * Like `undo`, but for all steps of an action such as Disconnect, also in a saved run.
+   *
+   * @returns {ErrorText}
+   */
+  undoAction() {
+    return toErrorText(this.#jump((core) => core.undo_action()));
+  }
+
   /** @returns {ErrorText} */
   redo() {
     return toErrorText(this.#jump((core) => core.redo()));

@@ -486,7 +486,7 @@ export class Scenes {
     this.#seenUpTo = timeline.end_steps;
     const isByHand = timeline.undo !== undefined;
     // Redo can also bring back an action from before the run was saved.
-    const isAction = isByHand || (hasSwitched && session.query((core) => core.can_undo()));
+    const isAction = isByHand || (hasSwitched && session.query((core) => core.can_undo_action()));
     if (current?.now === now && isAction && timeline.live) return this.#addAction(current);
 
     const lastLine = outline.lines[scriptPosition.next - 1];

@@ -10,7 +10,7 @@ use crate::sim::{Links, Rule, Step};
 use crate::types::{ClientId, NodeId, Process};
 
 /// The first step of the action that these steps end with. They must come newest first.
-pub(crate) fn start_of_last_action<'a>(mut steps: impl Iterator<Item = &'a RecordedStep>) -> Option<&'a RecordedStep> {
+pub(super) fn start_of_last_action<'a>(mut steps: impl Iterator<Item = &'a RecordedStep>) -> Option<&'a RecordedStep> {
     let mut start = steps.next()?;
     for earlier in steps {
         let is_adjacent = earlier.when.at == start.when.at && earlier.before + 1 == start.before;
