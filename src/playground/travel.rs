@@ -128,13 +128,13 @@ impl Playground {
 
     /// The steps that a person has applied up to this moment, newest first.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn steps_by_hand(&self) -> impl Iterator<Item = &RecordedStep> {
+    pub(crate) fn steps_by_hand(&self) -> impl Iterator<Item = &super::timeline::RecordedStep> {
         self.timeline.steps_by_hand()
     }
 
     /// Like [`Playground::undo`], for this step and all that follow it.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn undo_from(&mut self, first: &RecordedStep) -> Result<(), Refused> {
+    pub(crate) fn undo_from(&mut self, first: &super::timeline::RecordedStep) -> Result<(), Refused> {
         self.timeline.undo_from(first)
     }
 
