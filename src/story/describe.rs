@@ -80,11 +80,15 @@ impl Highlight {
             "slot-proposed" => caption.into_kind("proposed").with_command(&read_command(event.word("command"))),
             "stepped-down" => self.step_down(caption),
             "leader-recognized" => self.recognition(caption, bounds),
-            "entries-stored" if self.rank >= Rank::Major => caption.into_kind("caught-up"),
+            "entries-stored" if self.rank >= Rank::Major => {
+                self.outcome(bounds).unwrap_or_else(|| caption.into_kind("caught-up"))
+            }
             "entries-stored" if self.rank >= Rank::Minor => self.copies(caption, bounds.after),
             "entries-committed" => self.decision(bounds).unwrap_or_else(|| self.commit(caption, bounds)),
             // These outrank the commit that causes them, but not if it is the one that the reader has waited for.
-            "entry-skipped" | "snapshot-taken" => self.decision(bounds).unwrap_or(caption),
+            "entry-skipped" | "snapshot-taken" => {
+                self.decision(bounds).or_else(|| self.outcome(bounds)).unwrap_or(caption)
+            }
             "request-answered" => self.answer(caption, bounds.cluster),
             "joint-change-started" | "members-changed" => self.members(caption, bounds.before),
             _ => caption,

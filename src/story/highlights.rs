@@ -93,6 +93,14 @@ impl Memory {
         Memory { committed: view.committed, ..Memory::default() }
     }
 
+    /// An action makes everything news again, but the story must still finish what it has begun.
+    pub(super) fn after_action(&self, view: &DetailedView) -> Memory {
+        let mut memory = Memory::new(view);
+        memory.told.extend(self.told.iter().filter(|topic| topic.starts_with(POSTPONED)).cloned());
+        memory.set_tracked_write(self.tracked_write().filter(|write| write.is_awaited(view)));
+        memory
+    }
+
     pub(super) fn knows(&self, topic: &str) -> bool {
         self.told.iter().any(|told| told == topic)
     }
@@ -131,8 +139,8 @@ impl Memory {
         if event.is_fault {
             self.told = vec![event.kind.to_string()];
             self.committed = view.committed;
-            // The story has moved on from a write whose fate is decided.
-            write.take_if(|write| write.fate(view) != Fate::Open);
+            // The story has moved on from a write whose fate is decided, unless its retry is still to come.
+            write.take_if(|write| write.fate(view) != Fate::Open && !write.is_awaited(view));
         } else if event.line.event.landmark == Some(Landmark::Leader) {
             // Attempts to lead are news again once one has succeeded.
             self.told.clear();

@@ -157,11 +157,12 @@ fn name_entry(caption: Caption, entry: &Slot) -> Caption {
 }
 
 fn name_votes(caption: Caption, candidates: &[Candidate]) -> Caption {
-    let counts = || candidates.iter().map(|candidate| candidate.votes.len());
+    // The term can be lost before all votes are cast, and the caption must stay true when they are.
+    let max_votes = candidates.iter().map(|candidate| candidate.possible_votes.len()).max().unwrap_or(0);
     caption
         .with_nodes("nodes", candidates.iter().map(|candidate| candidate.id).collect())
-        .with("votes", &counts().max().unwrap_or(0))
-        .with("isTie", &(counts().min() == counts().max()))
+        .with("votes", &max_votes)
+        .with("isTie", &candidates.iter().all(|candidate| candidate.votes.len() == max_votes))
 }
 
 /// Names the first command among the entries, of which there is at least one, and counts those that don't repeat it.

@@ -122,12 +122,11 @@ impl BeforeAction {
     }
 }
 
-/// The steps that somebody has just taken, as one scene whatever their events are. It starts with a fresh memory,
-/// and takes only the postponed outcomes from that of the `earlier` scene.
+/// The steps that somebody has just taken, as one scene whatever their events are.
 pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEvent>, earlier: &Memory) -> Scene {
     let cluster = run.cluster();
     let after = story_view(run.cluster());
-    let mut memory = Memory::new(&after);
+    let mut memory = earlier.after_action(&after);
 
     // A breach is known only of the last step, and must not be told about the events of others.
     let breach = if after.steps == before.view.steps + 1 { cluster.breach() } else { None };
@@ -144,7 +143,7 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
         messages: &picked_messages(cluster, before.view.steps, &before.messages),
     };
     let mut narration = Narration::of_action(highlight.as_ref(), bounds);
-    let postponed = narration.name_outcome(highlight.as_ref(), bounds, &[before.view.clone(), after.clone()], earlier);
+    let postponed = narration.name_outcome(highlight.as_ref(), bounds, &[before.view.clone(), after.clone()], &memory);
     if let Some(highlight) = &highlight {
         memory.remember(highlight);
     }

@@ -123,9 +123,10 @@ fn leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
     if !view.reaches_quorum(leader.id) {
         return Caption::new(if view.overtaken_leaders().contains(leader.id) { "believes" } else { "leads-minority" });
     }
+    // Only the commit of an entry of its own term tells a new leader what is committed (§5.4.2).
     let has_own_entry = leader.node.slots.last().map(|entry| entry.epoch.number) == epoch_of(&leader.node);
-    if view.is_raft && leader.node.committed == 0 && view.committed > 0 && !has_own_entry {
-        return Caption::new("leads-without-commit-index");
+    if view.is_raft && leader.node.committed < view.committed && !has_own_entry {
+        return Caption::new("leads-without-commit-index").with("index", &leader.node.committed);
     }
     match other_with(RoleMark::Seeking) {
         Some(seeker) => {

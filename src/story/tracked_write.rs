@@ -76,6 +76,14 @@ impl TrackedWrite {
         if committed().any(|entry| entry.epoch.number > self.term) { Fate::Lost } else { Fate::Open }
     }
 
+    /// Whether its client is still trying, so that a retry may yet store the value.
+    pub(super) fn is_awaited(&self, view: &DetailedView) -> bool {
+        let connected = view.clients.iter().filter(|client| !view.disconnected_clients.contains(&client.id));
+        connected
+            .filter_map(|client| client.running.as_ref())
+            .any(|request| read_command(&request.text) == self.command)
+    }
+
     /// Whether the leader that appended it can no longer commit it.
     fn is_orphaned(&self, view: &DetailedView) -> bool {
         working_leader(view).is_none_or(|leader| epoch_of(&leader.node) != Some(self.term))

@@ -2,9 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { RUN } from '../shell/front-page/run.js';
 import { viewAt } from '../views/story/film.js';
 import { wordCaption } from '../views/story/words.js';
-import { assertWorded } from './narrated.js';
+import { assertWorded, openNarrated } from './narrated.js';
 import { NODES, Oracle } from './outcome-oracle.js';
 import { openText } from './packages.js';
 
@@ -150,4 +151,10 @@ test('each outcome is named when it occurs, and never otherwise', (context) => {
     context.diagnostic(`${kind}: ${count}`);
     assert.ok(count >= 3, `the runs have only ${count} cases of ${kind}`);
   }
+});
+
+test('a split vote that is certain before all have voted gives only an upper bound', async () => {
+  const { act } = await openNarrated(RUN);
+  for (const step of ['crash n3', 'timeout n1', 'timeout n5']) await act(step);
+  assert.equal(await act('timeout n4'), 'Split vote: n1, n4 and n5 get at most 2 votes each, too few to win term 2.');
 });

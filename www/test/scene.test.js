@@ -217,8 +217,8 @@ test('while members change, both sets have an outline and a majority', () => {
   assert.deepEqual(
     scene.memberSets.map(({ label }) => label),
     [
-      'before: 2 of n1, n2, n3 must agree',
-      'after: 2 of n3, n4, n5 must agree',
+      'before: 2 of n1 n2 n3 must agree',
+      'after: 2 of n3 n4 n5 must agree',
       'both must agree: 2 of 3 before, and 2 of 3 after',
     ],
   );

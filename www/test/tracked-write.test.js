@@ -31,7 +31,10 @@ function expectedVerdict({ nodes }) {
   if (writes[0].epoch.number > 1)
     return `The entry a=4 was lost: ${id} won without it. Only the client’s retry brought it back.`;
   // With a no-op, the new leader can answer before the client tries again.
-  return `The entry a=4 survived: ${id} had it and won.${writes.length > 1 ? ' The client’s retry changed nothing.' : ''}`;
+  const verdict = `The entry a=4 survived: ${id} had it and won.`;
+  if (writes.length === 1) return `${verdict} A later entry got it committed.`;
+  const hasNoop = node.slots.some(({ kind }) => kind === 'empty');
+  return `${verdict} The retry ${hasNoop ? '' : 'got it committed, but '}wasn’t applied again.`;
 }
 
 /** No scene may call the entry lost or committed before the logs have decided that. */
@@ -51,10 +54,11 @@ test('the entry survives if the one server that has it wins', async () => {
   const told = sentencesOf(await playOn()).filter((sentence) => sentence.includes('a=4'));
   assert.deepEqual(told, [
     'n1 wins term 2 and has a=4, so the entry lives on, still uncommitted.',
-    'The client sends a=4 again, and n1 appends it a second time.',
+    'A majority stores a=4, but it isn’t committed: it is from the old term 1.',
+    'The client sends a=4 again, and n1 appends it as a retry.',
     'n1 commits an entry of its own term 2, and with it the a=4 of term 1.',
     'Client 1 hears that a=4 is stored.',
-    'The entry a=4 survived: n1 had it and won. The client’s retry changed nothing.',
+    'The entry a=4 survived: n1 had it and won. The retry got it committed, but wasn’t applied again.',
   ]);
   const shared = await openNarrated(session.script());
   assert.equal(shared.scenes.current.sentence, told.at(-1));
@@ -73,7 +77,7 @@ test('it is lost if a server without it wins, and only the retry brings the valu
     [
       'n2 wins term 2 without a=4, because its voters lack that entry, too.',
       'The client sends a=4 again, and n2 appends it as a new entry.',
-      'n1 removes the uncommitted a=4 of term 1, where the log of n2 differs.',
+      'n1 discards the uncommitted a=4 of term 1, where the log of n2 differs.',
       'n2 commits the new a=4. The old one, never committed, is now lost for good.',
       'Client 1 hears that a=4 is stored.',
       'The entry a=4 was lost: n2 won without it. Only the client’s retry brought it back.',
@@ -107,6 +111,30 @@ test('the last sentence agrees with the logs, however many copies arrive and how
   // With the leader, two copies are a majority, so every possible winner has the entry.
   const possible = ['0 write-lost', '1 write-lost', '1 write-survived', '2 write-survived', '4 write-survived'];
   assert.deepEqual([...outcomes].sort(), possible);
+});
+
+test('a retry is still tied to its lost entry after the network has healed', async () => {
+  const { act, playOn } = await openNarrated(RUN);
+  await act('partition n2 n3');
+  await playOn();
+  await act('put c1 a 4 to n3');
+  await act('put c2 b 5 to leader');
+  await playOn('write-ruled-out');
+  await act('heal');
+  assert.match((await playOn()).at(-1).sentence, /a=4 was lost: .* Only the client’s retry brought it back/);
+});
+
+test('a disconnected client gets no captions, and the stage does not wait for it', async () => {
+  const { act, playOn, scenes, session } = await openWrite(RUN, []);
+  for (const id of ['n3', ...FOLLOWERS]) session.apply(`loss c1--${id} 100%`);
+  await scenes.catchUp();
+  assert.equal(scenes.current.sentence, 'Client 1 is disconnected, so no retry will reach a server.');
+  await act('crash n3');
+  assert.doesNotMatch(sentencesOf(await playOn()).join(' '), /client/i);
+  const { number } = scenes;
+  for (let round = 0; round < 20; round += 1) await scenes.idle();
+  assert.ok(session.view.clients[0].running.attempts > 2);
+  assert.deepEqual([scenes.number, scenes.current.ending], [number, 'calm']);
 });
 
 test('a leader that returns before an election commits its entry as usual', async () => {

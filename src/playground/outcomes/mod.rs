@@ -41,6 +41,8 @@ pub(crate) struct Candidate {
     pub(crate) id: NodeId,
     /// Who has voted for it, whether or not the vote has arrived.
     pub(crate) votes: NodeSet,
+    /// Those, and the nodes within its reach that haven't voted yet.
+    pub(crate) possible_votes: NodeSet,
 }
 
 impl Outcome {

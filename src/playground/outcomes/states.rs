@@ -61,7 +61,7 @@ fn split_vote(view: &DetailedView) -> Option<Outcome> {
             return None;
         }
         if connected.contains(card.id) {
-            candidates.push(Candidate { id: card.id, votes });
+            candidates.push(Candidate { id: card.id, votes, possible_votes });
         }
     }
     (candidates.len() > 1).then_some(Outcome::SplitVote { term, candidates })

@@ -103,7 +103,7 @@ function timeButtons(player, position) {
   return {
     position,
     isPlaying: player.isRunning,
-    invitation: player.halt && texts.time.run,
+    invitation: player.halt || awaitsRetry(player) ? texts.time.run : undefined,
     back: player.scenes.number > 1 || player.sequence ? () => player.back() : undefined,
     togglePlay: () => player.togglePlay(),
     next: () => player.next({ skipsMotion: true }),
@@ -111,6 +111,19 @@ function timeButtons(player, position) {
     stepEvent: offersEvents(player) ? (direction) => player.stepEvent(direction) : undefined,
     speed: { value: player.speed, choices: speedChoices(tag), choose: (speed) => (player.speed = speed) },
   };
+}
+
+/**
+ * A cluster that otherwise keeps running stops once it is stuck, although its client has yet to try again.
+ *
+ * @param {Bar['player']} player
+ */
+function awaitsRetry({ keepsRunning, isPaused, scenes: { current }, frame }) {
+  const isStuck = current !== undefined && 'ending' in current && current.ending === 'stuck';
+  const hasWaitingClient = frame?.clients.some(
+    ({ request, answer, isDisconnected }) => request && !answer && !isDisconnected,
+  );
+  return keepsRunning && !isPaused && isStuck && hasWaitingClient;
 }
 
 /**

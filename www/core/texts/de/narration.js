@@ -51,7 +51,7 @@ const entry = (/** @type {Values} */ { verb }) => (verb === 'put' ? '{key}={valu
 /** @param {Values} values */
 function survived(values) {
   const verdict = `Der ${writeEntry(values)} hat überlebt: {who} hatte ihn und gewann.`;
-  if (!values.isRetried) return verdict;
+  if (!values.isRetried) return `${verdict} Ein späterer Eintrag bestätigte ihn mit.`;
   if (!values.isSkipped) return `${verdict} Die Wiederholung des Clients führte ihn erneut aus.`;
   return `${verdict} Die Wiederholung ${values.isCommittedByRetry ? 'bestätigte ihn, lief aber' : 'lief'} nicht erneut.`;
 }
@@ -286,8 +286,8 @@ export const narration = {
       ? '{nodes} startet neu. Sein Log hat überlebt, sein Commit-Index nicht.'
       : '{nodes} starten neu. Ihre Logs haben überlebt, der Commit-Index nicht.',
   'leads-without-commit-index':
-    '{who} führt. Sein Log hat überlebt, aber sein Commit-Index bleibt 0, bis jemand schreibt.',
-  deposed: '{who} erreicht eine Mehrheit, aber die höhere Amtszeit {new} von {from} setzt ihn ab.',
+    '{who} führt mit vollständigem Log, aber sein Commit-Index bleibt {index}, bis jemand schreibt.',
+  deposed: 'Die höhere Amtszeit {new} von {from} setzt den intakten Leader {who} ab.',
   'pre-vote-kept-term':
     '{who} folgt wieder {leader}. Dank Pre-Vote blieb er in Amtszeit {term} und setzt niemanden ab.',
   'stale-read':

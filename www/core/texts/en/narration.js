@@ -60,7 +60,7 @@ const entry = (/** @type {Values} */ { verb }) => (verb === 'put' ? '{key}={valu
 /** @param {Values} values */
 function survived(values) {
   const verdict = `${writeAsSubject(values)} survived: {who} had it and won.`;
-  if (!values.isRetried) return verdict;
+  if (!values.isRetried) return `${verdict} A later entry got it committed.`;
   if (!values.isSkipped) return `${verdict} The client’s retry ran it a second time.`;
   return `${verdict} The retry ${values.isCommittedByRetry ? 'got it committed, but ' : ''}wasn’t applied again.`;
 }
@@ -334,8 +334,9 @@ export const narration = {
     count === 1
       ? '{nodes} restarts. Its log survived, but its commit index didn’t.'
       : '{nodes} restart. Their logs survived, but the commit index didn’t.',
-  'leads-without-commit-index': '{who} leads. Its log survived, but its commit index stays 0 until a new write.',
-  deposed: '{who} reaches a majority, but the higher term {new} of {from} deposes it.',
+  'leads-without-commit-index':
+    '{who} leads with a complete log, but its commit index stays {index} until a new write.',
+  deposed: 'The higher term {new} of {from} deposes the healthy leader {who}.',
   'pre-vote-kept-term': '{who} follows {leader} again. Pre-vote kept it in term {term}, so it deposes nobody.',
   'stale-read': 'Stale read: {who} answers as of entry {index}, but entry {committed} is already committed.',
 
@@ -355,7 +356,7 @@ export const narration = {
   'write-ruled-out': (values) =>
     values.isRetry
       ? `{who} commits the new ${write(values)}. The old one, never committed, is now lost for good.`
-      : `{who} commits an entry of term {term}, so the uncommitted ${write(values)} is lost for good.`,
+      : `{who} commits an entry of term {term}, so the uncommitted ${write(values)} of term {oldTerm} is lost for good.`,
   'write-survived': survived,
   'write-lost': lost,
 
