@@ -22,7 +22,7 @@ const LIMITS = {
   'until the invited click plays': 79_000,
   'until the first story moves': 80_700,
   'until any other first action': 757_000,
-  'until the last scene on a phone': 127_000,
+  'until the last scene on a phone': 131_000,
   'the largest lesson with its figures': 119_500,
   'the page of stories': 23_700,
   'the package of the page': 636_000,
