@@ -20,11 +20,13 @@ export const USERS = {
   touch: { press: (_, target) => target.tap(), options: { viewport: { width: 390, height: 844 }, hasTouch: true } },
   keyboard: {
     async press(page, target) {
-      const isInMenu = (await target.getAttribute('role')) === 'menuitem';
+      const role = await target.getAttribute('role');
       const hasFocus = () => target.evaluate((element) => element === document.activeElement);
-      if (!isInMenu) await tabTo(page, target);
-      while (!(await hasFocus())) await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('Enter');
+      // Inside a menu or a list of tabs, the arrow keys move the focus.
+      if (role === 'tab') await tabTo(page, target.locator('..').getByRole('tab', { selected: true }));
+      else if (role !== 'menuitem') await tabTo(page, target);
+      while (!(await hasFocus())) await page.keyboard.press(role === 'tab' ? 'ArrowRight' : 'ArrowDown');
+      await page.keyboard.press(role === 'switch' ? 'Space' : 'Enter');
     },
   },
 };

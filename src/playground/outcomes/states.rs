@@ -57,7 +57,8 @@ fn split_vote(view: &DetailedView) -> Option<Outcome> {
         let votes = nodes_where(view, |voter| is_in_term(voter) && voter.node.vote == Some(card.id)).or(counted);
 
         let possible_votes = votes.or(undecided.and(view.reached_by(card.id)));
-        if view.unmet_quorum(card.id, possible_votes).is_none() {
+        let can_win = view.unmet_quorum(card.id, possible_votes).is_none();
+        if can_win {
             return None;
         }
         if connected.contains(card.id) {
