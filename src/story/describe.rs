@@ -78,7 +78,7 @@ impl Highlight {
             "entry-proposed" => self.proposal(caption, bounds),
             "entries-removed" => self.outcome(bounds).unwrap_or(caption),
             "slot-proposed" => caption.into_kind("proposed").with_command(&read_command(event.word("command"))),
-            "stepped-down" => self.step_down(caption),
+            "stepped-down" => self.step_down(caption, bounds.before),
             "leader-recognized" => self.recognition(caption, bounds),
             "entries-stored" if self.rank >= Rank::Major => {
                 self.outcome(bounds).unwrap_or_else(|| caption.into_kind("caught-up"))
@@ -284,13 +284,12 @@ impl Highlight {
         }
     }
 
-    /// Points out a leader that could have gone on, and that nobody has replaced.
-    fn step_down(&self, caption: Caption) -> Caption {
-        let event = &self.event;
-        let was_healthy = event.flag("led") && event.node().is_some_and(|id| self.view.reaches_quorum(id));
-        let later = nodes_where(&self.view, |card| epoch_of(&card.node) > Some(event.number("old")));
-        let has_successor = later.iter().any(|id| self.view.nodes[id.index()].node.leader.is_some());
-        if was_healthy && !has_successor { caption.into_kind("deposed") } else { caption }
+    /// Points out a leader that could have gone on, because it reached a majority that was still in its term.
+    fn step_down(&self, caption: Caption, before: &DetailedView) -> Caption {
+        let Some(id) = self.event.node() else { return caption };
+        let in_its_term = nodes_where(before, |card| epoch_of(&card.node) == Some(self.event.number("old")));
+        let had_majority = before.unmet_quorum(id, in_its_term.and(before.reached_by(id))).is_none();
+        if self.event.flag("led") && had_majority { caption.into_kind("deposed") } else { caption }
     }
 
     /// A node that has come back finds its leader. What else happens in that step teaches more.

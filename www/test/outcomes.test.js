@@ -158,3 +158,12 @@ test('a split vote that is certain before all have voted gives only an upper bou
   for (const step of ['crash n3', 'timeout n1', 'timeout n5']) await act(step);
   assert.equal(await act('timeout n4'), 'Split vote: n1, n4 and n5 get at most 2 votes each, too few to win term 2.');
 });
+
+test('a leader whose majority has moved on is not called healthy when it steps down', async () => {
+  const { act, playOn } = await openNarrated(RUN);
+  await act('partition n2 n3');
+  await playOn('two-lead');
+  await act('crash leader');
+  await act('heal');
+  assert.match((await playOn())[0].sentence, /^n3 hears of term/);
+});

@@ -126,3 +126,18 @@ test('a delayed duplicate is still in flight when its receiver has committed a l
   assert.equal(copies().length, 1);
   assert.equal(session.view.nodes[0].node.committed, 5);
 });
+
+test('a server that has missed a term can pass it with one choice, unless pre-vote is on', async () => {
+  const stage = await openStage(RUN);
+  const label = 'Fire it 2 times, to reach term 3';
+  await stage.act('crash n3');
+  await choose(stage, node('n3'), 'Restart');
+  assert.doesNotMatch(labelsOf(stage, node('n2')).join(), /times/);
+  stage.app.apply('caption', 'set pre_vote true');
+  assert.ok(!labelsOf(stage, node('n3')).includes(label));
+
+  stage.app.apply('caption', 'set pre_vote false');
+  await stage.source.whenReady();
+  await choose(stage, node('n3'), label);
+  assert.match(stage.scenes.current.sentence, /^n3 .* asks for votes in term 3/);
+});

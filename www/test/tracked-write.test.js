@@ -41,7 +41,7 @@ function expectedVerdict({ nodes }) {
 function assertNothingEarly(scenes, index) {
   for (const { sentence, frames, cue } of scenes) {
     const isDecided = frames[cue].committed >= index;
-    if (/lost|survived|and with it/.test(sentence)) assert.ok(isDecided, sentence);
+    if (/lost|can never|survived|and with it/.test(sentence)) assert.ok(isDecided, sentence);
     if (/still uncommitted/.test(sentence)) assert.ok(!isDecided, sentence);
   }
 }

@@ -4,6 +4,7 @@ import { commandLabel, contentText } from './commands.js';
 import { formatCount } from './format.js';
 import { jointTallies } from './membership.js';
 import { messageHeading, messageName, messageState } from './message-words.js';
+import { isDisconnected } from './clients.js';
 import { clientName, routeLabel, reword } from './names.js';
 import { displayName } from './selectors.js';
 
@@ -64,6 +65,15 @@ export function menuHeading(thing, view, vocabulary, { fields = [], translate = 
   const message = thing.kind === 'message' ? view.messages.find(({ id }) => id === thing.id) : undefined;
   if (message) return messageHeading(message, view, vocabulary, { fields, translate });
 
+  const client = thing.kind === 'client' ? view.clients.find(({ id }) => id === thing.id) : undefined;
+  if (client) {
+    const { running } = client;
+    const facts = running
+      ? `${contentText(running)}, ${translate(`attempt ${running.attempts}`)}`
+      : translate('no request');
+    return { title: translate(thingName(thing, view)), facts };
+  }
+
   const card = thing.kind === 'node' ? view.nodes.find(({ id }) => id === thing.id) : undefined;
   if (!card) return { title: translate(thingName(thing, view)), facts: translate(thingLabel(thing, view, vocabulary)) };
 
@@ -106,7 +116,8 @@ export function thingLabel(thing, view, vocabulary) {
       return entryLabel(thing, view, vocabulary);
     case 'client': {
       const client = view.clients.find(({ id }) => id === thing.id);
-      return client ? clientLabel(client) : '';
+      if (!client) return '';
+      return isDisconnected(view, client.id) ? `${clientLabel(client)}, disconnected` : clientLabel(client);
     }
     case 'message': {
       const message = view.messages.find(({ id }) => id === thing.id);

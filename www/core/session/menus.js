@@ -17,6 +17,9 @@ import { actionsFor } from '../model/thing-actions.js';
  */
 const FORM_PANELS = { request: 'clients', members: 'members', recovery: 'recovery-menu' };
 
+/** Each timeout sends a round of vote requests, and more would bury the stage. */
+const MAX_TIMEOUTS = 8;
+
 /**
  * The menu of a thing. Entries that need a missing panel are disabled.
  *
@@ -102,7 +105,38 @@ export function stageMenuOf(app, thing) {
   const used = wasm.read_outline(app.session.script()).lines.flatMap(({ step }) => step?.command ?? []);
   const isUsed = (step = '') => used.includes(wasm.read_step(step, vocabulary.protocol)?.command ?? '');
   const actions = menuOf(app, thing).filter(({ form, isForExperts, step }) => !form && (!isForExperts || isUsed(step)));
-  return thing.kind === 'node' ? shortenMenu(actions) : actions;
+  if (thing.kind === 'node') return withOvertaking(app, thing.id, shortenMenu(actions));
+  // The requests of a disconnected client would vanish without a caption.
+  if (thing.kind === 'client' && isDisconnected(app.session.view, thing.id)) return [connectionAction(app, thing.id)];
+  return actions;
+}
+
+/**
+ * A node that has missed some terms can't win until it has passed them, as in Figure 8 of the Raft paper. This adds an
+ * entry that fires its election timer that often.
+ *
+ * @param {App} app
+ * @param {string} id
+ * @param {Action[]} actions
+ * @returns {Action[]}
+ */
+function withOvertaking({ session }, id, actions) {
+  // With pre-vote, or in a protocol without that option, a timeout need not raise the term. A task counts each one.
+  const preVote = session.options().find(({ name }) => name === 'pre_vote');
+  if (preVote?.value !== 'false' || preVote.node_values || session.goal()) return actions;
+
+  const terms = new Map(session.view.nodes.map((card) => [card.id, card.node.epoch?.number ?? 0]));
+  const term = Math.max(...terms.values()) + 1;
+  const count = term - (terms.get(id) ?? 0);
+  if (count < 2 || count > MAX_TIMEOUTS) return actions;
+
+  const step = `timeout ${id}`;
+  const overtake = {
+    label: `Fire it ${count} times, to reach term ${term}`,
+    source: { kind: 'action-overtake', values: { count: `${count}`, term: `${term}` } },
+    steps: Array(count).fill(step),
+  };
+  return actions.flatMap((action) => (action.step === step ? [action, overtake] : [action]));
 }
 
 /**

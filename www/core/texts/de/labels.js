@@ -87,6 +87,8 @@ export const labels = {
   'message from client # to #': 'Nachricht von Client # an #',
   'message from # to client #': 'Nachricht von # an Client #',
   'no request': 'keine Anfrage',
+  'attempt #': 'Versuch #',
+  disconnected: 'vom Netz getrennt',
   'link between #': 'Verbindung zwischen #',
   cut: 'getrennt',
   '#ms': '# ms',

@@ -48,6 +48,7 @@ export const actions = {
   'action-write-here': '{what} hier schreiben',
   'action-read': '{key} lesen',
   'action-read-here': '{key} hier lesen',
+  'action-overtake': '{count}-mal ablaufen lassen, bis Amtszeit {term}',
   'action-disconnect': 'Vom Netz trennen',
   'action-links': 'Verbindung trennen oder reparieren …',
   'action-delete': '{key} löschen',

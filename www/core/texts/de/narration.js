@@ -53,7 +53,7 @@ function survived(values) {
   const verdict = `Der ${writeEntry(values)} hat überlebt: {who} hatte ihn und gewann.`;
   if (!values.isRetried) return `${verdict} Ein späterer Eintrag bestätigte ihn mit.`;
   if (!values.isSkipped) return `${verdict} Die Wiederholung des Clients führte ihn erneut aus.`;
-  return `${verdict} Die Wiederholung ${values.isCommittedByRetry ? 'bestätigte ihn, lief aber' : 'lief'} nicht erneut.`;
+  return `${verdict} Die Wiederholung ${values.isCommittedByRetry ? 'bestätigte ihn, wirkte aber' : 'wirkte'} nicht doppelt.`;
 }
 
 /** @param {Values} values */

@@ -356,7 +356,7 @@ export const narration = {
   'write-ruled-out': (values) =>
     values.isRetry
       ? `{who} commits the new ${write(values)}. The old one, never committed, is now lost for good.`
-      : `{who} commits an entry of term {term}, so the uncommitted ${write(values)} of term {oldTerm} is lost for good.`,
+      : `{who} commits an entry of term {term}, so the ${write(values)} of term {oldTerm} can never be committed.`,
   'write-survived': survived,
   'write-lost': lost,
 
