@@ -50,7 +50,8 @@ impl News {
                 states.push(News { outcome, position, lasts: true });
             }
             // A caption must be true at the end of its scene. Of the states that are over, only a split vote stays so.
-            ended.retain(|state| matches!(state.outcome, Outcome::SplitVote { .. }));
+            let has_held_in_scene = position > 1;
+            ended.retain(|state| has_held_in_scene && matches!(state.outcome, Outcome::SplitVote { .. }));
             found.extend(ended.into_iter().map(|state| News { lasts: false, ..state }));
         }
 

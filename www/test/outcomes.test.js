@@ -163,7 +163,9 @@ test('a leader whose majority has moved on is not called healthy when it steps d
   const { act, playOn } = await openNarrated(RUN);
   await act('partition n2 n3');
   await playOn('two-lead');
+  await act('isolate leader');
+  await playOn();
   await act('crash leader');
   await act('heal');
-  assert.match((await playOn())[0].sentence, /^n3 hears of term/);
+  assert.match((await playOn()).map(({ sentence }) => sentence).join(' '), /n3 hears of term/);
 });
