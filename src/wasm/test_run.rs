@@ -28,7 +28,7 @@ fn plain_scene(scene: &show::TestScene) -> Result<JsTestScene, JsError> {
         };
         add_node_details(&object, &view.nodes.iter().map(details).collect::<Vec<_>>())?;
         // Messages tell nothing about these, so their lists are empty.
-        for name in ["overtaken", "rules", "refused", "retries"] {
+        for name in ["overtaken", "disconnected_clients", "rules", "refused", "retries"] {
             set(&object, name, &js_sys::Array::new());
         }
         old_fields::with(old_fields::VIEW)(object.unchecked_into::<JsView>());
