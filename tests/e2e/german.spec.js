@@ -7,7 +7,7 @@ const sentence = (page) => page.locator('.sentence');
 
 test('a German lesson answers in German, and counts in the English list, too', async ({ page }) => {
   await page.goto('/learn/de/majority.html');
-  const question = page.locator('[data-question]').first();
+  const question = page.locator('fieldset[data-question]').first();
   await question.locator('[data-is-right=true]').click();
   await expect(question.getByRole('status')).toContainText('Richtig. ');
 

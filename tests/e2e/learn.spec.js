@@ -62,7 +62,7 @@ test('a lesson works with keys alone, and the list shows what is done', { tag: '
   await expect(page.locator('.meaning')).toHaveText(await term.getAttribute('data-meaning'));
   await page.keyboard.press('Escape');
   await expect(page.locator('.meaning')).toHaveCount(0);
-  const question = page.locator('[data-question]').first();
+  const question = page.locator('fieldset[data-question]').first();
   const right = question.locator('[data-is-right=true]');
   await press(right, 'Enter');
   await expect(question.getByRole('status')).toHaveText(`Right. ${await right.getAttribute('data-reason')}`);
@@ -160,13 +160,13 @@ test('clicking through the exam earns only the first answers, until the reader s
   const result = page.locator('#result');
   const clickEverything = () =>
     page.locator('main').evaluate((main) => {
-      for (const choice of main.querySelectorAll('[data-question] button, .exercise input')) {
+      for (const choice of main.querySelectorAll('fieldset[data-question] button, .exercise input')) {
         choice.click();
         choice.form?.requestSubmit();
       }
     });
   await page.goto('/learn/exam.html');
-  const firstChoices = await page.locator('[data-question], .exercise').evaluateAll((questions) =>
+  const firstChoices = await page.locator('fieldset[data-question], .exercise').evaluateAll((questions) =>
     questions.map((question) => {
       // If several choices are right, the first one alone is a wrong answer.
       const [first, ...others] = question.querySelectorAll('[data-is-right]');
@@ -187,7 +187,7 @@ test('clicking through the exam earns only the first answers, until the reader s
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
   await expect(result).toContainText(`${firstChoices.length} unanswered`);
   await expect(page.locator('.grade, .reason:visible, input:checked, .question [aria-pressed]')).toHaveCount(0);
-  await page.locator('[data-question] [data-is-right=true]').first().click();
+  await page.locator('fieldset[data-question] [data-is-right=true]').first().click();
   await expect(result).toContainText(`1 of ${firstChoices.length} right`);
 });
 
@@ -196,8 +196,8 @@ test('the result of the exam is a link, which shows it to others', async ({ page
   const own = page.locator('#result');
   await expect(own).toContainText(/0 of \d+ right/);
   await expect(own.getByRole('listitem')).toHaveCount(0);
-  await page.locator('[data-question] [data-is-right=true]').first().click();
-  await page.locator('[data-question] [data-is-right=false]').last().click();
+  await page.locator('fieldset[data-question] [data-is-right=true]').first().click();
+  await page.locator('fieldset[data-question] [data-is-right=false]').last().click();
   await expect(own).toContainText(/1 of \d+ right/);
   await expect(own.getByRole('listitem')).toHaveCount(2);
   const link = await page.getByLabel('Link to this result').inputValue();

@@ -11,7 +11,7 @@ test('a printed lesson has its questions and pictures, and answers only on reque
   expect((await picture).ok()).toBe(true);
 
   await page.emulateMedia({ media: 'print' });
-  for (const question of ['[data-question]', '.paper .question'])
+  for (const question of ['fieldset[data-question]', '.paper .question'])
     await expect(page.locator(`${question} legend`).first()).toBeVisible();
   await expect(page.locator('raft-playground').first()).toBeHidden();
   await expect(page.locator('.question-card').first()).toBeHidden();
@@ -27,7 +27,7 @@ test('a printed lesson has its questions and pictures, and answers only on reque
   await page.getByRole('button', { name: 'Print with answers' }).click();
   await page.emulateMedia({ media: 'print' });
   await expect(besideQuestion).not.toHaveAttribute('src', /-asked/);
-  const reason = await page.locator('[data-question] button').first().getAttribute('data-reason');
+  const reason = await page.locator('fieldset[data-question] button').first().getAttribute('data-reason');
   expect(await readReasons()).toContain(reason);
   expect(await page.evaluate(() => localStorage['raft-playground.lessons']), 'the progress').toBeUndefined();
 });

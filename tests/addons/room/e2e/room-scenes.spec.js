@@ -83,7 +83,7 @@ test('the master says something about each consequence of a step', async () => {
   expect(await tell('crash leader')).toEqual(
     expect.arrayContaining(['leader-crashed', 'election-started', 'won', 'leads-enough']),
   );
-  expect(await tell('resume')).toEqual(expect.arrayContaining(['restarted', 'caught-up', 'leads-equal']));
+  expect(await tell('resume')).toEqual(expect.arrayContaining(['restarted', 'log-repaired', 'leads-equal']));
   expect((await tell('partition n1 n2 | n3 n4 | n5')).at(-1)).toBe('no-majority');
 });
 
