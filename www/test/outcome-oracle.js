@@ -85,14 +85,21 @@ export class Oracle {
       if (term === latestTerm && pending.some(isOldOnMajority)) outcomes.push(`uncommitted-on-majority ${leader}`);
 
       const last = pending.at(-1);
-      const mayAcknowledge = (id) => !isCut(view, id, leader) && (!this.#down.has(id) || holds(view, id, last));
-      const { peers } = view.nodes.find(({ id }) => id === leader).node;
-      const hasAcknowledged = (id) => peers.some(({ node, matched }) => node === id && matched >= last.index);
-      if (last && NODES.filter((id) => mayAcknowledge(id) || hasAcknowledged(id)).length < MAJORITY) {
-        outcomes.push(`cannot-commit ${leader}`);
-      }
+      if (last && !this.#canCommit(view, leader, last)) outcomes.push(`cannot-commit ${leader}`);
     }
     return [...outcomes, ...this.#splitVotes(view)];
+  }
+
+  #canCommit(view, leader, entry) {
+    const { peers } = view.nodes.find(({ id }) => id === leader).node;
+    const supporters = NODES.filter((id) => {
+      const hasAcknowledged = peers.some(({ node, matched }) => node === id && matched >= entry.index);
+      if (hasAcknowledged) return true;
+      if (isCut(view, id, leader)) return false;
+      // A node that has crashed with the entry may have sent its acknowledgment just before.
+      return !this.#down.has(id) || holds(view, id, entry);
+    });
+    return supporters.length >= MAJORITY;
   }
 
   /** The log with the latest last term has every committed entry. */

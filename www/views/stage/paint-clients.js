@@ -46,10 +46,12 @@ export function paintClients(canvas) {
     const { at: changedAt, value: client } = changeAt(track, time);
     const changesInScene = track.length > 1;
     const keepsAnswer = options.keptAnswers?.includes(id);
+    // The front page always shows one client, but not the spare ones.
+    const isAlwaysShown = options.showsClient && id === firstId;
     const takesPart =
       keepsAnswer ||
       client.isDisconnected ||
-      (options.showsClient && id === firstId) ||
+      isAlwaysShown ||
       changesInScene ||
       isWaiting(client) ||
       animation.flights.some(({ message }) => message.from === id || message.to === id);
