@@ -93,10 +93,6 @@ fn text(Explained { answer, details_from, .. }: &Explained) -> String {
         return text;
     }
     text += "\nWhat led to this:\n\n";
-    if answer.past.more > 0 {
-        let events = if answer.past.more == 1 { "event" } else { "events" };
-        text += &format!("  ({} more {events} contributed)\n", answer.past.more);
-    }
     let width = chain.iter().map(|link| link.moment.chars().count()).max().unwrap_or(0);
     for link in chain {
         let message = link.message.map(|id| format!("  [{id}]")).unwrap_or_default();

@@ -32,8 +32,6 @@ pub(super) trait AnyRun: RunState + Any {
     /// The names of the protocol's timers.
     fn timers(&self) -> Vec<&'static str>;
     fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View;
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
-    fn with_details(&self, view: View) -> super::view::DetailedView;
     fn message(&self, id: MessageId) -> Result<MessageDetails, String>;
     fn transition(&self) -> Transition;
     fn rules(&self) -> &[u64];
@@ -80,11 +78,6 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View {
         View::with_keys(self, from_slot, messages, keys)
-    }
-
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
-    fn with_details(&self, view: View) -> super::view::DetailedView {
-        super::view::DetailedView::new(self.cluster(), view)
     }
 
     fn message(&self, id: MessageId) -> Result<MessageDetails, String> {

@@ -1,10 +1,11 @@
 //! Answers questions about a run: replays its last steps, records them, and explains.
 
 use super::Playground;
-use super::why::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, Question, Record, Subject};
+use super::why::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, History, Original, Question, Record};
+use crate::kv::ShownKeys;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::RunState;
-use crate::playground::view::OptionCard;
+use crate::playground::view::{DetailedView, OptionCard, ShownMessages};
 use crate::sim::Refused;
 use crate::types::NodeId;
 
@@ -50,7 +51,7 @@ impl Explanations<'_> {
             let past = timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
             Some(past.present().experiment_cluster())
         };
-        let subject = Subject {
+        let original = Original {
             present: &*timeline.present().experiment_cluster(),
             after_steps: &after_steps,
             script: timeline.script(),
@@ -58,26 +59,33 @@ impl Explanations<'_> {
             seed: settings.seed,
             normal_options: &normal_options(settings)?,
         };
-        self.answer_with(asked, Some(&subject))
+        self.answer_with(asked, Some(&original))
     }
 
-    fn answer_with(&self, asked: Asked, subject: Option<&Subject<'_>>) -> Result<Explained, Refused> {
+    fn answer_with(&self, asked: Asked, original: Option<&Original<'_>>) -> Result<Explained, Refused> {
         let run = self.cluster.present().explain_source();
-        Ok(why::explain((run, &self.record), Some(&self.breaches), subject, asked)?)
+        let view_after = |steps, from_slot| self.view_after(steps, from_slot);
+        let history = History { breaches: &self.breaches, view_after: &view_after };
+        Ok(why::explain((run, &self.record), Some(history), original, asked)?)
+    }
+
+    /// The cluster after so many steps, with its logs from a slot on.
+    fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<DetailedView> {
+        let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
+        let run = past.present();
+        let view = run.view(from_slot, ShownMessages::None, ShownKeys::None);
+        Some(run.explain_source().with_details(view))
     }
 
     /// Why a node, which must exist, would win an election now, or not.
     pub(crate) fn candidacy(&self, node: NodeId) -> Result<Vec<Claim>, Refused> {
         let run = self.cluster.present().explain_source();
-        Ok(why::candidacy(run, &self.record, &run.view(None), node).1)
+        Ok(why::candidacy(run, &self.record, node).1)
     }
 
     /// See [`why::granted_vote`]. Both nodes must exist.
     pub(crate) fn granted_vote(&self, voter: NodeId, candidate: NodeId) -> Option<Claim> {
-        let view_after = |steps| {
-            let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
-            Some(past.present().explain_source().view(None))
-        };
+        let view_after = |steps| self.view_after(steps, None).map(|past| past.view);
         why::granted_vote(&self.record, voter, candidate, &view_after)
     }
 }

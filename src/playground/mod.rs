@@ -24,7 +24,6 @@ mod explanations;
 mod explore;
 mod fault_runs;
 mod impossible_states;
-#[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) mod outcomes;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod past_steps;
@@ -275,7 +274,7 @@ impl Playground {
     /// Adds the details to a view of the present moment.
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
     pub(crate) fn with_details(&self, view: View) -> view::DetailedView {
-        self.present().with_details(view)
+        self.present().explain_source().with_details(view)
     }
 
     /// The events with a number above `since`; only the latest ones are kept.

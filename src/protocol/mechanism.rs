@@ -1,4 +1,4 @@
-//! The general rules of protocols that an answer to "Why?" opens with.
+//! The general rules of protocols that an answer to "Why?" cites.
 //!
 //! An answer chooses a [`Mechanism`] from what happened in the run, and the protocol states its own rule for it, if it
 //! has one.
@@ -75,6 +75,22 @@ pub enum Mechanism {
     HeartbeatInterval,
     /// When a leader that is no longer a voter steps down.
     RemovedLeader,
+    /// Why a leader without a majority goes on.
+    KeepsLead,
+    /// Why two leaders do no harm.
+    TwoLeaders,
+    /// Why votes can be split, and how the tie ends.
+    SplitVote,
+    /// Why a node asks before it starts an election.
+    PreVote,
+    /// What a node remembers after a crash.
+    Persistence,
+    /// What a leader does about entries that got lost on their way.
+    Resend,
+    /// When a follower removes entries.
+    Conflict,
+    /// How a leader finds out which entries a follower needs.
+    LogRepair,
 }
 
 impl Mechanism {
@@ -115,6 +131,14 @@ impl Mechanism {
             Mechanism::ForcedCluster => "forced-cluster",
             Mechanism::HeartbeatInterval => "heartbeat-interval",
             Mechanism::RemovedLeader => "removed-leader",
+            Mechanism::KeepsLead => "keeps-lead",
+            Mechanism::TwoLeaders => "two-leaders",
+            Mechanism::SplitVote => "split-vote",
+            Mechanism::PreVote => "pre-vote",
+            Mechanism::Persistence => "persistence",
+            Mechanism::Resend => "resend",
+            Mechanism::Conflict => "conflict",
+            Mechanism::LogRepair => "log-repair",
         }
     }
 }

@@ -73,7 +73,7 @@ pub enum Topic<'a> {
     Busy(NodeId),
     /// What follows if this node has lost data.
     LostData(NodeId),
-    /// Whether this leader reaches a majority.
+    /// No longer asked: an answer compares the nodes that a leader reaches with its quorums.
     Quorum(NodeId),
     /// Which timeouts do not suit the network and the disks, for this node or else for the fastest.
     Timing(Delays<'a>, Option<NodeId>),

@@ -232,6 +232,10 @@ impl_part!(String, Time, Span, Spread, NodeSet, MessageId, Command, Read);
 pub(crate) struct Listed(pub NodeSet);
 
 impl Listed {
+    pub(crate) fn only(node: NodeId) -> Listed {
+        Listed(NodeSet::EMPTY.with(node))
+    }
+
     /// The form of a verb that agrees with these nodes.
     pub(crate) fn verb(self, one: &'static str, several: &'static str) -> &'static str {
         if self.0.len() == 1 { one } else { several }

@@ -63,7 +63,7 @@ fn disconnected_clients(links: &LinkTable, view: &View) -> Vec<ClientId> {
     view.clients.iter().map(|client| client.id).filter(is_disconnected).collect()
 }
 
-fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<NodeId> {
+pub(crate) fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<NodeId> {
     cluster.events().iter().find_map(|event| {
         let StepEvent::Delivered(flight) = event else { return None };
         let Process::Node(id) = flight.id.to else { return None };
@@ -74,7 +74,7 @@ fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<NodeId> {
 
 /// A view, with the facts for which that public type has no fields.
 #[derive(Clone)]
-pub(crate) struct DetailedView {
+pub struct DetailedView {
     pub(crate) view: View,
     /// In the order of the nodes.
     pub(crate) details: Vec<NodeDetails>,
@@ -95,6 +95,22 @@ impl DetailedView {
             is_raft: P::VOCABULARY.protocol == "raft",
             has_bug: P::bug_option()
                 .is_some_and(|option| cluster.configs().any(|config| (option.get)(config) != NO_BUG)),
+            view,
+        }
+    }
+
+    /// For a run whose protocol is unknown. Its nodes need plain majorities.
+    pub(crate) fn without_protocol(view: View) -> DetailedView {
+        let details_of = |card: &NodeCard| {
+            let quorums = card.node.quorums.iter().copied().map(Quorum::majority_of).collect();
+            NodeDetails::new(&view, card.id, quorums)
+        };
+        DetailedView {
+            details: view.nodes.iter().map(details_of).collect(),
+            disconnected_clients: Vec::new(),
+            late_copy_receiver: None,
+            is_raft: false,
+            has_bug: false,
             view,
         }
     }

@@ -8,9 +8,7 @@
 //! only a window of each log.
 
 mod build;
-#[cfg(any(feature = "room", target_arch = "wasm32"))]
 mod details;
-#[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) mod lookup;
 mod serialize;
 mod timeline;
@@ -27,7 +25,8 @@ use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 pub(crate) use build::MESSAGE_CARDS;
 pub(crate) use build::{ShownMessages, command_in_slot, retries};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
-pub(crate) use details::{DetailedView, NodeDetails};
+pub(crate) use details::NodeDetails;
+pub(crate) use details::{DetailedView, late_copy_receiver};
 pub use timeline::TimelineStatus;
 
 pub use crate::playground::timeline::EventLine;

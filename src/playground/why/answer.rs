@@ -3,6 +3,9 @@
 //! A method named `explain_*` answers a whole question. One named `add_*` appends claims if they apply, and otherwise
 //! does nothing. Claims are shown in the order of these calls, and one that the answer already has is not repeated.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use super::breach::Breach;
 use super::claim::Claim;
 use super::event::Event;
@@ -10,13 +13,23 @@ use super::question::{Asked, Question};
 use super::record::Record;
 use super::source::ExplainSource;
 use crate::playground::timeline::LoggedEvent;
-use crate::playground::view::{NodeCard, View};
+use crate::playground::view::{DetailedView, NodeCard};
 use crate::protocol::view::{EventText, RoleMark, Slot, Vocabulary};
-use crate::protocol::{Claims, Sentence, Topic, Values, claim};
-use crate::types::{NodeId, Process, Span};
+use crate::protocol::{Claims, Sentence, Topic, Values, claim, listed};
+use crate::types::{NodeId, NodeSet, Process, Span};
 
 /// Stands in for the election timeout of a protocol that has no such option.
 const USUAL_TIMEOUT: Span = Span::millis(300);
+
+/// Gives the cluster after so many steps, with its logs from a slot on.
+pub(crate) type ViewAfter<'a> = &'a dyn Fn(u64, Option<u64>) -> Option<DetailedView>;
+
+/// A view that [`ViewAfter`] has given, which is kept because it takes a replay.
+pub(super) struct PastView {
+    steps: u64,
+    from_slot: Option<u64>,
+    view: Rc<DetailedView>,
+}
 
 /// Answers a question about one moment.
 pub(super) struct Explainer<'a> {
@@ -25,12 +38,12 @@ pub(super) struct Explainer<'a> {
     /// None if the steps of the run are unknown.
     pub breaches: Option<&'a [Breach]>,
     /// The cluster at the moment of the question.
-    pub view: &'a View,
+    pub view: &'a DetailedView,
+    pub past: ViewAfter<'a>,
+    pub past_views: RefCell<Vec<PastView>>,
     pub words: Vocabulary,
     pub claims: Vec<Claim>,
-    /// How many of the first claims say what happened and which rule is behind it. A cause comes right after them.
-    pub opening: usize,
-    /// The events that the claims are about, as indexes into the record. The answer lists their causal past.
+    /// The events that the claims are about, as indexes into the record.
     pub events: Vec<usize>,
 }
 
@@ -66,9 +79,37 @@ impl NodeCard {
 
 impl<'a> Explainer<'a> {
     /// An empty answer that knows nothing about breaches, and so states no guarantee.
-    pub(super) fn new(run: &'a dyn ExplainSource, record: &'a Record, view: &'a View) -> Self {
-        let words = run.words();
-        Explainer { run, record, breaches: None, view, words, claims: Vec::new(), opening: 2, events: Vec::new() }
+    pub(super) fn new(run: &'a dyn ExplainSource, record: &'a Record, view: &'a DetailedView) -> Self {
+        Explainer {
+            run,
+            record,
+            breaches: None,
+            view,
+            past: &|_, _| None,
+            past_views: RefCell::default(),
+            words: run.words(),
+            claims: Vec::new(),
+            events: Vec::new(),
+        }
+    }
+
+    /// The cluster right after a recorded event. It shows the logs from a slot on, or else their ends.
+    pub(super) fn view_after(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
+        self.past_view(self.record.events[event].steps, from_slot)
+    }
+
+    pub(super) fn view_before(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
+        self.past_view(self.record.events[event].steps - 1, from_slot)
+    }
+
+    fn past_view(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
+        let mut known = self.past_views.borrow_mut();
+        if let Some(past) = known.iter().find(|past| past.steps == steps && past.from_slot == from_slot) {
+            return Some(past.view.clone());
+        }
+        let view = Rc::new((self.past)(steps, from_slot)?);
+        known.push(PastView { steps, from_slot, view: view.clone() });
+        Some(view)
     }
 
     /// Adds all facts about a question, in the order in which they follow from each other.
@@ -108,10 +149,18 @@ impl<'a> Explainer<'a> {
         self.view.nodes.get(id.index()).ok_or_else(|| format!("there is no {id}: expected n1 to n{count}"))
     }
 
-    /// The name of a process for display: `n1`, `acceptor 2`, `c1`.
+    /// The name of a process in a sentence: `n1`, `acceptor 2`, `the server`, `c1`.
     pub(super) fn name(&self, process: Process) -> String {
-        let card = process.node().and_then(|id| self.view.nodes.get(id.index()));
-        card.map_or_else(|| process.to_string(), |card| card.name.clone())
+        let Some(card) = process.node().and_then(|id| self.view.nodes.get(id.index())) else {
+            return process.to_string();
+        };
+        let has_number = card.name.ends_with(|last: char| last.is_ascii_digit());
+        if has_number { card.name.clone() } else { format!("the {}", card.name) }
+    }
+
+    /// `n1, n2 and n3`.
+    pub(super) fn names(&self, nodes: NodeSet) -> String {
+        listed(nodes.iter().map(|id| self.name(id.into())))
     }
 
     /// Whether the protocol speaks of elections and votes, as Raft does. [`Vocabulary::has_elections`] is wider: it

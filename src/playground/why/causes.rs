@@ -18,7 +18,7 @@ use crate::sim::LossReason;
 use crate::types::{MessageId, Process, Time};
 
 /// The maximum length of a chain. A longer one is hard to follow.
-pub const LINKS: usize = 12;
+pub const LINKS: usize = 6;
 /// The maximum number of event texts in a sentence.
 const MAX_TEXTS: usize = 2;
 /// The maximum size of a causal past that is returned as a whole.
@@ -54,7 +54,7 @@ pub struct ChainLink {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CausalPast {
-    /// The most relevant events in order. The explained events themselves are the last ones.
+    /// The events that matter most to the subject of the answer, in order.
     pub chain: Vec<ChainLink>,
     /// How many more events contributed.
     pub more: u64,
@@ -78,11 +78,16 @@ const TO_TRIGGER: u32 = 2;
 const TO_OWN_PAST: u32 = 3;
 
 impl Record {
-    /// The causal past of some events.
+    /// The causal past of the events that matter to a subject. The first of them are listed, without repetitions.
     pub(super) fn causal_past(&self, of: &[usize], name: &dyn Fn(Process) -> String) -> CausalPast {
-        let relevant = self.nearest_first(of, usize::MAX, |event| self.relevant_causes(event));
-        let mut chain = relevant[..relevant.len().min(LINKS)].to_vec();
+        let mut chain: Vec<usize> = Vec::new();
+        for event in of {
+            if chain.len() < LINKS && !chain.contains(event) {
+                chain.push(*event);
+            }
+        }
         chain.sort_unstable();
+        let relevant = self.nearest_first(of, usize::MAX, |event| self.relevant_causes(event));
         // Asking for one more than the limit shows whether there are too many.
         let all = self.nearest_first(of, MAX_ALL + 1, |event| self.all_causes(event));
         let mut steps: Vec<u64> = Vec::new();
@@ -95,6 +100,18 @@ impl Record {
             chain: chain.into_iter().map(|event| self.link(event, name)).collect(),
             all: steps,
         }
+    }
+
+    /// Some events, the latest first, and then what set each of them off: the sending of a message, or a fault.
+    pub(super) fn with_triggers(&self, events: &[usize]) -> Vec<usize> {
+        let mut all = events.to_vec();
+        all.sort_unstable_by_key(|event| Reverse(*event));
+        let causes: Vec<Cause> = all.iter().flat_map(|event| self.relevant_causes(*event)).collect();
+        let is_telling = |cause: &&Cause| self.events[cause.event].highest_weight() > Some(Weight::Detail);
+        all.extend(
+            causes.iter().filter(|cause| cause.distance <= TO_TRIGGER).filter(is_telling).map(|cause| cause.event),
+        );
+        all
     }
 
     /// Follows causes back from some events. Returns up to `limit` events, the nearest first; of equally near ones the

@@ -2,28 +2,15 @@
 
 use super::answer::Explainer;
 use super::claim::Claim;
-use super::question::Asked;
-use super::record::{Attempt, Challenge, LeaderLoss};
+use super::record::Attempt;
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Claims, Topic, Value, claim};
-use crate::sim::LossReason;
 use crate::types::{MAX_NODES, NodeId, NodeSet, Span};
 
 /// A stretch is a series of elections that follow each other closely. It ends after a gap that is longer than this, and
 /// also longer than [`STABLE_TIMEOUTS`] election timeouts.
 const MIN_STABLE_PERIOD: Span = Span::secs(2);
 const STABLE_TIMEOUTS: u64 = 5;
-/// The answer about a moment mentions the stretch if that has elections for this many epochs.
-const MANY_EPOCHS: u64 = 4;
-/// The order in which an answer lists the reasons for challenging a leader.
-const CHALLENGES: [Challenge; 6] = [
-    Challenge::Removed,
-    Challenge::CutOff,
-    Challenge::LeaderPaused,
-    Challenge::Refused,
-    Challenge::Unheard,
-    Challenge::Told,
-];
 
 impl<'a> Explainer<'a> {
     /// The answer to the question `changes`.
@@ -31,44 +18,23 @@ impl<'a> Explainer<'a> {
         let stretch = self.last_stretch();
         let is_over = self.is_over(stretch);
         let leader = self.latest_leader();
-        // If the changes have stopped, the answer begins with that.
+        if let Some(leader) = leader {
+            self.add_leads(leader);
+        }
         if is_over && let Some(last) = stretch.last() {
             self.say(claim!(
                 "no-elections"(since = last.at),
                 "No {} has begun or ended since {since}.",
                 self.attempt_word(1)
             ));
-            if let Some(leader) = leader {
-                self.add_leads(leader);
-            }
         }
         self.add_stretch(stretch);
         if !is_over {
             self.add_bad_timing(None);
         }
         match leader {
-            Some(leader) => {
-                self.add_leads(leader);
-                self.add_topic(Topic::Quorum(leader.id));
-                self.add_stuck_commit(leader);
-            }
+            Some(leader) => self.add_stuck_commit(leader),
             None => self.add_no_leader(),
-        }
-    }
-
-    /// Whether the last stretch spans many epochs and is still going on.
-    pub(super) fn has_recent_changes(&self) -> bool {
-        let stretch = self.last_stretch();
-        let lowest = stretch.iter().map(|attempt| attempt.epoch).min().unwrap_or(0);
-        let highest = stretch.iter().map(|attempt| attempt.epoch).max().unwrap_or(0);
-        let epochs = highest - lowest + 1;
-        epochs >= MANY_EPOCHS && !self.is_over(stretch)
-    }
-
-    pub(super) fn add_recent_changes(&mut self) {
-        if self.has_recent_changes() {
-            self.add_stretch(self.last_stretch());
-            self.add_bad_timing(None);
         }
     }
 
@@ -79,12 +45,7 @@ impl<'a> Explainer<'a> {
 
     /// The claims of [`Explainer::add_bad_timing`].
     pub(super) fn bad_timing(&self, of: Option<NodeId>) -> Claims {
-        let mut timing = self.timing(of);
-        timing.list.retain(|(_, claim)| claim.kind() != "timeout-sufficient");
-        // The duration only introduces the complaints.
-        if timing.list.iter().all(|(_, claim)| claim.kind() == "election-duration") {
-            timing.list.clear();
-        }
+        let mut timing = self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to), of));
         // A slow clock can give a candidate the time that it needs.
         let mut drifts = self.view.nodes.iter().filter_map(|card| card.drift.as_ref());
         if drifts.any(|drift| drift.starts_with('-')) {
@@ -93,21 +54,9 @@ impl<'a> Explainer<'a> {
         timing
     }
 
-    fn timing(&self, of: Option<NodeId>) -> Claims {
-        self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to), of))
-    }
-
     /// Facts about timing that explain no further trouble, and so belong at the end of the details.
-    pub(super) fn timing_details(&self, asked: Asked) -> Vec<Claim> {
+    pub(super) fn timing_details(&self) -> Vec<Claim> {
         let mut details = Vec::new();
-        if matches!(asked, Asked::Changes) && !self.is_over(self.last_stretch()) {
-            let is_harmless = |kind| kind == "election-duration" || kind == "timeout-sufficient";
-            for (section, claim) in &self.timing(None).list {
-                if is_harmless(claim.kind()) && !self.has_fact(&[claim.kind()]) {
-                    details.push(self.write(section, claim));
-                }
-            }
-        }
         if self.has_fact(&["timeout-too-short"]) {
             // Even the fastest node is too slow, and so is each one that needs the vote of another.
             for node in self.claims.iter().filter_map(candidate_with_supporters) {
@@ -124,7 +73,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// What the protocol calls so many attempts to lead: `election`, `attempts to lead`, `view changes`.
-    fn attempt_word(&self, count: u64) -> String {
+    pub(super) fn attempt_word(&self, count: u64) -> String {
         match self.words.lead_attempts {
             "" => format!("{} change{}", self.words.epoch, plural(count)),
             several if count != 1 => several.to_string(),
@@ -154,7 +103,7 @@ impl<'a> Explainer<'a> {
         &attempts[gap.map_or(0, |before| before + 1)..]
     }
 
-    /// Summarizes a stretch: how many elections it had, how leaders were lost, and which nodes challenged them.
+    /// Says how many elections a stretch had.
     fn add_stretch(&mut self, stretch: &[Attempt]) {
         let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else {
             return self.add_no_elections();
@@ -181,24 +130,6 @@ impl<'a> Explainer<'a> {
         // The links are known only as they are now, which says nothing about a stretch that has ended.
         if !self.is_over(stretch) {
             self.add_all_lossy_links();
-        }
-        // These attempts were inferred from changes of state, so quote how the protocol itself words the last success.
-        if !self.words.has_elections()
-            && let Some(last_won) = stretch.iter().rfind(|attempt| attempt.step == LeadAttempt::Won)
-        {
-            self.add_event(last_won.event);
-        }
-        self.add_disruptive_node(stretch, started);
-        self.add_leaders_gone(first, last);
-
-        for why in CHALLENGES {
-            for card in &self.view.nodes {
-                self.add_challenges(stretch, card.id, why);
-            }
-            // Lost heartbeats may be why a node did not hear the leader, so they are counted right after that claim.
-            if why == Challenge::Unheard && stretch.iter().any(|attempt| attempt.challenge == Some(why)) {
-                self.add_losses(first.event, last.event);
-            }
         }
     }
 
@@ -228,117 +159,6 @@ impl<'a> Explainer<'a> {
             (_, 0) => format!("{attempts}, and no node became the {role}"),
             (0, _) => format!("a node became the {role} {times}"),
             _ => format!("{attempts}, and a node became the {role} {times}"),
-        }
-    }
-
-    /// Counts the leaders that crashed during the stretch from `first` to `last`, and then those that stepped down.
-    fn add_leaders_gone(&mut self, first: &Attempt, last: &Attempt) {
-        let record = self.record;
-        let role = self.leader_role();
-        // A leadership ends an election timeout before the next election, so look back from the start of the stretch.
-        let stable_period = self.stable_period();
-        let window = record.events.partition_point(|event| event.at + stable_period < first.at)..last.event;
-
-        for crashed in [true, false] {
-            let is_counted = |loss: &&LeaderLoss| loss.crashed == crashed && window.contains(&loss.event);
-            let losses: Vec<&LeaderLoss> = record.leaders_gone.iter().filter(is_counted).collect();
-            let Some(earliest) = losses.first() else { continue };
-            let count = losses.len() as u64;
-            self.say(claim!(
-                "leaders-gone"(since = record.events[earliest.event].at, until = last.at, count, crashed),
-                "{} {}{} at {since}.",
-                if count == 1 { format!("A {role}") } else { format!("{count} times a {role}") },
-                if crashed { "crashed" } else { "stepped down for lack of a majority" },
-                if count == 1 { "" } else { ", the first time" }
-            ));
-            self.events.extend(losses.last().map(|latest| latest.event));
-        }
-    }
-
-    /// Names a node that started most elections of a stretch and won none, and what keeps it from winning.
-    fn add_disruptive_node(&mut self, stretch: &[Attempt], started: u64) {
-        let count_of = |node: NodeId, step: LeadAttempt| {
-            stretch.iter().filter(|attempt| attempt.node == node && attempt.step == step).count() as u64
-        };
-        let Some(card) = self.view.nodes.iter().max_by_key(|card| count_of(card.id, LeadAttempt::Started)) else {
-            return;
-        };
-        let node = card.id;
-        let count = count_of(node, LeadAttempt::Started);
-        let started_most = count >= MANY_EPOCHS && 2 * count > started;
-        let has_won = count_of(node, LeadAttempt::Won) > 0;
-        if !started_most || has_won {
-            return;
-        }
-        self.say(claim!(
-            "most-elections"(node, count, started, since = stretch[0].at, until = stretch[stretch.len() - 1].at),
-            "{node} alone started {count} of the last {started} {}, and {}.",
-            self.attempt_word(started),
-            match self.words.has_elections() {
-                true => "won none".to_string(),
-                false => format!("did not become the {}", self.leader_role()),
-            }
-        ));
-
-        // The rest describes the present, which explains the losses only while the node is still trying.
-        if self.is_over(stretch) || !card.up {
-            return;
-        }
-        let voters = card.node.quorums.iter().fold(NodeSet::EMPTY, |all, voters| all.or(*voters));
-        self.add_if_no_member(node);
-        if voters.is_empty() {
-            self.add_cut_links(card);
-        } else {
-            self.add_unreachable(node, voters);
-        }
-        self.add_bad_timing(Some(node));
-    }
-
-    /// Says how often a node started an election for this reason.
-    fn add_challenges(&mut self, stretch: &[Attempt], node: NodeId, why: Challenge) {
-        let has_reason = |attempt: &Attempt| match why {
-            // A requested election counts even if there was no leader to challenge.
-            Challenge::Told => attempt.is_told,
-            _ => attempt.challenge == Some(why),
-        };
-        let mut own = stretch.iter().filter(|attempt| attempt.node == node && has_reason(attempt));
-        let count = own.clone().count() as u64;
-        let is_forced = own.clone().all(|attempt| self.record.events[attempt.event].is_forced);
-        let Some(last) = own.next_back() else { return };
-        let role = self.leader_role();
-        let circumstances = match why {
-            Challenge::Removed => format!("against a {role} that had removed it from the voters"),
-            Challenge::Told if is_forced => "because its timeout was forced".to_string(),
-            Challenge::Told => "on request, without waiting for its timer".to_string(),
-            Challenge::CutOff => format!("while the link from the {role} was cut"),
-            Challenge::LeaderPaused => format!("while the {role} was paused"),
-            Challenge::Refused => {
-                format!("after refusing the {role}'s messages, because its own {} was later", self.words.epoch)
-            }
-            Challenge::Unheard => "although another node led".to_string(),
-        };
-        self.say(claim!(
-            "challenges"(node, count, why = why.name(), since = stretch[0].at),
-            "{node} started {count} {} {}.",
-            self.attempt_word(count),
-            circumstances
-        ));
-        self.events.push(last.event);
-    }
-
-    /// Counts the messages that the network lost at random between two events.
-    fn add_losses(&mut self, first: usize, last: usize) {
-        let events = &self.record.events[first..=last];
-        let lost = events.iter().flat_map(|event| &event.lost).filter(|(_, why)| *why == LossReason::Random);
-        let count = lost.count() as u64;
-        let since = events[0].at;
-        let until = self.record.events[last].at;
-        if count > 0 {
-            self.say(claim!(
-                "messages-lost"(count, since, until),
-                "In this time the network lost {count} message{} at random.",
-                plural(count)
-            ));
         }
     }
 }

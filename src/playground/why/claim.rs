@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::protocol::{NodeName, Reason, Sentence, Values};
-use crate::types::Span;
+use crate::types::{Span, Time};
 
 /// One statement of an answer. `docs/kinds.md` lists the kinds with their values.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -40,13 +40,14 @@ pub struct Experiment {
     /// that is a step of the run has its time as the value `at`. With `repaired`, it is in force where the experiment
     /// starts, and with `partial` only a part of it is.
     pub faults: Vec<Claim>,
+    /// The further faults that the sentence names as causes, although this experiment does not undo them. In both lists,
+    /// the value `later` marks one that came after the subject had begun, and so has only kept it going.
+    pub other_faults: Vec<Claim>,
 }
 
 impl Claim {
     /// The kind of a claim that quotes the event list.
     pub(crate) const EVENT: &str = "event";
-    /// The kind of a claim that states the general rule behind an outcome.
-    pub(super) const MECHANISM: &str = "mechanism";
 
     /// Writes out a sentence, capitalized. `section` is empty if it needs no reference.
     pub(crate) fn new(section: &'static str, sentence: &Sentence, name: NodeName<'_>) -> Claim {
@@ -69,21 +70,10 @@ impl Claim {
         Reason::new(self.section, &self.text)
     }
 
-    /// Whether it explains by a rule of the protocol, and does not only report.
-    pub(super) fn states_rule(&self) -> bool {
-        let cites_rule = !self.section.is_empty() && self.kind != Claim::EVENT;
-        self.kind == Claim::MECHANISM || cites_rule
-    }
-
     /// How much room the claim takes in an answer.
     ///
     /// This measures the text, since the kind does not determine it: protocols supply their rules, notes and invariants
     /// as plain strings of any length.
-    pub(super) fn length_in_sentences(&self) -> usize {
-        1 + self.text.matches(". ").count()
-    }
-
-    /// See [`Claim::length_in_sentences`].
     pub(super) fn length_in_words(&self) -> usize {
         self.reason().text.split(' ').count()
     }
@@ -92,4 +82,18 @@ impl Claim {
 /// A duration in whole milliseconds, which is exact enough for a sentence, unless it is shorter than one.
 pub(super) fn rounded(span: Span) -> Span {
     if span < Span::millis(1) { span } else { Span::millis((span.0 + 500) / 1000) }
+}
+
+/// The same for a time.
+pub(super) fn rounded_time(at: Time) -> Time {
+    Time::START + rounded(at.since(Time::START))
+}
+
+/// `once`, `twice`, `3 times`.
+pub(super) fn times(count: u64) -> String {
+    match count {
+        1 => "once".to_string(),
+        2 => "twice".to_string(),
+        _ => format!("{count} times"),
+    }
 }

@@ -12,7 +12,7 @@ use crate::rng::Ratio;
 use crate::types::NodeId;
 
 /// The values of `why` with which a voter refuses a candidate whose log is less up to date than its own.
-const LOG_REFUSALS: [&str; 3] = ["log-empty", "log-shorter", "log-older"];
+pub(super) const LOG_REFUSALS: [&str; 3] = ["log-empty", "log-shorter", "log-older"];
 
 /// How an election would end for a node that started one now.
 #[derive(Clone, Copy, PartialEq, Eq)]

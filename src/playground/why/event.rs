@@ -30,6 +30,8 @@ pub(super) struct Event {
     pub sent: Vec<(MessageId, &'static str)>,
     /// Duplicates that the network made, each with its original.
     pub copied: Vec<(MessageId, MessageId)>,
+    /// Whether a user or a script interfered: with a fault, a repair or a command. A request does not count.
+    pub is_intervention: bool,
     /// Whether the network, the disks or the clocks were changed.
     pub environment_changed: bool,
     /// The links that got worse.
@@ -46,6 +48,10 @@ pub(super) struct Event {
     pub has_panic: bool,
     /// Whether any node led after the step.
     pub has_leader: bool,
+    /// The node that stopped leading, for whatever reason.
+    pub ex_leader: Option<NodeId>,
+    /// See [`Protocol::is_late_copy`](crate::protocol::Protocol::is_late_copy).
+    pub late_copy_receiver: Option<NodeId>,
     /// The elections that nodes started or won.
     pub attempts: Vec<(NodeId, LeadAttempt)>,
     pub refusals: Vec<NodeRefusal>,
@@ -110,6 +116,11 @@ impl Event {
         self.lines.iter().any(|line| line.kind == kind)
     }
 
+    /// The line of this kind about a node.
+    pub(super) fn line_of(&self, node: NodeId, kind: &str) -> Option<&LoggedEvent> {
+        self.lines.iter().find(|line| line.kind == kind && line.node() == Some(node))
+    }
+
     /// The line that marks the timeline in this way.
     pub(super) fn marks(&self, landmark: Landmark) -> Option<&LoggedEvent> {
         self.lines.iter().find(|line| line.line.event.landmark == Some(landmark))
@@ -129,21 +140,9 @@ impl Event {
         self.changed.iter().any(|(of, changed)| *of == process && changed.election)
     }
 
-    /// For a step that starts an election: whether a person or a leadership transfer asked for it.
-    pub(super) fn is_election_requested(&self) -> bool {
-        self.is_forced || self.is_election_for("transfer") || self.is_election_for("operator")
-    }
-
     /// For a step that starts an election: whether it has the reason of this kind.
     pub(super) fn is_election_for(&self, reason: &str) -> bool {
         self.lines.iter().filter_map(|line| line.values.get("why")).any(|why| why.to_string() == reason)
-    }
-
-    /// The node that refused the message of a leader because of its epoch, and that epoch.
-    pub(super) fn refused_leader(&self) -> Option<(NodeId, u64)> {
-        let refusal = self.lines.iter().find(|line| line.kind == "stale-append")?;
-        let Value::Number(epoch) = refusal.values.get("term")? else { return None };
-        Some((refusal.line.who?.node()?, *epoch))
     }
 
     /// The slot for which a node proposed a request. Raft calls it `index`, and Multi-Paxos `slot`.
@@ -193,7 +192,19 @@ impl Event {
         }
     }
 
+    pub(super) fn add_loss(&mut self, message: MessageId, why: LossReason, is_link_cut: bool) {
+        // `settle` drops the messages on a cut link, but it is the cut that keeps them from arriving.
+        let why = if why == LossReason::Manual && is_link_cut { LossReason::Cut } else { why };
+        self.is_intervention |= why == LossReason::Manual;
+        self.lost.push((message, why));
+    }
+
     pub(super) fn add_sim_event(&mut self, sim_event: &SimEvent) {
+        self.is_intervention |= match sim_event {
+            SimEvent::Duplicated { forced, .. } | SimEvent::TimerFired { forced, .. } => *forced,
+            SimEvent::AdminCommand(..) => true,
+            _ => sim_event.is_fault(),
+        };
         match sim_event {
             SimEvent::Duplicated { copy, .. } => self.copied.push((*copy, MessageId { copy: 0, ..*copy })),
             SimEvent::TimerFired { node, forced, .. } => {

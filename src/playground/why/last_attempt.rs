@@ -1,7 +1,7 @@
 //! Follows the last attempt of a waiting client through the record: its request, any forwarding, and the response.
 
 use super::answer::Explainer;
-use super::claim::Claim;
+use super::claim::{Claim, rounded_time};
 use super::event::Event;
 use crate::protocol::{Topic, claim};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
@@ -200,8 +200,11 @@ impl Explainer<'_> {
         let original = MessageId { copy: 0, ..id };
         let mut sent = self.record.events[..=index].iter().rev().flat_map(|event| &event.sent);
         let message = sent.find(|(sent, _)| *sent == original).map_or("message", |(_, kind)| *kind);
-        let lost =
-            claim!("message-lost"(id, from, to, at, message), "The {message} from {from} to {to} was lost at {at}.");
+        let lost = claim!(
+            "message-lost"(id, from, to, at, message),
+            "The {message} from {from} to {to} was lost at {}.",
+            rounded_time(at)
+        );
         self.write("", &lost)
     }
 }

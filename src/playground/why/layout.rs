@@ -1,95 +1,113 @@
-//! Orders the claims of an answer, and decides which of them are details.
+//! Orders the claims of an answer, decides which of them are details, and leaves out those that would repeat others.
 //!
-//! An answer explains before it proves. Its main part says what happened and which rule is behind it, and then names
-//! the cause and its repair. Further facts and the evidence of the experiments are details.
+//! The main part states the subject, names its causes with their repair, and tells the mechanism. The remaining facts
+//! and the evidence of the experiments are details.
 
+use super::account::Account;
+use super::causes::CausalPast;
 use super::claim::Claim;
+use crate::protocol::Value;
+use crate::types::Time;
 
-/// The main part takes a further claim only if it then has no more words than this, and no more sentences.
-const MAX_WORDS: usize = 70;
-const MAX_SENTENCES: usize = 5;
-/// Causes, and futures that the reader can play, may take it up to this length.
-const MAX_WORDS_IF_NEEDED: usize = 80;
-/// An opening that begins with a claim of these kinds tells of the trouble only in its second one.
-const PRELUDES: [&str; 3] = ["leads", "role", "committed"];
+/// The main part takes a further claim of the mechanism only if it then has no more words than this.
+const MAX_WORDS: usize = 105;
+/// An answer that consists only of facts shows them up to this length, and no more of them than [`MAX_FACTS`].
+const MAX_WORDS_OF_FACTS: usize = 75;
+const MAX_FACTS: usize = 5;
 
-/// What experiments add to the facts of an answer.
+/// If the main part has a claim of the first kind, facts of the other kinds add nothing to it.
+const RESTATED: &[(&str, &[&str])] = &[
+    ("no-leader", &["no-leader", "only-leaders-commit"]),
+    ("other-leader", &["leads", "role", "later-epoch"]),
+    ("leader-without-majority", &["leads", "role"]),
+    ("leader-paused", &["leads", "role", "paused"]),
+    ("leads", &["leads", "role"]),
+    ("reaches-majority", &["cut-off"]),
+    ("discarded", &["rule", "never-overwritten", "commit-index"]),
+    ("votes-split", &["rival-candidates", "campaigning", "no-candidate", "tally"]),
+    ("next-timeout", &["no-candidate"]),
+    ("reaches-minority", &["cut-off", "tally"]),
+    ("held-by-minority", &["copies-missing"]),
+    ("copies-lost", &["message-lost"]),
+    ("appended", &["in-log"]),
+    ("behind", &["commit-index", "lacks-entry"]),
+    ("committed-by", &["rule"]),
+    ("won-votes", &["rule"]),
+    ("timed-out", &["rule"]),
+    ("mechanism", &["rule"]),
+    ("stale-read", &["answer-broke-guarantee"]),
+    ("copy-outdated", &["read-from-store"]),
+];
+
+/// What experiments add to an account.
 #[derive(Default)]
 pub(super) struct Findings {
-    /// The trouble that the verdict is about, if the opening does not tell of it. It replaces all of the opening but the
-    /// first claim.
-    pub symptom: Vec<Claim>,
     /// The causes and their repair, or else a remedy, or else that there is no result.
     pub verdict: Vec<Claim>,
-    /// It follows the causes if there is room.
+    /// It ends the main part if there is room.
     pub advice: Option<Claim>,
     pub details: Vec<Claim>,
+    /// The kinds of the claims that only describe a fault which the verdict names, each with the time of that fault.
+    pub restated: Vec<(&'static str, Option<Time>)>,
+    /// The recorded events of these faults.
+    pub events: Vec<usize>,
 }
 
-/// Returns all claims in order, and the index of the first detail. The first `opening` facts say what happened and
-/// which rule is behind it.
-pub(super) fn arrange(mut facts: Vec<Claim>, opening: usize, findings: Findings) -> (Vec<Claim>, usize) {
-    let Findings { mut symptom, mut verdict, advice, mut details } = findings;
-    let kept = if symptom.is_empty() { opening } else { opening.min(1) };
-    let mut main: Vec<Claim> = facts.drain(..kept).collect();
-    facts.retain(|fact| !symptom.contains(fact));
-    main.append(&mut symptom);
+impl Findings {
+    /// A claim with a time of its own is about the same fault only if the times agree.
+    fn restates(&self, claim: &Claim) -> bool {
+        let is_at =
+            |at: Option<Time>| claim.values.get("at").is_none_or(|own| at.is_some_and(|at| *own == Value::text(&at)));
+        self.restated.iter().any(|(kind, at)| *kind == claim.kind && is_at(*at))
+    }
+}
 
-    if verdict.is_empty() {
-        while facts.first().is_some_and(|next| has_room_for(&main, next)) {
-            main.push(facts.remove(0));
-        }
-    } else {
-        // What happened, the rule and the causes are all needed. A fact that only supports them can make room.
-        if !fits(main.iter().chain(&verdict), MAX_WORDS)
-            && let Some(index) = supporting_fact(&main)
-        {
-            facts.insert(0, main.remove(index));
-        }
-        while verdict.len() > 1 && is_overlong(&main, &verdict) {
-            facts.splice(0..0, verdict.pop());
-        }
-        main.append(&mut verdict);
+/// The first facts, as many as make a short answer. There is at least one.
+pub(super) fn leading_facts(facts: &[Claim]) -> &[Claim] {
+    let fits = |count: &usize| words_in(&facts[..*count]) <= MAX_WORDS_OF_FACTS;
+    let count = (2..=facts.len().min(MAX_FACTS)).take_while(fits).last();
+    &facts[..count.unwrap_or(1)]
+}
+
+/// Returns all claims in order, and the index of the first detail.
+pub(super) fn arrange(
+    account: Account,
+    findings: Findings,
+    mut facts: Vec<Claim>,
+    past: &CausalPast,
+) -> (Vec<Claim>, usize) {
+    let mut mechanism = account.mechanism;
+    // The state that a fault has brought about, such as who is cut off from whom, does add to the mechanism.
+    mechanism.retain(|claim| claim.values.get("at").is_none() || !findings.restates(claim));
+    facts.retain(|fact| !findings.restates(fact));
+
+    let mut main = [account.opening, findings.verdict].concat();
+    let mut details = Vec::new();
+    for claim in mechanism.into_iter().chain(findings.advice) {
+        let has_room = details.is_empty() && words_in(&main) + claim.length_in_words() <= MAX_WORDS;
+        if has_room { main.push(claim) } else { details.push(claim) }
     }
-    if advice.as_ref().is_some_and(|advice| has_room_for(&main, advice)) {
-        main.extend(advice);
-    } else {
-        details.splice(0..0, advice);
-    }
+
+    let told = [&main[..], &details].concat();
+    facts.retain(|fact| {
+        let is_listed = past.chain.iter().any(|link| quotes(fact, link.steps));
+        let is_restated = told.iter().any(|claim| restates(claim, fact));
+        !told.contains(fact) && !is_listed && !is_restated
+    });
 
     let details_from = main.len();
-    main.append(&mut facts);
-    main.append(&mut details);
-    (main, details_from)
+    ([main, details, facts, findings.details].concat(), details_from)
 }
 
-/// The claim of a long opening that is neither what happened nor the rule.
-fn supporting_fact(opening: &[Claim]) -> Option<usize> {
-    let [first, second, third] = opening else { return None };
-    if PRELUDES.contains(&first.kind) {
-        return Some(0);
-    }
-    let is_third_the_rule = third.kind == Claim::MECHANISM || !second.states_rule();
-    if !is_third_the_rule {
-        return Some(2);
-    }
-    // A lost write is what happened, although it is the second claim.
-    second.experiment.is_none().then_some(1)
+fn restates(claim: &Claim, fact: &Claim) -> bool {
+    RESTATED.iter().any(|(kind, restated)| *kind == claim.kind && restated.contains(&fact.kind))
 }
 
-/// Whether the last cause has to become a detail. Two stay whatever their words, since one alone can mislead.
-fn is_overlong(opening: &[Claim], causes: &[Claim]) -> bool {
-    let max_words = if causes.len() > 2 { MAX_WORDS_IF_NEEDED } else { usize::MAX };
-    !fits(opening.iter().chain(causes), max_words)
+/// Whether a claim quotes the event list's line for a step.
+fn quotes(claim: &Claim, steps: u64) -> bool {
+    claim.kind == Claim::EVENT && claim.values.get("steps") == Some(&Value::Number(steps))
 }
 
-fn has_room_for(main: &[Claim], next: &Claim) -> bool {
-    let max_words = if next.schedule.is_empty() { MAX_WORDS } else { MAX_WORDS_IF_NEEDED };
-    fits(main.iter().chain([next]), max_words)
-}
-
-fn fits<'a>(claims: impl Iterator<Item = &'a Claim> + Clone, max_words: usize) -> bool {
-    let words: usize = claims.clone().map(Claim::length_in_words).sum();
-    let sentences: usize = claims.map(Claim::length_in_sentences).sum();
-    words <= max_words && sentences <= MAX_SENTENCES
+fn words_in(claims: &[Claim]) -> usize {
+    claims.iter().map(Claim::length_in_words).sum()
 }

@@ -1,20 +1,18 @@
 //! Explains why a node leads, or why none does.
 
 use super::answer::Explainer;
+use super::claim::{Claim, rounded_time};
 use super::event::Event;
 use crate::playground::view::NodeCard;
-use crate::protocol::view::{Landmark, RoleMark};
+use crate::protocol::view::Landmark;
 use crate::protocol::{Claims, Topic, claim};
-use crate::types::{MAX_NODES, NodeId, NodeSet, Process, Time};
+use crate::types::{NodeId, NodeSet, Process, Time};
 
 impl Explainer<'_> {
     /// The answer to the question `leader`.
     pub(super) fn explain_leader(&mut self) {
         let leaders = self.leaders();
-        let Some((leader, stale_leaders)) = leaders.split_first() else {
-            self.add_no_leader();
-            return self.add_recent_changes();
-        };
+        let Some((leader, stale_leaders)) = leaders.split_first() else { return self.add_no_leader() };
         self.add_leads(leader);
         let process = Process::Node(leader.id);
         let election = self.last_event_of(process, |event| elected_in(event) == Some(process));
@@ -29,13 +27,12 @@ impl Explainer<'_> {
 
         // What threatens its leadership, or keeps it from working.
         self.add_latest_epoch(leader);
-        self.add_topic(Topic::Quorum(leader.id));
         self.add_stuck_commit(leader);
-        self.add_cut_links(leader);
+        self.add_unreachable(leader.id, self.view.nodes.iter().map(|card| card.id).collect());
+        self.add_stopped(leader);
         for stale in stale_leaders {
-            self.add_stale_leader(stale, leader);
+            self.push(self.other_leader_claim(stale, leader));
         }
-        self.add_recent_changes();
 
         // General rules come last, so that they do not push facts out of the answer's main sentences.
         if let Some(event) = election {
@@ -43,52 +40,64 @@ impl Explainer<'_> {
         }
     }
 
-    /// Says that a second node believes that it leads, and which of its links are cut.
-    fn add_stale_leader(&mut self, stale: &NodeCard, leader: &NodeCard) {
-        let word = self.words.epoch;
+    /// Says that a second node believes that it leads.
+    pub(super) fn other_leader_claim(&self, stale: &NodeCard, leader: &NodeCard) -> Claim {
         let epoch = stale.epoch_text();
         let latest = leader.epoch_text();
-        let comparison = match epoch.is_empty() {
-            true => String::new(),
-            false => format!(", in {word} {epoch}, while {} leads {word} {latest}", leader.name),
+        let word = self.words.epoch;
+        let (led, believed) = match epoch.is_empty() {
+            true => (String::new(), String::new()),
+            false => (format!(" {word} {latest}"), format!(" {word} {epoch}")),
         };
-        self.say(claim!(
+        let sentence = claim!(
             "other-leader"(node = stale.id, epoch, leader = leader.id, latest),
-            "{node} also believes that it leads{}.",
-            comparison
-        ));
-        // The links of the latest leader have been named.
-        self.add_cut_links_with(stale, NodeSet::first(MAX_NODES).without(leader.id));
+            "{leader} leads{}, but {node} still believes that it leads{}.",
+            led,
+            believed
+        );
+        self.write("", &sentence)
     }
 
     pub(super) fn add_leads(&mut self, leader: &NodeCard) {
+        self.push(self.leads_claim(leader));
+    }
+
+    pub(super) fn leads_claim(&self, leader: &NodeCard) -> Claim {
         let node = leader.id;
         let epoch = leader.epoch_text();
-        self.say(match &epoch[..] {
-            "" => claim!("leads"(node, epoch), "{node} leads."),
+        let sentence = match &epoch[..] {
+            "" => claim!("leads"(node, epoch), "{node} is the {}.", self.leader_role()),
             _ => claim!("leads"(node, epoch), "{node} leads {} {epoch}.", self.words.epoch),
-        });
+        };
+        self.write("", &sentence)
     }
 
     /// Says if a running node is in a later epoch than a leader.
     pub(super) fn add_latest_epoch(&mut self, leader: &NodeCard) {
         let latest = self.view.nodes.iter().filter(|card| card.up).max_by_key(|card| card.epoch_number());
-        if let Some(card) = latest.filter(|card| card.epoch_number() > leader.epoch_number()) {
+        if let Some(card) = latest {
             self.add_later_epoch(card, leader);
         }
     }
 
-    /// Says that a node does not follow a leader, because it is in a later epoch.
     pub(super) fn add_later_epoch(&mut self, card: &NodeCard, leader: &NodeCard) {
-        if leader.node.epoch.is_none() {
-            return;
+        if let Some(claim) = self.later_epoch_claim(card, leader) {
+            self.push(claim);
         }
-        self.say(claim!(
+    }
+
+    /// Says if a node does not follow a leader, because it is in a later epoch.
+    pub(super) fn later_epoch_claim(&self, card: &NodeCard, leader: &NodeCard) -> Option<Claim> {
+        if leader.node.epoch.is_none() || card.epoch_number() <= leader.epoch_number() {
+            return None;
+        }
+        let sentence = claim!(
             "later-epoch"(node = card.id, epoch = card.epoch_text(), leader = leader.id, led = leader.epoch_text()),
             "{node} is already in {} {epoch}, so it does not follow {leader}, which leads {} {led}.",
             self.words.epoch,
             self.words.epoch
-        ));
+        );
+        Some(self.write("", &sentence))
     }
 
     /// Whether a leader's next entry waits for nodes none of which responds, or has waited for an election timeout.
@@ -137,7 +146,7 @@ impl Explainer<'_> {
         claims
     }
 
-    /// Says why no node leads, whose timer runs out next, and how the last leadership ended.
+    /// Says why no node leads, and whose timer runs out next.
     pub(super) fn add_no_leader(&mut self) {
         let claims = self.no_leader_claims();
         self.add_bad_timing(None);
@@ -152,45 +161,27 @@ impl Explainer<'_> {
             }
         }
         self.add_all_lossy_links();
-        self.add_next_timeout(electable);
-        self.add_last_leader();
-
-        // The causal past also shows how each current candidate became one.
-        for card in &self.view.nodes {
-            if card.up && card.node.mark == RoleMark::Seeking {
-                self.events.extend(self.last_election_event(card.id.into()));
-            }
+        if let Some(claim) = self.next_timeout_claim(electable) {
+            self.push(claim);
         }
     }
 
     /// Says which of these nodes is the next to start an election. A paused node starts none.
-    fn add_next_timeout(&mut self, electable: NodeSet) {
-        let Some(timer) = self.words.main_timer else { return };
+    pub(super) fn next_timeout_claim(&self, electable: NodeSet) -> Option<Claim> {
+        let timer = self.words.main_timer?;
         let timeout_of = |card: &NodeCard| -> Option<(Time, NodeId)> {
             let running = card.timers.iter().find(|running| running.name == timer)?;
             Some((running.due, card.id))
         };
         let candidates = self.view.nodes.iter().filter(|card| !card.paused && electable.contains(card.id));
-        let Some((due, node)) = candidates.filter_map(timeout_of).min() else { return };
-        self.say(claim!(
+        let (due, node) = candidates.filter_map(timeout_of).min()?;
+        let sentence = claim!(
             "next-timeout"(node, timer, due),
-            "The {timer} timer of {node} is the next one due, at {due}."
-        ));
-    }
-
-    /// Names the node that was elected last, and quotes the event that ended its leadership, if both are recorded.
-    fn add_last_leader(&mut self) {
-        let events = &self.record.events;
-        let Some(election) = self.last_event(|event| event.marks(Landmark::Leader).is_some()) else { return };
-        let Some(node) = elected_in(&events[election]) else { return };
-        let Some(end) = (election + 1..events.len()).find(|index| events[*index].changes_election_of(node)) else {
-            return;
-        };
-        let what = if self.has_votes() { "be elected".into() } else { format!("become the {}", self.leader_role()) };
-        if !events[election].forces_cluster {
-            self.say(claim!("last-elected"(node), "The last node to {} was {node}.", what));
-        }
-        self.add_event(end);
+            "{node}'s {} is the next one to run out, at {}.",
+            if self.has_votes() { "election timer" } else { "timer" },
+            rounded_time(due)
+        );
+        Some(self.write("", &sentence))
     }
 
     /// The last event that changed the role, epoch, vote or leader of a process.

@@ -4,7 +4,7 @@ use super::answer::Explainer;
 use super::claim::Claim;
 use super::event::{FaultyLink, LinkFault};
 use super::source::TOTAL_LOSS;
-use crate::playground::view::NodeCard;
+use crate::playground::view::{NodeCard, View};
 use crate::protocol::{Listed, claim};
 use crate::rng::Ratio;
 use crate::types::{MAX_NODES, NodeId, NodeSet, Process};
@@ -14,27 +14,35 @@ fn share(loss: Ratio) -> String {
     if loss == TOTAL_LOSS { "every message".to_string() } else { format!("{loss} of the messages") }
 }
 
-impl Explainer<'_> {
-    fn is_cut(&self, from: Process, to: Process) -> bool {
-        self.view.links.iter().any(|link| link.cut && link.from == from && link.to == to)
+impl View {
+    fn is_link_cut(&self, from: Process, to: Process) -> bool {
+        self.links.iter().any(|link| link.cut && link.from == from && link.to == to)
     }
 
     /// The share of messages that a link loses at random. None are left to lose if it is cut.
     fn loss(&self, from: Process, to: Process) -> Ratio {
-        let rules = match self.view.links.iter().find(|link| link.from == from && link.to == to) {
+        let rules = match self.links.iter().find(|link| link.from == from && link.to == to) {
             Some(link) if link.cut => return Ratio::NEVER,
             Some(link) => &link.words,
             // The view lists only the links that differ from the rest of the network.
-            None => &self.view.network,
+            None => &self.network,
         };
         rules.loss.parse().unwrap_or_default()
     }
 
     /// Whether no message gets from one node to another.
-    pub(super) fn is_blocked(&self, from: NodeId, to: NodeId) -> bool {
-        self.is_cut(from.into(), to.into()) || self.loss(from.into(), to.into()) == TOTAL_LOSS
+    pub(super) fn blocks(&self, from: NodeId, to: NodeId) -> bool {
+        self.is_cut(from, to) || self.loss(from.into(), to.into()) == TOTAL_LOSS
     }
 
+    /// The running nodes with which a node can exchange messages, and the node itself if it runs.
+    pub(super) fn partners_of(&self, node: NodeId) -> NodeSet {
+        let is_partner = |other: &NodeId| *other == node || !(self.blocks(node, *other) || self.blocks(*other, node));
+        self.running().map(|card| card.id).filter(is_partner).collect()
+    }
+}
+
+impl Explainer<'_> {
     /// The links between nodes.
     fn node_links(&self) -> Vec<(NodeId, NodeId)> {
         let ids = || self.view.nodes.iter().map(|card| card.id);
@@ -43,7 +51,7 @@ impl Explainer<'_> {
 
     /// The highest loss of a link between nodes.
     pub(super) fn highest_loss(&self) -> Ratio {
-        self.node_links().into_iter().map(|(from, to)| self.loss(from.into(), to.into())).max().unwrap_or_default()
+        self.node_links().into_iter().map(|(from, to)| self.view.loss(from.into(), to.into())).max().unwrap_or_default()
     }
 
     /// Adds the event that gave a link this fault to those that the answer is about.
@@ -55,12 +63,12 @@ impl Explainer<'_> {
     /// The claim that a link is cut, if it is.
     pub(super) fn cut_link(&self, from: Process, to: Process) -> Option<Claim> {
         let cut = claim!("link-cut"(from, to), "The link from {from} to {to} is cut.");
-        self.is_cut(from, to).then(|| self.write("", &cut))
+        self.view.is_link_cut(from, to).then(|| self.write("", &cut))
     }
 
     /// Says if one link is cut or loses messages.
     pub(super) fn add_link(&mut self, from: Process, to: Process) {
-        let loss = self.loss(from, to);
+        let loss = self.view.loss(from, to);
         if let Some(cut) = self.cut_link(from, to) {
             self.push(cut);
             self.add_link_event(from, to, LinkFault::Cut);
@@ -83,14 +91,15 @@ impl Explainer<'_> {
     fn add_lossy_links(&mut self, matches: &dyn Fn(NodeId, NodeId) -> bool) {
         let links = self.node_links();
         let highest = self.highest_loss();
-        let is_uniform = links.iter().all(|&(from, to)| self.loss(from.into(), to.into()) == highest);
+        let is_uniform = links.iter().all(|&(from, to)| self.view.loss(from.into(), to.into()) == highest);
         for &(node, to) in links.iter().filter(|(from, to)| matches(*from, *to)) {
-            let loss = self.loss(node.into(), to.into());
+            let loss = self.view.loss(node.into(), to.into());
             if loss == Ratio::NEVER {
                 continue;
             }
             // Links from one node with the same loss all produce the same claim, which the answer keeps only once.
-            let is_alike = |card: &NodeCard| matches(node, card.id) && self.loss(node.into(), card.id.into()) == loss;
+            let is_alike =
+                |card: &NodeCard| matches(node, card.id) && self.view.loss(node.into(), card.id.into()) == loss;
             let nodes = self.nodes_where(NodeSet::first(MAX_NODES).without(node), &is_alike);
             let share = share(loss);
             let loss = loss.to_string();
@@ -111,11 +120,11 @@ impl Explainer<'_> {
     /// Says in which direction the links between a node and some running nodes are cut, and which lose messages.
     pub(super) fn add_links_between(&mut self, node: NodeId, others: NodeSet) {
         let others = self.nodes_where(others, &|card| card.up).0;
-        let cut_inbound = self.nodes_where(others, &|card| self.is_cut(card.id.into(), node.into())).0;
-        let cut_outbound = self.nodes_where(others, &|card| self.is_cut(node.into(), card.id.into())).0;
+        let cut_inbound = self.nodes_where(others, &|card| self.view.is_link_cut(card.id.into(), node.into())).0;
+        let cut_outbound = self.nodes_where(others, &|card| self.view.is_link_cut(node.into(), card.id.into())).0;
 
         // A node also counts as cut off if one direction is cut and the other loses every message.
-        let is_blocked_both_ways = |card: &NodeCard| self.is_blocked(node, card.id) && self.is_blocked(card.id, node);
+        let is_blocked_both_ways = |card: &NodeCard| self.view.blocks(node, card.id) && self.view.blocks(card.id, node);
         let cut_off = self.nodes_where(cut_inbound.or(cut_outbound), &is_blocked_both_ways);
         let unheard = Listed(cut_inbound.minus(cut_off.0));
         let unreached = Listed(cut_outbound.minus(cut_off.0));
@@ -155,37 +164,7 @@ impl Explainer<'_> {
 
     /// Says which links from and to a node are cut or lose messages, and if it has stopped.
     pub(super) fn add_cut_links(&mut self, card: &NodeCard) {
-        self.add_cut_links_with(card, NodeSet::first(MAX_NODES));
-    }
-
-    /// Like [`Explainer::add_cut_links`], but names only the cut links between this node and the `others`.
-    pub(super) fn add_cut_links_with(&mut self, card: &NodeCard, others: NodeSet) {
-        let node = card.id;
-        let nodes = self.nodes_where(others, &|other| self.is_cut(node.into(), other.id.into()));
-        if !nodes.0.is_empty() {
-            self.say(claim!(
-                "links-cut"(node, nodes),
-                "The {} from {node} to {nodes} {} cut.",
-                nodes.verb("link", "links"),
-                nodes.verb("is", "are")
-            ));
-            for other in nodes.0.iter() {
-                self.add_link_event(node, other, LinkFault::Cut);
-            }
-        }
-        let nodes = self.nodes_where(others, &|other| self.is_cut(other.id.into(), node.into()));
-        if !nodes.0.is_empty() {
-            self.say(claim!(
-                "incoming-links-cut"(node, nodes),
-                "The {} from {nodes} to {node} {} cut.",
-                nodes.verb("link", "links"),
-                nodes.verb("is", "are")
-            ));
-            for other in nodes.0.iter() {
-                self.add_link_event(other, node, LinkFault::Cut);
-            }
-        }
+        self.add_links_between(card.id, NodeSet::first(MAX_NODES).without(card.id));
         self.add_stopped(card);
-        self.add_lossy_links(&|from, to| from == node || to == node);
     }
 }

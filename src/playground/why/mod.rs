@@ -1,5 +1,8 @@
 //! Answers "Why?". Users import this module as [`explain`](super::explain), which describes questions and answers.
 //!
+//! An answer has one subject. It collects the facts about a question, chooses the subject among them, and has
+//! experiments test exactly that subject. The facts that this leaves over become the details.
+//!
 //! Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and messages in flight
 //! make that easy to get wrong: `futures.rs` lets it happen in a copy of the cluster, and the answer carries the steps.
 //!
@@ -11,15 +14,18 @@
 //! | `source.rs` | what answers read of the run's present, for any protocol |
 //! | `record.rs`, `event.rs`, `summary.rs`, `causes.rs` | the run's recent past, and the causal past of an event |
 //! | `request_log.rs` | the requests of clients: which were late, and which stale |
-//! | `question.rs`, `answer.rs`, `claim.rs`, `layout.rs` | a question, the answer in the making, and its order |
+//! | `question.rs`, `answer.rs`, `claim.rs` | a question, and the facts about it |
+//! | `subject.rs`, `account/`, `mechanisms.rs` | what the answer is about, how that came about, and the rule behind it |
+//! | `experiments/` | the causes of that subject, and its repair |
+//! | `layout.rs` | the order of all this, without repetitions |
 //! | `leaders.rs`, `changes.rs`, `elections.rs` | the questions `leader`, `changes` and `elections` |
 //! | `entries.rs`, `futures.rs`, `schedule.rs` | the question `entry` |
 //! | `requests.rs`, `waiting.rs`, `last_attempt.rs` | the questions `client` and `request` |
-//! | `opening/`, `mechanisms.rs` | what an answer begins with: what happened, and the rule behind it |
 //! | `nodes.rs` | the questions `node`, `refusal`, `message` and `violation` |
 //! | `votes.rs` | why a vote was granted, for a question to a learner |
 //! | `obstacles.rs`, `links.rs`, `assumptions.rs`, `breach.rs` | claims about faults, which many answers share |
 
+mod account;
 mod answer;
 mod assumptions;
 mod breach;
@@ -38,7 +44,6 @@ mod links;
 mod mechanisms;
 mod nodes;
 mod obstacles;
-mod opening;
 mod question;
 mod record;
 mod request_log;
@@ -46,16 +51,19 @@ mod requests;
 mod schedule;
 mod snapshots;
 mod source;
+mod subject;
 mod summary;
 mod votes;
 mod waiting;
 
+pub(crate) use answer::ViewAfter;
 pub(crate) use breach::Breach;
 pub use causes::ChainLink;
 pub use claim::{Claim, Experiment};
-pub(crate) use experiments::{ExperimentCluster, Subject};
+pub(crate) use experiments::{ExperimentCluster, Original};
 pub(crate) use question::Asked;
 pub use question::Question;
+pub use subject::Subject;
 pub(crate) use votes::granted_vote;
 #[doc(hidden)]
 pub use {
@@ -66,7 +74,7 @@ pub use {
 
 use serde::Serialize;
 
-use crate::playground::view::{NodeCard, View};
+use crate::playground::view::NodeCard;
 use crate::protocol::Reason;
 use crate::types::NodeId;
 use answer::Explainer;
@@ -94,8 +102,10 @@ pub struct Answer {
 pub struct Explained {
     /// One for each reason, in the same order.
     pub claims: Vec<Claim>,
-    /// The index of the first claim that is a detail. Those before it have at most five sentences, and about 60 words.
+    /// The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism.
     pub details_from: usize,
+    /// What the answer is about.
+    pub subject: Subject,
     /// The sentences, and the events that led to this moment.
     #[serde(flatten)]
     pub answer: Answer,
@@ -117,7 +127,7 @@ pub struct Candidacy {
 /// Says for each node whether it would win an election at this moment, and why.
 #[doc(hidden)]
 pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
-    let view = run.view(None);
+    let view = run.with_details(run.view(None));
     let candidacy_of = |card: &NodeCard| {
         let mut explainer = Explainer::new(run, record, &view);
         let prospect = explainer.add_candidacy(card, Mood::Conditional);
@@ -127,20 +137,21 @@ pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
     view.nodes.iter().map(candidacy_of).collect()
 }
 
-/// Whether a node of the view would win an election, and why, worded for a question that supposes this election.
-pub(crate) fn candidacy(run: &dyn ExplainSource, record: &Record, view: &View, node: NodeId) -> (bool, Vec<Claim>) {
-    let mut explainer = Explainer::new(run, record, view);
+/// Whether a node would win an election, and why, worded for a question that supposes this election.
+pub(crate) fn candidacy(run: &dyn ExplainSource, record: &Record, node: NodeId) -> (bool, Vec<Claim>) {
+    let view = run.with_details(run.view(None));
+    let mut explainer = Explainer::new(run, record, &view);
     let prospect = explainer.add_candidacy(&view.nodes[node.index()], Mood::Indicative);
     (prospect != Prospect::Loses, explainer.claims)
 }
 
-/// The facts about a question without an opening, for the reason of a quiz: the learner has just seen what happened.
+/// The facts about a question without an account, for the reason of a quiz: the learner has just seen what happened.
 pub(crate) fn bare_facts(
     (run, record): (&dyn ExplainSource, &Record),
     breaches: &[Breach],
     asked: Asked,
 ) -> Result<Vec<Claim>, String> {
-    let view = run.view(asked.slot());
+    let view = run.with_details(run.view(asked.slot()));
     let mut explainer = Explainer { breaches: Some(breaches), ..Explainer::new(run, record, &view) };
     explainer.add_facts(asked)?;
     Ok(explainer.claims)
@@ -156,32 +167,47 @@ pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> 
     Ok(explain((run, record), None, None, Asked::About(*question))?.answer)
 }
 
+/// What an answer can know of a run beyond its present and its record.
+#[derive(Clone, Copy)]
+pub(crate) struct History<'a> {
+    pub breaches: &'a [Breach],
+    pub view_after: ViewAfter<'a>,
+}
+
 /// Answers a question about the moment at which `record` ends.
 ///
-/// `breaches` is `None` if the steps of the run are unknown; the answer then states no guarantee. Experiments run only
-/// if there is a `subject`.
+/// Without a `history`, the answer states no guarantee. Experiments run only if there is an `original` to copy.
 pub(crate) fn explain(
     (run, record): (&dyn ExplainSource, &Record),
-    breaches: Option<&[Breach]>,
-    subject: Option<&Subject<'_>>,
+    history: Option<History<'_>>,
+    original: Option<&Original<'_>>,
     asked: Asked,
 ) -> Result<Explained, String> {
-    let view = run.view(asked.slot());
-    let mut explainer = Explainer { breaches, ..Explainer::new(run, record, &view) };
+    let view = run.with_details(run.view(asked.slot()));
+    let mut explainer = Explainer::new(run, record, &view);
+    if let Some(History { breaches, view_after }) = history {
+        explainer.breaches = Some(breaches);
+        explainer.past = view_after;
+    }
     explainer.add_facts(asked)?;
-    explainer.add_opening(asked);
-    let mut findings = subject.map(|subject| explainer.run_experiments(asked, subject)).unwrap_or_default();
-    findings.details.extend(explainer.timing_details(asked));
-    let (claims, details_from) = layout::arrange(std::mem::take(&mut explainer.claims), explainer.opening, findings);
 
-    // Several claims can be about the same event.
-    explainer.events.sort_unstable();
-    explainer.events.dedup();
+    let lost_write = original.and_then(|original| explainer.lost_write_account(asked, original));
+    let account = lost_write.unwrap_or_else(|| explainer.account(asked));
+    let findings = original.map(|original| explainer.run_experiments(&account, original)).unwrap_or_default();
+
+    // The event that the subject is about comes first, and the user's own actions next.
+    let (own_event, others) = account.events.split_at(account.events.len().min(1));
+    let events = [own_event, &findings.events, others].concat();
+    let past = record.causal_past(&events, &|process| explainer.name(process));
+
+    let subject = account.situation.subject(account.began);
+    let facts = [&explainer.claims[..], &explainer.timing_details()].concat();
+    let (claims, details_from) = layout::arrange(account, findings, facts, &past);
     let answer = Answer {
         question: asked.to_string(),
         moment: format!("{}#{}", view.now, view.steps),
         reasons: claims.iter().map(Claim::reason).collect(),
-        past: record.causal_past(&explainer.events, &|process| explainer.name(process)),
+        past,
     };
-    Ok(Explained { claims, details_from, answer })
+    Ok(Explained { claims, details_from, subject, answer })
 }

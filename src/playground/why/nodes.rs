@@ -1,8 +1,9 @@
 //! Explains a node, its last refusal, a message and a violation.
 
 use super::answer::{Explainer, QuotedLine};
+use super::claim::Claim;
 use super::event::Event;
-use crate::playground::view::NodeCard;
+use crate::playground::view::{NodeCard, ViolationCard};
 use crate::protocol::view::{Landmark, RoleMark};
 use crate::protocol::{Listed, claim};
 use crate::types::{MessageId, NodeSet, Process};
@@ -53,9 +54,7 @@ impl Explainer<'_> {
             self.add_stuck_commit(card);
         } else {
             self.add_if_no_member(node);
-            if let Some(leader) =
-                self.latest_leader().filter(|leader| card.up && leader.epoch_number() < card.epoch_number())
-            {
+            if let Some(leader) = self.latest_leader().filter(|_| card.up) {
                 self.add_later_epoch(card, leader);
             }
             self.add_snapshots(node);
@@ -74,15 +73,7 @@ impl Explainer<'_> {
     /// Says if a leader is not the latest one.
     fn add_if_replaced(&mut self, card: &NodeCard) {
         let Some(leader) = self.latest_leader().filter(|leader| leader.id != card.id) else { return };
-        if card.node.epoch.is_none() {
-            return;
-        }
-        self.say(claim!(
-            "other-leader"(node = card.id, epoch = card.epoch_text(), leader = leader.id, latest = leader.epoch_text()),
-            "{node} believes that it leads, in {} {epoch}, but {leader} leads {} {latest}.",
-            self.words.epoch,
-            self.words.epoch
-        ));
+        self.push(self.other_leader_claim(card, leader));
     }
 
     /// `n2 is a follower in term 2. n2 believes that n3 leads.`
@@ -176,11 +167,9 @@ impl Explainer<'_> {
             }
             return self.add_breaches();
         };
-        let invariant = broken.invariant;
-        let violation = claim!("violation"(invariant, at = broken.at), "At {at}: {}.", broken.text);
-        self.push(self.write(broken.section, &violation));
-        let guarantee = claim!("guarantee"(invariant), "The run breaks the guarantee {invariant}: {}", broken.sentence);
-        self.push(self.write(broken.section, &guarantee));
+        for claim in self.violation_claims(broken) {
+            self.push(claim);
+        }
         let is_violation = |event: &Event| event.steps == broken.steps && event.marks(Landmark::Violation).is_some();
         match self.last_event(is_violation) {
             Some(event) => {
@@ -190,5 +179,13 @@ impl Explainer<'_> {
             None => self.add_unrecorded(),
         }
         self.add_breaches();
+    }
+
+    /// What has happened, and the guarantee that forbids it.
+    pub(super) fn violation_claims(&self, broken: &ViolationCard) -> [Claim; 2] {
+        let invariant = broken.invariant;
+        let violation = claim!("violation"(invariant, at = broken.at), "At {at}: {}.", broken.text);
+        let guarantee = claim!("guarantee"(invariant), "The run breaks the guarantee {invariant}: {}", broken.sentence);
+        [violation, guarantee].map(|sentence| self.write(broken.section, &sentence))
     }
 }

@@ -1,6 +1,7 @@
 //! Explains what keeps nodes from hearing each other: crashes, pauses, cut links, disks and messages in flight.
 
 use super::answer::Explainer;
+use super::claim::Claim;
 use super::event::Event;
 use crate::playground::view::{MessageCard, NodeCard};
 use crate::protocol::view::Shape;
@@ -12,7 +13,7 @@ impl<'a> Explainer<'a> {
     /// blocked.
     pub(super) fn is_unreachable(&self, from: NodeId, to: NodeId) -> bool {
         let responds = self.view.nodes.get(to.index()).is_some_and(|card| card.up && !card.paused);
-        !responds || self.is_blocked(from, to) || self.is_blocked(to, from)
+        !responds || self.view.blocks(from, to) || self.view.blocks(to, from)
     }
 
     /// If a node is down or paused, the event that stopped it.
@@ -95,11 +96,15 @@ impl<'a> Explainer<'a> {
             self.say(claim!("down"(nodes = down), "{nodes} {} down.", down.verb("is", "are")));
         }
         if !paused.0.is_empty() {
-            self.say(claim!("paused"(nodes = paused), "{nodes} {} paused.", paused.verb("is", "are")));
+            self.push(self.paused_claim(paused));
         }
         for id in down.0.or(paused.0).iter() {
             self.events.extend(self.stop_event(id));
         }
+    }
+
+    pub(super) fn paused_claim(&self, nodes: Listed) -> Claim {
+        self.write("", &claim!("paused"(nodes), "{nodes} {} paused.", nodes.verb("is", "are")))
     }
 
     /// Says if a node is down or paused.

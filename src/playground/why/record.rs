@@ -5,10 +5,11 @@ use super::request_log::{RequestLog, Stamp};
 use super::source::{ExplainSource, Trial};
 use super::summary::{LinkSummary, NodeSummary, summarize_links};
 use crate::playground::timeline::{ObservedRun, RunState};
+use crate::playground::view::late_copy_receiver;
 use crate::protocol::Protocol;
 use crate::protocol::view::{AppliedRequest, DescribeMessage, LeadAttempt};
 use crate::sim::{SimEvent, StepEvent};
-use crate::types::{MAX_NODES, MessageId, NodeId, NodeSet, Process, SortedMap, Time};
+use crate::types::{MessageId, NodeId, NodeSet, Process, SortedMap, Time};
 
 /// A node has started or won an election.
 #[derive(Clone, Copy, Debug)]
@@ -18,50 +19,18 @@ pub(super) struct Attempt {
     pub node: NodeId,
     pub epoch: u64,
     pub step: LeadAttempt,
-    /// None unless it started while another node led.
-    pub challenge: Option<Challenge>,
-    /// Whether a person or the leader asked for it.
-    pub is_told: bool,
     /// For a win: the node that had led last before it. None for the first leader, for one that is stale at once,
     /// and for one that is imposed.
     pub predecessor: Option<NodeId>,
     /// Whether the node became the leader of a forced cluster. That ends its elections, but does not win one.
     pub is_imposed: bool,
+    /// For a win: the nodes whose votes it had counted, if the protocol shows them.
+    pub supporters: NodeSet,
 }
 
 impl Attempt {
     pub(super) fn is_win(&self) -> bool {
         self.step == LeadAttempt::Won && !self.is_imposed
-    }
-}
-
-/// How a node came to start an election while another one led.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Challenge {
-    /// It had been a voter in the leader's log, and was none any more.
-    Removed,
-    /// A person or the leader asked for it.
-    Told,
-    /// The link from the leader was cut.
-    CutOff,
-    LeaderPaused,
-    /// Since its last election, it had refused a message of the leader, because its own epoch was later.
-    Refused,
-    /// None of these: heartbeats were late or lost.
-    Unheard,
-}
-
-impl Challenge {
-    /// The value `why` of a claim.
-    pub(super) fn name(self) -> &'static str {
-        match self {
-            Challenge::Removed => "removed",
-            Challenge::Told => "told",
-            Challenge::CutOff => "cut-off",
-            Challenge::LeaderPaused => "leader-paused",
-            Challenge::Refused => "refused",
-            Challenge::Unheard => "unheard",
-        }
     }
 }
 
@@ -81,22 +50,6 @@ impl IndexChange {
     }
 }
 
-/// The end of a leadership that no other node brought about.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct LeaderLoss {
-    pub event: usize,
-    pub node: NodeId,
-    /// Whether the leader crashed. Otherwise it stepped down for lack of a majority.
-    pub crashed: bool,
-}
-
-/// The leader of the latest epoch, as it was before a step.
-#[derive(Clone, Copy)]
-struct Incumbent {
-    id: NodeId,
-    voters: NodeSet,
-}
-
 /// The steps of a run from some moment on. Events are referred to by their index in it.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
@@ -105,14 +58,10 @@ pub struct Record {
     nodes: Vec<NodeSummary>,
     /// The links after the last event.
     links: Vec<LinkSummary>,
-    /// For each node, all that it has known as voters.
-    known_voters: [NodeSet; MAX_NODES as usize],
     /// The latest epoch that has had a leader.
     latest_led: u64,
     /// The node that has led it.
     latest_leader: Option<NodeId>,
-    /// For each node, the epoch of the leader whose message it has last refused since its own last election.
-    refused_epochs: [Option<u64>; MAX_NODES as usize],
     /// How many events the log had had after the last event.
     event_count: u64,
     /// The events in which each process took part, in order.
@@ -127,14 +76,14 @@ pub struct Record {
     pub(super) last_slots: Vec<IndexChange>,
     /// Every election that was started or won.
     pub(super) attempts: Vec<Attempt>,
-    /// Every leader that crashed or stepped down for lack of a majority.
-    pub(super) leaders_gone: Vec<LeaderLoss>,
     /// Every request of a client.
     pub(super) requests: RequestLog,
     /// The last slot that was committed when the record started.
     pub(super) committed_before: u64,
     /// Whether the record starts at the start of the run.
     pub(super) is_complete: bool,
+    /// The moment before the first event.
+    start: Stamp,
 }
 
 impl Record {
@@ -148,6 +97,7 @@ impl Record {
             requests: RequestLog::start(cluster.clients(), run.now()),
             committed_before: run.view(None).committed,
             is_complete: run.steps() == 0,
+            start: Stamp { at: run.now(), steps: run.steps() },
             ..Record::default()
         }
     }
@@ -161,6 +111,7 @@ impl Record {
             step,
             lines: run.logged_events(self.event_count),
             who: cluster.changed_nodes().iter().map(Process::from).collect(),
+            late_copy_receiver: late_copy_receiver(cluster),
             ..Event::default()
         };
         self.event_count = run.event_count();
@@ -168,7 +119,10 @@ impl Record {
         for step_event in cluster.events() {
             match step_event {
                 StepEvent::Delivered(flight) => event.arrived.push(flight.id),
-                StepEvent::Lost(flight, why) => event.lost.push((flight.id, *why)),
+                StepEvent::Lost(flight, why) => {
+                    let is_link_cut = cluster.network().links.get(flight.id.from, flight.id.to).cut;
+                    event.add_loss(flight.id, *why, is_link_cut);
+                }
                 StepEvent::Noted(node, note) => event.add_note(*node, note),
                 StepEvent::Sim(SimEvent::Sent(id)) => {
                     let kind = cluster.network().flight(*id).map_or("message", |flight| flight.payload.kind());
@@ -183,33 +137,15 @@ impl Record {
             let links = summarize_links(&cluster.network().links, cluster.count(), cluster.clients());
             event.link_faults = self.update_links(links);
         }
-        let why_unheard = |leader: NodeId, node: NodeId| {
-            if cluster.network().links.get(leader.into(), node.into()).cut {
-                Challenge::CutOff
-            } else if cluster.host(leader).paused {
-                Challenge::LeaderPaused
-            } else {
-                Challenge::Unheard
-            }
-        };
-        self.finish_step(run, event, cluster.count(), cluster.changed_nodes(), &why_unheard);
+        self.finish_step(run, event, cluster.count(), cluster.changed_nodes());
     }
 
     /// Completes the event with what the step changed in the nodes, and appends it. This is the part of
     /// [`Record::record_step`] that is compiled once for all protocols.
-    ///
-    /// `why_unheard(leader, node)` says what keeps `node` from hearing `leader`.
     #[inline(never)]
-    fn finish_step(
-        &mut self,
-        run: &dyn Trial,
-        mut event: Event,
-        node_count: u8,
-        changed_nodes: NodeSet,
-        why_unheard: &dyn Fn(NodeId, NodeId) -> Challenge,
-    ) {
+    fn finish_step(&mut self, run: &dyn Trial, mut event: Event, node_count: u8, changed_nodes: NodeSet) {
         // This comes first, because the loop below replaces the summaries from before the step.
-        let incumbent = self.note_incumbent(node_count);
+        self.note_latest_leader(node_count);
 
         let protocol_reports_attempts = run.words().has_elections();
         for id in NodeId::all(node_count) {
@@ -222,78 +158,48 @@ impl Record {
             if !protocol_reports_attempts && let Some(before) = before {
                 event.infer_attempts(id, before, &after);
             }
+            self.record_attempts(&event, id, &after);
             self.update_node(&mut event, id, after);
         }
 
         event.has_leader = self.nodes.iter().any(|node| node.leads);
-        if let Some((node, epoch)) = event.refused_leader() {
-            self.refused_epochs[node.index()] = Some(epoch);
-        }
-        self.record_attempts(&event, incumbent, why_unheard);
         event.add_other_changes();
         self.push(event);
     }
 
-    /// Returns the node that leads the latest epoch that has had a leader, and remembers that epoch. A stale leader
-    /// does not count even if it is the only one left, since nobody challenges a leader that has been replaced.
-    fn note_incumbent(&mut self, node_count: u8) -> Option<Incumbent> {
+    /// Remembers the latest epoch that has had a leader, and that leader. A stale leader does not count even if it is
+    /// the only one left.
+    fn note_latest_leader(&mut self, node_count: u8) {
         let leaders = NodeId::all(node_count).zip(&self.nodes).filter(|(_, node)| node.leads);
-        let (id, leader) = leaders.max_by_key(|(_, node)| node.election.epoch)?;
-        if leader.election.epoch < self.latest_led {
-            return None;
+        if let Some((id, leader)) = leaders.max_by_key(|(_, node)| node.election.epoch)
+            && leader.election.epoch >= self.latest_led
+        {
+            self.latest_led = leader.election.epoch;
+            self.latest_leader = Some(id);
         }
-        self.latest_led = leader.election.epoch;
-        self.latest_leader = Some(id);
-        Some(Incumbent { id, voters: leader.voters })
     }
 
-    /// Records the elections that were started or won in an event, which is about to be appended.
-    fn record_attempts(
-        &mut self,
-        event: &Event,
-        incumbent: Option<Incumbent>,
-        why_unheard: &dyn Fn(NodeId, NodeId) -> Challenge,
-    ) {
-        for &(node, step) in &event.attempts {
-            let is_start = step == LeadAttempt::Started;
-            // Many scripts begin with a timeout, only to choose their first leader.
-            let is_first = self.is_complete && self.attempts.is_empty() && incumbent.is_none();
-            let opens_script = is_first && event.is_forced;
-            let is_told = is_start && event.is_election_requested() && !opens_script;
+    /// Records the elections that a node started or won in an event, which is about to be appended. Call it while the
+    /// record still has the node's summary from before the step.
+    fn record_attempts(&mut self, event: &Event, node: NodeId, after: &NodeSummary) {
+        let epoch = after.election.epoch;
+        for &(_, step) in event.attempts.iter().filter(|(id, _)| *id == node) {
+            let is_win = step == LeadAttempt::Won;
+            let is_imposed = is_win && event.forces_cluster;
+            let is_takeover = is_win && !is_imposed && epoch >= self.latest_led;
 
-            let refused_epoch = if is_start { self.refused_epochs[node.index()].take() } else { None };
-            let challenge = match incumbent {
-                Some(leader) if is_start && leader.id != node => {
-                    let removed_voters = self.known_voters[leader.id.index()].minus(leader.voters);
-                    if is_told {
-                        Some(Challenge::Told)
-                    } else if removed_voters.contains(node) {
-                        Some(Challenge::Removed)
-                    } else {
-                        match why_unheard(leader.id, node) {
-                            Challenge::Unheard if refused_epoch == Some(self.latest_led) => Some(Challenge::Refused),
-                            obstacle => Some(obstacle),
-                        }
-                    }
-                }
-                _ => None,
-            };
-
-            let epoch = self.nodes[node.index()].election.epoch;
-            let index = self.events.len();
-            let is_imposed = !is_start && event.forces_cluster;
-            let is_takeover = !is_start && !is_imposed && epoch >= self.latest_led;
-            let predecessor = if is_takeover { self.latest_leader } else { None };
+            // The deciding vote is that of the message which has just arrived, or else the node's own.
+            let counted = self.nodes.get(node.index()).map_or(NodeSet::EMPTY, NodeSummary::votes);
+            let deciding = event.arrived.first().and_then(|id| id.from.node()).unwrap_or(node);
             self.attempts.push(Attempt {
-                event: index,
+                event: self.events.len(),
                 at: event.at,
                 node,
                 epoch,
                 step,
-                challenge,
-                is_told,
-                predecessor,
+                predecessor: if is_takeover { self.latest_leader } else { None },
                 is_imposed,
+                supporters: if is_win { counted.with(deciding) } else { NodeSet::EMPTY },
             });
         }
     }
@@ -351,19 +257,36 @@ impl Record {
         if before.last_slot != after.last_slot {
             self.last_slots.push(IndexChange { event: index, node: id, from: before.last_slot, to: after.last_slot });
         }
-        if before.leads {
-            let crashed = !after.election.is_up;
-            let lacked_majority = event.has("quorum-lost") || event.has("ballot-abandoned");
-            if crashed || lacked_majority {
-                self.leaders_gone.push(LeaderLoss { event: index, node: id, crashed });
-            }
+        if before.leads && !after.leads {
+            event.ex_leader = Some(id);
         }
-        self.known_voters[id.index()] = self.known_voters[id.index()].or(before.voters);
 
         *before = after;
         if changed != Changed::default() {
             event.changed.push((id.into(), changed));
         }
+    }
+
+    /// The moment after an event, or the start of the record if the event is older.
+    ///
+    /// Steps that a user takes at the same moment count as one action, such as crashing three nodes at once.
+    pub(super) fn stamp(&self, event: Option<usize>) -> Stamp {
+        let Some(first) = event else { return self.start };
+        let at = self.events[first].at;
+        let action = self.events[first..].iter().take_while(|event| event.is_intervention && event.at == at);
+        Stamp { at, steps: action.last().unwrap_or(&self.events[first]).steps }
+    }
+
+    /// The moment after the last event that is not later than `at`.
+    pub(super) fn stamp_at(&self, at: Time) -> Stamp {
+        let count = self.events.partition_point(|event| event.at <= at);
+        Stamp { at: at.max(self.start.at), steps: self.start.steps + count as u64 }
+    }
+
+    /// The last election that a node had won before the event `before`. A stale leader's win does not count.
+    pub(super) fn last_win(&self, before: usize) -> Option<&Attempt> {
+        let wins = self.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Won && attempt.event < before);
+        wins.max_by_key(|attempt| attempt.epoch)
     }
 
     /// The event after which the run had had so many steps.

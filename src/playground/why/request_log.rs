@@ -8,7 +8,7 @@ use crate::sim::{Client, ClientState, LastAnswer};
 use crate::types::{ClientId, Span, Text, Time};
 
 /// When something happened. Steps give the order, since many can share one time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Stamp {
     pub at: Time,
     /// How many steps the run had had just after it.
@@ -26,6 +26,7 @@ pub(super) struct LoggedRequest {
     /// How often the client sent it again after a timeout or a backoff, since the start of the log. Following a
     /// redirect at once is no retry.
     pub retries: u64,
+    pub first_retry: Option<Stamp>,
     /// If a user gave it to the client: how many others they had given it before. `None` for a random request, and for
     /// one from before the start of the log.
     pub user_requests_before: Option<usize>,
@@ -129,7 +130,10 @@ impl RequestLog {
             // A redirect names a leader, whereas a timeout, even a forced one, makes the client forget its leader.
             let follows_redirect = attempt.is_waiting && client.leader.is_some();
             let is_retry = pending.attempts > attempt.attempts && !follows_redirect;
-            self.requests[index].retries += u64::from(is_retry);
+            if is_retry {
+                self.requests[index].retries += 1;
+                self.requests[index].first_retry.get_or_insert(now);
+            }
         } else {
             let is_random = client.random > progress.random;
             self.requests.push(LoggedRequest {
@@ -138,6 +142,7 @@ impl RequestLog {
                 request: pending.request.clone(),
                 sent: Stamp { at: pending.since, ..now },
                 retries: 0,
+                first_retry: None,
                 user_requests_before: if is_random { None } else { user_requests_before(client) },
                 answer: None,
             });

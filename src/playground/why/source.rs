@@ -3,7 +3,7 @@
 use crate::check::Gap;
 use crate::kv::ShownKeys;
 use crate::playground::timeline::{ObservedRun, RunState};
-use crate::playground::view::View;
+use crate::playground::view::{DetailedView, View};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, NodeView, RoleMark, Vocabulary, Window};
 use crate::protocol::{Claims, ClusterState, Explanation, Mechanism, Protocol, Topic};
 use crate::rng::Ratio;
@@ -30,6 +30,12 @@ pub trait ExplainSource {
 
     /// The state of the cluster. Shows the part of the logs that starts at `from_slot`, or else their ends.
     fn view(&self, from_slot: Option<u64>) -> View;
+
+    /// Adds the details to a view of this run.
+    #[doc(hidden)]
+    fn with_details(&self, view: View) -> DetailedView {
+        DetailedView::without_protocol(view)
+    }
 
     /// The slot of a client's request, with a node that has it: the leader if possible. See [`Protocol::slot_of`].
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)>;
@@ -212,6 +218,10 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
         View::of(self, from_slot, true)
     }
 
+    fn with_details(&self, view: View) -> DetailedView {
+        DetailedView::new(self.cluster(), view)
+    }
+
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)> {
         let nodes = self.cluster().states().iter().zip(NodeId::all(self.cluster().count()));
         let slots = nodes.filter_map(|(node, id)| {
@@ -263,7 +273,8 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
         let state = ClusterState {
             config: match topic {
                 Topic::Uncommitted(_, of) => config_of_leader(cluster, of),
-                Topic::Busy(node) | Topic::Quorum(node) => cluster.config_of(node),
+                Topic::Rule(Mechanism::KeepsLead) => config_of_leader(cluster, None),
+                Topic::Busy(node) => cluster.config_of(node),
                 // There is no single timeout to compare with.
                 Topic::Timing(..) if !cluster.nodes_with_own_config().is_empty() => return Claims::default(),
                 _ => cluster.config(),

@@ -13,8 +13,6 @@ pub(super) struct NodeSummary {
     pub matched: Vec<u64>,
     pub committed: u64,
     pub leads: bool,
-    /// The voters that it knows; none if the protocol has no members.
-    pub voters: NodeSet,
 }
 
 /// Everything about a node that an election can change, and whether it runs at all.
@@ -47,8 +45,12 @@ impl NodeSummary {
             matched: node.peers.iter().map(|peer| peer.matched).collect(),
             committed: node.committed,
             leads: node.mark == RoleMark::Crown,
-            voters: node.quorums.into_iter().fold(NodeSet::EMPTY, NodeSet::or),
         }
+    }
+
+    /// The voters that support the node in its current election.
+    pub(super) fn votes(&self) -> NodeSet {
+        self.election.tally.as_ref().map_or(NodeSet::EMPTY, |tally| tally.granted.and(tally.voters))
     }
 }
 

@@ -1,6 +1,7 @@
 //! Explains why a request has no answer yet. It is in a log, a node holds it back, or its last attempt failed.
 
 use super::answer::Explainer;
+use super::claim::rounded_time;
 use super::entries::superseded_entry;
 use crate::playground::view::{ClientCard, RunningRequest};
 use crate::protocol::{Topic, claim};
@@ -14,7 +15,8 @@ impl Explainer<'_> {
         let retry = running.retry;
         self.say(claim!(
             "waiting"(client, seq, command = running.text, since = running.since, attempts = running.attempts),
-            "{client} has waited for the answer to `{command}` since {since}{}.",
+            "{client} has waited for the answer to `{command}` since {}{}.",
+            rounded_time(running.since),
             match running.attempts {
                 0 | 1 => String::new(),
                 2 => ", and has sent it twice".to_string(),

@@ -170,7 +170,6 @@ impl Quorum {
         Quorum { voters, needed: majority(voters.len()) }
     }
 
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
     pub(crate) fn is_met_by(self, supporters: NodeSet) -> bool {
         self.voters.and(supporters).len() >= self.needed
     }

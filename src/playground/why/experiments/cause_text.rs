@@ -4,8 +4,10 @@ use super::advice::{Advice, Remedy};
 use super::faults::Fault;
 use super::runner::{Finding, SCHEDULES};
 use super::search::Cause;
+use crate::playground::why::claim::rounded_time;
 use crate::protocol::{Sentence, claim, listed};
 use crate::sim::Step;
+use crate::types::Time;
 
 /// A sentence lists at most so many steps of a repair.
 const MAX_LISTED: usize = 3;
@@ -31,11 +33,6 @@ impl Place {
         }
     }
 
-    /// With several causes, only the repair of the first one is told with its result.
-    pub(super) fn tells_result(self, finding: &Finding) -> bool {
-        self == Place::Main || (self == Place::First && !finding.is_replay)
-    }
-
     fn word(self) -> &'static str {
         match self {
             Place::Main => "main",
@@ -46,65 +43,151 @@ impl Place {
     }
 }
 
-/// `faults` is the noun phrase for them: `the crash of n2`.
-pub(super) fn cause_sentence(cause: &Cause, faults: &str, place: Place) -> Sentence {
-    let lead_in = match (place, cause.is_doubtful()) {
-        (Place::Main, false) => "The cause is",
-        (Place::First, false) => "One cause is",
-        (Place::Main | Place::First, true) => "A possible cause is",
-        (Place::Further, false) => "Another is",
-        (Place::Further, true) => "Another may be",
-        (Place::Third, false) => "A third is",
-        (Place::Third, true) => "A third may be",
-    };
-    let naming = format!("{lead_in} {faults}");
-    if cause.finding.is_replay { replayed_cause(naming, cause, place) } else { undone_cause(naming, cause, place) }
+/// All faults that an answer names, as noun phrases such as `the crash of n2 at 1s`.
+pub(super) struct Naming {
+    /// Those that the run had had when the subject began.
+    pub origins: String,
+    pub origin_count: usize,
+    /// Those that came afterward, and so cannot have begun it.
+    pub later: String,
+    pub later_count: usize,
+    /// Whether the most useful cause is among the later ones.
+    pub starts_with_later: bool,
+    /// Whether the subject would go on without a repair.
+    pub lasts: bool,
+    /// Whether another repair would do, too.
+    pub has_alternative: bool,
 }
 
-/// `naming` is the beginning of the sentence: `The cause is the crash of n2`.
-fn undone_cause(naming: String, cause: &Cause, place: Place) -> Sentence {
-    let Finding { agreed, failing, .. } = cause.finding;
-    let schedules = SCHEDULES;
-    let repair = repair_steps(&cause.faults);
-    let steps = repair.join(", ");
-    let is_short = repair.len() <= MAX_LISTED;
-    if !place.tells_result(&cause.finding) {
-        let how = if is_short { format!(", which {} repairs", quoted(&repair)) } else { String::new() };
-        return claim!("cause-undone"(steps, agreed, failing, schedules, place = place.word()), "{}{}.", naming, how);
+impl Naming {
+    /// One sentence for each group of faults, that of the most useful cause first.
+    fn text(&self, is_doubtful: bool) -> String {
+        let Naming { origins, later, .. } = self;
+        let began = match (self.origin_count, self.starts_with_later, is_doubtful) {
+            (0, ..) => None,
+            (_, true, _) => Some(format!("It began with {origins}.")),
+            (1, _, false) => Some(format!("The cause is {origins}.")),
+            (1, _, true) => Some(format!("A possible cause is {origins}.")),
+            (_, _, false) => Some(format!("The causes are {origins}.")),
+            (_, _, true) => Some(format!("Possible causes are {origins}.")),
+        };
+        let prolonged = match (self.later_count, self.lasts, is_doubtful) {
+            (0, ..) => None,
+            (_, _, true) => Some(format!("It may have been prolonged by {later}.")),
+            (_, true, _) => Some(format!("It is kept going by {later}.")),
+            (_, false, _) => Some(format!("It was prolonged by {later}.")),
+        };
+        let sentences = if self.starts_with_later { [prolonged, began] } else { [began, prolonged] };
+        sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
-    let after = if is_short { format!("after {}", quoted(&repair)) } else { "once that is repaired".to_string() };
-    claim!("cause-undone"(steps, agreed, failing, schedules, place = place.word()), "{}: {}, {why}.", naming, after)
 }
 
-fn replayed_cause(naming: String, cause: &Cause, place: Place) -> Sentence {
-    let Finding { agreed, failing, ref example, .. } = cause.finding;
+/// Names all causes, and the repair of the `first` one if it has any.
+pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> Sentence {
+    let Finding { agreed, failing, is_replay, .. } = first.finding;
     let schedules = SCHEDULES;
-    let doubtful = cause.is_doubtful();
-    if !place.tells_result(&cause.finding) {
-        return claim!("cause-replayed"(agreed, failing, schedules, doubtful, place = place.word()), "{}.", naming);
-    }
-    let them = if cause.faults.len() > 1 { "them" } else { "it" };
-    let doubt = match doubtful {
-        true => format!(", but that may be luck, since it helps in only {agreed} of {schedules} schedules"),
-        false => String::new(),
-    };
-    // A fault from before the start of the replay can only be repaired there.
-    if example.start_steps > 0 && cause.faults.iter().any(Fault::is_repaired) {
+    let doubtful = first.is_doubtful();
+    let causes = naming.text(doubtful);
+    let Naming { lasts, has_alternative: suffices, .. } = *naming;
+    if is_replay {
         return claim!(
-            "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), undone = example.start),
-            "{}: in a replay that does without {} from {undone} on, {why}{}.",
-            naming,
-            them,
-            doubt
+            "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), lasts),
+            "{}",
+            causes
         );
     }
+
+    let repair = repair_steps(&first.faults);
+    let steps = repair.join(", ");
+    let how = match (repair.len() <= MAX_LISTED, suffices) {
+        (true, true) => format!("It is enough to run {}: then", quoted(&repair)),
+        (true, false) => format!("After {},", quoted(&repair)),
+        (false, _) => "Once that is repaired,".to_string(),
+    };
     claim!(
-        "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word()),
-        "{}: in a replay without {}, {why}{}.",
-        naming,
-        them,
-        doubt
+        "cause-undone"(steps, agreed, failing, schedules, place = place.word(), lasts, suffices),
+        "{} {} {why}.",
+        causes,
+        how
     )
+}
+
+/// Reports the experiment of a cause that an earlier sentence has named.
+pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
+    let Finding { agreed, failing, is_replay, omits_later_steps: frozen, .. } = cause.finding;
+    let schedules = SCHEDULES;
+    let steps = changed_steps(cause).join(", ");
+    let (change, share) = describe_experiment(cause);
+    if !is_replay {
+        return claim!(
+            "cause-undone"(steps, agreed, failing, schedules, place = place.word()),
+            "{}, {why}{}.",
+            change,
+            share
+        );
+    }
+    let doubtful = cause.is_doubtful();
+    match repaired_at(cause) {
+        Some(undone) => claim!(
+            "cause-replayed"(steps, agreed, failing, schedules, doubtful, place = place.word(), frozen, undone),
+            "{}, {why}{}.",
+            change,
+            share
+        ),
+        None => claim!(
+            "cause-replayed"(steps, agreed, failing, schedules, doubtful, place = place.word(), frozen),
+            "{}, {why}{}.",
+            change,
+            share
+        ),
+    }
+}
+
+/// Reports the experiment of the first cause.
+pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
+    let Finding { agreed, failing, is_replay: omitted, omits_later_steps: frozen, .. } = cause.finding;
+    let schedules = SCHEDULES;
+    let steps = changed_steps(cause).join(", ");
+    let (change, share) = describe_experiment(cause);
+    match repaired_at(cause) {
+        Some(undone) => claim!(
+            "schedules-agree"(steps, omitted, agreed, failing, schedules, frozen, undone),
+            "{}, {why}{}.",
+            change,
+            share
+        ),
+        None => {
+            claim!("schedules-agree"(steps, omitted, agreed, failing, schedules, frozen), "{}, {why}{}.", change, share)
+        }
+    }
+}
+
+/// What the experiment of a cause changes, and in how many schedules that helps, unless it does in all.
+fn describe_experiment(cause: &Cause) -> (String, String) {
+    let Finding { agreed, is_replay, omits_later_steps, .. } = cause.finding;
+    let steps = quoted(&changed_steps(cause));
+    let later_steps = if omits_later_steps { " (and without the later steps)" } else { "" };
+    let change = match repaired_at(cause) {
+        _ if !is_replay => format!("After {steps}"),
+        Some(undone) => format!("In a replay without {steps} from {} on{later_steps}", rounded_time(undone)),
+        None => format!("In a replay without {steps}{later_steps}"),
+    };
+    let share = match agreed {
+        SCHEDULES => String::new(),
+        _ => format!("; that makes the difference in {agreed} of {SCHEDULES} schedules"),
+    };
+    (change, share)
+}
+
+/// A fault from before the start of a replay can only be repaired there. This is the time of that start.
+fn repaired_at(cause: &Cause) -> Option<Time> {
+    let Finding { is_replay, ref example, .. } = cause.finding;
+    (is_replay && example.start_steps > 0 && cause.faults.iter().any(Fault::is_repaired)).then_some(example.start)
+}
+
+/// The steps that an experiment leaves out of the script, or else adds to it.
+fn changed_steps(cause: &Cause) -> Vec<String> {
+    if cause.finding.is_replay { cause.faults.iter().map(omitted_words).collect() } else { repair_steps(&cause.faults) }
 }
 
 pub(super) fn advice_sentence(Advice { remedy, finding }: &Advice, place: Place) -> Sentence {
@@ -113,8 +196,8 @@ pub(super) fn advice_sentence(Advice { remedy, finding }: &Advice, place: Place)
     match remedy {
         Remedy::Option { name, value } if place == Place::Further => claim!(
             "option-helps"(option = name, value, replayed, agreed, failing, schedules, place = place.word()),
-            "{}`set {option} {value}` helps, too.",
-            if replayed { "In a replay, " } else { "" }
+            "`set {option} {value}` {}.",
+            if replayed { "would have prevented it" } else { "helps, too" }
         ),
         Remedy::Option { name, value } => claim!(
             "option-helps"(option = name, value, replayed, agreed, failing, schedules, place = place.word()),
@@ -130,55 +213,6 @@ pub(super) fn advice_sentence(Advice { remedy, finding }: &Advice, place: Place)
             "To repair it, use `tell {leader} remove {node}` and, after a second, `tell {leader} add {node}`: {why}."
         ),
     }
-}
-
-/// What an experiment does to the script.
-pub(super) enum Edit {
-    Adds(Vec<String>),
-    Omits(Vec<String>),
-}
-
-impl Edit {
-    pub(super) fn undoing(Cause { faults, finding, .. }: &Cause) -> Edit {
-        if finding.is_replay {
-            Edit::Omits(faults.iter().map(omitted_words).collect())
-        } else {
-            Edit::Adds(repair_steps(faults))
-        }
-    }
-
-    pub(super) fn applying(remedy: &Remedy) -> Edit {
-        Edit::Adds(remedy.steps().iter().map(|(_, step)| step.to_string()).collect())
-    }
-}
-
-/// `result` is how the run's own schedule ends, if the sentence is to say that.
-pub(super) fn agreement_sentence(edit: Edit, finding: &Finding, result: Option<Sentence>) -> Sentence {
-    let Finding { agreed, failing, .. } = *finding;
-    let schedules = SCHEDULES;
-    let omitted = matches!(edit, Edit::Omits(_));
-    let (Edit::Adds(steps) | Edit::Omits(steps)) = edit;
-    let change = format!("{} {}", if omitted { "Leaving out" } else { "Running" }, quoted(&steps));
-    let steps = steps.join(", ");
-    let anyway = match schedules - failing {
-        0 => String::new(),
-        rest => format!(" ({rest} would end well anyway)"),
-    };
-    let Some(result) = result else {
-        return claim!(
-            "schedules-agree"(steps, omitted, agreed, failing, schedules),
-            "{} helps in {agreed} of {schedules} schedules{}.",
-            change,
-            anyway
-        );
-    };
-    let sentence = claim!(
-        "schedules-agree"(steps, omitted, agreed, failing, schedules),
-        "{} helps in {agreed} of {schedules} schedules{}; in one, {why}.",
-        change,
-        anyway
-    );
-    sentence.because(result)
 }
 
 /// What a replay leaves out of the script.

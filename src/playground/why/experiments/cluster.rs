@@ -4,7 +4,9 @@ use crate::check::CheckedCluster;
 use crate::kv::ShownKeys;
 use crate::playground::timeline::ObservedRun;
 use crate::playground::view::OptionCard;
-use crate::protocol::view::{DescribeMessage, NodeView, Window};
+use crate::playground::why::source::TOTAL_LOSS;
+use crate::playground::why::subject::EntryName;
+use crate::protocol::view::{DescribeMessage, NodeView, Quorum, Window};
 use crate::protocol::{NO_BUG, Protocol, TimerName};
 use crate::rng::Ratio;
 use crate::sim::{Client, Drift, LinkTable, Roles, Step};
@@ -23,8 +25,12 @@ pub(crate) trait ExperimentCluster {
     fn is_broken(&self) -> bool;
     fn count(&self) -> u8;
     fn machine(&self, id: NodeId) -> Machine;
-    /// A running node, without its log and its store. It is too slow to call after every step.
+    /// A running node, without its log and its store. It takes several times as long as a step.
     fn view(&self, id: NodeId) -> Option<NodeView>;
+    /// The entry that a running node has in a slot.
+    fn entry_in(&self, id: NodeId, slot: u64) -> Option<EntryName>;
+    /// What a decision of a running node needs.
+    fn quorums(&self, id: NodeId) -> Vec<Quorum>;
     fn links(&self) -> &LinkTable;
     /// The messages that have not arrived, each with its kind.
     fn messages(&self) -> Vec<(MessageId, &'static str)>;
@@ -56,12 +62,21 @@ impl dyn ExperimentCluster + '_ {
 
     /// Whether a node can exchange messages with a majority of its voters. True if the protocol reports none.
     pub(super) fn reaches_majority(&self, node: NodeId) -> bool {
-        let is_reachable = |&other: &NodeId| {
-            let responds = other.0 <= self.count() && self.machine(other).up && !self.machine(other).paused;
-            responds && !self.is_cut(node.into(), other.into()) && !self.is_cut(other.into(), node.into())
+        let is_open = |from: NodeId, to: NodeId| {
+            let link = self.links().get(from.into(), to.into());
+            from == to || (!link.cut && link.rules.unwrap_or(self.links().ordinary).loss != TOTAL_LOSS)
         };
-        let has_majority = |voters: &NodeSet| 2 * voters.iter().filter(is_reachable).count() > voters.iter().count();
-        self.view(node).is_some_and(|view| view.quorums.iter().all(has_majority))
+        let is_partner = |&other: &NodeId| {
+            let machine = self.machine(other);
+            machine.up && !machine.paused && is_open(node, other) && is_open(other, node)
+        };
+        let partners: NodeSet = self.nodes().filter(is_partner).collect();
+        self.quorums(node).iter().all(|quorum| quorum.is_met_by(partners))
+    }
+
+    /// Whether a node leads without reaching a majority.
+    pub(super) fn is_stranded_leader(&self, node: NodeId) -> bool {
+        node.0 <= self.count() && self.machine(node).leads.is_some() && !self.reaches_majority(node)
     }
 
     pub(super) fn is_cut(&self, from: Process, to: Process) -> bool {
@@ -154,6 +169,17 @@ impl<P: Protocol> ExperimentCluster for CheckedCluster<P> {
     fn view(&self, id: NodeId) -> Option<NodeView> {
         let state = self.cluster.states()[id.index()].as_ref()?;
         Some(state.observe_keys(self.cluster.config_of(id), Window { from: 1, count: 0 }, ShownKeys::None))
+    }
+
+    fn entry_in(&self, id: NodeId, slot: u64) -> Option<EntryName> {
+        let state = self.cluster.states()[id.index()].as_ref()?;
+        let view = state.observe_keys(self.cluster.config_of(id), Window { from: slot, count: 1 }, ShownKeys::None);
+        view.slots.first().map(EntryName::of)
+    }
+
+    fn quorums(&self, id: NodeId) -> Vec<Quorum> {
+        let groups = self.view(id).map(|view| view.quorums).unwrap_or_default();
+        P::required_quorums(self.cluster.config_of(id), &groups)
     }
 
     fn links(&self) -> &LinkTable {

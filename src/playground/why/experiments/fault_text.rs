@@ -2,14 +2,11 @@
 
 use super::conditions::BUG;
 use super::faults::{Fault, Normal};
-use crate::playground::why::claim::Claim;
+use crate::playground::why::claim::{Claim, rounded_time};
 use crate::protocol::{Listed, NodeName, Sentence, claim, listed};
 use crate::rng::Ratio;
 use crate::sim::{DiskOp, Drift, Links, Rule, Step, describe_change, links_name};
-use crate::types::{MessageId, NodeId, NodeSet, Process, Time};
-
-/// A cause that consists of many faults names those after the first only if that takes no more words than this.
-const MAX_WORDS: usize = 12;
+use crate::types::{MessageId, NodeId, Process, Time};
 
 pub(super) struct FaultText<'a> {
     pub normal: &'a Normal<'a>,
@@ -45,14 +42,13 @@ impl FaultText<'_> {
 
     /// `None` for a change of links, clocks or disks, which is quoted from the event list.
     fn sentence(&self, fault: &Fault) -> Option<Sentence> {
-        let only = |node: &NodeId| Listed(NodeSet::EMPTY.with(*node));
         let step = fault.step.to_string();
         Some(match &fault.step {
             Step::Crash(node) | Step::Tear(node) if fault.is_repaired() => {
-                claim!("down"(nodes = only(node)), "{nodes} is down.")
+                claim!("down"(nodes = Listed::only(*node)), "{nodes} is down.")
             }
             Step::Crash(node) | Step::Tear(node) => claim!("crashes"(node), "{node} crashes."),
-            Step::Pause(node) => claim!("paused"(nodes = only(node)), "{nodes} is paused."),
+            Step::Pause(node) => claim!("paused"(nodes = Listed::only(*node)), "{nodes} is paused."),
             Step::Timeout(node, timer) => {
                 claim!("timeout-forced"(node, timer), "The {timer} timer of {node} is made to run out.")
             }
@@ -92,51 +88,57 @@ impl FaultText<'_> {
         self.normal.option(option).map(|option| option.section).filter(|section| section.contains('§')).unwrap_or("")
     }
 
-    /// `n2`, `acceptor 2`, or `the server` if there is only one.
-    fn node_phrase(&self, node: NodeId) -> String {
-        let name = (self.name)(node);
-        if name.ends_with(|last: char| last.is_ascii_digit()) { name } else { format!("the {name}") }
-    }
-
     fn exceeded_bound(&self, drift: Drift) -> Option<Ratio> {
         self.normal.drift_bound.filter(|bound| drift.exceeds(*bound))
     }
 
-    /// Names the faults of one cause: `the crash of n2 at 1s, together with the pause of n3 at 2s`.
-    pub(super) fn noun_phrase(&self, faults: &[Fault]) -> String {
-        let [first, others @ ..] = faults else { return String::new() };
+    /// Names faults in their order: `the crashes of n2 and n4 at 1s and the pause of n3 at 2s`.
+    pub(super) fn noun_phrase(&self, faults: &[&Fault]) -> String {
+        let groups: Vec<&[&Fault]> = faults.chunk_by(|one, other| are_alike(one, other)).collect();
         // A time that all faults share is told once, at the end.
-        let is_simultaneous = others.iter().all(|fault| time_phrase(fault) == time_phrase(first));
-        let shared_time = if is_simultaneous { time_phrase(first) } else { String::new() };
-        let phrase = |fault: &Fault| {
-            let remains = if fault.is_partial { "what remains of " } else { "" };
-            let own_time = if is_simultaneous { String::new() } else { time_phrase(fault) };
-            format!("{remains}{}{own_time}", self.timeless_phrase(fault))
+        let is_simultaneous = groups.windows(2).all(|pair| time_phrase(pair[0]) == time_phrase(pair[1]));
+        let phrase = |(index, group): (usize, &&[&Fault])| {
+            let is_timed = !is_simultaneous || index + 1 == groups.len();
+            self.group_phrase(group) + &if is_timed { time_phrase(group) } else { String::new() }
         };
-        let crashed_node = |fault: &Fault| match fault.step {
-            Step::Crash(node) if is_simultaneous => Some(self.node_phrase(node)),
-            _ => None,
-        };
+        let phrases: Vec<String> = groups.iter().enumerate().map(phrase).collect();
+        match &phrases[..] {
+            // A comma keeps the two `and`s apart.
+            [first, last] if first.contains(" and ") || last.contains(" and ") => format!("{first}, and {last}"),
+            _ => listed(phrases),
+        }
+    }
 
-        let rest = listed(others.iter().map(phrase));
-        let phrases = if let Some(nodes) = faults.iter().map(crashed_node).collect::<Option<Vec<String>>>() {
-            format!("the crash of {}", listed(nodes))
-        } else if others.is_empty() {
-            phrase(first)
-        } else if others.len() == 1 || rest.split(' ').count() <= MAX_WORDS {
-            format!("{}, together with {rest}", phrase(first))
-        } else {
-            format!("{}, together with {} more faults", phrase(first), others.len())
-        };
-        phrases + &shared_time
+    /// Names faults that [are alike](are_alike), without their times.
+    fn group_phrase(&self, faults: &[&Fault]) -> String {
+        let first = faults[0];
+        if faults.len() == 1 {
+            let remains = if first.is_partial { "what remains of " } else { "" };
+            return format!("{remains}{}", self.timeless_phrase(first));
+        }
+        let mut victims: Vec<Process> = faults.iter().filter_map(|fault| victim(fault)).collect();
+        victims.sort_unstable();
+        victims.dedup();
+        let victims = listed(victims.into_iter().map(|victim| self.process_name(victim)));
+        match &first.step {
+            Step::Pause(_) => format!("the pauses of {victims}"),
+            Step::Timeout(..) => format!("the forced timeouts of {victims}"),
+            Step::Drop(id) => {
+                format!("the dropped {} messages from {} to {victims}", message_kind(first), self.process_name(id.from))
+            }
+            _ => format!("the crashes of {victims}"),
+        }
+    }
+
+    fn process_name(&self, process: Process) -> String {
+        process.node().map_or_else(|| process.to_string(), self.name)
     }
 
     fn timeless_phrase(&self, fault: &Fault) -> String {
-        let name = |node: &NodeId| self.node_phrase(*node);
-        let place = |links: &Links| links_name(*links, &|node| self.node_phrase(node));
+        let name = |node: &NodeId| (self.name)(*node);
+        let place = |links: &Links| links_name(*links, self.name);
         let message = |MessageId { from, to, .. }: &MessageId| {
-            let end = |end: &Process| end.node().map_or_else(|| end.to_string(), |node| self.node_phrase(node));
-            format!("{} from {} to {}", message_kind(fault), end(from), end(to))
+            format!("{} from {} to {}", message_kind(fault), self.process_name(*from), self.process_name(*to))
         };
         match &fault.step {
             Step::Crash(node) | Step::Tear(node) => format!("the crash of {}", name(node)),
@@ -169,16 +171,52 @@ impl FaultText<'_> {
     }
 }
 
-/// ` at 1s`. A fault that the experiment repairs is a state of the present, and needs no time.
-fn time_phrase(fault: &Fault) -> String {
-    let is_state = matches!(
-        fault.step,
-        Step::Cut(_) | Step::Rule(..) | Step::Disk(..) | Step::Drift(..) | Step::Set(..) | Step::SetOn(..)
-    );
-    match fault.when.filter(|when| when.at > Time::START && !fault.is_repaired()) {
-        Some(when) if is_state => format!(", starting at {}", when.at),
-        Some(when) => format!(" at {}", when.at),
-        None => String::new(),
+/// The process that a fault hits, if faults of its kind can share a phrase.
+fn victim(fault: &Fault) -> Option<Process> {
+    match fault.step {
+        Step::Crash(node) | Step::Pause(node) | Step::Timeout(node, _) => Some(node.into()),
+        Step::Drop(id) => Some(id.to),
+        _ => None,
+    }
+}
+
+/// Whether two faults differ only in their victims and their times.
+fn are_alike(one: &Fault, other: &Fault) -> bool {
+    match (&one.step, &other.step) {
+        (Step::Drop(own), Step::Drop(id)) => own.from == id.from && one.message == other.message,
+        (Step::Crash(_), Step::Crash(_))
+        | (Step::Pause(_), Step::Pause(_))
+        | (Step::Timeout(..), Step::Timeout(..)) => true,
+        _ => false,
+    }
+}
+
+/// ` at 1s`, or ` between 1s and 2s` for faults that [are alike](are_alike). Empty for the start of the run.
+fn time_phrase(faults: &[&Fault]) -> String {
+    let time_of = |fault: &Fault| fault.when.map_or(Time::START, |when| rounded_time(when.at));
+    let first = time_of(faults[0]);
+    let last = time_of(faults[faults.len() - 1]);
+    let is_state =
+        matches!(faults[0].step, Step::Rule(..) | Step::Disk(..) | Step::Drift(..) | Step::Set(..) | Step::SetOn(..));
+    match first {
+        _ if first != last => format!(" between {first} and {last}"),
+        Time::START => String::new(),
+        _ if is_state => format!(" from {first} on"),
+        _ => format!(" at {first}"),
+    }
+}
+
+/// The kinds of the claims that only describe a fault like this one.
+pub(super) fn restated_kinds(fault: &Fault) -> &'static [&'static str] {
+    match &fault.step {
+        Step::Crash(_) | Step::Tear(_) => &["down"],
+        Step::Pause(_) => &["paused"],
+        Step::Drop(_) => &["message-lost"],
+        Step::Timeout(..) => &["timed-out"],
+        Step::Cut(_) | Step::Isolate(_) | Step::Partition(_) => &["cut-off", "link-cut"],
+        Step::Rule(_, Rule::Loss(_)) => &["network-lossy", "links-lossy", "link-lossy"],
+        Step::Set(option, _) if &**option == BUG => &["unsafe-option"],
+        _ => &[],
     }
 }
 

@@ -34,6 +34,11 @@ impl Fault {
         !self.undo.steps.is_empty()
     }
 
+    /// Whether the run got it only after this moment. A setting is there from the start.
+    pub(super) fn is_after(&self, moment: Stamp) -> bool {
+        self.when.is_some_and(|when| when.steps > moment.steps)
+    }
+
     pub(super) fn is_same(&self, other: &Fault) -> bool {
         self.step == other.step && self.when == other.when
     }
@@ -65,9 +70,8 @@ pub(super) enum Class {
     Mode,
     /// A limit or a size.
     Size,
-    /// A feature that is turned on, or a timeout that is forced while no node leads or before any time has passed.
-    /// Presets and stories are full of these, and they are seldom what has gone wrong, so one counts only if nothing
-    /// else does.
+    /// A feature that is turned on, or a forced timeout that only moves a story along. Presets and stories are full of
+    /// these, and they are seldom what has gone wrong, so one counts only if nothing else does.
     Background,
 }
 
@@ -89,6 +93,8 @@ pub(super) struct Normal<'a> {
     /// The options of the protocol, each with the value that it has unless someone sets it.
     pub options: &'a [OptionCard],
     pub drift_bound: Option<Ratio>,
+    /// How many steps the run had had when the election of its first leader began.
+    pub first_election: Option<u64>,
 }
 
 impl Normal<'_> {
@@ -116,17 +122,16 @@ impl Normal<'_> {
     }
 
     /// The faults among the steps of a plan.
-    pub(super) fn planned(&self, plan: &[PlannedStep]) -> Vec<Fault> {
+    pub(super) fn planned(&self, plan: &[PlannedStep], goal: Goal) -> Vec<Fault> {
         let fault = |planned: &PlannedStep| {
-            let is_timeout = matches!(planned.step, Step::Timeout(..));
-            let is_staged_timeout = is_timeout && (planned.when.at == Time::START || planned.leader.is_none());
             // Many scripts begin with a timeout, only to choose their first leader.
-            let is_opening_timeout = is_timeout && planned.before == 0;
-            if is_opening_timeout || planned.is_drop_on_cut_link() {
+            let elects_first_leader =
+                matches!(planned.step, Step::Timeout(..)) && self.first_election == Some(planned.before + 1);
+            if elects_first_leader || planned.is_drop_on_cut_link() {
                 return None;
             }
             Some(Fault {
-                class: if is_staged_timeout { Class::Background } else { self.class_of(&planned.step)? },
+                class: if is_staged_timeout(planned, goal) { Class::Background } else { self.class_of(&planned.step)? },
                 step: planned.step.clone(),
                 when: Some(Stamp { at: planned.when.at, steps: planned.before + 1 }),
                 message: planned.message.map(|message| message.kind),
@@ -187,6 +192,13 @@ impl Normal<'_> {
             OptionCard { kind: Kind::Number | Kind::Share | Kind::Text, .. } => Class::Size,
         })
     }
+}
+
+/// Whether a step forces a timeout that would have come anyway, or that only sets the scene for a wrong result.
+fn is_staged_timeout(planned: &PlannedStep, goal: Goal) -> bool {
+    let Step::Timeout(_, timer) = planned.step else { return false };
+    let sets_scene = planned.when.at == Time::START || planned.leader.is_none();
+    timer == "heartbeat" || (sets_scene && !matches!(goal, Goal::Leadership(_) | Goal::Holds { .. }))
 }
 
 /// If one fault has cut all the links that are cut, a single step heals them.

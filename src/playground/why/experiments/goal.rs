@@ -1,6 +1,7 @@
 //! What counts as a good outcome of an experiment.
 
 use crate::playground::why::request_log::LoggedRequest;
+use crate::playground::why::subject::EntryName;
 use crate::types::{ClientId, NodeId, Span, Time};
 
 /// A good state counts only if it lasts this long. One lucky moment is no cure.
@@ -18,6 +19,13 @@ pub(super) enum Goal {
         slot: u64,
         since: Time,
     },
+    /// At some time from `since` on, the cluster is in this state, and then it stays so.
+    Holds {
+        state: GoodState,
+        since: Time,
+    },
+    /// This entry is committed, and not another one in its slot.
+    Commits(EntryName),
     Request {
         request: RequestId,
         demand: Demand,
@@ -33,7 +41,8 @@ impl Goal {
     }
 }
 
-/// How a node has to lead. In each case it must then keep the lead for a while.
+/// How a node has to lead. In each case it must then keep the lead for a while, and reach a majority: one that cannot
+/// commit is no cure.
 #[derive(Clone, Copy)]
 pub(super) enum Leadership {
     /// It takes the lead by the deadline.
@@ -42,15 +51,19 @@ pub(super) enum Leadership {
     Exists,
     /// It has the lead at the deadline, or is the first to take it afterwards.
     Remains,
+    /// The same, in this epoch at the latest.
+    Wins { epoch: u64 },
     /// No leader loses the lead from `since` on, except by a transfer that takes no longer than `transfer_time`.
     Steady { since: Time, transfer_time: Option<Span> },
 }
 
-impl Leadership {
-    /// Whether the trouble is the lack of a lasting leader. Then one that keeps its title but no majority is no cure.
-    pub(super) fn needs_majority(self) -> bool {
-        !matches!(self, Leadership::Steady { .. })
-    }
+/// A state of a cluster whose leader reaches a majority.
+#[derive(Clone, Copy)]
+pub(super) enum GoodState {
+    /// No other node believes that it leads.
+    OneLeader,
+    /// This node follows the leader, or is the leader.
+    Follows(NodeId),
 }
 
 /// What a client has to get for its request.
@@ -58,8 +71,8 @@ impl Leadership {
 pub(super) enum Demand {
     /// Any result, even an error of the store.
     Result,
-    /// The same, for a write that only the copies get.
-    Service,
+    /// The same, for a write that only the copies get. By then, this node must not lead without a majority.
+    Service { leader: NodeId },
     /// A result that is no error.
     Success,
     /// A result without a retry, and within this time.
@@ -102,6 +115,13 @@ pub(super) enum Success {
     },
     CaughtUp {
         slot: u64,
+        at: Time,
+    },
+    Holds {
+        leader: NodeId,
+        at: Time,
+    },
+    Committed {
         at: Time,
     },
     Answered(LoggedRequest),

@@ -1,25 +1,23 @@
-//! Decides which experiments a bad outcome needs, and which of their results an answer names.
+//! Decides which experiments a subject needs, and which of their results an answer names.
 
 use std::cmp::Reverse;
 
-use super::Subject;
 use super::advice::{Advice, Remedy, helpful_options};
 use super::budget::Budget;
+use super::designer::Designer;
 use super::faults::{Class, Fault, Normal, undoing};
-use super::goal::{Demand, Goal, Leadership, RequestId, Verdict};
-use super::outcome::SuspectedOutcome;
+use super::goal::{Goal, Verdict};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES};
 use super::search::{Cause, Suspects, find_combination, find_suspects, worth_naming};
 use super::trial::Trial;
-use crate::protocol::AdminCommand;
-use crate::sim::Step;
+use crate::playground::why::subject::Situation;
 use crate::types::Time;
 
 /// A run can have had any number of faults. So many are tried, the most suspect and the latest ones.
 const MAX_FAULTS: usize = 40;
 
-/// What the experiments have shown about a bad outcome.
+/// What the experiments have shown about a subject.
 #[derive(Default)]
 pub(super) struct Diagnosis {
     /// The most telling one first.
@@ -35,16 +33,16 @@ pub(super) struct Diagnosis {
 /// What happens in copies that run on unchanged.
 pub(super) enum Course {
     /// The trouble passes by itself in so many schedules, such as in this one.
-    Passes { agreed: u64, example: Trial },
-    /// It lasts in so many schedules, such as in this one.
-    Persists { failing: u64, example: Trial },
-    /// A get that is sent now misses a write.
-    LosesWrite(Trial),
+    Passes {
+        agreed: u64,
+        example: Trial,
+    },
+    Lasts,
 }
 
 /// The experiments of one answer.
 pub(super) struct Inquiry<'a> {
-    pub subject: &'a Subject<'a>,
+    pub designer: &'a Designer<'a>,
     pub normal: &'a Normal<'a>,
     pub budget: &'a Budget,
 }
@@ -56,36 +54,61 @@ struct BadReplay<'a> {
 }
 
 impl<'a> Inquiry<'a> {
-    /// `None` if the outcome turns out to be good.
-    pub(super) fn diagnose(&self, outcome: &SuspectedOutcome) -> Option<Diagnosis> {
-        let Some(ahead) = &outcome.ahead else { return self.diagnose_past(&outcome.past) };
-        let mut runner = Runner::new(self.subject, ahead, self.subject.present, self.budget)?;
-        let failing = runner.failing();
-        let is_lasting = 2 * failing > SCHEDULES;
-        // If it passes by itself, what has led to it is in the past.
-        let mut diagnosis = match is_lasting {
-            true => self.diagnose_lasting(outcome, &mut runner)?,
-            false => self.diagnose_past(&outcome.past)?,
-        };
-        let example = runner.into_controls().into_iter().find(|control| control.success().is_none() == is_lasting)?;
-        diagnosis.course = Some(match is_lasting {
-            true => Course::Persists { failing, example },
-            false => Course::Passes { agreed: SCHEDULES - failing, example },
-        });
-        Some(diagnosis)
+    /// Finds what keeps the subject going, if it is a present problem, and then what began it.
+    pub(super) fn diagnose(&self) -> Diagnosis {
+        let mut diagnosis = self.diagnose_present().unwrap_or_default();
+        let began = self.designer.began;
+        let has_begun_it = |cause: &Cause| !cause.is_doubtful() && cause.faults.iter().any(|it| !it.is_after(began));
+        if diagnosis.causes.iter().any(has_begun_it) {
+            return diagnosis;
+        }
+
+        let Some(origin) = self.diagnose_past(&|start| self.designer.prevention(start)) else { return diagnosis };
+        diagnosis.causes.extend(origin.causes);
+        diagnosis.causes = worth_naming(diagnosis.causes);
+        match diagnosis.course {
+            // An option that would have prevented a problem need not end it.
+            Some(Course::Lasts) => diagnosis,
+            _ if diagnosis.tried > 0 && !diagnosis.advice.is_empty() => diagnosis,
+            _ => Diagnosis { causes: diagnosis.causes, course: diagnosis.course, ..origin },
+        }
     }
 
-    /// Replays the run for one goal after another, until there is a cause beyond doubt.
-    fn diagnose_past(&self, designs: &[Design]) -> Option<Diagnosis> {
+    /// `None` if the subject is over, or turns out to be no problem.
+    fn diagnose_present(&self) -> Option<Diagnosis> {
+        let original = self.designer.original;
+        let mut ahead = Runner::new(original, &self.designer.recovery(None)?, original.present, self.budget)?;
+        let failing = ahead.failing();
+        if 2 * failing > SCHEDULES {
+            return self.diagnose_lasting(&mut ahead);
+        }
+
+        // It passes by itself, so no repair is needed, and what has prolonged it is in the past.
+        let example = ahead.into_controls().into_iter().find(|control| control.success().is_some())?;
+        let diagnosis = self.diagnose_past(&|start| self.designer.earlier_end(example.success(), start));
+        let course = Some(Course::Passes { agreed: SCHEDULES - failing, example });
+        Some(Diagnosis { course, ..diagnosis.unwrap_or_default() })
+    }
+
+    /// Replays the run for one goal after another, until there is a cause beyond doubt. It goes further back only if it
+    /// finds none at all. `designs` gives those that begin at a step.
+    fn diagnose_past(&self, designs: &dyn Fn(u64) -> Vec<Design>) -> Option<Diagnosis> {
         let mut best: Option<Diagnosis> = None;
-        for design in designs {
-            let Some(replay) = self.bad_replay(design) else { continue };
-            let diagnosis = self.diagnose_replay(design, replay);
-            if diagnosis.causes.iter().any(|cause| !cause.is_doubtful()) {
-                return Some(diagnosis);
+        let has_cause = |best: &Option<Diagnosis>| best.as_ref().is_some_and(|best| !best.causes.is_empty());
+        for start in self.designer.starts() {
+            for design in designs(start) {
+                let Some(replay) = self.bad_replay(&design) else { continue };
+                let diagnosis = self.diagnose_replay(&design, replay);
+                if diagnosis.causes.iter().any(|cause| !cause.is_doubtful()) {
+                    return Some(diagnosis);
+                }
+                if !has_cause(&best) {
+                    best = Some(diagnosis);
+                }
             }
-            if best.as_ref().is_none_or(|best| best.causes.is_empty()) {
-                best = Some(diagnosis);
+            // If the run reaches these goals from here, it also does from an earlier start.
+            if best.is_none() || has_cause(&best) {
+                break;
             }
         }
         best
@@ -97,9 +120,6 @@ impl<'a> Inquiry<'a> {
         if design.goal.is_about_correctness() {
             causes = with_joint_breaches(causes, &mut runner, &faults);
         }
-        if matches!(design.goal, Goal::Leadership(Leadership::Steady { transfer_time: None, .. })) {
-            causes.iter_mut().for_each(|cause| add_skipped_transfers(cause, &faults));
-        }
 
         let mut diagnosis =
             Diagnosis { tried: faults.len(), examined_since: runner.late_start(), ..Diagnosis::default() };
@@ -107,92 +127,101 @@ impl<'a> Inquiry<'a> {
         if !design.goal.is_about_correctness() {
             // An option is set where the first cause begins, so that the run is the same until then.
             let from = undoing(&Vec::from_iter(causes.iter().flat_map(|cause| &cause.faults))).from;
-            diagnosis.advice = helpful_options(&mut runner, from, self.subject.present, self.normal.options);
-        }
-        if self.is_probing_read(design) {
-            diagnosis.course = runner.into_controls().pop().map(Course::LosesWrite);
+            diagnosis.advice = helpful_options(&mut runner, from, self.designer.original.present, self.normal.options);
         }
         Diagnosis { causes, ..diagnosis }
     }
 
     /// Repairs what is in force. Since the real cause may lie further back, it also replays the run.
-    fn diagnose_lasting(&self, outcome: &SuspectedOutcome, ahead: &mut Runner<'_>) -> Option<Diagnosis> {
-        let Subject { present, script, .. } = *self.subject;
-        let goal = ahead.own_control().goal;
-        let in_force = most_suspect(self.normal.in_force(present, script), goal);
+    fn diagnose_lasting(&self, ahead: &mut Runner<'_>) -> Option<Diagnosis> {
+        let original = self.designer.original;
+        let in_force = most_suspect(self.normal.in_force(original.present, original.script), ahead.own_control().goal);
         let mut causes = Suspects { faults: in_force.iter().collect(), are_essential: false }.test(ahead);
         causes.retain(|cause| !cause.is_doubtful());
 
-        let mut replay = outcome.lasting.as_ref().and_then(|design| self.bad_replay(design));
-        if let Some(replay) = &mut replay {
-            causes = check_by_replay(causes, replay);
-        }
-        if causes.iter().all(Cause::is_doubtful)
-            && let Some(combination) = find_combination(ahead, &in_force).filter(|cause| !cause.is_doubtful())
-        {
-            causes = vec![combination];
-        }
-        if let Some(BadReplay { runner, faults }) = &mut replay {
-            causes = or_combination(causes, runner, faults);
+        let mut diagnosis = Diagnosis { tried: in_force.len(), course: Some(Course::Lasts), ..Diagnosis::default() };
+        for (round, start) in self.designer.starts().into_iter().enumerate() {
+            let mut replay = self.designer.recovery(Some(start)).and_then(|design| self.bad_replay(&design));
+            if let Some(replay) = &mut replay {
+                causes = check_by_replay(causes, replay);
+            }
+            if round == 0 && causes.iter().all(|cause| cause.is_doubtful() || cause.finding.is_replay) {
+                causes = with_joint_repair(causes, ahead, &in_force);
+            }
+            if let Some(BadReplay { runner, faults }) = &mut replay {
+                causes = or_combination(causes, runner, faults);
+                diagnosis.tried = diagnosis.tried.max(faults.len());
+                diagnosis.examined_since = runner.late_start();
+            }
+            if !causes.is_empty() {
+                break;
+            }
         }
         if !causes.iter().all(Cause::is_background) {
             causes.retain(|cause| !cause.is_background());
         }
 
-        let advice = self.advise_now(outcome, ahead, &causes);
-        // Not every protocol has leaders, and not every node learns of commits.
-        if !outcome.is_expected && causes.is_empty() && advice.is_empty() {
-            return None;
-        }
-        let examined_since = replay.as_ref().and_then(|replay| replay.runner.late_start());
-        let tried = in_force.len().max(replay.map_or(0, |replay| replay.faults.len()));
-        Some(Diagnosis { causes, advice, tried, examined_since, course: None })
+        let advice = self.advise_now(ahead, &causes);
+        let is_problem = self.designer.is_goal_expected() || !causes.is_empty() || !advice.is_empty();
+        is_problem.then_some(Diagnosis { causes, advice, ..diagnosis })
     }
 
-    fn advise_now(&self, outcome: &SuspectedOutcome, ahead: &mut Runner<'_>, causes: &[Cause]) -> Vec<Advice> {
-        let present = self.subject.present;
+    fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[Cause]) -> Vec<Advice> {
+        let present = self.designer.original.present;
         let is_repair = |cause: &Cause| !cause.finding.is_replay && !cause.is_background();
         let mut advice = Vec::new();
-        if let Goal::CatchesUp { node, .. } = ahead.own_control().goal
+        if let Situation::Behind { node, .. } | Situation::Campaigning { node } = self.designer.situation
             && let Some(leader) = present.leader().map(|leader| leader.node)
             && !causes.iter().any(is_repair)
         {
-            let remedy =
-                if outcome.is_outsider { Remedy::Add { leader, node } } else { Remedy::Rejoin { leader, node } };
+            let is_outsider = self.designer.facts.has_fact(&["not-member"]);
+            let remedy = if is_outsider { Remedy::Add { leader, node } } else { Remedy::Rejoin { leader, node } };
             advice.extend(remedy.test(ahead, None));
         }
         advice.append(&mut helpful_options(ahead, None, present, self.normal.options));
         advice
     }
 
+    /// For a write that may be lost: the copy in which a get that is sent now misses it, if there is one.
+    pub(super) fn missed_by_new_read(&self) -> Option<Trial> {
+        let design = self.designer.prevention(self.designer.earliest_start()).pop()?;
+        self.bad_replay(&design)?.runner.into_controls().pop()
+    }
+
     /// `None` if the run itself reaches the goal.
     fn bad_replay(&self, design: &Design) -> Option<BadReplay<'a>> {
         let window = design.replay?;
-        let start = (self.subject.after_steps)(window.start)?;
-        let runner = Runner::new(self.subject, design, &*start, self.budget)?;
+        let original = self.designer.original;
+        let start = (original.after_steps)(window.start)?;
+        let runner = Runner::new(original, design, &*start, self.budget)?;
         let is_bad = match runner.own_control().verdict {
             Some(Verdict::Missed { .. }) => true,
             // A get without an answer does not show that a write is lost.
-            Some(Verdict::Bad) => !self.is_probing_read(design),
+            Some(Verdict::Bad) => !matches!(self.designer.situation, Situation::LostWrite(_)),
             Some(Verdict::Good(_)) | None => false,
         };
         if !is_bad {
             return None;
         }
-        let mut faults = self.normal.in_force(&*start, self.subject.steps_before(&*start));
+        let mut faults = self.normal.in_force(&*start, original.steps_before(&*start));
         let earlier_steps = runner.plan.partition_point(|planned| planned.before < window.decided);
-        faults.append(&mut self.normal.planned(&runner.plan[..earlier_steps]));
+        faults.append(&mut self.normal.planned(&runner.plan[..earlier_steps], design.goal));
         Some(BadReplay { runner, faults: most_suspect(faults, design.goal) })
     }
+}
 
-    /// Whether the goal is about a get that only the copies send.
-    fn is_probing_read(&self, design: &Design) -> bool {
-        let Goal::Request { request: RequestId::Planned { before, .. }, demand: Demand::Fresh { .. } } = design.goal
-        else {
-            return false;
-        };
-        before == self.subject.present.steps()
+/// Puts faults first that end the problem if they are repaired together, in place of the causes that they include.
+fn with_joint_repair(mut causes: Vec<Cause>, ahead: &mut Runner<'_>, in_force: &[Fault]) -> Vec<Cause> {
+    let Some(joint) = find_combination(ahead, in_force).filter(|cause| !cause.is_doubtful()) else { return causes };
+    let is_included = |fault: &Fault| joint.faults.iter().any(|other| other.is_same(fault));
+    // A cause that no repair can undo, such as a wiped disk, explains more than a repair that helps by accident.
+    let mut credible = causes.iter().filter(|cause| !cause.is_doubtful()).peekable();
+    if credible.peek().is_some() && !credible.any(|cause| cause.faults.iter().any(is_included)) {
+        return causes;
     }
+    causes.retain(|cause| !cause.is_doubtful() && !cause.faults.iter().all(is_included));
+    causes.insert(0, joint.with_stand_ins(ahead, in_force));
+    causes
 }
 
 /// Looks for a combination of faults, unless these causes are more than guesses.
@@ -213,16 +242,6 @@ fn with_joint_breaches(causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fa
     }
     let breaches: Vec<Fault> = faults.iter().filter(is_breach).cloned().collect();
     worth_naming(find_combination(runner, &breaches).into_iter().chain(causes).collect())
-}
-
-/// A transfer is refused in a replay in which another node leads. It has changed the leader of the run all the same,
-/// so it is a part of the cause.
-fn add_skipped_transfers(cause: &mut Cause, faults: &[Fault]) {
-    let is_transfer = |fault: &&Fault| matches!(fault.step, Step::AdminCommand(_, AdminCommand::Transfer(_)));
-    let is_skipped = |fault: &&Fault| fault.undo.from.is_some_and(|step| cause.finding.example.skipped.contains(&step));
-    let skipped: Vec<Fault> = faults.iter().filter(is_transfer).filter(is_skipped).cloned().collect();
-    cause.faults.extend(skipped);
-    cause.faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
 }
 
 /// Adds the causes that only a replay shows to those whose repair helps. The first of the latter stays first, since

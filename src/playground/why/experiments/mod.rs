@@ -1,4 +1,4 @@
-//! Finds the cause of a bad outcome by experiment: a cause is what changes the outcome.
+//! Finds the causes of a subject by experiment: a cause is what changes the outcome.
 //!
 //! Each fault and each unusual setting is undone in a copy of the cluster. If the outcome would last, the copies run on
 //! from the present with a repair. Other copies replay the run without the fault. Options and changes of members are
@@ -9,7 +9,7 @@
 //!
 //! | files | job |
 //! | --- | --- |
-//! | `outcome.rs`, `goal.rs` | what has gone wrong, and what would count as a good outcome |
+//! | `designer.rs`, `goal.rs` | what would count as a good outcome, and how far back to look |
 //! | `conditions.rs`, `faults.rs` | what can be undone |
 //! | `inquiry.rs`, `search.rs`, `advice.rs` | which experiments to run, and what to conclude |
 //! | `runner.rs`, `budget.rs` | one experiment: a change in several schedules |
@@ -21,11 +21,11 @@ mod budget;
 mod cause_text;
 mod cluster;
 mod conditions;
+mod designer;
 mod fault_text;
 mod faults;
 mod goal;
 mod inquiry;
-mod outcome;
 mod plan;
 mod report;
 mod result_text;
@@ -38,24 +38,25 @@ mod watch;
 
 pub(crate) use cluster::ExperimentCluster;
 
+use super::account::Account;
 use super::answer::Explainer;
-use super::claim::Claim;
 use super::layout::Findings;
-use super::question::Asked;
+use super::question::{Asked, Question};
+use super::request_log::Stamp;
+use super::subject::Situation;
 use crate::playground::timeline::{RecordedStep, RoleStep};
 use crate::playground::view::OptionCard;
-use crate::protocol::Value;
+use crate::protocol::view::LeadAttempt;
 use crate::types::NodeId;
 use budget::Budget;
+use designer::Designer;
 use fault_text::FaultText;
 use faults::Normal;
-use goal::{Goal, Verdict};
-use inquiry::{Course, Diagnosis, Inquiry};
-use outcome::Designer;
+use inquiry::Inquiry;
 use report::Report;
 
 /// The run that the experiments are about.
-pub(crate) struct Subject<'a> {
+pub(crate) struct Original<'a> {
     pub present: &'a dyn ExperimentCluster,
     /// A copy of the run after so many steps.
     pub after_steps: &'a dyn Fn(u64) -> Option<Box<dyn ExperimentCluster>>,
@@ -68,7 +69,7 @@ pub(crate) struct Subject<'a> {
     pub normal_options: &'a [OptionCard],
 }
 
-impl<'a> Subject<'a> {
+impl<'a> Original<'a> {
     /// The part of the script that a copy of the run has had.
     fn steps_before(&self, copy: &dyn ExperimentCluster) -> &'a [RecordedStep] {
         &self.script[..self.script.partition_point(|recorded| recorded.before < copy.steps())]
@@ -76,61 +77,77 @@ impl<'a> Subject<'a> {
 }
 
 impl Explainer<'_> {
-    /// What experiments show about the outcome that the claims so far describe. Nothing, if that is a good one.
-    pub(super) fn run_experiments(&mut self, asked: Asked, subject: &Subject<'_>) -> Findings {
-        let normal = Normal { options: subject.normal_options, drift_bound: subject.present.drift_bound() };
-        let budget = Budget::new();
-        let inquiry = Inquiry { subject, normal: &normal, budget: &budget };
-        let outcomes = Designer { facts: self, subject }.outcomes(asked);
-        let diagnosis = outcomes.iter().find_map(|outcome| inquiry.diagnose(outcome));
+    /// What experiments show about the subject of an account.
+    pub(super) fn run_experiments(&self, account: &Account, original: &Original<'_>) -> Findings {
+        if matches!(account.situation, Situation::Ordinary(_)) {
+            return Findings::default();
+        }
+        self.inquire(account.situation, account.began, original, |inquiry, mut report| {
+            let diagnosis = inquiry.diagnose();
+            report.add_diagnosis(&diagnosis);
+            if inquiry.budget.has_run_out() {
+                report.add_budget_spent();
+            }
+            let faults = report::named_faults(&diagnosis.causes);
+            let events = faults.iter().filter_map(|fault| self.record.event_after_steps(fault.when?.steps));
+            Findings { events: events.collect(), ..report.findings }
+        })
+    }
 
+    /// The account of a write that was acknowledged, if a get that is sent now would miss it. Only an experiment can
+    /// show that.
+    pub(super) fn lost_write_account(&self, asked: Asked, original: &Original<'_>) -> Option<Account> {
+        let Asked::About(Question::Request { client, seq }) = asked else { return None };
+        let write = self.asked_request(client, seq)?;
+        if self.record.requests.read_that_missed(write).is_some() {
+            return None;
+        }
+        let situation = Situation::LostWrite(write.name());
+        let now = Stamp { at: self.view.now, steps: self.view.steps };
+        let headline = self.inquire(situation, now, original, |inquiry, report| {
+            report.lost_write_claim(&inquiry.missed_by_new_read()?)
+        })?;
+
+        let mut account = Account::new(situation, now, headline);
+        account.events.extend(write.answer.as_ref().and_then(|(_, at)| self.record.event_after_steps(at.steps)));
+        account.tell(self.rule_for_missed_write(write));
+        Some(account)
+    }
+
+    /// Sets up the experiments about a situation, with a budget of their own, and hands them to `work`.
+    fn inquire<T>(
+        &self,
+        situation: Situation,
+        began: Stamp,
+        original: &Original<'_>,
+        work: impl FnOnce(&Inquiry<'_>, Report<'_>) -> T,
+    ) -> T {
+        let normal = Normal {
+            options: original.normal_options,
+            drift_bound: original.present.drift_bound(),
+            first_election: self.first_election(),
+        };
+        let designer = Designer { facts: self, original, situation, began };
+        let inquiry = Inquiry { designer: &designer, normal: &normal, budget: &Budget::new() };
         let name = |id: NodeId| self.name(id.into());
-        let mut report = Report {
-            subject,
-            text: FaultText { normal: &normal, name: &name },
-            opens_with_trouble: self.claims[..self.opening].iter().any(Claim::states_rule),
-            findings: Findings::default(),
-        };
-        if let Some(diagnosis) = &diagnosis {
-            report.add_diagnosis(diagnosis);
-        }
-        if budget.has_run_out() {
-            report.add_budget_spent();
-        }
-        let mut findings = report.findings;
-        if let Some(diagnosis) = diagnosis {
-            if let Some(Course::LosesWrite(trial)) = &diagnosis.course
-                && let Some(Verdict::Missed { write, .. }) = &trial.verdict
-            {
-                findings.symptom.extend(self.rule_for_missed_write(write));
-            }
-            // The cause of a violation means nothing to a reader who has not been told of it.
-            if diagnosis.causes.iter().any(|cause| matches!(cause.finding.example.goal, Goal::Safe))
-                && let Some(index) = self.violation_claim().filter(|index| *index >= self.opening)
-            {
-                findings.symptom.push(self.claims[index].clone());
-            }
-            self.add_fault_events(&diagnosis);
-        }
-        findings
+        let text = FaultText { normal: &normal, name: &name };
+        work(&inquiry, Report { original, text, began, findings: Findings::default() })
     }
 
-    /// The index of the claim that tells of the run's first violation. Experiments explain no later one.
-    fn violation_claim(&self) -> Option<usize> {
-        let steps = Value::Number(self.view.violation.as_ref()?.steps);
-        let quotes_it = |claim: &Claim| {
-            let is_violation = claim.values.get("event").is_some_and(|kind| kind.to_string() == "violation");
-            is_violation && claim.values.get("steps") == Some(&steps)
+    /// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.
+    fn first_election(&self) -> Option<u64> {
+        let record = self.record;
+        let is_forced = |event: usize| record.events[event].is_forced;
+        let event = match record.attempts.iter().find(|attempt| attempt.step == LeadAttempt::Won) {
+            Some(won) if won.predecessor.is_none() => {
+                record.last_event_of(won.node.into(), won.event + 1, |event| event.is_forced)?
+            }
+            Some(_) => return None,
+            None => match record.attempts[..] {
+                [only] if is_forced(only.event) => only.event,
+                _ => return None,
+            },
         };
-        let states_it = |claim: &Claim| matches!(claim.kind, "violation" | "answer-broke-guarantee");
-        self.claims.iter().position(|claim| states_it(claim) || quotes_it(claim))
-    }
-
-    /// Lists the causes among the events that led to the outcome.
-    fn add_fault_events(&mut self, diagnosis: &Diagnosis) {
-        let faults = diagnosis.causes.iter().flat_map(|cause| &cause.faults);
-        for when in faults.filter_map(|fault| fault.when) {
-            self.events.extend(self.record.event_after_steps(when.steps));
-        }
+        Some(record.events[event].steps)
     }
 }

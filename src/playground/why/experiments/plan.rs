@@ -1,6 +1,6 @@
 //! The steps that the copies of an experiment get from outside, and what an experiment changes about them.
 
-use super::Subject;
+use super::Original;
 use super::cluster::ExperimentCluster;
 use super::goal::Goal;
 use super::trigger::{Progress, Trigger};
@@ -28,6 +28,8 @@ pub(super) struct Replay {
     pub start: u64,
     /// No later step can have led to the outcome.
     pub decided: u64,
+    /// Whether the script ends there. The replay then shows what began the outcome, whatever has happened since.
+    pub is_frozen: bool,
 }
 
 #[derive(Clone)]
@@ -119,14 +121,18 @@ impl PlannedStep {
 }
 
 /// The steps of the run from `start` on, with the requests of the design among them.
-pub(super) fn make_plan(subject: &Subject<'_>, design: &Design, start: &dyn ExperimentCluster) -> Vec<PlannedStep> {
+pub(super) fn make_plan(original: &Original<'_>, design: &Design, start: &dyn ExperimentCluster) -> Vec<PlannedStep> {
     let planned = |RecordedStep { when, before, step }: &RecordedStep| {
-        let by_role = subject.role_steps.binary_search_by_key(before, |by_role| by_role.before).ok();
-        let role_text = by_role.map(|index| subject.role_steps[index].text.clone());
+        let by_role = original.role_steps.binary_search_by_key(before, |by_role| by_role.before).ok();
+        let role_text = by_role.map(|index| original.role_steps[index].text.clone());
         PlannedStep { when: *when, role_text, ..PlannedStep::new(when.at, *before, step.clone()) }
     };
-    let mut plan: Vec<PlannedStep> = subject.script[subject.steps_before(start).len()..].iter().map(planned).collect();
-    if let Some(Replay { decided, .. }) = design.replay {
+    let mut plan: Vec<PlannedStep> =
+        original.script[original.steps_before(start).len()..].iter().map(planned).collect();
+    if let Some(Replay { decided, is_frozen, .. }) = design.replay {
+        if is_frozen {
+            plan.retain(|planned| planned.before < decided);
+        }
         // A run may have gone on for long after its outcome, but no replay gets that far.
         let reachable = plan.partition_point(|planned| planned.before < decided + REPLAYED_STEPS);
         note_circumstances(&mut plan[..reachable], start);

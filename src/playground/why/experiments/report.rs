@@ -1,37 +1,47 @@
 //! Turns a diagnosis into claims, and says how important each one is.
 
-use super::Subject;
+use super::Original;
 use super::advice::{Advice, Remedy};
 use super::budget::BUDGET;
-use super::cause_text::{Edit, Place, advice_sentence, agreement_sentence, cause_sentence};
-use super::fault_text::FaultText;
-use super::goal::{Demand, Goal, Verdict};
+use super::cause_text::{Naming, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence};
+use super::fault_text::{FaultText, restated_kinds};
+use super::faults::Fault;
+use super::goal::Verdict;
 use super::inquiry::{Course, Diagnosis};
-use super::result_text::{tell_failure, tell_success};
-use super::runner::{Finding, SCHEDULES};
+use super::result_text::tell_success;
+use super::runner::SCHEDULES;
 use super::search::Cause;
 use super::trial::Trial;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{Claim, Experiment};
 use crate::playground::why::layout::Findings;
-use crate::playground::why::request_log::LoggedRequest;
+use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::protocol::{Sentence, claim};
 
 pub(super) struct Report<'a> {
-    pub subject: &'a Subject<'a>,
+    pub original: &'a Original<'a>,
     pub text: FaultText<'a>,
-    /// Whether the opening of the answer explains why something does not work.
-    pub opens_with_trouble: bool,
+    /// When the subject began.
+    pub began: Stamp,
     pub findings: Findings,
+}
+
+/// All faults of these causes, each once, in the order in which the run got them.
+pub(super) fn named_faults(causes: &[Cause]) -> Vec<&Fault> {
+    let mut faults: Vec<&Fault> = Vec::new();
+    for fault in causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins)) {
+        if !faults.iter().any(|known| known.is_same(fault)) {
+            faults.push(fault);
+        }
+    }
+    faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
+    faults
 }
 
 impl Report<'_> {
     pub(super) fn add_diagnosis(&mut self, diagnosis: &Diagnosis) {
         let Diagnosis { causes, advice, course, .. } = diagnosis;
-        for (index, cause) in causes.iter().enumerate() {
-            let place = Place::of(index, causes.len());
-            self.findings.verdict.extend(self.cause_claim(cause, place));
-        }
+        self.add_causes(causes, matches!(course, Some(Course::Lasts)));
         for (index, advice) in advice.iter().enumerate() {
             match index {
                 0 if causes.is_empty() => self.findings.verdict.extend(self.advice_claim(advice, Place::Main)),
@@ -39,17 +49,55 @@ impl Report<'_> {
                 0 if !matches!(advice.remedy, Remedy::Option { .. }) => {
                     self.findings.verdict.extend(self.advice_claim(advice, Place::Further));
                 }
-                0 => self.findings.advice = self.advice_claim(advice, Place::Further),
+                // Next to a repair, an option that would also help is a detail.
+                0 if advice.finding.is_replay => self.findings.advice = self.advice_claim(advice, Place::Further),
                 _ => self.findings.details.extend(self.advice_claim(advice, Place::Further)),
             }
         }
         if causes.is_empty() {
             self.add_no_cause(diagnosis);
         }
-        if let Some(course) = course {
-            self.add_course(course);
+        if let Some(Course::Passes { agreed, example }) = course {
+            self.add_passing(*agreed, example);
         }
-        self.add_evidence(diagnosis);
+    }
+
+    /// One sentence names all causes, with the experiment of the first. The other experiments are details.
+    fn add_causes(&mut self, causes: &[Cause], lasts: bool) {
+        let [first, further @ ..] = causes else { return };
+        let named = named_faults(causes);
+        for fault in &named {
+            let at = fault.when.map(|when| when.at);
+            self.findings.restated.extend(restated_kinds(fault).iter().map(|kind| (*kind, at)));
+        }
+
+        let (later, earlier): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| fault.is_after(self.began));
+        let naming = Naming {
+            origins: self.text.noun_phrase(&earlier),
+            origin_count: earlier.len(),
+            later: self.text.noun_phrase(&later),
+            later_count: later.len(),
+            starts_with_later: first.faults.iter().all(|fault| fault.is_after(self.began)),
+            lasts,
+            has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.finding.is_replay),
+        };
+        let mut main = self.cause_claim(first, causes_sentence(first, &naming, Place::of(0, causes.len())));
+        if let Some(experiment) = main.as_mut().and_then(|claim| claim.experiment.as_mut()) {
+            let others = named.iter().filter(|fault| !first.faults.iter().any(|own| own.is_same(fault)));
+            experiment.other_faults = others.map(|fault| self.fault_claim(fault)).collect();
+        }
+        self.findings.verdict.extend(main);
+
+        // A repair is told with its result, so only a replay or a doubt is left to tell.
+        let finding = &first.finding;
+        if finding.is_replay || finding.agreed < SCHEDULES {
+            let result = tell_success(&finding.example, finding.is_replay, self.original.present.now());
+            self.findings.details.extend(result.map(|result| self.write(&agreement_sentence(first).because(result))));
+        }
+        for (index, cause) in further.iter().enumerate() {
+            let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
+            self.findings.details.extend(self.cause_claim(cause, sentence));
+        }
     }
 
     pub(super) fn add_budget_spent(&mut self) {
@@ -72,7 +120,7 @@ impl Report<'_> {
 
     /// A claim whose value `why` is how a trial has reached its goal, even if the sentence is too brief to say so.
     fn claim_with_result(&self, sentence: Sentence, trial: &Trial, is_replay: bool) -> Option<Claim> {
-        let result = tell_success(trial, is_replay, self.subject.present.now())?;
+        let result = tell_success(trial, is_replay, self.original.present.now())?;
         let (kind, values, _) = result.write(self.text.name);
         let experiment = Some(self.experiment(trial, trial.shared_steps));
         let mut claim = Claim { experiment, ..self.write(&sentence.because(result)) };
@@ -83,20 +131,25 @@ impl Report<'_> {
 
     /// The script of a trial that is the same as the run for `shared_steps`.
     fn experiment(&self, trial: &Trial, shared_steps: u64) -> Experiment {
-        let shared = self.subject.script.iter().take_while(|recorded| recorded.before < shared_steps);
+        let shared = self.original.script.iter().take_while(|recorded| recorded.before < shared_steps);
         let own = trial.script.iter().filter(|(when, _)| when.steps >= Some(shared_steps));
         let mut script: Vec<String> =
             shared.map(|recorded| format!("at {} {}", recorded.when, recorded.step)).collect();
         script.extend(own.map(|(when, step)| format!("at {when} {step}")));
         script.push(format!("at {}", trial.moment()));
-        Experiment { script, shared_steps, faults: Vec::new() }
+        Experiment { script, shared_steps, faults: Vec::new(), other_faults: Vec::new() }
     }
 
-    fn cause_claim(&self, cause: &Cause, place: Place) -> Option<Claim> {
+    fn fault_claim(&self, fault: &Fault) -> Claim {
+        let mut claim = self.text.claim(fault);
+        claim.values.add("later", &fault.is_after(self.began));
+        claim
+    }
+
+    fn cause_claim(&self, cause: &Cause, sentence: Sentence) -> Option<Claim> {
         let Cause { faults, finding, .. } = cause;
-        let sentence = cause_sentence(cause, &self.text.noun_phrase(faults), place);
         let mut claim = self.claim_with_result(sentence, &finding.example, finding.is_replay)?;
-        let told: Vec<Claim> = faults.iter().map(|fault| self.text.claim(fault)).collect();
+        let told: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(fault)).collect();
         claim.section = told.iter().map(|fault| fault.section).find(|section| !section.is_empty()).unwrap_or("");
         claim.experiment.as_mut()?.faults = told;
         Some(claim)
@@ -111,7 +164,7 @@ impl Report<'_> {
 
     fn add_no_cause(&mut self, Diagnosis { advice, tried, examined_since, course, .. }: &Diagnosis) {
         let tried = *tried as u64;
-        let is_lasting = matches!(course, Some(Course::Persists { .. } | Course::LosesWrite(_)));
+        let is_lasting = matches!(course, Some(Course::Lasts));
         // Without any fault, a delay such as the first election is nothing unusual, and a remedy speaks for itself.
         let is_unexplained = is_lasting && advice.is_empty();
         if tried == 0 && !is_unexplained {
@@ -132,35 +185,14 @@ impl Report<'_> {
         }
     }
 
-    fn add_course(&mut self, course: &Course) {
+    fn add_passing(&mut self, agreed: u64, example: &Trial) {
         let schedules = SCHEDULES;
-        match course {
-            Course::Passes { agreed, example } => {
-                let sentence = claim!(
-                    "passes"(agreed, schedules),
-                    "In a copy that runs on unchanged, {why} ({agreed} of {schedules} schedules end well)."
-                );
-                self.findings.details.extend(self.claim_with_result(sentence, example, false));
-            }
-            Course::Persists { failing, example } => {
-                let share =
-                    if *failing < schedules { format!(" ({failing} of {schedules} schedules)") } else { String::new() };
-                let sentence =
-                    claim!("persists"(failing, schedules), "In a copy that runs on unchanged, {why}{}.", share);
-                let claim = self.write(&sentence.because(tell_failure(example)));
-                // Without a request that is stuck, the facts may show no trouble at all.
-                let is_probe = matches!(example.goal, Goal::Request { demand: Demand::Service, .. });
-                if is_probe && !self.opens_with_trouble {
-                    self.findings.symptom.push(claim);
-                } else {
-                    self.findings.details.push(claim);
-                }
-            }
-            Course::LosesWrite(trial) => self.findings.symptom.extend(self.lost_write_claim(trial)),
-        }
+        let share = if agreed < schedules { format!(" (in {agreed} of {schedules} schedules)") } else { String::new() };
+        let sentence = claim!("passes"(agreed, schedules), "In a copy that runs on unchanged, {why}{}.", share);
+        self.findings.details.extend(self.claim_with_result(sentence, example, false));
     }
 
-    fn lost_write_claim(&self, trial: &Trial) -> Option<Claim> {
+    pub(super) fn lost_write_claim(&self, trial: &Trial) -> Option<Claim> {
         let Some(Verdict::Missed { read, write }) = &trial.verdict else { return None };
         let LoggedRequest { client, seq, ref request, .. } = *write;
         let (outcome, _) = read.result()?;
@@ -168,35 +200,11 @@ impl Report<'_> {
         let outcome = outcome_text(outcome);
         let sentence = claim!(
             "write-lost"(client, seq, command = request.command, outcome, exists),
-            "But a `{}` sent now would miss this write, and {}.",
+            "`{command}` of {client} was acknowledged, but a `{}` sent now would miss it, and {}.",
             read.request.command,
             if exists { format!("return {outcome}") } else { "find no value".to_string() }
         );
-        let experiment = self.experiment(trial, self.subject.present.steps());
+        let experiment = self.experiment(trial, self.original.present.steps());
         Some(Claim { experiment: Some(experiment), ..self.write(&sentence) })
-    }
-
-    /// Says for each cause and each remedy how many schedules agree.
-    fn add_evidence(&mut self, Diagnosis { causes, advice, .. }: &Diagnosis) {
-        for (index, cause) in causes.iter().enumerate() {
-            let is_result_told = Place::of(index, causes.len()).tells_result(&cause.finding);
-            self.add_agreement(Edit::undoing(cause), &cause.finding, is_result_told);
-        }
-        for (index, Advice { remedy, finding }) in advice.iter().enumerate() {
-            let is_first = index == 0 && causes.is_empty();
-            let is_result_told = is_first || !matches!(remedy, Remedy::Option { .. });
-            self.add_agreement(Edit::applying(remedy), finding, is_result_told);
-        }
-    }
-
-    /// Also says how the experiment ends, unless the sentence about the cause or the remedy has.
-    fn add_agreement(&mut self, edit: Edit, finding: &Finding, is_result_told: bool) {
-        let now = self.subject.present.now();
-        let result = if is_result_told { None } else { tell_success(&finding.example, finding.is_replay, now) };
-        let claim = self.write(&agreement_sentence(edit, finding, result));
-        // A script can take the same step twice.
-        if !self.findings.details.contains(&claim) {
-            self.findings.details.push(claim);
-        }
     }
 }

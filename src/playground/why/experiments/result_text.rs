@@ -1,9 +1,9 @@
 //! Words how a copy has ended, as the clause for the `{why}` of a claim.
 
-use super::goal::{Demand, Goal, Leadership, RequestId, Success};
+use super::goal::{Demand, Goal, GoodState, Leadership, Success};
 use super::trial::Trial;
 use crate::kv::outcome_text;
-use crate::playground::why::claim::rounded;
+use crate::playground::why::claim::{rounded, rounded_time};
 use crate::playground::why::request_log::LoggedRequest;
 use crate::protocol::{Sentence, reason};
 use crate::types::{NodeId, Time};
@@ -25,10 +25,26 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<
             reason!("keeps-lead"(node, after), "{node} still leads {after} later")
         }
         (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) if is_replay => {
-            reason!("catches-up-at"(node, slot, at), "{node} is keeping up at {at}")
+            reason!("catches-up-at"(node, slot, at), "{node} is keeping up at {}", rounded_time(at))
         }
         (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) => {
             reason!("catches-up-later"(node, slot, after = rounded(at.since(now))), "{node} catches up {after} later")
+        }
+        (&Success::Holds { leader, at }, Goal::Holds { state: GoodState::Follows(node), .. }) => reason!(
+            "follows-from"(node, leader, at),
+            "{node} {} from {} on",
+            if node == leader { "leads" } else { "follows the leader" },
+            rounded_time(at)
+        ),
+        (&Success::Holds { leader: node, at }, _) => {
+            reason!("leads-alone"(node, at), "only {node} leads from {} on", rounded_time(at))
+        }
+        (&Success::Committed { at }, Goal::Commits(entry)) => {
+            reason!(
+                "committed-at"(slot = entry.slot, term = entry.epoch, at),
+                "the entry is committed at {}",
+                rounded_time(at)
+            )
         }
         (Success::Answered(request), Goal::Request { demand, .. }) => tell_answer(request, demand, is_replay, now)?,
         _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee is broken up to {at}"),
@@ -41,8 +57,13 @@ fn tell_replayed_leadership(trial: &Trial, goal: Leadership, node: NodeId, elect
     let end = trial.moment().at;
     match (goal, since) {
         (Leadership::Exists, _) => reason!("leads-at"(node, at = trial.deadline), "{node} leads at this point"),
-        (_, None) => reason!("leads-at"(node, at = end), "{node} still leads at {at}"),
-        (_, Some(since)) => reason!("leads-throughout"(node, since, at = end), "{node} leads from {since} to {at}"),
+        (_, None) => reason!("leads-at"(node, at = end), "{node} still leads at {}", rounded_time(end)),
+        (_, Some(since)) => reason!(
+            "leads-throughout"(node, since, at = end),
+            "{node} leads from {} to {}",
+            rounded_time(since),
+            rounded_time(end)
+        ),
     }
 }
 
@@ -54,17 +75,25 @@ fn tell_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now: Ti
     let after = rounded(at.since(now));
     let took = rounded(request.duration()?);
     Some(match demand {
-        Demand::Service => {
+        Demand::Service { .. } => {
             reason!("write-answered"(client, seq, command, after), "a new write by {client} is answered {after} later")
         }
         _ if !is_replay => {
             reason!("answered-later"(client, seq, command, after), "{client} gets its answer {after} later")
         }
         Demand::Result => {
-            reason!("answered-at"(client, seq, command, at, succeeds = false), "{client} gets its answer at {at}")
+            reason!(
+                "answered-at"(client, seq, command, at, succeeds = false),
+                "{client} gets its answer at {}",
+                rounded_time(at)
+            )
         }
         Demand::Success => {
-            reason!("answered-at"(client, seq, command, at, succeeds = true), "{client}'s request succeeds at {at}")
+            reason!(
+                "answered-at"(client, seq, command, at, succeeds = true),
+                "{client}'s request succeeds at {}",
+                rounded_time(at)
+            )
         }
         Demand::Prompt(_) => {
             reason!("answered-promptly"(client, seq, command, at, took), "{client} gets its answer in {took}")
@@ -78,26 +107,4 @@ fn tell_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now: Ti
             if outcome.is_ok() { format!("returns {}", outcome_text(outcome)) } else { "finds no value".to_string() }
         ),
     })
-}
-
-/// What a copy that ran on from the present has failed to do by its deadline.
-pub(super) fn tell_failure(trial: &Trial) -> Sentence {
-    let within = trial.deadline.since(trial.start);
-    match (trial.goal, trial.request()) {
-        (Goal::Request { demand: Demand::Service, .. }, Some(RequestId::Numbered { client, seq })) => {
-            reason!("write-unanswered"(client, seq, within), "a new write by {client} gets no result within {within}")
-        }
-        (Goal::Request { demand, .. }, Some(RequestId::Numbered { client, seq })) => {
-            let succeeds = matches!(demand, Demand::Success);
-            reason!(
-                "unanswered"(client, seq, within, succeeds),
-                "{client} gets no {} within {within}",
-                if succeeds { "successful answer" } else { "result" }
-            )
-        }
-        (Goal::CatchesUp { node, slot, .. }, _) => {
-            reason!("stays-behind"(node, slot, within), "{node} does not catch up for good within {within}")
-        }
-        _ => reason!("unsettled"(within), "no node becomes a stable leader within {within}"),
-    }
 }

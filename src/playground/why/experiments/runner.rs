@@ -2,7 +2,7 @@
 //!
 //! A method returns `None` if the budget runs out before it has a result.
 
-use super::Subject;
+use super::Original;
 use super::budget::Budget;
 use super::cluster::ExperimentCluster;
 use super::plan::{Change, Design, PlannedStep, make_plan};
@@ -23,6 +23,8 @@ pub(super) struct Finding {
     /// One of those that agree.
     pub example: Trial,
     pub is_replay: bool,
+    /// Whether the replay also lacks the steps that the run got after its outcome.
+    pub omits_later_steps: bool,
 }
 
 impl Finding {
@@ -49,6 +51,7 @@ pub(super) struct Runner<'a> {
     pub plan: Vec<PlannedStep>,
     pub budget: &'a Budget,
     is_replay: bool,
+    omits_later_steps: bool,
     /// The run's own seed, which no other schedule may have.
     seed: u64,
     /// In order, beginning with the start.
@@ -60,17 +63,21 @@ pub(super) struct Runner<'a> {
 
 impl<'a> Runner<'a> {
     pub(super) fn new(
-        subject: &Subject<'_>,
+        original: &Original<'_>,
         design: &Design,
         start: &dyn ExperimentCluster,
         budget: &'a Budget,
     ) -> Option<Runner<'a>> {
         let is_replay = design.replay.is_some();
+        let last_step = original.script.last().map(|recorded| recorded.before);
+        let omits_later_steps =
+            design.replay.is_some_and(|replay| replay.is_frozen && last_step >= Some(replay.decided));
         let mut runner = Runner {
-            plan: make_plan(subject, design, start),
+            plan: make_plan(original, design, start),
             budget,
             is_replay,
-            seed: subject.seed,
+            omits_later_steps,
+            seed: original.seed,
             checkpoints: vec![Checkpoint { next_step: None, trial: Trial::new(design, start) }],
             controls: Vec::new(),
         };
@@ -129,7 +136,14 @@ impl<'a> Runner<'a> {
         }
         let agreed = agreeing.len() as u64;
         let example = agreeing.into_iter().next()?;
-        Some(Finding { failing, agreed, good, example, is_replay: self.is_replay })
+        Some(Finding {
+            failing,
+            agreed,
+            good,
+            example,
+            is_replay: self.is_replay,
+            omits_later_steps: self.omits_later_steps,
+        })
     }
 
     fn control_fails(&mut self, change: &Change, schedule: u64, reseed_after: usize) -> Option<bool> {
@@ -150,7 +164,7 @@ impl<'a> Runner<'a> {
         let mut trial = self.checkpoint(next_step)?.fork();
         trial.begin(change, reseed, self.budget).ok()?;
         trial.play(&self.plan[next_step.unwrap_or(0)..], change, self.budget).ok()?;
-        trial.finish(change, self.budget).ok()?;
+        trial.finish(self.budget).ok()?;
         Some(trial)
     }
 

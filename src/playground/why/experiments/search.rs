@@ -5,8 +5,8 @@ use super::goal::Goal;
 use super::plan::Change;
 use super::runner::{Finding, Runner, SCHEDULES};
 
-/// An answer names no more causes than this.
-const MAX_CAUSES: usize = 3;
+/// The search ends after so many causes, each of which is enough to undo.
+const MAX_CAUSES: usize = 5;
 /// So many faults are tried in pairs, the most suspect ones.
 const MAX_PAIRED: usize = 8;
 
@@ -17,6 +17,8 @@ pub(super) struct Cause {
     pub finding: Finding,
     /// Whether it is among the fewest faults that make the run go wrong when all others are left out.
     pub is_essential: bool,
+    /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
+    pub stand_ins: Vec<Fault>,
 }
 
 impl Cause {
@@ -25,7 +27,24 @@ impl Cause {
         let mut faults = faults.to_vec();
         faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
         let finding = runner.compare(&undoing(&faults))?;
-        Some(Cause { faults: faults.into_iter().cloned().collect(), finding, is_essential: false })
+        Some(Cause {
+            faults: faults.into_iter().cloned().collect(),
+            finding,
+            is_essential: false,
+            stand_ins: Vec::new(),
+        })
+    }
+
+    /// Adds those of the `others` with which the run's own schedule also ends well, in place of its last fault.
+    pub(super) fn with_stand_ins(mut self, runner: &mut Runner<'_>, others: &[Fault]) -> Cause {
+        let kept = &self.faults[..self.faults.len() - 1];
+        for other in others.iter().filter(|other| !self.faults.iter().any(|fault| fault.is_same(other))) {
+            let faults: Vec<&Fault> = kept.iter().chain([other]).collect();
+            if other.class == Class::Failure && ends_badly(runner, &undoing(&faults)) == Some(false) {
+                self.stand_ins.push(other.clone());
+            }
+        }
+        self
     }
 
     pub(super) fn is_background(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use super::budget::{Budget, OutOfSteps};
 use super::cluster::ExperimentCluster;
-use super::goal::{Goal, RequestId, Success, Verdict};
+use super::goal::{Goal, Success, Verdict};
 use super::plan::{Change, Design, PlannedStep};
 use super::swap::Swap;
 use super::watch::Watch;
@@ -109,11 +109,6 @@ impl Trial {
         self.restarts.iter().copied().rfind(|restart| *restart <= same_timing).unwrap_or(same_timing)
     }
 
-    /// The request that the goal is about, as far as this copy knows it.
-    pub(super) fn request(&self) -> Option<RequestId> {
-        self.watch.request()
-    }
-
     /// Takes the steps of a change. If one is refused, or comes only after the outcome, the trial ends badly: an answer
     /// may describe only a repair that was really played.
     pub(super) fn begin(&mut self, change: &Change, reseed: Option<Reseed>, budget: &Budget) -> Result<(), OutOfSteps> {
@@ -186,20 +181,8 @@ impl Trial {
     }
 
     /// Runs until the outcome is known.
-    pub(super) fn finish(&mut self, change: &Change, budget: &Budget) -> Result<(), OutOfSteps> {
-        self.run_to(Time::END, usize::MAX, budget)?;
-        // A control with such a leader stays good: its trouble is that nothing gets done, which has a goal of its own.
-        if !change.is_empty() && self.has_useless_leader() {
-            self.verdict = Some(Verdict::Bad);
-        }
-        Ok(())
-    }
-
-    fn has_useless_leader(&self) -> bool {
-        let (Goal::Leadership(goal), Some(Success::Leads { node, .. })) = (self.goal, self.success()) else {
-            return false;
-        };
-        goal.needs_majority() && !self.copy.reaches_majority(*node)
+    pub(super) fn finish(&mut self, budget: &Budget) -> Result<(), OutOfSteps> {
+        self.run_to(Time::END, usize::MAX, budget)
     }
 
     fn play_step(&mut self, planned: &PlannedStep, change: &Change) {

@@ -7,7 +7,7 @@ mod requests;
 mod rules;
 mod timing;
 
-use crate::protocol::{Claims, ClusterState, Listed, Protocol, Topic, claim, listed};
+use crate::protocol::{Claims, ClusterState, Mechanism, Protocol, Topic, claim};
 use crate::raft::state::{Leader, Role};
 use crate::raft::{Members, Raft};
 use crate::types::{NodeId, NodeSet};
@@ -32,8 +32,10 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::HeldRequest(client, seq) => requests::held(state, (client, seq), out),
         Topic::Busy(node) => requests::busy(state, node, out),
         Topic::LostData(node) => entries::lost_data(state, node, out),
-        Topic::Quorum(node) => quorum(state, node, out),
         Topic::Timing(delays, node) => timing::explain(state, delays, node, out),
+        Topic::Rule(Mechanism::KeepsLead) if config.check_quorum => {
+            return self::claims(state, Topic::Rule(Mechanism::CheckQuorum));
+        }
         Topic::Rule(mechanism) => {
             return Claims::of_rule(mechanism, Raft::VOCABULARY.protocol, rules::rule_for(mechanism));
         }
@@ -44,47 +46,9 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
                 "With `sessions = false`, a node does not recognize a request that it has already applied."
             ),
         ),
-        Topic::Repeated | Topic::Chosen(_) | Topic::RemovedNode | Topic::ReturningNode => {}
+        Topic::Repeated | Topic::Chosen(_) | Topic::Quorum(_) | Topic::RemovedNode | Topic::ReturningNode => {}
     }
     claims
-}
-
-/// If the leader `node` cannot exchange messages with a majority, says so, once for each majority that it needs.
-fn quorum(state: &State<'_>, node: NodeId, out: &mut Claims) {
-    let Some(raft) = &state.nodes[node.index()] else { return };
-    // A paused leader is connected to no node, not even to itself.
-    let is_paused = !(state.connected)(node, node);
-    if is_paused {
-        return;
-    }
-    let joint = raft.members().is_joint();
-    for VoterGroup { prefix, voters } in voter_groups(raft.members()) {
-        let reached = reachable_from(state, node, voters);
-        if reached.len() >= state.config.quorum_size(voters) {
-            continue;
-        }
-        let of_whom = if joint {
-            format!(" of {prefix}{}, which its joint configuration needs", listed(voters.iter()))
-        } else {
-            String::new()
-        };
-        let others = reached.without(node);
-        let partners = match (others.is_empty(), joint) {
-            (true, true) => "it exchanges messages with no other of these".to_string(),
-            (true, false) => "it exchanges messages with no other voter".to_string(),
-            (false, true) => format!("of these, it exchanges messages with only {}", listed(others.iter())),
-            (false, false) => format!("of the other voters, it exchanges messages with only {}", listed(others.iter())),
-        };
-        let claim = claim!(
-            "leader-without-majority"(node, reached = Listed(reached), voters = Listed(voters), joint),
-            "{node} reaches no majority{}: {}.",
-            of_whom,
-            partners
-        );
-        out.add(if joint { "Raft §6" } else { "Raft §5.3" }, claim);
-        out.waiting = Some(node);
-        out.waiting_for = out.waiting_for.or(voters.minus(reached));
-    }
 }
 
 /// The nodes that are not down.

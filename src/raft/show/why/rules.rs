@@ -1,4 +1,4 @@
-//! The rule of Raft for each mechanism that an answer can open with.
+//! The rule of Raft for each mechanism that an answer can cite.
 
 use crate::protocol::{Mechanism, StatedRule};
 
@@ -97,6 +97,34 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::ForcedCluster => {
             ("", "A cluster that is forced to start anew keeps only the log of its first node.")
         }
+        Mechanism::KeepsLead => {
+            ("dissertation §6.2", "Basic Raft has no rule that makes such a leader step down; `check_quorum` adds one.")
+        }
+        Mechanism::TwoLeaders => (
+            "Raft §5.1",
+            "The old leader has not heard of the later term yet. The log is safe all the same, because a majority has \
+             voted in that term and rejects its new entries.",
+        ),
+        Mechanism::SplitVote => (
+            "Raft §5.2",
+            "Each node votes only once per term, so it takes another election, in which random timeouts make a tie unlikely.",
+        ),
+        Mechanism::PreVote => (
+            "dissertation §9.6",
+            "With `pre_vote`, a node raises its term only if a majority would vote for it, so losing touch does no harm.",
+        ),
+        Mechanism::Persistence => {
+            ("Raft Figure 2", "A node keeps its term, its vote and its log on disk, but not its commitIndex.")
+        }
+        Mechanism::Resend => ("Raft §5.3", "A leader sends entries again until its followers acknowledge them."),
+        Mechanism::Conflict => (
+            "Raft §5.3",
+            "A follower removes entries only if they conflict with the leader's: the same index, but another term.",
+        ),
+        Mechanism::LogRepair => (
+            "Raft §5.3",
+            "After a rejection, a leader goes back to where the two logs match, and sends everything from there.",
+        ),
         // These are not particular to Raft.
         Mechanism::Retry | Mechanism::Repetition | Mechanism::OwnCopies => return None,
     };

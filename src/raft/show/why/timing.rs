@@ -42,8 +42,8 @@ fn sum(a: Spread, b: Spread) -> Spread {
     Spread { min: Span(a.min.0 + b.min.0), max: Span(a.max.0 + b.max.0) }
 }
 
-/// Adds how long an election takes, whether the election timeout suits that, and any other timeout that does not. The
-/// election is that of the node `asked`, or else of the node that can win fastest.
+/// Adds each timeout that does not suit the network and the disks. If that is the election timeout, it first says how
+/// long an election takes: that of the node `asked`, or else of the node that can win fastest.
 pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeId>, out: &mut Claims) {
     let is_considered = |raft: &&Raft| raft.may_campaign() && asked.is_none_or(|id| id == raft.id);
     let deciding_votes = running(state).filter(is_considered).filter_map(|raft| deciding_vote(state, raft, delays));
@@ -55,12 +55,16 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeI
     let election_may_time_out = total.max >= timeout.min;
     // The gap is longest if a fast heartbeat is followed by a slow one.
     let longest_heartbeat_gap = heartbeat.0 + vote.request.max.0 - vote.request.min.0;
-    let heartbeat_may_be_late = longest_heartbeat_gap >= timeout.min.0;
+    // If the latency alone spoils elections, more frequent heartbeats would not help.
+    let is_jitter_to_blame = !election_may_time_out && longest_heartbeat_gap >= timeout.min.0;
+    let heartbeat_may_be_late = heartbeat >= timeout.min || is_jitter_to_blame;
     // Random timeouts prevent split votes only if one node's request can arrive before the next node times out (§5.2).
     let fastest_request = vote.candidate_write.min.0 + vote.request.min.0;
     let timeouts_are_too_similar = timeout.max.0 - timeout.min.0 < fastest_request;
 
-    add_duration(&vote, asked, out);
+    if election_may_time_out {
+        add_duration(&vote, asked, out);
+    }
     // Growing timeouts may still become long enough.
     let election_always_times_out = total.min > timeout.max && !state.config.growing_timeouts;
     if election_always_times_out {
@@ -74,12 +78,6 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeI
         let claim = claim!(
             "timeout-tight"(total, timeout),
             "That is not safely below the election timeout ({timeout}), which Raft needs to keep a steady leader."
-        );
-        out.add(TIMING, claim);
-    } else {
-        let claim = claim!(
-            "timeout-sufficient"(total, timeout),
-            "The election timeout ({timeout}) leaves enough time for an election of {total}."
         );
         out.add(TIMING, claim);
     }

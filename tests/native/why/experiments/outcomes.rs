@@ -74,6 +74,14 @@ impl Trace {
         self.looks.windows(2).find(is_loss).map(|pair| pair[1].at)
     }
 
+    /// How many leaders have lost the lead. A pause that ends before an election does not count.
+    pub(super) fn former_leader_count(&self) -> usize {
+        let mut leaders: Vec<_> = self.looks.iter().filter_map(|look| look.leader).collect();
+        leaders.sort();
+        leaders.dedup();
+        leaders.iter().filter(|leader| Some(**leader) != self.last().leader).count()
+    }
+
     /// Whether at this look a node lacks something that was committed more than `lag` before.
     pub(super) fn is_behind(&self, node: NodeId, look: &Look, lag: Span) -> bool {
         let earlier = look.at.0.checked_sub(lag.0 + 1);

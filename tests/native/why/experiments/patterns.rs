@@ -6,7 +6,7 @@
 //! | in a pattern | stands for |
 //! | --- | --- |
 //! | `{a\|b}`, `{10..50}` | one of these texts; a number of this range |
-//! | `$L`, `$F`, `$G` | the first leader, and two different other nodes |
+//! | `$L`, `$F`, `$G` | the leader of the [`Cast`], and two different other nodes |
 //! | `@L`, `@F` | the same, or at random the role `leader` or `follower` |
 //! | `$REST` | all nodes but `$F` and `$G` |
 //! | `$X`, `$N` | any node; the next free number |
@@ -84,6 +84,11 @@ impl Cast {
     pub(super) fn of(settings_text: &str) -> Cast {
         let mut run = open(&settings(settings_text)).unwrap_or_else(|why| panic!("{settings_text}: {why}"));
         run.advance_to(FIRST_LEADER.into()).expect("a later moment");
+        Cast::in_run(&run)
+    }
+
+    /// The roles at the present moment of a run.
+    pub(super) fn in_run(run: &Playground) -> Cast {
         let view = run.view(None);
         let roles = view.roles();
         let leader = roles.leader.unwrap_or(NodeId(1));

@@ -100,6 +100,12 @@ impl Trace {
         self.looks.push(Look::of(&self.run));
     }
 
+    /// Forgets the looks so far, so that outcomes are measured from this moment, and goes on at another pace.
+    pub(super) fn look_from_now(&mut self, pace: Pace) {
+        self.looks = vec![Look::of(&self.run)];
+        self.pace = pace;
+    }
+
     fn look_if_due(&mut self) {
         let is_due = match self.pace {
             Pace::EveryStepFrom(steps) => self.run.steps() >= steps,

@@ -54,7 +54,7 @@ impl LeaderWatch {
         match self.goal {
             Leadership::Settles if self.leader.is_none() => None,
             Leadership::Settles => Some(self.changed.unwrap_or(self.started)),
-            Leadership::Exists | Leadership::Remains | Leadership::Steady { .. } => Some(self.deadline),
+            _ => Some(self.deadline),
         }
     }
 
@@ -83,6 +83,9 @@ impl LeaderWatch {
         let is_missed = match self.goal {
             Leadership::Settles | Leadership::Exists => now > self.deadline,
             Leadership::Remains => had_leader && now > self.deadline,
+            Leadership::Wins { epoch } => {
+                leader.is_some_and(|new| new.epoch > epoch) || (had_leader && now > self.deadline)
+            }
             Leadership::Steady { since, .. } => had_leader && now >= since && !is_transfer,
         };
         is_missed.then_some(Verdict::Bad)
@@ -100,6 +103,7 @@ impl LeaderWatch {
             self.limit = end;
             return None;
         }
-        Some(if is_paused { Verdict::Bad } else { Verdict::Good(Success::Leads { node, elected: self.changed }) })
+        let can_commit = !is_paused && copy.reaches_majority(node);
+        Some(if can_commit { Verdict::Good(Success::Leads { node, elected: self.changed }) } else { Verdict::Bad })
     }
 }

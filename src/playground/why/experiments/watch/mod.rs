@@ -3,19 +3,24 @@
 mod lag;
 mod leader;
 mod request;
+mod state;
 
 use super::cluster::ExperimentCluster;
-use super::goal::{Goal, RequestId, Success, Verdict};
+use super::goal::{Goal, Success, Verdict};
+use crate::playground::why::subject::EntryName;
 use crate::sim::Step;
 use crate::types::{Span, Time};
 use lag::LagWatch;
 use leader::LeaderWatch;
 use request::RequestWatch;
+use state::StateWatch;
 
 #[derive(Clone)]
 pub(super) enum Watch {
     Leader(LeaderWatch),
     Lag(LagWatch),
+    State(StateWatch),
+    Commit { entry: EntryName, deadline: Time },
     Request(RequestWatch),
     Safety { deadline: Time },
 }
@@ -25,6 +30,8 @@ impl Watch {
         match goal {
             Goal::Leadership(goal) => Watch::Leader(LeaderWatch::new(goal, deadline, start)),
             Goal::CatchesUp { node, slot, since } => Watch::Lag(LagWatch::new(node, slot, since..deadline, start)),
+            Goal::Holds { state, since } => Watch::State(StateWatch::new(state, since..deadline)),
+            Goal::Commits(entry) => Watch::Commit { entry, deadline },
             Goal::Request { request, demand } => Watch::Request(RequestWatch::new(request, demand, deadline, start)),
             Goal::Safe => Watch::Safety { deadline },
         }
@@ -36,7 +43,8 @@ impl Watch {
             Watch::Leader(watch) => watch.limit,
             Watch::Lag(watch) => watch.limit(),
             Watch::Request(watch) => watch.deadline,
-            Watch::Safety { deadline } => *deadline,
+            Watch::State(watch) => watch.limit(),
+            Watch::Commit { deadline, .. } | Watch::Safety { deadline } => *deadline,
         }
     }
 
@@ -47,17 +55,12 @@ impl Watch {
         }
     }
 
-    /// The request that the goal is about, as far as this copy knows it.
-    pub(super) fn request(&self) -> Option<RequestId> {
-        if let Watch::Request(watch) = self { Some(watch.request) } else { None }
-    }
-
     /// Call it when the copy has taken a step of the plan, before [`Watch::observe`].
     pub(super) fn note_planned(&mut self, before: u64, step: &Step, copy: &dyn ExperimentCluster) {
         match self {
             Watch::Leader(watch) => watch.note_planned(step, copy.now()),
             Watch::Request(watch) => watch.note_planned(before, copy),
-            Watch::Lag(_) | Watch::Safety { .. } => {}
+            Watch::Lag(_) | Watch::State(_) | Watch::Commit { .. } | Watch::Safety { .. } => {}
         }
     }
 
@@ -66,6 +69,8 @@ impl Watch {
         match self {
             Watch::Leader(watch) => watch.observe(copy),
             Watch::Lag(watch) => watch.observe(copy),
+            Watch::State(watch) => watch.observe(copy),
+            Watch::Commit { entry, .. } => judge_commit(*entry, copy),
             Watch::Request(watch) => watch.observe(copy),
             Watch::Safety { .. } => copy.is_broken().then_some(Verdict::Bad),
         }
@@ -76,8 +81,16 @@ impl Watch {
         match self {
             Watch::Leader(watch) => watch.reach_limit(copy),
             Watch::Lag(watch) => Some(watch.reach_limit(copy)),
-            Watch::Request(_) => Some(Verdict::Bad),
+            Watch::State(watch) => Some(watch.reach_limit(copy)),
+            Watch::Commit { .. } | Watch::Request(_) => Some(Verdict::Bad),
             Watch::Safety { .. } => Some(Verdict::Good(Success::Unbroken)),
         }
     }
+}
+
+/// `None` until some node has committed the slot of the entry.
+fn judge_commit(entry: EntryName, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    let node = copy.nodes().find(|id| copy.machine(*id).committed >= entry.slot)?;
+    let is_same_entry = copy.entry_in(node, entry.slot) == Some(entry);
+    Some(if is_same_entry { Verdict::Good(Success::Committed { at: copy.now() }) } else { Verdict::Bad })
 }

@@ -7,7 +7,7 @@ use crate::types::{Span, Time};
 
 #[derive(Clone)]
 pub(crate) struct RequestWatch {
-    pub(super) request: RequestId,
+    request: RequestId,
     demand: Demand,
     pub(super) deadline: Time,
     /// When the client got the request from the plan.
@@ -46,13 +46,14 @@ impl RequestWatch {
         if copy.clients()[client.index()].answered < seq {
             return None;
         }
-        Some(self.log.find(client, seq).map_or(Verdict::Bad, |request| self.judge(request)))
+        Some(self.log.find(client, seq).map_or(Verdict::Bad, |request| self.judge(request, copy)))
     }
 
-    fn judge(&self, request: &LoggedRequest) -> Verdict {
+    fn judge(&self, request: &LoggedRequest, copy: &dyn ExperimentCluster) -> Verdict {
         let Some((outcome, _)) = request.result() else { return Verdict::Bad };
         let is_good = match self.demand {
-            Demand::Result | Demand::Service => true,
+            Demand::Result => true,
+            Demand::Service { leader } => !copy.is_stranded_leader(leader),
             Demand::Success => outcome.is_ok(),
             Demand::Prompt(limit) => !request.is_late(limit) && !self.has_queued_behind_late_one(request, limit),
             Demand::Sooner(limit) => request.duration().is_some_and(|duration| duration <= limit),

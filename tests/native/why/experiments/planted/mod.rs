@@ -4,6 +4,10 @@
 //! (`noise.rs`). Views alone decide whether a run goes wrong (`symptoms.rs`). `cases.rs` keeps a run only if the
 //! planted faults are its cause and the noise is none, and says what that excludes.
 //!
+//! An answer has one subject, and a cause must precede its effect. To test both, half of the seeds ask for an unrelated
+//! leader change before the plot (`earlier.rs`), and half for a harmful fault after its effect (`later.rs`). Both count
+//! as noise. The rates say how many runs have each, since not every protocol and symptom allows them.
+//!
 //! ```sh
 //! PLANTED=100 FIRST_SEED=1000 cargo test --test native planted -- --nocapture   # so many runs of each kind
 //! PLANTED=100 KINDS=drift,loss cargo test --test native planted -- --nocapture  # only these kinds
@@ -12,6 +16,8 @@
 //! Each miss is printed as a scenario file for `raft-playground why`.
 
 mod cases;
+mod earlier;
+mod later;
 mod noise;
 mod plots;
 mod repairs;
@@ -20,7 +26,7 @@ mod symptoms;
 use raft_playground::playground::explain::{Claim, Explained};
 use rayon::prelude::*;
 
-use self::cases::{Case, FaultStep};
+use self::cases::{Case, Extensions, FaultStep};
 use self::plots::{FaultKind, KINDS};
 use super::patterns::number_from_env;
 
@@ -33,6 +39,7 @@ struct Grade {
     /// It names the one of the kind that is tested, and not only its partner.
     finds_kind: bool,
     blames_noise: bool,
+    extensions: Extensions,
     /// The run, the question and the answer.
     report: String,
 }
@@ -68,11 +75,13 @@ fn grade(kind: &FaultKind, seed: u64) -> Grade {
     let report = [
         format!("# {}, seed {seed}: finds the cause: {finds_cause}, blames noise: {blames_noise}\n", kind.name),
         format!("# Planted: {}\n# Noise: {}\n", listed(&planted), listed(&case.noise)),
+        format!("# {:?}\n", case.extensions),
         format!("# Question: {}\n", case.question),
         as_comments(&explained),
         case.file,
     ];
-    Grade { finds_cause, finds_kind: names_any(above_details, &case.planted[0]), blames_noise, report: report.concat() }
+    let finds_kind = names_any(above_details, &case.planted[0]);
+    Grade { finds_cause, finds_kind, blames_noise, extensions: case.extensions, report: report.concat() }
 }
 
 #[test]
@@ -94,12 +103,17 @@ fn an_answer_names_a_planted_fault_and_does_not_blame_the_noise() {
         let count = |holds: fn(&Grade) -> bool| grades.iter().filter(|grade| holds(grade)).count();
         let passed = count(Grade::passes);
         rates.push(format!(
-            "{:<12} {passed:>3} of {} pass; {} miss the cause, {} blame noise, {} name only a partner",
+            "{:<12} {passed:>3} of {} pass; {} miss the cause, {} blame noise, {} name only a partner; \
+             {} have an earlier change ({} fail), {} a later fault ({} fail)",
             kind.name,
             grades.len(),
             count(|grade| !grade.finds_cause),
             count(|grade| grade.blames_noise),
             count(|grade| grade.finds_cause && !grade.finds_kind),
+            count(|grade| grade.extensions.has_earlier_change),
+            count(|grade| grade.extensions.has_earlier_change && !grade.passes()),
+            count(|grade| grade.extensions.has_later_fault),
+            count(|grade| grade.extensions.has_later_fault && !grade.passes()),
         ));
         if passed * 100 < grades.len() * LEAST_PERCENT {
             too_low.push(kind.name);

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use raft_playground::types::{Span, Time};
 
-use super::super::patterns::{Cast, FIRST_LEADER, Line};
+use super::super::patterns::{Cast, Line};
 use crate::common::random::Random;
 
 /// For any protocol. If a pattern has several lines, the last is the repair.
@@ -42,13 +42,19 @@ const RAFT: &[&str] = &[
     "0 start $N; 10 tell @L {learn|add} $N; {300..900} tell @L remove $N",
 ];
 
-/// One fault: before the planted ones begin at `plot.start`, shortly after that, or at any time up to the question at
-/// `plot.end`. Half of those that have a repair stay in force.
-pub(super) fn draw_noise(protocol: &str, cast: &Cast, plot: Range<Time>, random: &mut Random) -> Vec<Line> {
+/// One fault: between `settled` and the planted ones at `plot.start`, shortly after those, or at any time up to the
+/// question at `plot.end`. Half of those that have a repair stay in force.
+pub(super) fn draw_noise(
+    protocol: &str,
+    cast: &Cast,
+    settled: Time,
+    plot: Range<Time>,
+    random: &mut Random,
+) -> Vec<Line> {
     let for_raft = if protocol == "raft" { RAFT } else { &[] };
     let pattern = random.choose(&[ANY_PROTOCOL, for_raft].concat());
     let beginning = plot.start..plot.end.min(plot.start + Span::millis(200));
-    let periods = [FIRST_LEADER..plot.start, beginning, plot];
+    let periods = [settled..plot.start, beginning, plot];
     let period = &periods[random.below(periods.len())];
     let millis = usize::try_from(period.end.since(period.start).0 / 1000).expect("a short run");
     let onset = period.start + Span::millis(random.below(millis) as u64);

@@ -15,7 +15,7 @@ const AFTERMATH: Span = Span::secs(4);
 const CLIENT_TIMEOUT: Span = Span::millis(300);
 
 /// The outcome that a plot aims at.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Symptom {
     /// No node leads, or a leader has lost the lead.
     Leadership,
@@ -88,6 +88,7 @@ impl Verdict {
 }
 
 /// What to look for in a run, and when.
+#[derive(Clone, Copy)]
 pub(super) struct Examination {
     pub(super) symptom: Symptom,
     /// When the plot begins.
@@ -204,6 +205,21 @@ impl Examination {
         }
         trace.run_until(self.asked + AFTERMATH);
         Verdict::wrong(!trace.keeps_up(self.node, self.asked + CALM, MAX_LAG))
+    }
+
+    /// By when the subject of the question was a fact: the last takeover, the response, the lag or the violation. None
+    /// for a vacancy, a stall, a waiting request or a lost write, to which any further fault may contribute.
+    pub(super) fn effect_time(&self, trace: &Trace) -> Option<Time> {
+        match self.symptom {
+            Symptom::Leadership => Some(trace.last_tenure()?.since),
+            Symptom::Request => Some(self.examined(trace)?.ended?.at),
+            Symptom::Lag => {
+                let behind = trace.looks.iter().rev().take_while(|look| trace.is_behind(self.node, look, MAX_LAG));
+                Some(behind.last()?.at)
+            }
+            Symptom::Violation => trace.last().broken_at,
+            Symptom::Unserved | Symptom::LostWrite => None,
+        }
     }
 
     /// A question about what has gone wrong in a run that has come to that moment.

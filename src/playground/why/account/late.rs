@@ -1,15 +1,16 @@
-//! The opening about a request that was answered late: how long it took, and what it waited for.
+//! The subject about a request that was answered late: how long it took, and what it waited for.
 
 use std::ops::{Range, RangeInclusive};
 
-use super::Opening;
+use super::Account;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::answer::Explainer;
-use crate::playground::why::claim::{Claim, rounded};
+use crate::playground::why::claim::{Claim, rounded, rounded_time, times};
 use crate::playground::why::event::Event;
 use crate::playground::why::request_log::LoggedRequest;
+use crate::playground::why::subject::Situation;
 use crate::protocol::{Mechanism, Value, claim};
-use crate::types::{MessageId, Process, Span};
+use crate::types::{MessageId, NodeId, Process, Span};
 
 /// A wait is named only if it makes up at least one in so many parts of the whole time.
 const NOTABLE_PART: u64 = 3;
@@ -52,13 +53,13 @@ const ATTEMPT_FAILURES: [AttemptFailure; 3] = [
 /// A part of the time that a request took.
 struct Wait {
     length: Span,
-    claim: Option<Claim>,
+    claim: Claim,
     mechanism: Mechanism,
 }
 
 impl Explainer<'_> {
     /// None if the request was answered in time, got no result, or began before the record.
-    pub(super) fn open_late(&mut self, request: &LoggedRequest) -> Option<Opening> {
+    pub(super) fn late_account(&self, request: &LoggedRequest) -> Option<Account> {
         if !request.is_late(self.longest_timeout()) {
             return None;
         }
@@ -90,11 +91,90 @@ impl Explainer<'_> {
             self.wait_for_leader(request, &events),
         ];
         let longest = waits.into_iter().flatten().max_by_key(|wait| wait.length);
-        let reason = match longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0) {
-            Some(wait) => Opening::of([wait.claim, self.rule_for(wait.mechanism)]),
-            None => self.open_setback(request, events).unwrap_or_else(|| self.open_slow_read(request)),
+        let longest = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
+
+        let situation = Situation::Late(request.name());
+        let mut account = Account::new(situation, self.late_since(request), self.write("", &late));
+        account.cite(self.ends_of(request));
+        let has_vain_attempts = self.tell_vain_attempts(&mut account, request);
+        let mut rule = longest.as_ref().map(|wait| wait.mechanism);
+        match longest {
+            Some(wait) => account.tell([wait.claim]),
+            None if has_vain_attempts => rule = Some(Mechanism::Retry),
+            None if self.tell_setback(&mut account, request) => {}
+            None => {
+                rule = self
+                    .read_mechanism(request)
+                    .filter(|it| matches!(it, Mechanism::ReadIndex | Mechanism::FollowerRead))
+            }
+        }
+
+        // A new leader is what ends most waits.
+        let won = self.record.last_win(*events.end()).filter(|won| won.event > *events.start());
+        if let Some(won) = won.filter(|_| self.has_votes()) {
+            account.tell(self.votes_claim(won));
+            account.cite([won.event]);
+        }
+        if let Some(retry) = self.skipped_retry_of(request) {
+            self.tell_skipped_retry(&mut account, &retry);
+        }
+        account.tell(rule.and_then(|mechanism| self.rule_for(mechanism)));
+        Some(account)
+    }
+
+    /// The events in which a node has put a request from its client into its log.
+    pub(super) fn appends(&self, request: &LoggedRequest, node: NodeId) -> Vec<usize> {
+        let command = Value::text(&request.request.command);
+        let appends_it = |index: &usize| {
+            let event = &self.record.events[*index];
+            let is_from_client = event.arrived.iter().any(|id| id.from == request.client.into());
+            let proposal = event.line_of(node, "entry-proposed");
+            is_from_client && proposal.is_some_and(|line| line.values.get("command") == Some(&command))
         };
-        Some(reason.after(self.summary(&late)))
+        self.events_of(request).filter(appends_it).collect()
+    }
+
+    /// The recorded events from the first attempt of a request up to its answer, or up to the present.
+    fn events_of(&self, request: &LoggedRequest) -> Range<usize> {
+        let first = self.record.event_after_steps(request.sent.steps).unwrap_or(0);
+        let answered = request.answer.as_ref().and_then(|(_, answered)| self.record.event_after_steps(answered.steps));
+        first..answered.map_or(self.record.events.len(), |index| index + 1)
+    }
+
+    /// `appends` is not empty. `is_waiting` is false if the request has had its answer.
+    pub(super) fn appended_claim(&self, node: NodeId, appends: &[usize], is_waiting: bool) -> Claim {
+        let count = appends.len() as u64;
+        let first = self.record.events[appends[0]].proposed_slot().unwrap_or(0);
+        let sentence = claim!(
+            "appended"(node, count, first, waiting = is_waiting),
+            "{node} {} the request {} as entry {first}{}.",
+            if is_waiting { "has appended" } else { "appended" },
+            match count {
+                1 => "to its log".to_string(),
+                _ => format!("{}, first", times(count)),
+            },
+            if is_waiting { "" } else { ", but could not commit it then" }
+        );
+        self.write("", &sentence)
+    }
+
+    /// Tells if a leader has appended a request while it reached no majority. Returns whether one has.
+    pub(super) fn tell_vain_attempts(&self, account: &mut Account, request: &LoggedRequest) -> bool {
+        let end = self.events_of(request).end;
+        for card in &self.view.nodes {
+            let appends = self.appends(request, card.id);
+            let Some(&first) = appends.first() else { continue };
+            // What a leader reaches after the commit has nothing to do with the entry.
+            let slot = self.record.events[first].proposed_slot().unwrap_or(0);
+            let mut commits = self.record.commits.iter().filter(|commit| commit.event > first);
+            let committed = commits.find(|commit| commit.node == card.id && commit.reaches(slot));
+            let during = first..committed.map_or(end, |commit| commit.event.min(end));
+            let Some(minority) = self.past_minority(card.id, during) else { continue };
+            account.tell([self.appended_claim(card.id, &appends, false), self.reach_claim(minority)]);
+            account.cite([first]);
+            return true;
+        }
+        false
     }
 
     /// The time from the request's entry into a log until its commit.
@@ -123,7 +203,7 @@ impl Explainer<'_> {
             rounded(waited),
             self.noun()
         );
-        Some(Wait { length: waited, claim: self.summary(&sentence), mechanism: Mechanism::Commit })
+        Some(Wait { length: waited, claim: self.write("", &sentence), mechanism: Mechanism::Commit })
     }
 
     /// The event that proposed the entry which was committed at the end of these events, if that is certain. Several
@@ -167,7 +247,7 @@ impl Explainer<'_> {
             "{node} held the request back for {}.",
             rounded(waited)
         );
-        Some(Wait { length: waited, claim: self.summary(&sentence), mechanism: Mechanism::TransferHold })
+        Some(Wait { length: waited, claim: self.write("", &sentence), mechanism: Mechanism::TransferHold })
     }
 
     /// The time between these events during which no node led, if the request needs a leader.
@@ -178,54 +258,69 @@ impl Explainer<'_> {
         let events = &self.record.events[during.clone()];
         let leaderless = events.windows(2).filter(|pair| !pair[0].has_leader);
         let waited = Span(leaderless.map(|pair| pair[1].at.since(pair[0].at).0).sum());
-        let sentence = claim!(
-            "waited-for-leader"(waited, since = events.first()?.at, until = events.last()?.at),
-            "No node led for {} of that time.",
-            rounded(waited)
-        );
-        (waited > Span::ZERO).then(|| Wait {
-            length: waited,
-            claim: self.summary(&sentence),
-            mechanism: Mechanism::NeedsLeader,
-        })
+        if waited == Span::ZERO {
+            return None;
+        }
+        let since = events.first()?.at;
+        let until = events.last()?.at;
+        let sentence = match self.sole_leader() {
+            Some(node) => {
+                claim!(
+                    "waited-for-node"(node, waited, since, until),
+                    "{node} was down for {} of that time.",
+                    rounded(waited)
+                )
+            }
+            None => claim!(
+                "waited-for-leader"(waited, since, until),
+                "There was no {} for {} of that time.",
+                self.leader_role(),
+                rounded(waited)
+            ),
+        };
+        Some(Wait { length: waited, claim: self.write("", &sentence), mechanism: Mechanism::NeedsLeader })
     }
 
-    /// Names the last loss of a message after which the client timed out, or else the last attempt that failed.
-    pub(super) fn open_setback(&mut self, request: &LoggedRequest, during: RangeInclusive<usize>) -> Option<Opening> {
+    /// The node that has crashed as the leader, in a protocol in which no other one can take its place.
+    fn sole_leader(&self) -> Option<NodeId> {
+        let has_epochs = self.words.has_elections() || self.view.nodes.iter().any(|card| card.node.epoch.is_some());
+        let crash = self.record.events.iter().rfind(|event| event.ex_leader.is_some() && event.stops_a_node)?;
+        crash.ex_leader.filter(|_| !has_epochs && self.record.attempts.is_empty())
+    }
+
+    /// Tells the last loss of a message after which the client timed out, or else the last attempt that failed. Returns
+    /// whether there was one.
+    pub(super) fn tell_setback(&self, account: &mut Account, request: &LoggedRequest) -> bool {
         let events = &self.record.events;
+        let during = self.events_of(request);
         let client = request.client;
         let last_line = |kind: &str| {
             let is_it = |line: &&LoggedEvent| line.kind == kind && line.line.who == Some(client.into());
             during.clone().rev().find_map(|index| Some((index, events[index].lines.iter().find(is_it)?)))
         };
         if let Some((timed_out, _)) = last_line(TIMED_OUT)
-            && let Some((index, id)) = self.last_lost_message(request, *during.start()..=timed_out)
+            && let Some((index, id)) = self.last_lost_message(request, during.start..=timed_out)
         {
-            self.events.push(index);
-            return Some(Opening::of([Some(self.loss_of(id, index)), self.rule_for(Mechanism::Retry)]));
+            account.cite([index, timed_out]);
+            account.tell([self.loss_of(id, index)]);
+            account.tell(self.rule_for(Mechanism::Retry));
+            return true;
         }
 
-        let (failure, (index, line)) =
-            ATTEMPT_FAILURES.iter().find_map(|failure| Some((failure, last_line(failure.event)?)))?;
-        let Value::Process(node) = *line.values.get("node")? else { return None };
-        self.events.push(index);
-        // A name without a number, such as `server`, needs an article.
-        let is_common_noun = !self.name(node).ends_with(|last: char| last.is_ascii_digit());
-        let failed = claim!(
-            "attempt-failed"(client, node, at = events[index].at, how = failure.name),
-            "An attempt failed at {at}, because {}{node} {}.",
-            if is_common_noun { "the " } else { "" },
+        let failed = ATTEMPT_FAILURES.iter().find_map(|failure| Some((failure, last_line(failure.event)?)));
+        let Some((failure, (index, line))) = failed else { return false };
+        let Some(node) = line.node_named("node") else { return false };
+        let at = events[index].at;
+        let sentence = claim!(
+            "attempt-failed"(client, node, at, how = failure.name),
+            "An attempt failed at {}, because {node} {}.",
+            rounded_time(at),
             failure.clause
         );
-        Some(Opening::of([self.summary(&failed), self.rule_for(failure.mechanism)]))
-    }
-
-    /// The rule that made a get wait for other nodes, if one did.
-    fn open_slow_read(&self, request: &LoggedRequest) -> Opening {
-        match self.read_mechanism(request) {
-            Some(awaited @ (Mechanism::ReadIndex | Mechanism::FollowerRead)) => Opening::of([self.rule_for(awaited)]),
-            _ => Opening::of([]),
-        }
+        account.cite([index]);
+        account.tell([self.write("", &sentence)]);
+        account.tell(self.rule_for(failure.mechanism));
+        true
     }
 
     /// The last attempt of a request, or result of it, that was lost in these events, with the event of its loss.

@@ -1,0 +1,206 @@
+//! The subjects about a node that lags behind the commits of the cluster, or has just caught up.
+
+use super::Account;
+use crate::playground::outcomes::Outcome;
+use crate::playground::view::{NodeCard, WINDOW};
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::{Claim, rounded_time};
+use crate::playground::why::event::Event;
+use crate::playground::why::subject::Situation;
+use crate::protocol::{Listed, Mechanism, claim};
+use crate::types::NodeId;
+
+/// The facts that keep a node behind although its links work.
+const HINDRANCES: [&str; 4] = ["not-member", "later-epoch", "not-refilled", "snapshot-in-transit"];
+/// The facts that say what is wrong with a node's links.
+const LINK_FAULTS: [&str; 5] = ["cut-off", "cannot-hear", "cannot-send", "network-lossy", "links-lossy"];
+
+impl Explainer<'_> {
+    /// `None` unless a node has not learned of the commits up to `slot`, and the next messages of the leader would not
+    /// bring it up to date in time.
+    pub(super) fn lag_account(&self, card: &NodeCard, slot: u64) -> Option<Account> {
+        let node = card.id;
+        let leader = self.latest_leader();
+        let keeps_data = card.accepts_clients || card.node.store.is_some();
+        let stored = self.stored_commits(card);
+        // A node that is down has forgotten what is committed, so only its log shows how far it had come.
+        let known = if card.up { card.node.committed } else { stored };
+        if !keeps_data || known >= slot || leader.is_some_and(|leader| leader.id == node) {
+            return None;
+        }
+        let is_overdue = self.overdue_since(self.commit_event(known + 1)).at < self.view.now;
+        let is_unreachable = leader.is_none_or(|leader| self.is_unreachable(leader.id, node));
+        if !is_overdue && !is_unreachable && !self.has_fact(&HINDRANCES) {
+            return None;
+        }
+
+        // A node can also fall behind by losing what it had: its commit index in a crash, or its disk.
+        let has_all_entries = stored >= self.view.committed;
+        let missed = self.commit_event(if has_all_entries { known } else { stored } + 1);
+        let loses_disk = |event: &Event| event.has("disk-wiped") || event.has("disk-restored");
+        let setback =
+            if has_all_entries { self.last_restart(node) } else { self.last_event_of(node.into(), loses_disk) };
+        let began = self.overdue_since(missed.max(setback));
+
+        let situation = Situation::Behind { node, slot, missed };
+        let mut account = Account::new(situation, began, self.behind_claim(card, known, stored));
+        account.cite(missed.max(setback));
+        if has_all_entries && setback > missed {
+            account.tell(self.rule_for(Mechanism::Persistence));
+        }
+        self.tell_hindrance(&mut account, card, stored + 1);
+        Some(account)
+    }
+
+    /// Up to which slot a node has the committed entries, whether or not it knows that they are committed.
+    fn stored_commits(&self, card: &NodeCard) -> u64 {
+        let last = card.node.last_slot.min(self.view.committed);
+        // Such a log can have gaps, or the view cannot tell which of its entries are committed.
+        if !self.has_votes() {
+            return if card.up { card.node.committed } else { last };
+        }
+        let view = self.run.view(Some((last + 1).saturating_sub(WINDOW).max(1)));
+        let state = &view.nodes[card.id.index()].node;
+        let shown = state.slots.iter().rfind(|entry| entry.committed).map_or(0, |entry| entry.index);
+        shown.max(state.committed).max(state.first_slot - 1)
+    }
+
+    fn behind_claim(&self, card: &NodeCard, known: u64, stored: u64) -> Claim {
+        let committed = self.view.committed;
+        let count = committed - known;
+        let up = card.up;
+        let what = if stored >= committed {
+            format!("has all committed entries on disk, but its commitIndex is only {known}, instead of {committed}")
+        } else if self.has_votes() {
+            let state = if up { "is behind: it" } else { "is down, and" };
+            format!("{state} lacks the committed {}", entries(stored + 1, committed))
+        } else if up {
+            format!(
+                "is behind: the cluster has committed up to {} {committed}, but it knows of only {known}",
+                self.noun()
+            )
+        } else {
+            format!("is down, and has missed at least {count} of the {committed} commits")
+        };
+        self.write("", &claim!("behind"(node = card.id, count, known, stored, committed, up), "{node} {}.", what))
+    }
+
+    /// Tells the most basic reason why a node lags. `missing` is the first entry that it lacks.
+    fn tell_hindrance(&self, account: &mut Account, card: &NodeCard, missing: u64) {
+        let node = card.id;
+        let leader = self.latest_leader();
+        let is_unheard = leader.is_some_and(|leader| self.view.blocks(node, leader.id));
+        let is_unreached = leader.is_some_and(|leader| self.view.blocks(leader.id, node));
+        let (fact, mechanism) = if let Some(not_member) = self.fact(&["not-member"]) {
+            (Some(not_member), Mechanism::Members)
+        } else if leader.is_none() {
+            (Some(self.no_leader_claim(None)), Mechanism::Replication)
+        } else if !card.up {
+            (None, Mechanism::Replication)
+        } else if let Some(paused) = [Some(card), leader].into_iter().flatten().find(|card| card.paused) {
+            (Some(self.paused_claim(Listed::only(paused.id))), Mechanism::Replication)
+        } else if is_unreached {
+            (self.fact(&LINK_FAULTS), Mechanism::Replication)
+        } else if let Some(fact) = self.fact(&["later-epoch", "not-refilled"]) {
+            // These include their rule.
+            account.tell(self.fact(&["data-lost"]));
+            return account.tell([fact]);
+        } else if is_unheard {
+            (self.fact(&LINK_FAULTS), Mechanism::Replies)
+        } else if let Some(snapshots) = self.fact(&["snapshots-only"]) {
+            (Some(snapshots), Mechanism::SnapshotLoop)
+        } else if let Some(snapshot) = self.fact(&["snapshot-in-transit"]) {
+            return account.tell([snapshot]);
+        } else if card.unflushed > 0 {
+            (self.fact(&["writing"]), Mechanism::WriteBeforeReply)
+        } else {
+            self.tell_absence(account, node, missing);
+            (self.fact(&["network-lossy", "links-lossy"]), Mechanism::Replication)
+        };
+        account.tell(fact);
+        account.tell(self.rule_for(mechanism).or_else(|| self.rule_for(Mechanism::Replication)));
+    }
+
+    /// Tells if a node was down, paused or cut off from the leader when that committed a slot.
+    pub(super) fn tell_absence(&self, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
+        let index = self.commit_event(slot)?;
+        let leader = self.record.commits.iter().find(|commit| commit.event == index)?.node;
+        let view = self.view_after(index, None)?;
+        let card = view.nodes.get(node.index())?;
+        let (how, state) = if !card.up {
+            ("down", "down")
+        } else if card.paused {
+            ("paused", "paused")
+        } else if view.blocks(leader, node) {
+            ("cut-off", "cut off from it")
+        } else {
+            return None;
+        };
+        let at = self.record.events[index].at;
+        let sentence = claim!(
+            "missed-commit"(node, leader, slot, how, at),
+            "When {leader} committed {} {slot} at {}, {node} was {}.",
+            self.noun(),
+            rounded_time(at),
+            state
+        );
+        account.tell([self.write("", &sentence)]);
+        account.cite([index]);
+        account.cite(
+            self.record.last_event_of(node.into(), index, |event| event.stops_a_node).filter(|_| how != "cut-off"),
+        );
+        Some(())
+    }
+
+    /// `None` unless a node has just stored the last of the entries that it had missed.
+    pub(super) fn catch_up_account(&self, card: &NodeCard) -> Option<Account> {
+        let node = card.id;
+        let index = self.last_event_of(node.into(), |event| event.line_of(node, "entries-stored").is_some())?;
+        if !self.is_latest_news(index) {
+            return None;
+        }
+        let stored = self.record.events[index].line_of(node, "entries-stored")?;
+        let view = self.view_after(index, Some(stored.number("first")))?;
+        let Outcome::LogRepaired { leader, first, last, .. } = Outcome::of_event(stored, &view, &view)? else {
+            return None;
+        };
+
+        // The entries can have come in several messages.
+        let since = self.record.events[..index].iter().rposition(|event| event.is_intervention).unwrap_or(0);
+        let own_lines = |kind: &'static str| {
+            (since..=index).filter_map(move |it| Some((it, self.record.events[it].line_of(node, kind)?)))
+        };
+        let first = own_lines("entries-stored").map(|(_, line)| line.number("first")).fold(first, u64::min);
+        let at = self.record.events[index].at;
+        let sentence = claim!(
+            "caught-up"(node, leader, first, last, at),
+            "{node} lacked {}, and has caught up: {leader} sent {} by {}.",
+            entries(first, last),
+            if first == last { "it" } else { "them" },
+            rounded_time(at)
+        );
+        let situation = Situation::CaughtUp { node, missed: self.commit_event(first) };
+        let mut account = Account::new(situation, self.record.stamp(Some(index)), self.write("", &sentence));
+        account.cite([index]);
+        account.cite([since].into_iter().filter(|it| self.record.events[*it].is_intervention));
+        self.tell_absence(&mut account, node, first);
+
+        let Some((rejected, line)) = own_lines("log-mismatch").next() else {
+            account.tell(self.rule_for(Mechanism::Resend));
+            return Some(account);
+        };
+        account.cite([rejected]);
+        account.tell([self.quote(rejected, line.into())]);
+        account.tell(self.rule_for(Mechanism::LogRepair));
+        Some(account)
+    }
+}
+
+/// `entry 3`, `entries 3 and 4`, `entries 3 to 5`.
+pub(super) fn entries(first: u64, last: u64) -> String {
+    match last - first {
+        0 => format!("entry {first}"),
+        1 => format!("entries {first} and {last}"),
+        _ => format!("entries {first} to {last}"),
+    }
+}

@@ -1,0 +1,276 @@
+//! The subjects of a cluster that has a leader: how it got there, a second leader, or that it commits nothing.
+
+use super::Account;
+use super::reach::Minority;
+use crate::playground::outcomes::Outcome;
+use crate::playground::view::NodeCard;
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::{Claim, rounded_time, times};
+use crate::playground::why::record::Attempt;
+use crate::playground::why::subject::Situation;
+use crate::protocol::{Listed, Mechanism, Topic, claim};
+use crate::types::NodeId;
+
+impl<'a> Explainer<'a> {
+    pub(super) fn leader_account(&self) -> Option<Account> {
+        let Some(leader) = self.latest_leader() else { return Some(self.no_leader_account()) };
+        self.paused_leader_account(leader)
+            .or_else(|| self.two_leaders_account(self.leaders().get(1)?))
+            .or_else(|| self.stall_account(leader))
+            .or_else(|| self.forgotten_commits_account(leader))
+            .or_else(|| self.election_account(leader))
+    }
+
+    pub(super) fn changes_account(&self) -> Option<Account> {
+        let takeovers = self.last_takeovers();
+        let is_recent = |last: &&Attempt| self.last_stretch().first().is_some_and(|first| first.event <= last.event);
+        let has_changed_recently = takeovers.last().is_some_and(is_recent);
+        let Some(leader) = self.latest_leader() else {
+            let keeps_changing = self.keeps_changing(&takeovers);
+            return if keeps_changing { self.takeover_account(&takeovers) } else { Some(self.no_leader_account()) };
+        };
+
+        if let Some(account) = self.paused_leader_account(leader) {
+            return Some(account);
+        }
+        if has_changed_recently {
+            return self.takeover_account(&takeovers);
+        }
+        let challenger = self.view.nodes.iter().find_map(|card| self.campaign_account(card));
+        challenger.or_else(|| self.takeover_account(&takeovers)).or_else(|| self.stall_account(leader))
+    }
+
+    /// Why this node leads: it has taken over, or it has won the first election.
+    fn election_account(&self, leader: &NodeCard) -> Option<Account> {
+        let won = self.election_of(leader.id)?;
+        let takeovers = self.last_takeovers();
+        let mut account = if takeovers.last().is_some_and(|last| last.event == won.event) {
+            let mut account = self.takeover_account(&takeovers)?;
+            match takeovers[..] {
+                [only] => account.opening = vec![self.leads_since_claim(leader, only)?],
+                _ => account.opening.push(self.leads_claim(leader)),
+            }
+            account
+        } else {
+            self.first_leader_account(leader, won)
+        };
+        account.tell(self.majority_claim(leader.id));
+        Some(account)
+    }
+
+    fn first_leader_account(&self, leader: &NodeCard, won: &Attempt) -> Account {
+        let began = self.record.stamp(Some(won.event));
+        let mut account = Account::new(Situation::Ordinary("leader"), began, self.leads_claim(leader));
+        if won.is_imposed {
+            account.tell(self.votes_claim(won));
+            account.cite([won.event]);
+        } else {
+            self.tell_succession(&mut account, won);
+        }
+        account
+    }
+
+    /// Says that a node leads, and whom it has replaced when it `won`.
+    fn leads_since_claim(&self, leader: &NodeCard, won: &Attempt) -> Option<Claim> {
+        let before = won.predecessor?;
+        let epoch = leader.epoch_text();
+        let leads = match epoch.is_empty() {
+            true => format!("is the {}", self.leader_role()),
+            false => format!("leads {} {epoch}", self.words.epoch),
+        };
+        let sentence = claim!(
+            "leads"(node = leader.id, epoch, before, at = won.at),
+            "{node} {}: it {} at {}.",
+            leads,
+            self.takeover_phrase(leader.id, before),
+            rounded_time(won.at)
+        );
+        Some(self.write("", &sentence))
+    }
+
+    fn takeover_phrase(&self, node: NodeId, before: NodeId) -> String {
+        match node == before {
+            true => "lost the lead and won it back".to_string(),
+            false => format!("took over from {}", self.name(before.into())),
+        }
+    }
+
+    /// The last takeover, and those right before it that nobody has interfered with in between. An earlier one with a
+    /// cause of its own is another story.
+    pub(super) fn last_takeovers(&self) -> Vec<&'a Attempt> {
+        let mut takeovers: Vec<&Attempt> = self.record.attempts.iter().filter(|it| it.predecessor.is_some()).collect();
+        let are_apart = |pair: &[&Attempt]| {
+            let between = &self.record.events[pair[0].event + 1..=pair[1].event];
+            pair[1].at.since(pair[0].at) > self.stable_period() || between.iter().any(|event| event.is_intervention)
+        };
+        let first = takeovers.windows(2).rposition(are_apart).map_or(0, |before| before + 1);
+        takeovers.split_off(first)
+    }
+
+    fn keeps_changing(&self, takeovers: &[&Attempt]) -> bool {
+        matches!(takeovers, [_, .., last] if self.view.now.since(last.at) <= self.stable_period())
+    }
+
+    pub(super) fn takeover_account(&self, takeovers: &[&Attempt]) -> Option<Account> {
+        let (first, last) = (takeovers.first()?, takeovers.last()?);
+        let situation = Situation::Takeover { first: first.event, keeps_happening: self.keeps_changing(takeovers) };
+        let mut account =
+            Account::new(situation, self.record.stamp(Some(first.event)), self.takeover_claim(takeovers)?);
+        if takeovers.len() == 1 {
+            self.tell_succession(&mut account, last);
+            return Some(account);
+        }
+
+        // The first takeover shows what set the series off, and the last one why the present leader leads.
+        account.cite([last.event]);
+        self.tell_succession(&mut account, first);
+        let votes = self.votes_claim(first);
+        for claim in account.mechanism.iter_mut().filter(|claim| Some(&**claim) == votes.as_ref()) {
+            *claim = self.votes_claim(last)?;
+        }
+        Some(account)
+    }
+
+    fn takeover_claim(&self, takeovers: &[&Attempt]) -> Option<Claim> {
+        let last = takeovers.last()?;
+        let before = last.predecessor?;
+        let node = last.node;
+        let count = takeovers.len() as u64;
+        let since = takeovers[0].at;
+        let at = last.at;
+        let sentence = if count > 1 {
+            claim!(
+                "takeovers"(count, since, at, node, before),
+                "Between {} and {}, a {} had to be {} again {}.",
+                rounded_time(since),
+                rounded_time(at),
+                self.leader_role(),
+                if self.has_votes() { "elected" } else { "found" },
+                times(count)
+            )
+        } else {
+            claim!(
+                "takeovers"(count, since, at, node, before),
+                "{node} {} at {}.",
+                self.takeover_phrase(node, before),
+                rounded_time(at)
+            )
+        };
+        Some(self.write("", &sentence))
+    }
+
+    /// `stale` leads an earlier epoch than another node.
+    pub(super) fn two_leaders_account(&self, stale: &NodeCard) -> Option<Account> {
+        let leader = self.latest_leader()?;
+        let won = self.election_of(leader.id);
+        let began = self.record.stamp(won.map(|won| won.event));
+        let mut account = Account::new(Situation::TwoLeaders, began, self.other_leader_claim(stale, leader));
+        if stale.paused {
+            account.tell([self.paused_claim(Listed::only(stale.id))]);
+        }
+        account.tell(Minority::of(self.view, stale.id).map(|minority| self.reach_claim(minority)));
+        if let Some(won) = won {
+            account.cite([won.event]);
+            account.cite(self.starts([won.node].into_iter().collect(), 0..won.event).next_back().map(|it| it.event));
+            account.tell(self.votes_claim(won));
+        }
+        let safety = self.rule_for(Mechanism::TwoLeaders).filter(|_| self.assumptions_hold());
+        account.tell(safety.or_else(|| self.rule_for(Mechanism::StaleLeader)));
+        Some(account)
+    }
+
+    /// `None` unless a leader cannot commit, or an entry of it waits unusually long for its replicas.
+    pub(super) fn stall_account(&self, leader: &NodeCard) -> Option<Account> {
+        let situation = Situation::Stalled { leader: leader.id };
+        if let Some(minority) = Minority::of(self.view, leader.id) {
+            let since = self.loss_of_majority(leader.id);
+            let mut account = Account::new(situation, self.record.stamp(since), self.cannot_commit_claim(minority));
+            account.cite(since);
+            account.tell([self.reach_claim(minority)]);
+            account.tell(self.rule_for(Mechanism::KeepsLead).or_else(|| self.rule_for(Mechanism::Commit)));
+            return Some(account);
+        }
+        // An inherited entry that waits only for a new one is no trouble of the leader.
+        if !self.is_stalled(leader) || self.lacks_own_entry() {
+            return None;
+        }
+
+        let slot = leader.node.committed + 1;
+        let appended = self.arrival_of_slot(leader.id, slot);
+        let since = appended.max(self.election_of(leader.id).map(|won| won.event));
+        let mut account = Account::new(situation, self.overdue_since(since), self.commit_stalled_claim(leader, slot));
+        account.cite(appended);
+        self.tell_commit_wait(&mut account, leader.id, slot);
+        Some(account)
+    }
+
+    fn cannot_commit_claim(&self, minority: Minority) -> Claim {
+        let Minority { node, reached, quorum, is_joint: joint, .. } = minority;
+        // The entry that the stage names, if there is one.
+        let command = Outcome::in_state(self.view).into_iter().find_map(|outcome| match outcome {
+            Outcome::CannotCommit { leader, entry, .. } if leader == node => Some(entry.text),
+            _ => None,
+        });
+        let sentence = claim!(
+            "leader-without-majority"(node, reached = Listed(reached), voters = Listed(quorum.voters), joint),
+            "{node} still leads, but without a majority it cannot {}.",
+            match &command {
+                Some(command) => format!("commit `{command}`"),
+                None if self.decides_slots_separately() => "get new commands chosen".to_string(),
+                None => "commit new entries".to_string(),
+            }
+        );
+        let mut claim = self.write(if self.has_votes() { "Raft §5.3" } else { "" }, &sentence);
+        if let Some(command) = command {
+            claim.values.add("command", &command);
+        }
+        claim
+    }
+
+    fn commit_stalled_claim(&self, leader: &NodeCard, slot: u64) -> Claim {
+        // The slot can be waiting for a disk, including that of the leader.
+        let needed = self.run.claims(Topic::Uncommitted(slot, Some(leader.id))).waiting_for.with(leader.id);
+        let writing = self.nodes_where(needed, &|card| card.unflushed > 0);
+        let disks = match writing.0.is_empty() {
+            true => String::new(),
+            false => format!(", and {} {} still writing to disk", self.names(writing.0), writing.verb("is", "are")),
+        };
+        let sentence = claim!(
+            "commit-stalled"(node = leader.id, slot, writing),
+            "{node} leads, but has not committed {} {slot}{}.",
+            self.noun(),
+            disks
+        );
+        self.write("", &sentence)
+    }
+
+    /// `None` unless a leader has lost its commit index in a crash, and has no entry of its own to restore it with.
+    fn forgotten_commits_account(&self, leader: &NodeCard) -> Option<Account> {
+        let has_own_entry = leader.node.slots.last().is_some_and(|entry| entry.epoch.number == leader.epoch_number());
+        let committed = self.view.committed;
+        if !self.has_votes() || has_own_entry || self.run.knows_committed(committed).is_some() || committed == 0 {
+            return None;
+        }
+        let restart = self.last_restart(leader.id)?;
+        if leader.node.last_slot < committed || leader.node.committed >= leader.node.first_slot {
+            return None;
+        }
+
+        let sentence = claim!(
+            "commits-forgotten"(node = leader.id, index = leader.node.committed, committed),
+            "{node} leads and still has the committed entries up to {committed}, but since its restart its \
+             commitIndex is {index}."
+        );
+        let began = self.record.stamp(Some(restart));
+        let mut account = Account::new(Situation::Ordinary("commits-forgotten"), began, self.write("", &sentence));
+        account.cite([restart]);
+        account.cite(self.record.last_event_of(leader.id.into(), restart, |event| event.stops_a_node));
+        account.tell(self.rule_for(Mechanism::Persistence));
+        if let Some(won) = self.election_of(leader.id) {
+            account.cite([won.event]);
+            account.tell(self.votes_claim(won));
+        }
+        account.tell(self.rule_for(Mechanism::OwnEpoch));
+        Some(account)
+    }
+}

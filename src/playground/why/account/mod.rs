@@ -1,0 +1,138 @@
+//! Chooses the subject of an answer, and tells how it came about with the nodes and numbers of this run.
+//!
+//! Each question tries its subjects in the order of their importance. Where the stage recognizes an
+//! [`Outcome`](crate::playground::outcomes::Outcome) that fits the question, that comes first, so that the answer
+//! explains the caption on screen. An account reads only the state and the record; `experiments` finds its causes.
+//!
+//! | files | job |
+//! | --- | --- |
+//! | `leadership.rs`, `vacancy.rs` | the subjects of `leader` and `changes`, with and without a leader |
+//! | `node.rs`, `lag.rs` | the subjects of `node` and `refusal` |
+//! | `entry.rs` | the subjects of `entry` |
+//! | `request.rs`, `late.rs` | the subjects of `client` and `request` |
+//! | `succession.rs`, `terms.rs`, `reach.rs`, `replicas.rs` | mechanisms that several subjects share |
+
+mod entry;
+mod lag;
+mod late;
+mod leadership;
+mod node;
+mod reach;
+mod replicas;
+mod request;
+mod succession;
+mod terms;
+mod vacancy;
+
+use super::answer::Explainer;
+use super::claim::Claim;
+use super::layout;
+use super::question::{Asked, Question};
+use super::request_log::Stamp;
+use super::subject::Situation;
+use crate::protocol::{Mechanism, Value};
+
+/// The subject of an answer, and how it came about.
+pub(super) struct Account {
+    pub situation: Situation,
+    pub began: Stamp,
+    /// States the subject. The causes follow right after it.
+    pub opening: Vec<Claim>,
+    /// In the order in which it happened. General rules come last, so they are the first to make room.
+    pub mechanism: Vec<Claim>,
+    /// The events that matter, as indexes into the record. If there are too many, the first ones are listed.
+    pub events: Vec<usize>,
+}
+
+impl Account {
+    pub(super) fn new(situation: Situation, began: Stamp, headline: Claim) -> Account {
+        Account { situation, began, opening: vec![headline], mechanism: Vec::new(), events: Vec::new() }
+    }
+
+    /// Adds to the mechanism. An `Option` adds nothing if it is `None`, such as a rule that the protocol lacks.
+    pub(super) fn tell(&mut self, claims: impl IntoIterator<Item = Claim>) {
+        for claim in claims {
+            if !self.opening.contains(&claim) && !self.mechanism.contains(&claim) {
+                self.mechanism.push(claim);
+            }
+        }
+    }
+
+    fn cite(&mut self, events: impl IntoIterator<Item = usize>) {
+        self.events.extend(events);
+    }
+}
+
+impl Explainer<'_> {
+    /// Call it after all facts have been added.
+    pub(super) fn account(&self, asked: Asked) -> Account {
+        let nodes = &self.view.nodes;
+        let account = match asked {
+            Asked::About(Question::Request { client, seq }) => self.request_account(client, seq),
+            // A broken guarantee is greater news than whatever else the question is about.
+            _ if self.mentions_violation() => self.violation_account(),
+            Asked::Changes => self.changes_account(),
+            Asked::About(Question::Leader) => self.leader_account(),
+            Asked::About(Question::Elections) => self.elections_account(),
+            Asked::About(Question::Node(node)) => self.node_account(&nodes[node.index()]),
+            Asked::About(Question::Refusal(node)) => self.refusal_account(node),
+            Asked::About(Question::Entry { of, slot }) => self.entry_account(of.map(|id| &nodes[id.index()]), slot),
+            Asked::About(Question::Message(id)) => self.message_account(id),
+            Asked::About(Question::Violation) => None,
+        };
+        account.unwrap_or_else(|| self.plain_account("state"))
+    }
+
+    /// For a subject that needs no more than the first facts, which are in the order in which they follow from each
+    /// other.
+    fn plain_account(&self, kind: &'static str) -> Account {
+        let began = self.record.stamp(self.events.iter().copied().max());
+        let mut opening = layout::leading_facts(&self.claims).to_vec();
+        let mechanism = opening.split_off(1);
+        let events = self.record.with_triggers(&self.events);
+        Account { situation: Situation::Ordinary(kind), began, opening, mechanism, events }
+    }
+
+    /// Whether a fact tells of the run's first violation. Experiments explain no later one.
+    fn mentions_violation(&self) -> bool {
+        let Some(broken) = &self.view.violation else { return false };
+        let quotes_it = |claim: &Claim| {
+            let is_violation = claim.values.get("event").is_some_and(|kind| kind.to_string() == "violation");
+            is_violation && claim.values.get("steps") == Some(&Value::Number(broken.steps))
+        };
+        self.has_fact(&["violation", "answer-broke-guarantee"]) || self.claims.iter().any(quotes_it)
+    }
+
+    fn violation_account(&self) -> Option<Account> {
+        let broken = self.view.violation.as_ref()?;
+        let [violation, guarantee] = self.violation_claims(broken);
+        let began = Stamp { at: broken.at, steps: broken.steps };
+        let mut account = Account::new(Situation::Violation, began, violation);
+        account.opening.push(guarantee);
+        if self.has_fact(&["read-by-lease"]) {
+            account.tell(self.rule_for(Mechanism::Lease));
+        }
+        account.cite(self.record.with_triggers(self.record.event_after_steps(broken.steps).as_slice()));
+        Some(account)
+    }
+
+    /// A fact of the first of these kinds that the answer has.
+    fn fact(&self, kinds: &[&str]) -> Option<Claim> {
+        kinds.iter().find_map(|kind| self.claims.iter().find(|claim| claim.kind == *kind)).cloned()
+    }
+
+    /// When something that began in this event had taken unusually long, or the present if it has not yet.
+    fn overdue_since(&self, event: Option<usize>) -> Stamp {
+        let Some(event) = event else { return self.record.stamp(None) };
+        self.record.stamp_at(self.view.now.min(self.record.events[event].at + self.longest_timeout()))
+    }
+
+    /// Whether the stage can still be showing the outcome of an event, because no user has acted and no node has been
+    /// elected since.
+    fn is_latest_news(&self, event: usize) -> bool {
+        let steps = self.record.events[event].steps;
+        let has_new_request = self.record.requests.iter().any(|request| request.sent.steps > steps);
+        let has_new_leader = self.record.last_win(usize::MAX).is_some_and(|won| won.event > event);
+        !has_new_request && !has_new_leader && !self.record.events[event + 1..].iter().any(|it| it.is_intervention)
+    }
+}

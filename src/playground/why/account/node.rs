@@ -1,0 +1,217 @@
+//! The subjects about one node: its role, its last refusal, and what a message has done to it.
+
+use super::Account;
+use super::reach::Minority;
+use crate::playground::view::NodeCard;
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::{Claim, rounded_time, times};
+use crate::playground::why::elections::LOG_REFUSALS;
+use crate::playground::why::event::Event;
+use crate::playground::why::subject::Situation;
+use crate::protocol::view::RoleMark;
+use crate::protocol::{Mechanism, claim};
+use crate::types::{MessageId, NodeId, NodeSet};
+
+impl Explainer<'_> {
+    pub(super) fn node_account(&self, card: &NodeCard) -> Option<Account> {
+        let is_running = card.up && !card.paused;
+        if self.lacks_leader() && is_running {
+            let mut account = self.no_leader_account();
+            account.opening.extend(self.fact(&["role"]));
+            return Some(account);
+        }
+        if card.is_leader() {
+            let is_stale = self.latest_leader().is_some_and(|leader| leader.id != card.id);
+            return if is_stale { self.two_leaders_account(card) } else { self.leader_account() };
+        }
+        self.campaign_account(card)
+            .or_else(|| self.discard_account(card, None))
+            .or_else(|| self.lag_account(card, self.view.committed))
+            .or_else(|| self.catch_up_account(card))
+            .or_else(|| self.late_copy_account(self.last_event(|event| event.late_copy_receiver == Some(card.id))?))
+            .or_else(|| self.ex_leader_account(card))
+            .or_else(|| self.pre_vote_account(card))
+    }
+
+    /// The events since a node last began to follow a leader, or restarted.
+    fn since_following(&self, node: NodeId, before: usize) -> usize {
+        let follows = |event: &Event| {
+            let is_reset = ["leader-recognized", "restarted"].iter().any(|kind| event.line_of(node, kind).is_some());
+            is_reset || event.ex_leader == Some(node)
+        };
+        self.record.last_event_of(node.into(), before, follows).map_or(0, |index| index + 1)
+    }
+
+    /// The starts of a node's pre-votes in the events from `since` up to `before`.
+    fn pre_votes(&self, node: NodeId, since: usize, before: usize) -> Vec<usize> {
+        (since..before).filter(|index| self.record.events[*index].line_of(node, "pre-vote-started").is_some()).collect()
+    }
+
+    /// `None` unless a node tries to lead although another one does.
+    pub(super) fn campaign_account(&self, card: &NodeCard) -> Option<Account> {
+        let leader = self.latest_leader().filter(|leader| leader.id != card.id)?;
+        let is_trying = card.node.mark == RoleMark::Seeking || card.epoch_number() > leader.epoch_number();
+        if !card.up || card.paused || !is_trying {
+            return None;
+        }
+        let node = card.id;
+        let end = self.record.events.len();
+        let since = self.since_following(node, end);
+        let starts: Vec<_> = self.starts(NodeSet::EMPTY.with(node), since..end).collect();
+        let pre_votes = self.pre_votes(node, since, end);
+        let first = starts.first().map(|start| start.event).or(pre_votes.first().copied())?;
+
+        let headline = match starts.len() {
+            0 => self.pre_votes_claim(node, &pre_votes),
+            count => self.challenger_claim(node, leader.id, count as u64, first),
+        };
+        let mut account = Account::new(Situation::Campaigning { node }, self.record.stamp(Some(first)), headline);
+        account.cite([first]);
+        account.cite(starts.last().map(|start| start.event));
+
+        // The node may have begun under an earlier leader.
+        let tenure = self.record.last_win(first).map(|won| self.tenure(won.node, first + 1));
+        let rule = self.tell_timeout(&mut account, tenure.as_ref(), Some((node, first)));
+        account.tell(Minority::of(self.view, node).map(|minority| self.reach_claim(minority)));
+        if starts.is_empty() {
+            account.tell(rule.or_else(|| self.rule_for(Mechanism::PreVote)));
+            return Some(account);
+        }
+        account.tell(self.later_epoch_claim(card, leader));
+        account.tell(rule.or_else(|| self.rule_for(Mechanism::LaterEpoch)));
+        Some(account)
+    }
+
+    /// `first` is the event in which the first of its `count` elections began.
+    fn challenger_claim(&self, node: NodeId, leader: NodeId, count: u64, first: usize) -> Claim {
+        let since = self.record.events[first].at;
+        let attempts = self.attempt_word(count);
+        let what = match count {
+            1 => format!("has started one {attempts}, at {}", rounded_time(since)),
+            _ => format!("has started {count} {attempts} in vain since {}", rounded_time(since)),
+        };
+        let role = self.leader_role();
+        let sentence =
+            claim!("challenger"(node, leader, count, since), "{node} {}, although {leader} is the {}.", what, role);
+        self.write("", &sentence)
+    }
+
+    /// `pre_votes` are the events in which a node started one, and none of them has led to an election.
+    fn pre_votes_claim(&self, node: NodeId, pre_votes: &[usize]) -> Claim {
+        let count = pre_votes.len() as u64;
+        let since = self.record.events[pre_votes[0]].at;
+        let sentence = claim!(
+            "pre-votes-only"(node, count, since),
+            "Since {}, {node} has asked {} who would vote for it, but it has not started an election.",
+            rounded_time(since),
+            times(count)
+        );
+        self.write("dissertation §9.6", &sentence)
+    }
+
+    /// `None` unless a node has just returned to its leader, after pre-votes that have changed nothing.
+    fn pre_vote_account(&self, card: &NodeCard) -> Option<Account> {
+        let node = card.id;
+        let returned = self.last_event_of(node.into(), |event| event.line_of(node, "leader-recognized").is_some())?;
+        let since = self.since_following(node, returned);
+        let pre_votes = self.pre_votes(node, since, returned);
+        let first = *pre_votes.first()?;
+        let has_had_election = self.starts(NodeSet::EMPTY.with(node), first..usize::MAX).next().is_some();
+        let has_new_leader = self.record.last_win(usize::MAX).is_some_and(|won| won.event > first);
+        if has_had_election || has_new_leader || !self.is_latest_news(returned) {
+            return None;
+        }
+
+        let began = self.record.stamp(Some(first));
+        let mut account = Account::new(Situation::Ordinary("pre-vote"), began, self.pre_votes_claim(node, &pre_votes));
+        account.cite([returned, first]);
+        account.cite(self.last_event(|event| event.is_intervention));
+        let tenure = self.record.last_win(first).map(|won| self.tenure(won.node, first + 1));
+        self.tell_timeout(&mut account, tenure.as_ref(), Some((node, first)));
+        account.tell(self.fact(&["follows"]));
+        account.tell(self.rule_for(Mechanism::PreVote));
+        Some(account)
+    }
+
+    /// `None` unless a node is a follower because the last takeover has deposed it.
+    fn ex_leader_account(&self, card: &NodeCard) -> Option<Account> {
+        let takeovers = self.last_takeovers();
+        let last = takeovers.last().filter(|last| last.predecessor == Some(card.id))?;
+        let end = self.last_event_of(card.id.into(), |event| event.ex_leader == Some(card.id))?;
+        if !card.up || self.last_restart(card.id) > Some(end) {
+            return None;
+        }
+        let mut account = self.takeover_account(&takeovers)?;
+        // A leader that was cut off learns of its successor only later.
+        if end > last.event {
+            self.tell_deposal(&mut account, Some(end));
+        }
+        Some(account)
+    }
+
+    pub(super) fn last_restart(&self, node: NodeId) -> Option<usize> {
+        self.last_event_of(node.into(), |event| event.line_of(node, "restarted").is_some())
+    }
+
+    /// `None` unless a node's last refusal was that of a vote, because of the candidate's log.
+    pub(super) fn refusal_account(&self, node: NodeId) -> Option<Account> {
+        let index = self.last_event_of(node.into(), |event| event.refusals.iter().any(|it| it.node == node))?;
+        let refusal = self.record.events[index].line_of(node, "vote-refused")?;
+        if !LOG_REFUSALS.contains(&refusal.word("why")) {
+            return None;
+        }
+        let candidate = refusal.node_named("candidate")?;
+        let mut account = self.plain_account("vote-refused");
+        account.mechanism.clear();
+
+        let view = self.view_after(index, None)?;
+        let missing = view.nodes[candidate.index()].node.last_slot + 1;
+        if missing <= view.committed {
+            self.tell_absence(&mut account, candidate, missing);
+        }
+        account.tell(self.fact(&["rule"]));
+
+        // The candidate cannot win, but its term does its harm all the same.
+        let start = self.starts(NodeSet::EMPTY.with(candidate), 0..index).next_back();
+        if let Some(start) = start.filter(|_| !refusal.flag("pre")) {
+            let is_deposal = |event: &Event| {
+                let line = event.ex_leader.and_then(|leader| event.line_of(leader, "stepped-down"));
+                line.is_some_and(|line| line.number("new") == start.epoch)
+            };
+            let deposal = (start.event..self.record.events.len()).find(|index| is_deposal(&self.record.events[*index]));
+            self.tell_deposal(&mut account, deposal);
+        }
+        Some(account)
+    }
+
+    pub(super) fn message_account(&self, id: MessageId) -> Option<Account> {
+        let arrival = self.last_event(|event| event.arrived.contains(&id))?;
+        self.late_copy_account(arrival)
+    }
+
+    /// `None` unless a node got entries in this event that it had already, and kept the later ones.
+    fn late_copy_account(&self, index: usize) -> Option<Account> {
+        let event = &self.record.events[index];
+        let node = event.late_copy_receiver.filter(|_| self.is_latest_news(index))?;
+        let id = *event.arrived.first()?;
+        let last = self.view_after(index, None)?.nodes[node.index()].node.last_slot;
+        let sentence = claim!(
+            "late-copy"(node, from = id.from, last, at = event.at),
+            "At {}, a late AppendEntries from {from} reached {node}, which already had its entries and kept its log \
+             up to entry {last}.",
+            rounded_time(event.at)
+        );
+        let began = self.record.stamp(Some(index));
+        let mut account = Account::new(Situation::Ordinary("late-copy"), began, self.write("", &sentence));
+        account.tell(self.rule_for(Mechanism::Conflict));
+
+        let sent = self.record.sent_in(MessageId { copy: 0, ..id }, index).unwrap_or(index);
+        let holds_back = |event: &Event| event.has("message-delayed") || event.has("message-duplicated");
+        account.cite([index, sent]);
+        account.cite(self.arrival_of_slot(node, last));
+        account.cite(
+            (sent..index).filter(|it| holds_back(&self.record.events[*it]) && self.record.events[*it].is_intervention),
+        );
+        Some(account)
+    }
+}

@@ -1,0 +1,121 @@
+//! Tells whom a node reaches, and whether that is a majority.
+
+use std::ops::Range;
+
+use crate::playground::view::DetailedView;
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::Claim;
+use crate::protocol::view::Quorum;
+use crate::protocol::{Listed, claim};
+use crate::types::{NodeId, NodeSet, Time};
+
+/// Looking at a past moment takes a replay, so a search through the interventions of a run stops after so many.
+const MAX_LOOKS: usize = 24;
+
+/// A node that cannot exchange messages with enough voters of one of its quorums.
+#[derive(Clone, Copy)]
+pub(super) struct Minority {
+    pub node: NodeId,
+    /// The voters of that quorum that it reaches, including itself if it is one.
+    pub reached: NodeSet,
+    pub quorum: Quorum,
+    /// Whether the node has a second quorum, because the members are changing.
+    pub is_joint: bool,
+    /// When this was so; `None` for the present.
+    pub at: Option<Time>,
+}
+
+impl Minority {
+    /// `None` if the node reaches its quorums, has none, or does not run.
+    pub(super) fn of(view: &DetailedView, node: NodeId) -> Option<Minority> {
+        let partners = view.partners_of(node);
+        if !partners.contains(node) {
+            return None;
+        }
+        let quorum = view.unmet_quorum(node, partners).filter(|quorum| !quorum.voters.is_empty())?;
+        let is_joint = view.details[node.index()].quorums.len() > 1;
+        Some(Minority { node, reached: partners.and(quorum.voters), quorum, is_joint, at: None })
+    }
+}
+
+impl Explainer<'_> {
+    pub(super) fn reach_claim(&self, minority: Minority) -> Claim {
+        let Minority { node, reached, quorum: Quorum { voters, needed }, is_joint, at } = minority;
+        let others = reached.without(node);
+        let group = if self.has_votes() { "voter" } else { "acceptor" };
+        let whom = match (others.is_empty(), reached.contains(node)) {
+            (true, true) => format!("no other {group}"),
+            (true, false) => format!("no {group}"),
+            (false, _) => format!("only {}", self.names(others)),
+        };
+        let sentence = claim!(
+            "reaches-minority"(node, reached = Listed(reached), voters = Listed(voters), needed, joint = is_joint),
+            "{node} {} {}{}, and {} of {} is no {}.",
+            if at.is_some() { "reached" } else { "reaches" },
+            whom,
+            if is_joint { " in one half of its joint configuration" } else { "" },
+            reached.len(),
+            voters.len(),
+            if 2 * reached.len() > voters.len() { "quorum" } else { "majority" }
+        );
+        let mut claim = self.write(if is_joint { "Raft §6" } else { "" }, &sentence);
+        if let Some(at) = at {
+            claim.values.add("at", &at);
+        }
+        claim
+    }
+
+    /// Says why a leader goes on, if it is cut off from some running voters.
+    pub(super) fn majority_claim(&self, leader: NodeId) -> Option<Claim> {
+        let [Quorum { voters, .. }] = self.view.details[leader.index()].quorums[..] else { return None };
+        let reached = self.view.partners_of(leader).and(voters);
+        let unreached = self.nodes_where(voters.minus(reached), &|card| card.up && !card.paused);
+        if unreached.0.is_empty() || 2 * reached.len() <= voters.len() || Minority::of(self.view, leader).is_some() {
+            return None;
+        }
+        let sentence = claim!(
+            "reaches-majority"(node = leader, reached = Listed(reached), unreached, voters = Listed(voters)),
+            "{node} is cut off from {unreached}, but still reaches {}, and {} of {} is a majority.",
+            self.names(reached.without(leader)),
+            reached.len(),
+            voters.len()
+        );
+        Some(self.write("", &sentence))
+    }
+
+    /// The first moment in these events at which a node led without a majority.
+    pub(super) fn past_minority(&self, leader: NodeId, during: Range<usize>) -> Option<Minority> {
+        let may_change_reach = |index: &usize| *index == during.start || self.record.events[*index].is_intervention;
+        during.clone().filter(may_change_reach).take(MAX_LOOKS).find_map(|index| {
+            let view = self.view_after(index, None)?;
+            let minority = Minority::of(&view, leader).filter(|_| view.nodes[leader.index()].is_leader())?;
+            Some(Minority { at: Some(self.record.events[index].at), ..minority })
+        })
+    }
+
+    /// The event since which a leader has had no majority. `None` if that was so before the record.
+    pub(super) fn loss_of_majority(&self, leader: NodeId) -> Option<usize> {
+        let events = &self.record.events;
+        let elected = self.election_of(leader).map(|won| won.event);
+        let may_change_reach = |index: &usize| {
+            let event = &events[*index];
+            let changes_members = ["members-changed", "joint-change-started"].iter().any(|kind| event.has(kind));
+            event.is_intervention || changes_members || Some(*index) == elected
+        };
+
+        let mut since = None;
+        for index in (elected.unwrap_or(0)..events.len()).rev().filter(may_change_reach).take(MAX_LOOKS) {
+            let view = self.view_after(index, None)?;
+            if Minority::of(&view, leader).is_none() {
+                return since;
+            }
+            since = Some(index);
+        }
+        // The earliest of these events is the beginning only if the leader had its majority before.
+        since.filter(|index| self.view_before(*index, None).is_some_and(|view| !lacks_majority(&view, leader)))
+    }
+}
+
+fn lacks_majority(view: &DetailedView, leader: NodeId) -> bool {
+    view.nodes.get(leader.index()).is_some_and(|card| card.is_leader()) && Minority::of(view, leader).is_some()
+}

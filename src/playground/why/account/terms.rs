@@ -1,0 +1,199 @@
+//! Tells why terms had no winner, from the votes that were granted and refused in them.
+
+use std::ops::Range;
+
+use super::Account;
+use super::reach::Minority;
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::{Claim, rounded_time};
+use crate::playground::why::elections::LOG_REFUSALS;
+use crate::playground::why::record::Attempt;
+use crate::protocol::view::LeadAttempt;
+use crate::protocol::{Listed, Mechanism, claim};
+use crate::types::{MAX_NODES, NodeId, NodeSet};
+
+/// One node's election, with the answers that it got.
+struct Campaign {
+    start: Attempt,
+    /// Whether a voter refused it because it had voted for another node.
+    has_rival: bool,
+    /// The voters that refused it because of its log.
+    newer_logs: NodeSet,
+}
+
+/// Why a term had no winner.
+#[derive(Clone, Copy, PartialEq)]
+enum Failure {
+    NoMajority,
+    OldLog,
+    Split,
+    /// None of these, so requests or votes were lost or late.
+    Unanswered,
+}
+
+/// Consecutive terms that failed in the same way.
+struct LostTerms {
+    first: u64,
+    last: u64,
+    failure: Failure,
+    /// For [`Failure::OldLog`], only those that were refused.
+    candidates: NodeSet,
+    newer_logs: NodeSet,
+    /// The start of the last election in them.
+    event: usize,
+}
+
+impl Explainer<'_> {
+    /// Tells of the terms that some nodes started in these events without a winner, before the one that was `won`.
+    pub(super) fn tell_lost_terms(
+        &self,
+        account: &mut Account,
+        nodes: NodeSet,
+        during: Range<usize>,
+        won: Option<&Attempt>,
+    ) {
+        if !self.has_votes() {
+            return;
+        }
+        let campaigns = self.campaigns(nodes, during.clone());
+        let series = match won {
+            Some(won) => self.lost_terms(&campaigns, won.epoch),
+            None => {
+                // The latest election may only need more time, unless voters have turned its candidates down.
+                let latest = campaigns.iter().map(|campaign| campaign.start.epoch).max().unwrap_or(0);
+                let mut open = campaigns.iter().filter(|campaign| campaign.start.epoch == latest);
+                let is_lost = open.all(|campaign| self.is_turned_down(campaign));
+                self.lost_terms(&campaigns, if is_lost { latest + 1 } else { latest })
+            }
+        };
+
+        // The first series shows how the trouble began, and the last one how it ended.
+        let ends = [series.first(), series.last()];
+        account.tell(ends.iter().flatten().map(|terms| self.lost_terms_claim(terms)));
+        let Some(last) = series.last().filter(|terms| terms.failure == Failure::Split) else { return };
+        account.cite([last.event]);
+        match won.and_then(|won| self.tie_breaker(won, during)) {
+            Some(start) => {
+                account.tell([self.tie_broken_claim(start)]);
+                account.cite([start.event]);
+            }
+            None => account.tell(self.rule_for(Mechanism::SplitVote)),
+        }
+    }
+
+    /// Whether so many voters have refused a candidate for its log that the others are too few.
+    fn is_turned_down(&self, campaign: &Campaign) -> bool {
+        let others = NodeSet::first(MAX_NODES).minus(campaign.newer_logs);
+        self.view.unmet_quorum(campaign.start.node, others).is_some() && !campaign.newer_logs.is_empty()
+    }
+
+    fn campaigns(&self, nodes: NodeSet, during: Range<usize>) -> Vec<Campaign> {
+        let new = |start: &Attempt| Campaign { start: *start, has_rival: false, newer_logs: NodeSet::EMPTY };
+        let mut campaigns: Vec<Campaign> = self.starts(nodes, during.clone()).map(new).collect();
+        for index in during {
+            let event = &self.record.events[index];
+            let Some(refusal) = event.lines.iter().find(|line| line.kind == "vote-refused" && !line.flag("pre")) else {
+                continue;
+            };
+            // A refusal does not name its term, but the request was sent in the candidate's latest election.
+            let sent = event.arrived.first().and_then(|id| self.record.sent_in(*id, index)).unwrap_or(index);
+            let candidate = refusal.node_named("candidate");
+            let is_refused = |it: &&mut Campaign| Some(it.start.node) == candidate && it.start.event <= sent;
+            let Some(campaign) = campaigns.iter_mut().rfind(is_refused) else { continue };
+            campaign.has_rival |= refusal.word("why") == "already-voted";
+            if LOG_REFUSALS.contains(&refusal.word("why")) {
+                campaign.newer_logs = campaign.newer_logs.or(refusal.node().into_iter().collect());
+            }
+        }
+        campaigns
+    }
+
+    /// The terms of these campaigns that are lower than `end` and had no winner.
+    fn lost_terms(&self, campaigns: &[Campaign], end: u64) -> Vec<LostTerms> {
+        let has_winner = |term| self.record.attempts.iter().any(|it| it.step == LeadAttempt::Won && it.epoch == term);
+        let mut terms: Vec<u64> = campaigns.iter().map(|campaign| campaign.start.epoch).collect();
+        terms.sort_unstable();
+        terms.dedup();
+
+        let mut series: Vec<LostTerms> = Vec::new();
+        for term in terms.into_iter().filter(|term| *term < end && !has_winner(*term)) {
+            let lost = self.lost_term(term, campaigns.iter().filter(|campaign| campaign.start.epoch == term).collect());
+            match series.last_mut() {
+                Some(earlier) if earlier.failure == lost.failure && earlier.last + 1 == term => {
+                    earlier.last = term;
+                    earlier.candidates = earlier.candidates.or(lost.candidates);
+                    earlier.newer_logs = earlier.newer_logs.or(lost.newer_logs);
+                    earlier.event = lost.event;
+                }
+                _ => series.push(lost),
+            }
+        }
+        series
+    }
+
+    fn lost_term(&self, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
+        let event = campaigns.iter().map(|campaign| campaign.start.event).max().unwrap_or(0);
+        let is_hopeless = |campaign: &&Campaign| self.lacked_majority(campaign.start.node, campaign.start.event);
+        let newer_logs = campaigns.iter().fold(NodeSet::EMPTY, |all, campaign| all.or(campaign.newer_logs));
+        let failure = if campaigns.iter().all(is_hopeless) {
+            Failure::NoMajority
+        } else if !newer_logs.is_empty() {
+            campaigns.retain(|campaign| !campaign.newer_logs.is_empty());
+            Failure::OldLog
+        } else if campaigns.len() > 1 && campaigns.iter().any(|campaign| campaign.has_rival) {
+            Failure::Split
+        } else {
+            Failure::Unanswered
+        };
+        let candidates = campaigns.iter().map(|campaign| campaign.start.node).collect();
+        LostTerms { first: term, last: term, failure, candidates, newer_logs, event }
+    }
+
+    fn lacked_majority(&self, node: NodeId, event: usize) -> bool {
+        // Links and machines change only by interventions, so many elections can share one look at the past.
+        let moment = self.record.events[..=event].iter().rposition(|it| it.is_intervention && !it.is_forced);
+        self.view_after(moment.unwrap_or(event), None).is_some_and(|view| Minority::of(&view, node).is_some())
+    }
+
+    fn lost_terms_claim(&self, terms: &LostTerms) -> Claim {
+        let LostTerms { first, last, failure, candidates, newer_logs, .. } = *terms;
+        let nodes = Listed(candidates);
+        let names = self.names(candidates);
+        let (how, section, reason) = match failure {
+            Failure::NoMajority => ("no-majority", "Raft §5.2", format!("{names} reached no majority")),
+            Failure::Split => ("split", "Raft §5.2", format!("{names} split the votes, and each node has only one")),
+            Failure::Unanswered => ("unanswered", "Raft §5.2", format!("{names} got too few votes in time")),
+            Failure::OldLog => {
+                let logs = nodes.verb("log was", "logs were");
+                let voters = self.names(newer_logs);
+                ("old-log", "Raft §5.4.1", format!("{voters} refused to vote for {names}, whose {logs} behind"))
+            }
+        };
+        let which = match last - first {
+            0 => format!("Term {first}"),
+            1 => format!("Terms {first} and {last}"),
+            _ => format!("Terms {first} to {last}"),
+        };
+        let refusers = Listed(if failure == Failure::OldLog { newer_logs } else { NodeSet::EMPTY });
+        let sentence = claim!("terms-lost"(first, last, how, nodes, refusers), "{} had no winner: {}.", which, reason);
+        self.write(section, &sentence)
+    }
+
+    /// The start of the election that was won, if the winner's timer ran out by itself and before any rival's.
+    fn tie_breaker(&self, won: &Attempt, during: Range<usize>) -> Option<&Attempt> {
+        let all = self.view.nodes.iter().map(|card| card.id).collect();
+        let first = self.starts(all, during).find(|start| start.epoch == won.epoch)?;
+        let event = &self.record.events[first.event];
+        let has_timed_out = event.timer_fired == Some(won.node) && !event.is_forced;
+        has_timed_out.then_some(first)
+    }
+
+    fn tie_broken_claim(&self, start: &Attempt) -> Claim {
+        let sentence = claim!(
+            "tie-broken"(node = start.node, term = start.epoch, at = start.at),
+            "Random timeouts broke the tie: {node}'s timer was the first to run out again, at {}.",
+            rounded_time(start.at)
+        );
+        self.write("Raft §5.2", &sentence)
+    }
+}

@@ -1,0 +1,175 @@
+//! The subjects of a cluster without a working leader: none leads, the votes are split, or the leader is paused.
+
+use super::Account;
+use super::succession::Tenure;
+use crate::playground::outcomes::{Candidate, Outcome};
+use crate::playground::view::NodeCard;
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::{Claim, rounded_time};
+use crate::playground::why::subject::Situation;
+use crate::protocol::view::RoleMark;
+use crate::protocol::{Claims, Listed, Mechanism, claim};
+use crate::types::{MAX_NODES, NodeSet};
+
+/// The claims that say why no node is able to win, the most basic one first. Each includes its rule.
+const OBSTACLES: [&str; 4] = ["voters-down", "no-voter-runs", "no-majority-reachable", "log-too-old"];
+/// The claims that say which timeout does not suit the network and the disks, the most serious one first.
+const TIMING_FAULTS: [&str; 4] = ["timeout-too-short", "timeout-tight", "timeouts-too-similar", "heartbeat-too-rare"];
+
+impl Explainer<'_> {
+    /// An election that is only a matter of time is left to the verdicts on the nodes.
+    pub(super) fn elections_account(&self) -> Option<Account> {
+        let is_hopeless = !self.has_fact(&["would-win"]) || self.has_fact(&["timeout-too-short"]);
+        (self.lacks_leader() && is_hopeless).then(|| self.no_leader_account())
+    }
+
+    /// Call it only if no node leads.
+    pub(super) fn no_leader_account(&self) -> Account {
+        if let Some(account) = self.split_vote_account() {
+            return account;
+        }
+        let since = self.last_event(|event| event.ex_leader.is_some());
+        let situation = if self.has_leaders() { Situation::NoLeader } else { Situation::Ordinary("state") };
+        let mut account = Account::new(situation, self.record.stamp(since), self.no_leader_claim(since));
+        account.cite(since);
+        if !self.tell_election_obstacle(&mut account) {
+            self.tell_election_so_far(&mut account);
+        }
+        account
+    }
+
+    /// `since` is the event in which the last leader was lost.
+    pub(super) fn no_leader_claim(&self, since: Option<usize>) -> Claim {
+        // Protocols without kinds of their own say it in their first note.
+        if let Some(note) = self.pick(&self.no_leader_claims(), &["note"]) {
+            return note;
+        }
+        match since.map(|index| self.record.events[index].at) {
+            Some(since) => {
+                self.write("", &claim!("no-leader"(since), "No node has led since {}.", rounded_time(since)))
+            }
+            None => self.write("", &claim!("no-leader"(), "No node leads.")),
+        }
+    }
+
+    /// Tells what keeps every node from winning an election. Returns whether anything does.
+    pub(super) fn tell_election_obstacle(&self, account: &mut Account) -> bool {
+        let claims = self.no_leader_claims();
+        if let Some(obstacle) = self.pick(&claims, &OBSTACLES) {
+            account.tell([obstacle]);
+            account.tell(self.pick(&claims, &["learners-running", "votes-unheard"]));
+            return true;
+        }
+        let Some(fault) = self.timing_fault() else { return false };
+        // The other faults do not refer to the duration of an election.
+        if fault.kind.starts_with("timeout-") {
+            account.tell(self.pick(&self.bad_timing(None), &["election-duration"]));
+        }
+        account.tell([fault]);
+        true
+    }
+
+    /// Says which timeout does not suit the network and the disks as they are now.
+    pub(super) fn timing_fault(&self) -> Option<Claim> {
+        self.pick(&self.bad_timing(None), &TIMING_FAULTS)
+    }
+
+    /// Tells how the last leader was lost, and how far the nodes have come in replacing it.
+    fn tell_election_so_far(&self, account: &mut Account) {
+        let rule = self.tell_vacancy(account);
+        let claims = self.no_leader_claims();
+        if self.view.running().any(|card| card.node.mark == RoleMark::Seeking) {
+            account.tell(self.pick(&claims, &["campaigning", "preparing"]));
+            account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));
+        } else {
+            account.tell(self.fact(&["next-timeout"]));
+            let awaited = if self.words.has_elections() { Mechanism::Timeout } else { Mechanism::Election };
+            account.tell(rule.or_else(|| self.rule_for(awaited)));
+        }
+    }
+
+    /// Tells all from the end of the last leader up to the latest term. Returns the rule that this needs.
+    fn tell_vacancy(&self, account: &mut Account) -> Option<Claim> {
+        let tenure = self.last_tenure();
+        let during = tenure.as_ref().map_or(0..self.record.events.len(), |tenure| tenure.events.clone());
+        // A node that is cut off from the others has no part in their election.
+        let reaches_quorum = |card: &NodeCard| self.view.reaches_quorum(card.id);
+        let nodes = self.nodes_where(NodeSet::first(MAX_NODES), &reaches_quorum).0;
+
+        self.tell_elections(account, tenure.as_ref(), nodes, during, None)
+    }
+
+    fn last_tenure(&self) -> Option<Tenure> {
+        let events = &self.record.events;
+        let last_winner = self.record.last_win(usize::MAX).map(|won| won.node);
+        let leader = last_winner.or_else(|| events.iter().rev().find_map(|event| event.ex_leader))?;
+        Some(self.tenure(leader, events.len()))
+    }
+
+    fn split_vote_account(&self) -> Option<Account> {
+        let (term, candidates) = Outcome::in_state(self.view).into_iter().find_map(|outcome| match outcome {
+            Outcome::SplitVote { term, candidates } => Some((term, candidates)),
+            _ => None,
+        })?;
+        let nodes: NodeSet = candidates.iter().map(|candidate| candidate.id).collect();
+        let starts = self.starts(nodes, 0..self.record.events.len()).filter(|start| start.epoch == term);
+        let starts: Vec<usize> = starts.map(|start| start.event).collect();
+
+        let sentence = claim!(
+            "votes-split"(nodes = Listed(nodes), term),
+            "The votes of term {term} are split between {nodes}, so no node wins it."
+        );
+        let began = self.record.stamp(starts.last().copied());
+        let mut account = Account::new(Situation::SplitVote { term }, began, self.write("", &sentence));
+        account.cite(starts);
+        account.tell(candidates.iter().map(|candidate| self.candidate_claim(candidate, term)));
+        account.tell(self.pick(&self.bad_timing(None), &["timeouts-too-similar"]));
+        if account.mechanism.len() == candidates.len() {
+            account.tell(self.rule_for(Mechanism::SplitVote));
+        }
+        Some(account)
+    }
+
+    fn candidate_claim(&self, candidate: &Candidate, term: u64) -> Claim {
+        let votes = Listed(candidate.votes);
+        let needed = self.view.unmet_quorum(candidate.id, candidate.votes).map_or(0, |quorum| quorum.needed);
+        let others = candidate.votes.without(candidate.id);
+        let whose = match others.len() {
+            0 => "only its own vote".to_string(),
+            1 => format!("its own vote and that of {}", self.names(others)),
+            _ => format!("its own vote and those of {}", self.names(others)),
+        };
+        self.write(
+            "",
+            &claim!("has-votes"(node = candidate.id, term, votes, needed), "{node} has {}, and needs {needed}.", whose),
+        )
+    }
+
+    /// A paused leader keeps its title, but does no more than one that is down.
+    pub(super) fn paused_leader_account(&self, leader: &NodeCard) -> Option<Account> {
+        if !leader.paused {
+            return None;
+        }
+        let since = self.stop_event(leader.id);
+        let sentence = claim!(
+            "leader-paused"(node = leader.id),
+            "{node} is still the {}, but it is paused, so it {}.",
+            self.leader_role(),
+            if self.has_votes() { "sends no heartbeats and commits nothing" } else { "sends and answers nothing" }
+        );
+        let mut account = Account::new(Situation::NoLeader, self.record.stamp(since), self.write("", &sentence));
+        account.cite(since);
+
+        let claims = self.no_leader_claims();
+        let progress = self.pick(&claims, &OBSTACLES).or_else(|| self.pick(&claims, &["campaigning", "preparing"]));
+        account.tell(progress.or_else(|| self.next_timeout_claim(claims.electable)));
+        account.tell(self.rule_for(Mechanism::Timeout).or_else(|| self.rule_for(Mechanism::NeedsLeader)));
+        Some(account)
+    }
+
+    /// The protocol's claim of the first of these kinds that it makes.
+    fn pick(&self, claims: &Claims, kinds: &[&str]) -> Option<Claim> {
+        let of_kind = |kind: &&str| claims.list.iter().find(|(_, sentence)| sentence.kind() == *kind);
+        kinds.iter().find_map(of_kind).map(|(section, sentence)| self.write(section, sentence))
+    }
+}

@@ -1,0 +1,52 @@
+//! Watches whether a copy reaches a good state, and then stays in it.
+
+use std::ops::Range;
+
+use crate::playground::why::experiments::cluster::ExperimentCluster;
+use crate::playground::why::experiments::goal::{CALM, GoodState, Success, Verdict};
+use crate::types::{NodeId, Time};
+
+#[derive(Clone)]
+pub(crate) struct StateWatch {
+    state: GoodState,
+    /// The time in which the copy has to reach it, including its end.
+    period: Range<Time>,
+    /// Since when in the period it has held, and under which leader.
+    reached: Option<(Time, NodeId)>,
+}
+
+impl StateWatch {
+    pub(super) fn new(state: GoodState, period: Range<Time>) -> StateWatch {
+        StateWatch { state, period, reached: None }
+    }
+
+    pub(super) fn limit(&self) -> Time {
+        self.reached.map_or(self.period.end, |(since, _)| since + CALM)
+    }
+
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+        let now = copy.now();
+        let leader = copy.leader().map(|leader| leader.node).filter(|leader| self.holds_under(*leader, copy));
+        if leader.is_some() && leader == self.reached.map(|(_, leader)| leader) {
+            return None;
+        }
+        self.reached = leader.map(|leader| (now.max(self.period.start), leader));
+        (now > self.period.end).then_some(Verdict::Bad)
+    }
+
+    fn holds_under(&self, leader: NodeId, copy: &dyn ExperimentCluster) -> bool {
+        match self.state {
+            GoodState::OneLeader => copy.nodes().all(|id| id == leader || copy.machine(id).leads.is_none()),
+            // A step that a replay has skipped may be the one that starts the node.
+            GoodState::Follows(node) if node.0 > copy.count() => false,
+            GoodState::Follows(node) => node == leader || copy.view(node).is_some_and(|it| it.leader == Some(leader)),
+        }
+    }
+
+    pub(super) fn reach_limit(&self, copy: &dyn ExperimentCluster) -> Verdict {
+        match self.reached.filter(|(_, leader)| copy.reaches_majority(*leader)) {
+            Some((at, leader)) => Verdict::Good(Success::Holds { leader, at }),
+            None => Verdict::Bad,
+        }
+    }
+}
