@@ -27,7 +27,7 @@ export interface Answer {
   moment: string;
   /** The explanation, the most important sentence first. */
   reasons: Array<Reason>;
-  /** The most relevant events in order. The explained events themselves are the last ones. */
+  /** The events that matter most to the subject of the answer, in order. */
   chain: Array<ChainLink>;
   /** How many more events contributed. */
   more: number;
@@ -61,10 +61,23 @@ export interface AnswerExperiment {
    * that is a step of the run has its time as the value `at`. With `repaired`, it is in force where the experiment
    * starts, and with `partial` only a part of it is. */
   faults: Array<AnswerClaim>;
+  /** The further faults that the sentence names as causes, although this experiment does not undo them. In both lists,
+   * the value `later` marks one that came after the subject had begun, and so has only kept it going. */
+  other_faults: Array<AnswerClaim>;
 }
 
 /** How to answer a question. */
 export type AnswerForm = 'one' | 'several' | 'number' | 'order';
+
+/** The situation in the first sentence of an answer. */
+export interface AnswerSubject {
+  /** A name that stays the same in later versions, such as `takeover`. `docs/why/method.md` lists them. */
+  kind: string;
+  /** When it began. If that was before the examined steps, it is the time of the first of them. */
+  since: Time;
+  /** How many steps the run had had by then. A fault with a higher number can only have kept it going. */
+  steps: number;
+}
 
 /** A request with its answer. */
 export interface AnsweredRequest {
@@ -400,15 +413,17 @@ export interface ExerciseRequest {
 export interface Explained {
   /** One for each reason, in the same order. */
   claims: Array<AnswerClaim>;
-  /** The index of the first claim that is a detail. Those before it have at most five sentences, and about 60 words. */
+  /** The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism. */
   details_from: number;
+  /** What the answer is about. */
+  subject: AnswerSubject;
   /** The question as a text. */
   question: string;
   /** The moment of the question as a text: `250ms#312`. */
   moment: string;
   /** The explanation, the most important sentence first. */
   reasons: Array<Reason>;
-  /** The most relevant events in order. The explained events themselves are the last ones. */
+  /** The events that matter most to the subject of the answer, in order. */
   chain: Array<ChainLink>;
   /** How many more events contributed. */
   more: number;

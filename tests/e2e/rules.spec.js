@@ -40,7 +40,7 @@ test('the causes follow the scene and lead to their events, and the last rule st
   // A crash fires no rule.
   await expect(lit(page)).toContainText('Append the entries that I lack');
   await page.locator('.action-bar [data-do="next"]').click();
-  await expect(verdict).toContainText('n5 is leader of term 3');
+  await expect(verdict).toContainText('n5 leads term 3');
   await page.locator('[data-key^="entry n3 1"]').click();
   await expect(verdict).toContainText('Entry 1 is committed');
   await page

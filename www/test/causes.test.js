@@ -5,10 +5,12 @@ import { test } from 'node:test';
 import { explain } from '../core/session/explain.js';
 import { wordAnswer } from '../views/why/answer.js';
 import { Inquiry } from '../views/why/inquiry.js';
-import { questionsAt } from '../views/why/questions.js';
+import { labelOfSubject, questionsAt } from '../views/why/questions.js';
 import { lastReport } from '../views/why/stage-rules.js';
+import { texts } from '../views/why/texts/en.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { pageNames } from '../core/texts/names.js';
+import { openNarrated } from './narrated.js';
 import { openStage, textOf } from './stories.js';
 
 async function openAt(story, scene) {
@@ -139,28 +141,63 @@ test('the answer stays while the reader looks at one of its events, and follows 
   const { app, session } = await openAt('replication', 5);
   const inquiry = new Inquiry(app, ENGLISH);
   const before = read(inquiry);
-  const { steps } = inquiry.reply.worded.causes.at(-1).link;
+  const { steps } = inquiry.reply.worded.causes[0].link;
   await inquiry.visit(steps);
   assert.deepEqual([read(inquiry), inquiry.isOutdated, session.view.steps], [before, true, steps]);
-  await session.seekStep(steps - 1);
+  await session.seekStep(steps + 1);
   assert.match(read(inquiry).reasons[0], /is not committed/);
 });
 
-test('an answer says each thing once', async () => {
-  const { app } = await openAt('partition', 5);
-  const inquiry = new Inquiry(app, ENGLISH);
-  assert.deepEqual(read(inquiry).reasons, [
-    'n3 is leader of term 2, with 3 of 5 votes.',
-    'n3 is cut off from n1 and n2.',
-    'n2 also believes that it leads, in term 1, while n3 leads term 2.',
-  ]);
-  const { reasons, causes } = inquiry.reply.worded;
-  assert.ok(reasons[0].link, 'the quoted event still leads to its moment');
-  assert.ok(!causes.some(({ link }) => link === reasons[0].link));
-  assert.ok(causes.some(({ text }) => text === 'n3’s election timer runs out, so it asks for votes in term 2.'));
-  const { reasons: committed } = readFresh(await openAt('replication', 5));
-  assert.equal(committed.filter((text) => /majority/.test(text)).length, 1);
+test('the events of an answer are all listed and translated, even after the session has forgotten them', async () => {
+  const { session, leader } = await openCalm();
+  session.apply(`crash ${leader}`);
+  await session.seekTime(session.view.now + 5_000_000);
+  // After a travel back, the session has only the latest events.
+  await session.seekStep(session.view.steps - 1);
+  const answer = explain(session, 'leader');
+  assert.ok(answer.chain[0].event_numbers[1] < session.events[0].number);
+  const { causes } = wordAnswer(answer, session, await loadLanguage('de'));
+  assert.equal(causes.length, answer.chain.length);
+  assert.equal(causes[0].text, `Der Leader ${leader} stürzt ab.`);
 });
+
+const WRITE = 'put c1 a 4 to n3; when last n3 = 2';
+const SPLIT = 'crash n3; timeout n1; timeout n5; deliver n1->n2 RequestVote';
+
+// The script follows the election of n3 and a first write. The visitor then acts, and the consequences play.
+for (const [caption, subject, label, script, action, settings = ''] of [
+  ['split-vote', 'split-vote', 'Why are the votes split?', SPLIT, 'deliver n5->n4 RequestVote'],
+  ['cannot-commit', 'cannot-commit', 'Why can’t n3 commit?', 'crash n1; crash n2; crash n4', 'put c1 a 4 to n3'],
+  ['two-lead', 'two-leaders', 'Why are there two leaders?', '', 'partition n1 n3 | n2 n4 n5'],
+  ['write-removed', 'overwritten', 'Why did n3 discard entry 2?', `isolate n3; ${WRITE}; at 1500ms`, 'heal'],
+  ['write-lost', 'overwritten', undefined, 'isolate n3', 'put c1 a 4 to n3'],
+  ['uncommitted-on-majority', 'uncommitted', undefined, `${WRITE}; when last n1 = 2; crash n3`, 'timeout n1'],
+  ['log-repaired', 'caught-up', 'How did n1 catch up?', `crash n1; ${WRITE}; at 500ms`, 'restart n1'],
+  [
+    'late-copy',
+    'late-copy',
+    'Why did n1 keep its entries?',
+    `${WRITE}; duplicate n3->n1; delay n3->n1 200ms`,
+    'put c2 b 5 to n3',
+  ],
+  ['retry-skipped', 'retry-skipped', 'Why was the retry skipped?', `${WRITE}; when committed 2`, 'drop n3->c1 answer'],
+  ['election-started', 'campaigning', 'Why does n1 try to lead?', '', 'isolate n1'],
+  ['pre-vote-kept-term', 'pre-vote', 'Why did n1 keep its term?', 'isolate n1; at 1s', 'heal', 'pre_vote = true'],
+]) {
+  test(`the first question explains the caption on screen: ${caption}`, async () => {
+    const lines = `timeout n3; settle; put c1 x 1 to n3; settle; at 200ms; ${script}`.replaceAll('; ', '\n');
+    const cluster = `num_nodes = 5\nnum_clients = 2\nnoop = false\ntraffic = false\n${settings}`;
+    const { session, scenes, act, playOn } = await openNarrated(`${cluster}\nscript = '''\n${lines}\n'''`);
+    await act(action);
+    await playOn(caption);
+    const { event } = scenes.current;
+    assert.equal(event.kind, caption);
+
+    const [question] = questionsAt(session.view, session.events, undefined, event);
+    const answer = explain(session, question);
+    assert.deepEqual([answer.subject.kind, labelOfSubject(answer, session.view, texts.why)], [subject, label]);
+  });
+}
 
 test('each question has an answer with the names of the page, in English and in German', async () => {
   const german = await loadLanguage('de');

@@ -17,7 +17,7 @@ test('an explanation is about the current moment', () => {
   const { reasons, moment, chain } = explain(session, 'leader');
   assert.match(reasons[0].text, /\bn5\b/);
   assert.equal(moment, `500ms#${session.view.steps}`);
-  assert.ok(chain.length > 2 && chain.every(({ steps }) => steps <= session.view.steps));
+  assert.ok(chain.length > 1 && chain.every(({ steps }) => steps <= session.view.steps));
 });
 
 test('an explanation knows the user’s steps and follows time travel', () => {
@@ -30,7 +30,7 @@ test('an explanation knows the user’s steps and follows time travel', () => {
     explain(session, 'leader')
       .reasons.map(({ text }) => text)
       .join(' '),
-    /n1, n2, n3 and n4/,
+    /isolation of n5/,
   );
   assert.equal(session.view.hash, hash, 'the session does not change');
   session.seekStep(3);

@@ -153,9 +153,9 @@ for (const [tag, verdict, reason, election] of [
   ['de', /kann noch überschrieben werden: n5/, /aus Amtszeit 2, und ein Leader/, /^n1: ja\. n1 ist Leader/],
 ]) {
   test(`${tag}: a lecture has room for the verdict on an entry and for its reason, and for each candidate`, async () => {
-    const { claims, session } = await ask(figure8);
+    const { session } = await ask(figure8);
     const language = await loadLanguage(tag);
-    const text = entryLines(claims, language).join('');
+    const text = entryLines(explain(session, 'entry 2'), language).join('');
     assert.match(text, verdict);
     assert.match(text, reason);
     assert.ok(text.length <= MAX_LETTERS);
@@ -168,3 +168,15 @@ for (const [tag, verdict, reason, election] of [
     assert.match(lines[3], /n\d, n\d (refuse, too|lehnen ab)\.$/);
   });
 }
+
+test('a lecture does not call a discarded entry committed because its replacement is', async () => {
+  const session = new Session(wasm, { seed: 1 });
+  const slot = await lonelyLeader(session);
+  const { id } = session.view.nodes.find(({ node }) => node.last_slot === slot);
+  await session.seekTime(1_500_000);
+  session.apply('heal');
+  await session.seekTime(1_800_000);
+  const text = entryLines(explain(session, `entry ${id} ${slot}`), await loadLanguage('en')).join(' ');
+  assert.match(text, /^n\d discarded its entry/);
+  assert.doesNotMatch(text, /is committed/);
+});

@@ -91,15 +91,24 @@ test('a reason is translated by its claims, whatever its English is', async () =
 
 test('the cause that an experiment has found is worded from its faults', async () => {
   const { translate } = await loadLanguage('de');
-  const undone = [
-    { kind: 'crashes', values: { node: 'n1', at: '1s' } },
-    { kind: 'event', values: { event: 'isolated', node: 'n2' } },
-  ];
-  const values = { place: 'main', agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };
+  const crash = (node, at, later = false) => ({ kind: 'crashes', values: { node, at, later } });
+  const isolation = { kind: 'event', values: { event: 'isolated', node: 'n2', at: '250.4ms', later: false } };
+  const result = { agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };
+  const word = (kind, values, faults, others = []) =>
+    translate('English.', [{ kind, values: { ...result, ...values }, experiment: { faults, other_faults: others } }]);
+
   assert.equal(
-    translate('English.', [{ kind: 'cause-replayed', values, experiment: { faults: undone } }]),
-    'Die Ursache ist der Absturz von n1 bei 1s und dazu das Abschneiden von n2: ' +
-      'In einer Wiederholung ohne das ist n3 bei 2s Leader.',
+    word('cause-replayed', { place: 'first' }, [crash('n4', '1s')], [crash('n1', '1s'), isolation]),
+    'Die Ursachen sind das Abschneiden von n2 bei 250ms sowie die Abstürze von n1 und n4 bei 1s.',
+  );
+  assert.equal(
+    word('cause-undone', { place: 'first', lasts: true, steps: 'restart n1' }, [crash('n1', '1s', true)], [isolation]),
+    'Der Absturz von n1 bei 1s hält diesen Zustand aufrecht. Am Anfang stand das Abschneiden von n2 bei 250ms. ' +
+      'Nach `restart n1` ist n3 bei 2s Leader.',
+  );
+  assert.equal(
+    word('cause-replayed', { place: 'further', steps: 'crash n1' }, [crash('n1', '1s')]),
+    'In einer Wiederholung ohne `crash n1` ist n3 bei 2s Leader; das macht in 4 von 5 Abläufen den Unterschied.',
   );
 });
 
@@ -123,6 +132,8 @@ test('every claim that the stage can show has a translation, which uses only val
   assert.deepEqual([...translated].sort(), needed.sort());
   // The value `why` of a refusal comes with the event that the claim quotes.
   documented.get('would-refuse').push('why');
+  // Only a leader with a waiting entry has this value.
+  documented.get('leader-without-majority').push('command');
   for (const [kind, text] of Object.entries(claims)) {
     for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
       assert.ok(documented.get(kind).includes(name), `${kind}: ${name}`);

@@ -2,6 +2,7 @@
 // none, so they are found by a phrase for all sentences that differ only in names and numbers:
 // `'# vote for #.': '# stimmen für #.'`.
 
+/** @typedef {import('../model/types.js').BareClaim} BareClaim */
 /** @typedef {Record<string, string | number | boolean | string[]>} Values */
 /**
  * `{term}` stands for a value, `{who}` for the subject, and `{why}` for the text of a reason.
@@ -49,24 +50,89 @@ export function translateKind(
 }
 
 /**
- * A claim that reports an experiment gets the names of its faults as the value `faults`.
+ * Faults that differ only in their victims and their times have the same key, and can share a phrase.
  *
- * @param {import('../model/types.js').BareClaim[]} list
+ * @param {BareClaim} fault
+ */
+function groupKeyOf({ kind, values }) {
+  if (kind === 'down' || kind === 'crashes') return 'crash';
+  if (kind === 'paused' || kind === 'timeout-forced') return kind;
+  return values.action === 'drop' ? `${values.from} ${values.message}` : undefined;
+}
+
+/**
+ * Joins neighbors that are alike into one fault, with the values `count`, `victims`, and `until` for the last time.
+ *
+ * @param {BareClaim[]} faults
+ * @returns {BareClaim[]}
+ */
+function joinAlike(faults) {
+  /** @type {BareClaim[][]} */
+  const groups = [];
+  for (const fault of faults) {
+    const last = groups.at(-1);
+    const key = groupKeyOf(fault);
+    if (last && key !== undefined && key === groupKeyOf(last[0])) last.push(fault);
+    else groups.push([fault]);
+  }
+  return groups.map((group) => {
+    const [{ kind, values }] = group;
+    const victims = new Set(group.map(({ values: { nodes, node, to } }) => String(nodes ?? node ?? to)));
+    const until = group[group.length - 1].values.at;
+    return { kind, values: { ...values, count: group.length, victims: [...victims].sort(), until } };
+  });
+}
+
+/**
+ * A time or a duration as the simulation writes it, `1.5s` or `250ms`, in microseconds.
+ *
+ * @param {Values[string]} time
+ */
+export function readMicros(time) {
+  const [, amount, unit] = /^([\d.]+)(m?s)$/.exec(`${time}`) ?? [];
+  return Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
+}
+
+/**
+ * The values by which a translation names the causes that an experiment has found. `origins` are the noun phrases for
+ * the faults that the run had had when the subject began, and `prolongers` those for the later ones.
+ *
+ * @param {NonNullable<BareClaim['experiment']>} experiment
+ * @param {Kinds} faultNames
+ * @param {string} and
+ * @returns {Values}
+ */
+function nameCauses({ faults, other_faults: others = [] }, faultNames, and) {
+  const timeOf = (/** @type {BareClaim} */ { values }) => readMicros(values.at ?? '0ms');
+  const all = [...faults, ...others].sort((one, other) => timeOf(one) - timeOf(other));
+  const origins = all.filter(({ values }) => !values.later);
+  const prolongers = all.filter(({ values }) => values.later);
+  const name = (/** @type {BareClaim} */ { kind, values }) =>
+    translateKind({ kind: `${values.event ?? kind}`, values }, faultNames, and) ?? `\`${values.step}\``;
+  return {
+    origins: joinAlike(origins).map(name),
+    originCount: origins.length,
+    prolongers: joinAlike(prolongers).map(name),
+    prolongerCount: prolongers.length,
+    startsWithProlonger: faults.every(({ values }) => values.later),
+  };
+}
+
+/**
+ * A claim that reports an experiment also gets the values of `nameCauses`.
+ *
+ * @param {BareClaim[]} list
  * @param {{ claims: Kinds, faults?: Kinds, kinds: Kinds, phrases: Phrases }} translation
  * @returns {string | undefined} undefined if one of them has no translation
  */
 export function translateClaims(list, { claims, faults: faultNames = {}, kinds, phrases }) {
   const and = phrases['# and #'].replaceAll('#', '');
-  /** @param {(typeof list)[number]} fault */
-  const nameFault = ({ kind, values }) =>
-    translateKind({ kind: `${values.event ?? kind}`, values }, faultNames) ?? `\`${values.step}\``;
-  /** @param {(typeof list)[number]} claim */
+  /** @param {BareClaim} claim */
   const translate = ({ kind, values, experiment }) => {
     const who = `${values.who ?? ''}`;
     if (kind === 'event') return translateKind({ kind: `${values.event}`, values, who }, kinds);
-    const undone = experiment?.faults ?? [];
-    const faults = undone.map(nameFault);
-    return translateKind({ kind, values: { ...values, faults }, who }, claims, and, kinds);
+    const causes = experiment && nameCauses(experiment, faultNames, and);
+    return translateKind({ kind, values: { ...values, ...causes }, who }, claims, and, kinds);
   };
   const sentences = list.map(translate);
   return sentences.includes(undefined) ? undefined : sentences.join(' ');

@@ -9,7 +9,7 @@ export const MAX_LETTERS = 300;
 
 /** The claims that say whether an entry is safe. */
 const VERDICTS = [
-  ...['committed', 'superseded', 'differs-from-committed', 'lost', 'replaced'],
+  ...['committed', 'discarded', 'superseded', 'differs-from-committed', 'lost', 'replaced'],
   ...['can-be-overwritten', 'no-overwrite-found', 'no-entry'],
 ];
 /** These claims would take the room of the reason. */
@@ -25,11 +25,13 @@ const ELECTION_VERDICTS = { leads: true, 'would-win': true, 'would-lose': false 
 /**
  * The verdict on an entry, and as many of its reasons as fit.
  *
- * @param {AnswerClaim[]} claims
+ * @param {import('../../core/model/types.js').Answer} answer
  * @param {Language} language
  */
-export function entryLines(claims, { translate }) {
+export function entryLines({ claims, details_from: detailsFrom }, { translate }) {
+  // The details of a discarded entry are about the one that has replaced it.
   const lines = claims
+    .slice(0, detailsFrom)
     .filter(({ kind }) => !ASIDES.includes(kind))
     .map((claim) => ({ kind: claim.kind, text: translate(claim.text, [claim]) }));
   const verdicts = lines.filter(({ kind }) => VERDICTS.includes(kind));

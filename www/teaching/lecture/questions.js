@@ -127,6 +127,6 @@ export class Questions {
     const { committed, last_slot: last } = this.#app.session.view;
     if (!entry && last <= committed) return [lectureTexts(this.#language.tag).questions.allCommitted];
     const question = entry ? `entry ${entry.node} ${entry.index}` : `entry ${committed + 1}`;
-    return entryLines(explain(this.#app.session, question).claims, this.#language);
+    return entryLines(explain(this.#app.session, question), this.#language);
   }
 }

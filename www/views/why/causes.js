@@ -252,7 +252,7 @@ export class Causes {
   }
 
   /** @param {WordedAnswer} worded */
-  #events({ causes, more }) {
+  #events({ causes }) {
     if (causes.length === 0) return nothing;
     const words = this.#words;
     const labels = momentLabels(
@@ -267,7 +267,6 @@ export class Causes {
     return html`<h2>${words.events}</h2>
       <ol class="causes">
         ${causes.map(item)}
-      </ol>
-      ${more > 0 ? html`<p class="muted">${words.more(more)}</p>` : nothing}`;
+      </ol>`;
   }
 }

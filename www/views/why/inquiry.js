@@ -7,7 +7,7 @@ import { explain } from '../../core/session/explain.js';
 import { errorMessage } from '../../core/model/format.js';
 import { wordAnswer } from './answer.js';
 import { Future } from './future.js';
-import { entryQuestion, labelOf, makesSense, questionsAbout, questionsAt } from './questions.js';
+import { entryQuestion, labelOf, labelOfSubject, makesSense, questionsAbout, questionsAt } from './questions.js';
 import { rulesTexts } from './texts.js';
 
 /** @import { App } from '../../core/session/app.js' */
@@ -141,6 +141,15 @@ export class Inquiry {
     return task === undefined && !isOpening;
   }
 
+  /** What the caption on screen tells. A script's own sentence has no such data, and a verdict replaces it. */
+  get #caption() {
+    const scene = this.#stage?.isVisible ? this.#stage.scenes.current : undefined;
+    if (!scene || !('event' in scene) || scene.verdict) return undefined;
+    const { event, frames, cue = 0, isIdle } = scene;
+    const isOnScreen = isIdle || this.#app.session.view.steps >= frames[cue].step;
+    return isOnScreen ? event : undefined;
+  }
+
   /** Whether the reader's question can be asked now. */
   get #isChoiceValid() {
     const { session } = this.#app;
@@ -192,18 +201,28 @@ export class Inquiry {
   #answer(chosen, known) {
     const { session, selection } = this.#app;
     const { view } = session;
-    const suggested = questionsAt(view, this.#followsEvents ? session.events : [], selection);
+    const suggested = this.#followsEvents
+      ? questionsAt(view, session.events, selection, this.#caption)
+      : questionsAt(view, [], selection);
     const question = chosen ?? suggested[0];
     const words = rulesTexts(this.#language.tag).why;
     const offered = [...new Set([...suggested, question])].map((each) => ({
       question: each,
       label: labelOf(each, view, words),
     }));
+    // An earlier answer may have given the first question a label of its own, by which the reader would look for it.
+    const earlier = this.#answered.moment === momentOf(session) ? this.reply?.offered[0] : undefined;
+    if (earlier?.question === offered[0].question) offered[0] = earlier;
+
     this.#answered = { moment: momentOf(session), news: newsOf(session) };
     this.#visit = undefined;
     this.isWaiting = false;
     try {
       const answer = known ?? explain(session, question);
+      // A question that the reader has picked keeps its label, unless that names the entry which replaced the subject.
+      const isRelabeled = question === suggested[0] || answer.subject.kind === 'overwritten';
+      const asked = offered.find((each) => each.question === question);
+      if (asked && isRelabeled) asked.label = labelOfSubject(answer, view, words) ?? asked.label;
       this.reply = { question, offered, answer, worded: wordAnswer(answer, session, this.#language) };
     } catch (error) {
       this.reply = { question, offered, error: errorMessage(error) };

@@ -2,10 +2,10 @@
 
 import { commandLabel } from '../../core/model/commands.js';
 import { displayName, findLeader } from '../../core/model/selectors.js';
-import { findPressing, findTopics } from './topic.js';
+import { askAboutCaption, findPressing, findTopics } from './topic.js';
 
 /** @import { Thing } from '../../core/model/labels.js' */
-/** @import { EventLine, View } from '../../core/model/types.js' */
+/** @import { Answer, EventLine, View } from '../../core/model/types.js' */
 /** @typedef {typeof import('./texts/en.js').texts.why} Words */
 
 /**
@@ -37,10 +37,12 @@ export function questionsAbout(thing) {
  * @param {View} view
  * @param {EventLine[]} events that led to it; without them, the state alone decides
  * @param {Thing} [selection]
+ * @param {import('../../core/texts/phrases.js').Source} [caption] the one on screen
  */
-export function questionsAt(view, events, selection) {
+export function questionsAt(view, events, selection, caption) {
   const { violation, committed, clients } = view;
   const waiting = clients.filter(({ running }) => running);
+  const aboutCaption = caption && askAboutCaption(caption, view);
   const topics = findTopics(events, view);
   const entries = topics.flatMap((topic) => entryOf(topic)?.index ?? []);
   const others = [
@@ -52,7 +54,8 @@ export function questionsAt(view, events, selection) {
   ];
   const openIndexes = entries.filter((index) => index > committed);
   const isAskedAlready = (/** @type {string} */ question) => openIndexes.includes(entryOf(question)?.index ?? 0);
-  const all = [...(violation ? ['violation'] : []), ...topics, ...others.filter((other) => !isAskedAlready(other))];
+  const pressing = [aboutCaption, violation && 'violation'].flatMap((question) => question ?? []);
+  const all = [...pressing, ...topics, ...others.filter((other) => !isAskedAlready(other))];
   return [...new Set(all)];
 }
 
@@ -132,5 +135,46 @@ export function labelOf(question, view, words) {
     }
     default:
       return words.message;
+  }
+}
+
+/**
+ * The label that asks for exactly the subject of an answer.
+ *
+ * @param {Answer} answer
+ * @param {View} view
+ * @param {Words} words
+ * @returns {string | undefined} undefined if the label of its question fits
+ */
+export function labelOfSubject({ subject, claims }, view, words) {
+  const [headline] = claims;
+  const node = displayName(view, String(headline.values.node));
+  switch (subject.kind) {
+    case 'split-vote':
+      return words.splitVote;
+    case 'two-leaders':
+      return words.twoLeaders;
+    case 'cannot-commit':
+      return words.cannotCommit(node);
+    case 'campaigning':
+      return words.campaigning(node);
+    case 'pre-vote':
+      return words.preVote(node);
+    case 'behind':
+      return words.behind(node);
+    case 'caught-up':
+      return words.caughtUp(node);
+    case 'late-copy':
+      return words.lateCopy(node);
+    case 'retry-skipped': {
+      // The entry of the first attempt has this subject, too.
+      const retry = claims.find(({ kind }) => kind === 'retry-skipped');
+      return retry?.values.slot === headline.values.slot ? words.retrySkipped : undefined;
+    }
+    case 'overwritten':
+      // A node that still has the entry is asked whether it has survived.
+      return headline.kind === 'discarded' ? words.discarded(node, Number(headline.values.slot)) : undefined;
+    default:
+      return undefined;
   }
 }

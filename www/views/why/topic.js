@@ -1,20 +1,22 @@
-// Finds the question that fits a moment, from the events that led to it.
+// Finds the question that fits a moment, from the caption on screen and from the events that led to it.
 //
-// A scene's sentence would not do: a script's sentences are free text, the Ring has no scenes, and a paused scene may
-// not have reached what its sentence tells.
+// A caption alone would not do: a script's sentences are free text, the Ring has no scenes, and a paused scene may not
+// have reached what its caption tells.
 
 import { findLeader, lacksMajority } from '../../core/model/selectors.js';
 
 /** @import { EventLine, View } from '../../core/model/types.js' */
+/** @import { Source, Values } from '../../core/texts/phrases.js' */
 /**
  * A client's command in a leader's log. If the client has sent it again, `first` is the entry of its first attempt.
  *
  * @typedef {{ node: string, index: number, command: string, first?: Proposal }} Proposal
  */
 /**
- * A question for `explain`. Proposals come before it, as far as some log still has their entries.
+ * A question for `explain`. Proposals come before it, as far as some log still has their entries. `candidate` is a
+ * node that has just tried to become the leader.
  *
- * @typedef {{ proposals?: Proposal[], question?: string, isOverwrite?: boolean }} Topic
+ * @typedef {{ proposals?: Proposal[], question?: string, candidate?: string, isOverwrite?: boolean }} Topic
  */
 
 const LEADER = { question: 'leader' };
@@ -47,7 +49,7 @@ class TopicReader {
       case 'slot-proposed':
         return this.#propose(who, Number(values.index ?? values.slot), String(values.command));
       case 'entries-stored':
-        return this.#store(Number(values.first), Number(values.last), String(values.leader));
+        return this.#store(who, Number(values.first), Number(values.last), String(values.leader));
       case 'entries-removed': {
         const proposals = this.#proposals.filter(({ index }) => index === values.first);
         return this.#turnTo({ proposals, question: `entry ${who} ${values.first}`, isOverwrite: true });
@@ -69,11 +71,14 @@ class TopicReader {
       case 'election-started':
       case 'pre-vote-started':
       case 'prepare-sent':
+        if (!this.#overdueClient) this.#turnTo({ ...LEADER, candidate: who });
+        return;
       case 'quorum-lost':
         if (!this.#overdueClient) this.#turnTo(LEADER);
         return;
       case 'elected':
       case 'ballot-won':
+      case 'leader-retired':
         return this.#turnTo(LEADER);
       case 'stepped-down':
         if (values.led) this.#turnTo({ question: `node ${who}` });
@@ -131,16 +136,19 @@ class TopicReader {
   }
 
   /**
+   * @param {string} node
    * @param {number} first
    * @param {number} last
    * @param {string} leader who has sent these entries
    */
-  #store(first, last, leader) {
+  #store(node, first, last, leader) {
     // What replaces an overwritten entry matters less than that entry.
     if (this.topic.isOverwrite || this.#overdueClient) return;
     const stored = this.#proposals.filter(({ index }) => index >= first && index <= last);
     const proposal = stored.filter(({ node }) => node === leader).at(-1) ?? stored.at(-1);
+    const endsRefusal = this.topic.question === `refusal ${node}`;
     if (proposal) this.#turnTo(about(proposal));
+    else if (endsRefusal) this.#turnTo({ question: `node ${node}` });
   }
 
   /**
@@ -183,6 +191,70 @@ function askAboutEntry({ node, index, command }, view) {
 }
 
 /**
+ * Whether a node tries to lead although another one does. The question about the leader would not explain that.
+ *
+ * @param {string} id
+ * @param {View} view
+ */
+function isChallenger(id, view) {
+  const isSeeking = view.nodes.some((card) => card.id === id && card.up && card.node.mark === 'seeking');
+  return isSeeking && findLeader(view) !== undefined;
+}
+
+/**
+ * @param {Values} values of a caption about a write whose place in the log another entry has taken
+ * @param {View} view
+ * @returns {string | undefined} undefined if no log in sight still has it
+ */
+function askAboutLostWrite({ verb, key, value, oldTerm }, view) {
+  const command = verb === 'put' ? `put ${key} ${value}` : `${verb} ${key}`;
+  for (const { id, node } of view.nodes) {
+    const entry = node.slots.find(({ text, epoch }) => text === command && epoch.number === oldTerm);
+    if (entry) return `entry ${id} ${entry.index}`;
+  }
+  return undefined;
+}
+
+/**
+ * The question whose answer explains a caption, if that names a situation which the latest event alone does not show.
+ *
+ * @param {Source} caption
+ * @param {View} view
+ * @returns {string | undefined}
+ */
+export function askAboutCaption({ kind, who, values = {} }, view) {
+  switch (kind) {
+    case 'split-vote':
+    case 'two-lead':
+    case 'leads-minority':
+    case 'leads-without-commit-index':
+      return 'leader';
+    case 'cannot-commit':
+      // Once that leader has been replaced, the question about the leader is about both.
+      return findLeader(view)?.id === who ? 'leader' : `entry ${who} ${values.index}`;
+    case 'write-ruled-out':
+    case 'write-lost':
+      return askAboutLostWrite(values, view);
+    case 'uncommitted-on-majority':
+      return `entry ${who} ${values.index}`;
+    case 'retry-skipped':
+      return `entry ${values.index}`;
+    case 'write-removed':
+    case 'log-repaired':
+    case 'late-copy':
+    case 'asks-in-vain':
+    case 'pre-vote-kept-term':
+    case 'deposed':
+    case 'believes':
+      return `node ${who}`;
+    case 'leads-despite':
+      return `node ${values.seeker}`;
+    default:
+      return undefined;
+  }
+}
+
+/**
  * The questions that the latest events raise, the closest one first.
  *
  * @param {EventLine[]} events oldest first
@@ -192,8 +264,9 @@ function askAboutEntry({ node, index, command }, view) {
 export function findTopics(events, view) {
   const reader = new TopicReader();
   for (const event of events) reader.read(event);
-  const { proposals = [], question } = reader.topic;
+  const { proposals = [], question, candidate } = reader.topic;
   const questions = proposals.flatMap((proposal) => askAboutEntry(proposal, view) ?? []);
+  if (candidate && isChallenger(candidate, view)) questions.push(`node ${candidate}`);
   if (questions.length === 0 && question) questions.push(question);
   // Without a majority nothing is decided, so what matters is that a client waits.
   const stuck = lacksMajority(view) ? view.clients.find(({ running }) => running) : undefined;

@@ -3,7 +3,9 @@
 //
 // All protocols share some kinds. Their sentences do without "Amtszeit", which only Raft has.
 
+import { accountClaims } from './accounts.js';
 import { experimentClaims } from './experiments.js';
+import { rounded } from './times.js';
 
 /** @typedef {import('../phrases.js').Values} Values */
 
@@ -64,37 +66,6 @@ function onceVotersRestart(/** @type {Values} */ values) {
 
 const share = (/** @type {Values} */ { loss }) => (loss === '100%' ? 'jede Nachricht' : '{loss} der Nachrichten');
 const links = (/** @type {Values} */ { nodes }) => (count(nodes) > 1 ? 'Die Verbindungen' : 'Die Verbindung');
-const times = (/** @type {Values} */ values) => (values.count === 1 ? 'eine Wahl' : '{count} Wahlen');
-
-/**
- * A duration in whole milliseconds, unless it is shorter than one.
- *
- * @param {Values[string]} duration
- */
-function rounded(duration) {
-  const [, amount, unit] = /^([\d.]+)(m?s)$/.exec(`${duration}`) ?? [];
-  const micros = Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
-  if (!unit || micros < 1000) return `${duration}`;
-  const millis = Math.round(micros / 1000);
-  return millis < 1000 ? `${millis}ms` : `${millis / 1000}s`;
-}
-
-/** What a node did to an attempt that failed. @type {Record<string, string>} */
-const FAILURES = {
-  'timed-out': 'nicht rechtzeitig antwortete',
-  throttled: 'überlastet war',
-  rejected: 'keinen Leader kannte',
-};
-
-/** Why a node began elections. @type {Record<string, string>} */
-const CHALLENGES = {
-  removed: ', und zwar gegen einen Leader, der ihm das Stimmrecht entzogen hatte',
-  told: ', ohne dass sein Timer von selbst abgelaufen war',
-  'cut-off': ', während die Verbindung vom Leader zu ihm getrennt war',
-  'leader-paused': ', während der Leader angehalten war',
-  refused: ', nachdem er die Nachrichten des Leaders abgelehnt hatte, weil er selbst in einer späteren Amtszeit war',
-  unheard: ', obwohl ein anderer Server Leader war',
-};
 
 /** @type {Record<string, string>} */
 const ROLES = {
@@ -159,6 +130,20 @@ const MECHANISMS = {
     'local-read': 'Eine lokale Leseanfrage liefert die eigene Kopie des Servers, ohne zu prüfen, ob sie aktuell ist.',
     'stable-storage': 'Raft nimmt an, dass ein Server behält, was er auf die Platte geschrieben hat.',
     'forced-cluster': 'Ein Cluster, der zu einem Neubeginn gezwungen wird, behält nur das Log seines ersten Servers.',
+    'keeps-lead': 'Raft selbst hat keine Regel, nach der ein solcher Leader zurücktritt; `check_quorum` ergänzt eine.',
+    'two-leaders':
+      'Der alte Leader hat noch nicht von der späteren Amtszeit erfahren. Das Log ist trotzdem sicher, denn eine Mehrheit hat in dieser Amtszeit abgestimmt und lehnt seine neuen Einträge ab.',
+    'split-vote':
+      'Jeder Server stimmt je Amtszeit nur einmal ab, also braucht es eine neue Wahl, in der zufällige Timeouts ein Patt unwahrscheinlich machen.',
+    'pre-vote':
+      'Mit `pre_vote` erhöht ein Server seine Amtszeit nur, wenn eine Mehrheit für ihn stimmen würde. Verliert er den Kontakt, schadet das also nicht.',
+    persistence:
+      'Ein Server speichert seine Amtszeit, seine Stimme und sein Log auf der Platte, aber nicht seinen commitIndex.',
+    resend: 'Ein Leader schickt Einträge so lange erneut, bis seine Follower sie quittieren.',
+    conflict:
+      'Ein Follower entfernt Einträge nur, wenn sie denen des Leaders widersprechen: gleicher Index, aber andere Amtszeit.',
+    'log-repair':
+      'Nach einer Ablehnung geht ein Leader bis dorthin zurück, wo beide Logs übereinstimmen, und schickt alles ab dieser Stelle.',
   },
   multi_paxos: {
     election:
@@ -210,48 +195,15 @@ const GUARANTEES = {
 
 /** @type {import('../phrases.js').Kinds} */
 export const claims = {
+  ...accountClaims,
   ...experimentClaims,
 
-  // Openings.
   mechanism: ({ name, protocol }) => MECHANISMS[`${protocol}`]?.[`${name}`] ?? MECHANISMS.any[`${name}`],
-  takeovers: ({ count: changes, node, before, since, at }) => {
-    const period = since === at ? 'Bei {at}' : 'Von {since} bis {at}';
-    if (changes !== 1) return `${period} ging die Führung {count}-mal verloren und wurde neu gewonnen.`;
-    if (node === before) return '{node} hat die Führung verloren und bei {at} zurückgewonnen.';
-    return '{node} hat bei {at} die Führung von {before} übernommen.';
-  },
-  'commit-stalled': ({ writing }) => {
-    if (count(writing) === 0) return '{node} hat Eintrag {slot} nicht bestätigt.';
-    const verb = count(writing) > 1 ? 'schreiben' : 'schreibt';
-    return `{node} hat Eintrag {slot} nicht bestätigt, und {writing} ${verb} noch auf die Platte.`;
-  },
-  behind: ({ count: missing, up }) => {
-    const entries = missing === 1 ? 'einen bestätigten Eintrag' : '{count} bestätigte Einträge';
-    return up
-      ? `{node} liegt ${entries} hinter dem Cluster.`
-      : `{node} ist abgestürzt und hat mindestens ${entries} verpasst.`;
-  },
-  'answered-late': ({ retries, took }) => {
-    const again = ['', ' und einer Wiederholung'][Number(retries)] ?? ' und {retries} Wiederholungen';
-    return `{client} bekam die Antwort auf \`{command}\` erst nach ${rounded(took)}${again}.`;
-  },
-  'waited-for-commit': ({ waited }) =>
-    `Die Anfrage wartete ${rounded(waited)} darauf, als Eintrag {slot} bestätigt zu werden.`,
-  'waited-for-leader': ({ waited }) => `Davon war ${rounded(waited)} lang kein Server Leader.`,
-  'waited-for-transfer': ({ waited }) => `{node} hielt die Anfrage ${rounded(waited)} lang zurück.`,
-  'attempt-failed': ({ how }) => `Bei {at} scheiterte ein Versuch, weil {node} ${FAILURES[`${how}`]}.`,
-  'votes-split': 'Die Stimmen der Amtszeit {term} verteilten sich auf {nodes}.',
-  'stale-read':
-    '{client} bekam eine veraltete Antwort: Sein `{command}` sah `{write}` nicht, das bei {at} bestätigt worden war.',
-  'write-missed': '`{command}` wurde bei {at} bestätigt, aber ein späteres `{read}` von {reader} sah es nicht.',
 
   // Nodes and links.
   down: (values) => `${are(values)} abgestürzt.`,
   paused: (values) => `${are(values)} angehalten.`,
   'cut-off': (values) => `${are(values)} von {node} abgeschnitten.`,
-  'links-cut': '{node} erreicht {nodes} nicht.',
-  'incoming-links-cut': (values) =>
-    `${links(values)} von {nodes} nach {node} ${count(values.nodes) > 1 ? 'sind' : 'ist'} getrennt.`,
   'cannot-hear': '{node} kann an {nodes} senden, hört aber nichts von dort, denn die Gegenrichtung ist getrennt.',
   'cannot-send': '{node} kann von {nodes} empfangen, aber nichts dorthin senden, denn diese Richtung ist getrennt.',
   'link-lossy': (values) => `Die Verbindung von {from} nach {to} verliert ${share(values)}.`,
@@ -283,9 +235,7 @@ export const claims = {
     'Ein Wechsel der Mitglieder ist nicht bestätigt. Die Regel dafür, wessen Stimmen zählen, ist deshalb bei {nodes} ({voters}) eine andere als bei {node} ({own}).',
 
   // Elections.
-  leads: '{node} ist Leader.',
   'later-epoch': '{node} ist schon weiter als der Leader {leader} und folgt ihm deshalb nicht.',
-  'other-leader': '{node} hält sich noch für den Leader, aber inzwischen führt {leader}.',
   voted: ({ node, candidate, logs }) =>
     node === candidate
       ? '{node} stimmt für sich selbst.'
@@ -310,25 +260,14 @@ export const claims = {
   },
   'would-be-beaten': '{rival} würde vorher Leader werden.',
   'starts-no-election': '{node} beginnt in seiner Rolle keine Wahl.',
-  'leader-without-majority': ({ joint }) =>
-    `{node} erreicht keine Mehrheit${joint ? ' von {voters}, die er während des Wechsels der Mitglieder braucht' : ''}.`,
   'entries-under-way':
     'Es sind noch Einträge unterwegs, und diese Antwort probiert nur eine Reihenfolge der Nachrichten.',
   'votes-unheard': ({ nodes }) =>
     `{nodes} ${count(nodes) > 1 ? 'haben' : 'hat'} in Amtszeit {term} für {node} gestimmt, und jede Stimme startet den Wahl-Timer des Wählers neu.`,
-  'no-leader': 'Kein Server ist Leader.',
-  'last-elected': 'Zuletzt wurde {node} gewählt.',
-  'next-timeout': 'Als nächster läuft ein Timer von {node} ab, bei {due}.',
   'rival-candidates': '{nodes} konkurrieren um die Stimmen der Amtszeit {term}, und jeder Server hat darin nur eine.',
   'elections-counted': 'Bis {until} begonnene Wahlen: {started}. Davon gewonnen: {won}.',
   'no-elections': ({ since }) =>
     since === undefined ? 'Kein Server hat eine Wahl gemeldet.' : 'Seit {since} hat keine Wahl begonnen oder geendet.',
-  'leaders-gone': ({ crashed }) =>
-    `{count}-mal ${crashed ? 'ist ein Leader abgestürzt' : 'ist ein Leader ohne Mehrheit zurückgetreten'}, zuerst bei {since}.`,
-  'most-elections': '{node} allein hat {count} der letzten {started} Wahlen begonnen und keine gewonnen.',
-  challenges: (values) => `{node} hat ${times(values)} begonnen${CHALLENGES[`${values.why}`]}.`,
-  'messages-lost': (values) =>
-    `In dieser Zeit hat das Netz zufällig ${values.count === 1 ? 'eine Nachricht' : '{count} Nachrichten'} verloren.`,
   preparing: ({ have }) => `{node} bittet um Zusagen für Ballot {ballot}. Er braucht {needed} und hat ${count(have)}.`,
   'no-candidate': 'Gerade bittet kein Server um Stimmen. Jeder wartet auf einen Leader, bis sein Timer abläuft.',
   'no-voter-runs': 'Kein laufender Server hat Stimmrecht, also bittet keiner um Stimmen.',
@@ -353,7 +292,6 @@ export const claims = {
   'timeout-too-short':
     'Das ist länger als der Wahl-Timeout ({timeout}), also beginnt ein Kandidat die nächste Wahl, bevor die Stimmen ankommen.',
   'timeout-tight': 'Das liegt nicht sicher unter dem Wahl-Timeout ({timeout}).',
-  'timeout-sufficient': 'Der Wahl-Timeout ({timeout}) lässt genug Zeit für eine Wahl von {total}.',
   'votes-too-late': 'Der Timer von {node} liefe ab, bevor die Stimmen ankommen.',
   'clocks-drift': 'Die Uhrendrift verändert die Timeouts von {nodes}.',
   'heartbeat-too-rare':
@@ -416,7 +354,11 @@ export const claims = {
   // Requests.
   'no-request': '{client} hat noch keine Anfrage geschickt.',
   answered: 'Anfrage {seq} von {client} ist beantwortet.',
-  waiting: '{client} wartet seit {since} auf die Antwort auf `{command}`.',
+  waiting: ({ since, attempts }) => {
+    const sent = attempts === 2 ? 'zweimal' : '{attempts}-mal';
+    const again = Number(attempts) > 1 ? ` und hat die Anfrage ${sent} geschickt` : '';
+    return `{client} wartet seit ${rounded(since)} auf die Antwort auf \`{command}\`${again}.`;
+  },
   'in-log': '{node} hat die Anfrage als Eintrag {slot}.',
   applied: 'Die Anfrage ist Eintrag {slot}, den {node} bei {at} ausgeführt hat.',
   queued: ({ last }) => `{node} hat die Anfrage${last === undefined ? '' : ' hinter Eintrag {last}'} eingereiht.`,
@@ -444,9 +386,9 @@ export const claims = {
   'answer-broke-guarantee': 'Die Antwort an {client} hat die Garantie {invariant} verletzt.',
   'in-flight': '{message} von {from} an {to} ist unterwegs und soll bei {due} ankommen.',
   'message-held': '{to} hat {message} von {from} noch nicht gelesen.',
-  'message-lost': ({ message }) => {
+  'message-lost': ({ message, at }) => {
     const what = MESSAGES[`${message}`];
-    return `${what ?? '{message}'} von {from} an {to} ging bei {at} verloren.`;
+    return `${what ?? '{message}'} von {from} an {to} ging bei ${rounded(at)} verloren.`;
   },
   abandoned: '{node} hatte bis {at} nicht geantwortet, und auch seitdem nicht.',
   'answer-ignored': '{client} hat eine Antwort von {node} ignoriert, denn sie galt nicht seinem letzten Versuch.',

@@ -1,25 +1,12 @@
 // What "Why?" says about its experiments, in German. The results, which `{why}` stands for, are in kinds.js.
 
+import { capitalize } from '../../model/format.js';
+import { rounded } from './times.js';
+
 /** @import { Kinds, Values } from '../phrases.js' */
 
-/** A sentence lists at most so many faults, or steps of a repair. */
+/** A sentence lists at most so many steps of a repair. */
 const MAX_LISTED = 3;
-
-/** @type {Record<string, string>} */
-const LEAD_INS = {
-  main: 'Die Ursache ist',
-  first: 'Eine Ursache ist',
-  further: 'Eine weitere ist',
-  third: 'Eine dritte ist',
-};
-
-/** @type {Record<string, string>} */
-const DOUBTFUL_LEAD_INS = {
-  main: 'Eine mögliche Ursache ist',
-  first: 'Eine mögliche Ursache ist',
-  further: 'Eine weitere ist vielleicht',
-  third: 'Eine dritte ist vielleicht',
-};
 
 /** @type {Record<string, string>} */
 const LINK_RULES = {
@@ -33,7 +20,6 @@ const LINK_RULES = {
 const ACTIONS = {
   wipe: 'das Löschen der Platte von {node}',
   restore: 'das Zurückspielen einer Sicherung auf {node}',
-  drop: 'der Verlust einer Nachricht von {from} an {to}',
   duplicate: 'das Verdoppeln einer Nachricht von {from} an {to}',
   delay: 'das Verzögern einer Nachricht von {from} an {to}',
 };
@@ -45,14 +31,30 @@ function describeLinks({ links }) {
   return arrow === '->' ? `von ${from} nach ${to}` : `zwischen ${from} und ${to}`;
 }
 
+/** The messages that have no name in a protocol. @type {Record<string, [one: string, several: string]>} */
+const MESSAGES = {
+  request: ['Anfrage', 'Anfragen'],
+  answer: ['Antwort', 'Antworten'],
+  message: ['Nachricht', 'Nachrichten'],
+};
+
+/** @param {Values} values */
+function describeDrops({ message = 'message', count }) {
+  const [one, several] = MESSAGES[`${message}`] ?? [`${message}-Nachricht`, `${message}-Nachrichten`];
+  return `die ${count === 1 ? `verlorene ${one}` : `verlorenen ${several}`} von {from} an {victims}`;
+}
+
+/** @param {Values} values */
+const describeCrashes = ({ count }) => `${count === 1 ? 'der Absturz' : 'die Abstürze'} von {victims}`;
+
 /** The events that begin a state, which is told with "ab". */
-const STATE_EVENTS = ['links-cut', 'link-rule-set', 'disk-latency-set'];
+const STATE_EVENTS = ['link-rule-set', 'disk-latency-set'];
 
 /** @type {Kinds} */
 const FAULT_NAMES = {
-  down: 'der Absturz von {nodes}',
-  crashes: 'der Absturz von {node}',
-  paused: 'das Anhalten von {nodes}',
+  down: describeCrashes,
+  crashes: describeCrashes,
+  paused: ({ count }) => `${count === 1 ? 'die Pause' : 'die Pausen'} von {victims}`,
   isolated: 'das Abschneiden von {node}',
   partitioned: 'die Teilung des Netzes',
   'links-cut': (values) =>
@@ -64,25 +66,28 @@ const FAULT_NAMES = {
   'drift-beyond-bound': 'die Abweichung der Uhr von {node} ({drift}, mehr als `drift_bound` mit {bound} erlaubt)',
   'bug-injected': 'der eingebaute Fehler `{bug}`',
   setting: ({ node }) => `die Einstellung \`{option} = {value}\`${node ? ' von {node}' : ''}`,
-  'timeout-forced': 'der erzwungene Timeout von {node}',
+  'timeout-forced': ({ count }) =>
+    `${count === 1 ? 'der erzwungene Timeout' : 'die erzwungenen Timeouts'} von {victims}`,
   'read-chosen': 'das Lesen von {client} mit `by {read}`',
-  'step-taken': ({ action }) => ACTIONS[`${action}`] ?? 'der Befehl `{step}`',
+  'step-taken': (values) =>
+    values.action === 'drop' ? describeDrops(values) : (ACTIONS[`${values.action}`] ?? 'der Befehl `{step}`'),
 };
 
 /**
  * @param {string} name
  * @param {Values} fault
  */
-function withCircumstances(name, { at, event, option, bug, drift, repaired, partial }) {
-  if (partial) return `${name} (teilweise behoben)`;
-  if (repaired || at === undefined || at === '0ms') return name;
+function withCircumstances(name, { at = '0ms', until = at, event, option, bug, drift, partial }) {
+  const what = partial ? `${name} (teilweise behoben)` : name;
+  if (rounded(at) !== rounded(until)) return `${what} zwischen ${rounded(at)} und ${rounded(until)}`;
+  if (at === '0ms') return what;
   const isState = STATE_EVENTS.includes(`${event}`) || [option, bug, drift].some((value) => value !== undefined);
-  return `${name} ${isState ? 'ab' : 'bei'} ${at}`;
+  return `${what} ${isState ? 'ab' : 'bei'} ${rounded(at)}`;
 }
 
 /**
- * The faults that an experiment undoes, as noun phrases in the nominative. A fault that quotes an event is found by the
- * kind of that event.
+ * The faults that an answer names, as noun phrases in the nominative. A fault that quotes an event is found by the kind
+ * of that event. See `joinAlike` in phrases.js for the values `count`, `victims` and `until`.
  *
  * @type {Kinds}
  */
@@ -94,55 +99,80 @@ export const faults = Object.fromEntries(
 );
 
 /**
- * `Die Ursache ist der Absturz von n1 bei 1s`.
+ * `a, b und c`, or `a sowie b` if an item has an "und" of its own.
+ *
+ * @param {Values[string]} list
+ */
+function listed(list) {
+  const items = /** @type {string[]} */ (list);
+  if (items.length === 1) return items[0];
+  const and = items.some((item) => item.includes(' und ')) ? 'sowie' : 'und';
+  return `${items.slice(0, -1).join(', ')} ${and} ${items.at(-1)}`;
+}
+
+/** @param {Values} values */
+function nameOrigins({ origins, originCount, startsWithProlonger, doubtful }) {
+  if (originCount === 0) return '';
+  const isOne = originCount === 1;
+  if (startsWithProlonger) return `Am Anfang ${isOne ? 'stand' : 'standen'} ${listed(origins)}.`;
+  if (doubtful) return `${isOne ? 'Eine mögliche Ursache ist' : 'Mögliche Ursachen sind'} ${listed(origins)}.`;
+  return `${isOne ? 'Die Ursache ist' : 'Die Ursachen sind'} ${listed(origins)}.`;
+}
+
+/** @param {Values} values */
+function nameProlongers({ prolongers, prolongerCount, lasts, doubtful }) {
+  if (prolongerCount === 0) return '';
+  const isOne = prolongerCount === 1;
+  const subject = capitalize(listed(prolongers));
+  if (lasts && !doubtful) return `${subject} ${isOne ? 'hält' : 'halten'} diesen Zustand aufrecht.`;
+  return `${subject} ${isOne ? 'hat' : 'haben'} diesen Zustand ${doubtful ? 'vielleicht ' : ''}verlängert.`;
+}
+
+/**
+ * One sentence for each group of faults, that of the most useful cause first.
  *
  * @param {Values} values
  */
-function nameCause(values) {
-  const names = /** @type {string[]} */ (values.faults);
-  const leadIn = (values.doubtful ? DOUBTFUL_LEAD_INS : LEAD_INS)[`${values.place}`];
-  if (names.length > MAX_LISTED) return `${leadIn} eine Reihe von ${names.length} Störungen, zuerst ${names[0]}`;
-  return `${leadIn} ${names.join(' und dazu ')}`;
+function nameCauses(values) {
+  const sentences = [nameOrigins(values), nameProlongers(values)];
+  if (values.startsWithProlonger) sentences.reverse();
+  return sentences.filter(Boolean).join(' ');
 }
 
-/** @param {Values} values */
-const quoteSteps = ({ steps }) => `\`${String(steps).replaceAll(', ', '`, `')}\``;
+/** The claim about the first cause names all of them. The others only report their experiments. */
+const namesCauses = (/** @type {Values} */ { place }) => place === 'main' || place === 'first';
+
+const stepsOf = (/** @type {Values} */ { steps }) => String(steps).split(', ');
+const quoteSteps = (/** @type {Values} */ values) => listed(stepsOf(values).map((step) => `\`${step}\``));
+
+/**
+ * @param {Values} values
+ * @param {boolean} isReplay
+ */
+function reportExperiment(values, isReplay) {
+  const { undone, frozen, agreed, schedules } = values;
+  const since = undone === undefined ? '' : ` ab ${rounded(undone)}`;
+  const laterSteps = frozen ? ' (und ohne die späteren Schritte)' : '';
+  const steps = quoteSteps(values);
+  const change = isReplay ? `In einer Wiederholung ohne ${steps}${since}${laterSteps}` : `Nach ${steps}`;
+  const share = agreed === schedules ? '' : '; das macht in {agreed} von {schedules} Abläufen den Unterschied';
+  return `${change} {why}${share}.`;
+}
 
 /** @param {Values} values */
 function undoneCause(values) {
-  const cause = nameCause(values);
-  const isShort = String(values.steps).split(', ').length <= MAX_LISTED;
-  const isFirst = values.place === 'main' || values.place === 'first';
-  if (!isFirst) return isShort ? `${cause}; ${quoteSteps(values)} behebt das.` : `${cause}.`;
-  return `${cause}: Nach ${isShort ? quoteSteps(values) : 'der Reparatur'} {why}.`;
-}
-
-/** @param {Values} values */
-function replayedCause(values) {
-  const cause = nameCause(values);
-  if (values.place !== 'main') return `${cause}.`;
-  const replay = values.undone
-    ? 'In einer Wiederholung, die ab {undone} ohne das auskommt,'
-    : 'In einer Wiederholung ohne das';
-  const doubt = values.doubtful
-    ? ', aber das kann Zufall sein, denn es hilft nur in {agreed} von {schedules} Abläufen'
-    : '';
-  return `${cause}: ${replay} {why}${doubt}.`;
+  if (!namesCauses(values)) return reportExperiment(values, false);
+  const causes = nameCauses(values);
+  if (stepsOf(values).length > MAX_LISTED) return `${causes} Nach der Reparatur {why}.`;
+  const steps = quoteSteps(values);
+  return values.suffices ? `${causes} Es genügt, ${steps} auszuführen: Dann {why}.` : `${causes} Nach ${steps} {why}.`;
 }
 
 /** @param {Values} values */
 function helpfulOption({ place, replayed }) {
   if (place === 'further')
-    return `${replayed ? 'In einer Wiederholung hilft' : 'Es hilft'} auch \`set {option} {value}\`.`;
+    return replayed ? '`set {option} {value}` hätte das verhindert.' : 'Auch `set {option} {value}` hilft.';
   return `Eine Option hilft: ${replayed ? 'In einer Wiederholung mit' : 'Nach'} \`set {option} {value}\` {why}.`;
-}
-
-/** @param {Values} values */
-function agreement(values) {
-  const change = values.omitted ? `Auf ${quoteSteps(values)} zu verzichten` : `${quoteSteps(values)} auszuführen`;
-  const rest = Number(values.schedules) - Number(values.failing);
-  const anyway = rest === 0 ? '' : ` (${rest} ${rest === 1 ? 'endet' : 'enden'} auch so gut)`;
-  return `${change} hilft in {agreed} von {schedules} Abläufen${anyway}${values.why ? '; in einem davon {why}' : ''}.`;
 }
 
 /** @param {Values} values */
@@ -160,18 +190,16 @@ function noCause({ tried, since }) {
 /** @type {Kinds} */
 export const experimentClaims = {
   'cause-undone': undoneCause,
-  'cause-replayed': replayedCause,
+  'cause-replayed': (values) => (namesCauses(values) ? nameCauses(values) : reportExperiment(values, true)),
   'option-helps': helpfulOption,
   'add-helps': 'Es hilft, ihn aufzunehmen: Nach `tell {leader} add {node}` {why}.',
   repair:
     'Eine Reparatur hilft: Nach `tell {leader} remove {node}` und, eine Sekunde später, `tell {leader} add {node}` {why}.',
   'write-lost': ({ exists }) =>
-    `Wer den Schlüssel jetzt läse, sähe diese Änderung aber nicht und fände ${exists ? 'den Wert {outcome}' : 'keinen Wert'}.`,
-  passes: ({ agreed }) =>
-    `In einer Kopie, die unverändert weiterläuft, {why} ({agreed} von {schedules} Abläufen ${agreed === 1 ? 'endet' : 'enden'} gut).`,
-  persists: ({ failing, schedules }) =>
-    `In einer Kopie, die unverändert weiterläuft, {why}${failing === schedules ? '' : ' ({failing} von {schedules} Abläufen)'}.`,
-  'schedules-agree': agreement,
+    `\`{command}\` von {client} wurde bestätigt, aber wer den Schlüssel jetzt läse, sähe das nicht und fände ${exists ? 'den Wert {outcome}' : 'keinen Wert'}.`,
+  passes: ({ agreed, schedules }) =>
+    `In einer Kopie, die unverändert weiterläuft, {why}${agreed === schedules ? '' : ' (in {agreed} von {schedules} Abläufen)'}.`,
+  'schedules-agree': (values) => reportExperiment(values, values.omitted === true),
   'no-cause': noCause,
   'budget-spent': 'Nicht alle Experimente haben in das Budget von {steps} Schritten gepasst.',
 };

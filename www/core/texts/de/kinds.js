@@ -1,5 +1,7 @@
 // Events and refusals of the simulation in German, by the kinds of docs/kinds.md. See `translateKind` in phrases.js.
 
+import { rounded } from './times.js';
+
 /** @typedef {import('../phrases.js').Values} Values */
 
 const entries = (/** @type {Values} */ { first, last }) =>
@@ -87,24 +89,23 @@ export const kinds = {
 
   // The results of experiments. Each follows words such as „Nach `heal`“, so its verb comes first.
   'answered-later': 'bekommt {client} {after} später seine Antwort',
-  'answered-at': ({ succeeds }) =>
-    `bekommt {client} bei {at} ${succeeds ? 'eine erfolgreiche Antwort' : 'seine Antwort'}`,
+  'answered-at': ({ at, succeeds }) =>
+    `bekommt {client} bei ${rounded(at)} ${succeeds ? 'eine erfolgreiche Antwort' : 'seine Antwort'}`,
   'answered-promptly': 'bekommt {client} seine Antwort nach {took}',
   'answered-sooner': 'wartet {client} nur {took}',
   'read-fresh': ({ exists }) => `findet {client} mit \`{command}\` ${exists ? 'den Wert {outcome}' : 'keinen Wert'}`,
   'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
   'catches-up-later': 'hat {node} {after} später aufgeholt',
-  'catches-up-at': 'hält {node} bei {at} Schritt',
-  'takes-lead': 'wird {node} {after} später stabiler Leader',
+  'catches-up-at': ({ at }) => `ist {node} bei ${rounded(at)} auf dem neuesten Stand`,
+  'takes-lead': ({ after }) => `wird {node} ${after === '0ms' ? 'sofort' : '{after} später'} stabiler Leader`,
   'keeps-lead': 'ist {node} {after} später noch Leader',
-  'leads-throughout': 'ist {node} von {since} bis {at} Leader',
-  'leads-at': 'ist {node} bei {at} Leader',
+  'leads-throughout': ({ since, at }) => `ist {node} von ${rounded(since)} bis ${rounded(at)} Leader`,
+  'leads-at': ({ at }) => `ist {node} bei ${rounded(at)} Leader`,
+  'leads-alone': ({ at }) => `ist ab ${rounded(at)} nur {node} Leader`,
+  'follows-from': ({ node, leader, at }) =>
+    node === leader ? `ist {node} ab ${rounded(at)} Leader` : `folgt {node} ab ${rounded(at)} dem Leader`,
+  'committed-at': ({ at }) => `wird der Eintrag bei ${rounded(at)} bestätigt`,
   'nothing-broken': 'wird bis {at} keine Garantie verletzt',
-  unanswered: ({ succeeds }) =>
-    `bekommt {client} innerhalb von {within} ${succeeds ? 'keine erfolgreiche Antwort' : 'kein Ergebnis'}`,
-  'write-unanswered': 'bekommt eine neue Schreibanfrage von {client} innerhalb von {within} kein Ergebnis',
-  'stays-behind': 'holt {node} innerhalb von {within} nicht dauerhaft auf',
-  unsettled: 'wird innerhalb von {within} kein Server stabiler Leader',
 
   // Elections.
   'election-started': '{who} bittet in Amtszeit {term} um Stimmen{why}.',

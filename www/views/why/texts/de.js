@@ -45,13 +45,22 @@ export const texts = {
     waits: (client) => `Warum wartet Client ${client}?`,
     answered: (client) => `Warum bekam Client ${client} diese Antwort?`,
     message: 'Warum wurde diese Nachricht geschickt?',
+    splitVote: 'Warum sind die Stimmen geteilt?',
+    twoLeaders: 'Warum gibt es zwei Leader?',
+    cannotCommit: (node) => `Warum kann ${node} nichts bestätigen?`,
+    campaigning: (node) => `Warum will ${node} Leader werden?`,
+    preVote: (node) => `Warum blieb ${node} in seiner Amtszeit?`,
+    behind: (node) => `Warum liegt ${node} zurück?`,
+    caughtUp: (node) => `Wie hat ${node} aufgeholt?`,
+    lateCopy: (node) => `Warum behielt ${node} seine Einträge?`,
+    discarded: (node, index) => `Warum verwarf ${node} Eintrag ${index}?`,
+    retrySkipped: 'Warum wurde die Wiederholung übersprungen?',
 
     waiting: 'Die Antwort folgt am Ende dieser Szene, oder wenn du anhältst.',
     withheld: 'Beantworte zuerst die Frage.',
     at: (time, steps) => `Bei ${time}, Ereignis ${steps}:`,
     trueAt: (time, steps) => `Galt bei ${time}, Ereignis ${steps}.`,
     goThere: 'Dorthin',
-    cutOff: (node, others) => `${node} ist von ${new Intl.ListFormat('de').format(others)} abgeschnitten.`,
     quotedRules: {
       'A node refuses messages of a leader of an earlier term, and answers with its own term.':
         'Ein Server lehnt Nachrichten eines Leaders aus einer früheren Amtszeit ab und antwortet mit seiner eigenen.',
@@ -94,8 +103,6 @@ export const texts = {
     events: 'Was dazu geführt hat',
     event: (steps) => `Ereignis ${steps}`,
     show: 'Zu diesem Moment gehen',
-    more: (count) =>
-      count === 1 ? 'Ein weiteres Ereignis hat beigetragen.' : `${count} weitere Ereignisse haben beigetragen.`,
 
     showMe: 'Vorführen',
     showMeHint: 'Im Labor abspielen, auf einem eigenen Zweig',

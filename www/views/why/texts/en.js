@@ -1,7 +1,5 @@
 // The words of the panel "The rules", in English: Figure 2 of the paper as a server would say it.
 
-import { formatCount } from '../../../core/model/format.js';
-
 /**
  * @param {number} first
  * @param {number} last
@@ -54,14 +52,22 @@ export const texts = {
     waits: (/** @type {string} */ client) => `Why does client ${client} wait?`,
     answered: (/** @type {string} */ client) => `Why did client ${client} get this answer?`,
     message: 'Why was this message sent?',
+    splitVote: 'Why are the votes split?',
+    twoLeaders: 'Why are there two leaders?',
+    cannotCommit: (/** @type {string} */ node) => `Why can’t ${node} commit?`,
+    campaigning: (/** @type {string} */ node) => `Why does ${node} try to lead?`,
+    preVote: (/** @type {string} */ node) => `Why did ${node} keep its term?`,
+    behind: (/** @type {string} */ node) => `Why is ${node} behind?`,
+    caughtUp: (/** @type {string} */ node) => `How did ${node} catch up?`,
+    lateCopy: (/** @type {string} */ node) => `Why did ${node} keep its entries?`,
+    discarded: (/** @type {string} */ node, /** @type {number} */ index) => `Why did ${node} discard entry ${index}?`,
+    retrySkipped: 'Why was the retry skipped?',
 
     waiting: 'The answer follows at the end of this scene, or when you pause.',
     withheld: 'Answer the question first.',
     at: (/** @type {string} */ time, /** @type {number} */ steps) => `At ${time}, event ${steps}:`,
     trueAt: (/** @type {string} */ time, /** @type {number} */ steps) => `True at ${time}, event ${steps}.`,
     goThere: 'Go there',
-    cutOff: (/** @type {string} */ node, /** @type {string[]} */ others) =>
-      `${node} is cut off from ${new Intl.ListFormat('en-GB').format(others)}.`,
     /** A translation has the rules that answers quote, by their English text. @type {Record<string, string>} */
     quotedRules: {},
     details: 'Details',
@@ -69,7 +75,6 @@ export const texts = {
     events: 'What led to this',
     event: (/** @type {number} */ steps) => `event ${steps}`,
     show: 'Go to this moment',
-    more: (/** @type {number} */ count) => `${formatCount(count, 'more event')} contributed.`,
 
     showMe: 'Show me',
     showMeHint: 'Play this in the Lab, on a branch of its own',
