@@ -62,7 +62,7 @@ export interface AnswerExperiment {
    * starts, and with `partial` only a part of it is. */
   faults: Array<AnswerClaim>;
   /** The further faults that the sentence names as causes, although this experiment does not undo them. In both lists,
-   * the value `later` marks one that came after the subject had begun, and so has only kept it going. */
+   * the value `sustains` marks one that has only kept the subject going, and `later` one that came after it had begun. */
   other_faults: Array<AnswerClaim>;
 }
 

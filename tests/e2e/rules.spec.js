@@ -43,10 +43,7 @@ test('the causes follow the scene and lead to their events, and the last rule st
   await expect(verdict).toContainText('n5 leads term 3');
   await page.locator('[data-key^="entry n3 1"]').click();
   await expect(verdict).toContainText('Entry 1 is committed');
-  await page
-    .locator('.causes li', { hasText: /Client 1 .*x=1/ })
-    .getByRole('button')
-    .click();
+  await page.locator('.causes li', { hasText: 'n1 appends x=1' }).getByRole('button').click();
   await expect(page.locator('.sentence')).toContainText('A client stores x=1');
   await expect(verdict).toContainText('Entry 1 is committed');
   await why.press('Escape');

@@ -9,8 +9,14 @@ const labels = [...tutorial.matchAll(/\*([^*]+)\*/g)].map(([, label]) => label.r
 const answer = tutorial.match(/(?<=^> ).+/gm);
 /** The caption of a picture in the tutorial. */
 const captionOf = (name) => /<title>(.*?)<\/title>/.exec(readFileSync(`docs/pictures/tutorial.${name}.svg`, 'utf8'))[1];
-/** Which server wins an election depends on the moment of each click. */
-const forAnyServer = (text) => new RegExp(text.replace(/[.()?]/g, '\\$&').replace(/n\d/g, 'n\\d'));
+/** Which server wins an election, and when, depends on the moment of each click. */
+const forAnyServer = (text) =>
+  new RegExp(
+    text
+      .replace(/[.()?]/g, '\\$&')
+      .replace(/n\d/g, 'n\\d')
+      .replace(/\b\d[\d\\.]*m?s\b/g, '[\\d.]+m?s'),
+  );
 
 test('the tutorial works as written', async ({ page }) => {
   test.slow();
@@ -37,7 +43,8 @@ test('the tutorial works as written', async ({ page }) => {
 
   await button(page, why).click();
   const panel = page.getByRole('region', { name: why });
-  await expect(panel.locator('option:checked')).toHaveText(question);
+  await expect(panel.locator('option:checked')).toHaveText('Why are there two leaders?');
+  await panel.getByRole('combobox').selectOption({ label: question });
   await expect(panel.getByRole('status').getByRole('listitem')).toContainText(answer.map(forAnyServer));
   await expect(panel.getByRole('heading', { name: events })).toBeVisible();
 

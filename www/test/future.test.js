@@ -178,5 +178,12 @@ test('a lecture does not call a discarded entry committed because its replacemen
   await session.seekTime(1_800_000);
   const text = entryLines(explain(session, `entry ${id} ${slot}`), await loadLanguage('en')).join(' ');
   assert.match(text, /^n\d discarded its entry/);
-  assert.doesNotMatch(text, /is committed/);
+  assert.doesNotMatch(text, /Entry \d+ is committed/);
+});
+
+test('a lecture says why no candidate can win, and takes no experiment for a reason', async () => {
+  const [session] = await lostMajority();
+  const lines = electionLines(explain(session, 'elections').claims, await loadLanguage('en'));
+  assert.match(lines.at(-1), /majority/);
+  assert.doesNotMatch(lines.join(' '), /restart/);
 });

@@ -91,8 +91,8 @@ test('a reason is translated by its claims, whatever its English is', async () =
 
 test('the cause that an experiment has found is worded from its faults', async () => {
   const { translate } = await loadLanguage('de');
-  const crash = (node, at, later = false) => ({ kind: 'crashes', values: { node, at, later } });
-  const isolation = { kind: 'event', values: { event: 'isolated', node: 'n2', at: '250.4ms', later: false } };
+  const crash = (node, at, sustains = false) => ({ kind: 'crashes', values: { node, at, sustains } });
+  const isolation = { kind: 'event', values: { event: 'isolated', node: 'n2', at: '250.4ms', sustains: false } };
   const result = { agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };
   const word = (kind, values, faults, others = []) =>
     translate('English.', [{ kind, values: { ...result, ...values }, experiment: { faults, other_faults: others } }]);

@@ -95,7 +95,7 @@ export function readMicros(time) {
 
 /**
  * The values by which a translation names the causes that an experiment has found. `origins` are the noun phrases for
- * the faults that the run had had when the subject began, and `prolongers` those for the later ones.
+ * the faults that have begun the subject, and `prolongers` those for the ones that have only kept it going.
  *
  * @param {NonNullable<BareClaim['experiment']>} experiment
  * @param {Kinds} faultNames
@@ -105,8 +105,8 @@ export function readMicros(time) {
 function nameCauses({ faults, other_faults: others = [] }, faultNames, and) {
   const timeOf = (/** @type {BareClaim} */ { values }) => readMicros(values.at ?? '0ms');
   const all = [...faults, ...others].sort((one, other) => timeOf(one) - timeOf(other));
-  const origins = all.filter(({ values }) => !values.later);
-  const prolongers = all.filter(({ values }) => values.later);
+  const origins = all.filter(({ values }) => !values.sustains);
+  const prolongers = all.filter(({ values }) => values.sustains);
   const name = (/** @type {BareClaim} */ { kind, values }) =>
     translateKind({ kind: `${values.event ?? kind}`, values }, faultNames, and) ?? `\`${values.step}\``;
   return {
@@ -114,7 +114,7 @@ function nameCauses({ faults, other_faults: others = [] }, faultNames, and) {
     originCount: origins.length,
     prolongers: joinAlike(prolongers).map(name),
     prolongerCount: prolongers.length,
-    startsWithProlonger: faults.every(({ values }) => values.later),
+    startsWithProlonger: faults.every(({ values }) => values.sustains),
   };
 }
 

@@ -21,6 +21,10 @@ const ASIDES = ['can-be-committed', 'other-entry'];
  * @type {Record<string, boolean>}
  */
 const ELECTION_VERDICTS = { leads: true, 'would-win': true, 'would-lose': false };
+/** The claims that say why no node at all can win. */
+const OBSTACLES = ['voters-down', 'no-voter-runs', 'no-majority-reachable'];
+/** What an answer says about its experiments without carrying one. */
+const EXPERIMENT_NOTES = ['schedules-agree', 'no-cause', 'budget-spent'];
 
 /**
  * The verdict on an entry, and as many of its reasons as fit.
@@ -67,7 +71,7 @@ export function electionLines(claims, { tag, translate }) {
     const { node, slow } = claim.values;
     const wins = ELECTION_VERDICTS[claim.kind] && !slow;
     const reason = firstReason(claim, claims[at + 1]);
-    const sentences = [`${node}: ${texts.questions[wins ? 'yes' : 'no']}.`, reason ? say(reason) : ''];
+    const sentences = [`${node}: ${texts.questions[wins ? 'yes' : 'no']}.`, ...(reason ? [say(reason)] : [])];
 
     const aboutNode = claims.filter(({ values }) => values.node === node);
     const otherRefusers = aboutNode
@@ -80,7 +84,7 @@ export function electionLines(claims, { tag, translate }) {
     lines.push(sentences.join(' '));
   }
 
-  const caveats = claims.filter(({ kind }) => kind === 'entries-under-way');
+  const caveats = claims.filter(({ kind }) => kind === 'entries-under-way' || OBSTACLES.includes(kind));
   return [...lines, ...caveats.map(say)];
 }
 
@@ -94,6 +98,7 @@ function firstReason(verdict, next) {
   // A win that depends on a condition is told with that condition.
   const isConditional = verdict.values.slow || verdict.values.lossy;
   if (verdict.kind === 'leads' || isConditional) return verdict;
-  const isAboutNextNode = next !== undefined && next.kind in ELECTION_VERDICTS;
-  return isAboutNextNode ? undefined : next;
+  if (!next || next.kind in ELECTION_VERDICTS) return undefined;
+  // The results of experiments follow the last verdict.
+  return next.experiment || EXPERIMENT_NOTES.includes(next.kind) ? undefined : next;
 }

@@ -211,8 +211,9 @@ export class Inquiry {
       label: labelOf(each, view, words),
     }));
     // An earlier answer may have given the first question a label of its own, by which the reader would look for it.
-    const earlier = this.#answered.moment === momentOf(session) ? this.reply?.offered[0] : undefined;
-    if (earlier?.question === offered[0].question) offered[0] = earlier;
+    const isFitting = question === suggested[0];
+    const earlier = this.#answered.news === newsOf(session) ? this.reply?.offered[0] : undefined;
+    if (!isFitting && earlier?.question === suggested[0]) offered[0] = earlier;
 
     this.#answered = { moment: momentOf(session), news: newsOf(session) };
     this.#visit = undefined;
@@ -220,7 +221,7 @@ export class Inquiry {
     try {
       const answer = known ?? explain(session, question);
       // A question that the reader has picked keeps its label, unless that names the entry which replaced the subject.
-      const isRelabeled = question === suggested[0] || answer.subject.kind === 'overwritten';
+      const isRelabeled = isFitting || answer.subject.kind === 'overwritten';
       const asked = offered.find((each) => each.question === question);
       if (asked && isRelabeled) asked.label = labelOfSubject(answer, view, words) ?? asked.label;
       this.reply = { question, offered, answer, worded: wordAnswer(answer, session, this.#language) };

@@ -146,8 +146,7 @@ export function labelOf(question, view, words) {
  * @param {Words} words
  * @returns {string | undefined} undefined if the label of its question fits
  */
-export function labelOfSubject({ subject, claims }, view, words) {
-  const [headline] = claims;
+export function labelOfSubject({ subject, claims: [headline] }, view, words) {
   const node = displayName(view, String(headline.values.node));
   switch (subject.kind) {
     case 'split-vote':
@@ -166,11 +165,8 @@ export function labelOfSubject({ subject, claims }, view, words) {
       return words.caughtUp(node);
     case 'late-copy':
       return words.lateCopy(node);
-    case 'retry-skipped': {
-      // The entry of the first attempt has this subject, too.
-      const retry = claims.find(({ kind }) => kind === 'retry-skipped');
-      return retry?.values.slot === headline.values.slot ? words.retrySkipped : undefined;
-    }
+    case 'retry-skipped':
+      return words.retrySkipped;
     case 'overwritten':
       // A node that still has the entry is asked whether it has survived.
       return headline.kind === 'discarded' ? words.discarded(node, Number(headline.values.slot)) : undefined;

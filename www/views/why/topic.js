@@ -247,6 +247,8 @@ export function askAboutCaption({ kind, who, values = {} }, view) {
     case 'deposed':
     case 'believes':
       return `node ${who}`;
+    case 'commit-index-lost':
+      return `node ${/** @type {string[]} */ (values.nodes)[0]}`;
     case 'leads-despite':
       return `node ${values.seeker}`;
     default:

@@ -130,7 +130,7 @@ function leaderUnheard(values) {
     case 'paused':
       return `Solange {leader} angehalten war, schickte er keine ${several}.`;
     case 'cut-off':
-      return `Die ${several} von {leader} erreichten {nodes} nicht mehr.`;
+      return `Die ${several} von {leader} erreichten {nodes} nicht.`;
     case 'removed':
       return `{leader} hatte {nodes} entfernt und schickte ihm keine ${several} mehr.`;
     case 'refused':
@@ -138,6 +138,8 @@ function leaderUnheard(values) {
     case 'lost':
       if (count !== 1) return `{count} ${several} von {leader} an {nodes} gingen verloren.`;
       return `${isRaft(values) ? 'Ein Heartbeat' : 'Eine Nachricht'} von {leader} an {nodes} ging verloren.`;
+    case 'not-yet':
+      return `${isRaft(values) ? 'Der erste Heartbeat' : 'Die erste Nachricht'} von {leader} hatte {nodes} noch nicht erreicht.`;
     case 'gap':
       return `{nodes} bekam ${rounded(gap)} lang ${isRaft(values) ? 'keinen Heartbeat' : 'keine Nachricht'} von {leader}.`;
     default:
@@ -220,7 +222,7 @@ function behind(values) {
   }
   if (up)
     return `{node} liegt zurück: Der Cluster hat bis ${slotNoun(values)} {committed} bestätigt, aber er kennt erst {known} davon.`;
-  return `{node} ist abgestürzt und hat mindestens ${count === 1 ? 'eine' : '{count}'} von {committed} Bestätigungen verpasst.`;
+  return `{node} ist abgestürzt und hat mindestens ${count === 1 ? 'eine Bestätigung' : '{count} Bestätigungen'} verpasst.`;
 }
 
 /** How a node missed a commit. @type {Record<string, string>} */
@@ -270,8 +272,8 @@ export const accountClaims = {
   'next-timeout': (values) => `Als nächster läuft der ${timer(values)} von {node} ab, bei ${rounded(values.due)}.`,
   deposed: ({ reconnected }) =>
     `${reconnected ? 'Als beide wieder verbunden waren, erfuhr {leader}' : '{leader} erfuhr'} durch {from} von der späteren Amtszeit {term} und trat zurück.`,
-  'won-votes': (values) =>
-    `{node} gewann Amtszeit {term} ${withVotes(values)} (${nodesIn(values.votes).length} von {of}).`,
+  'won-votes': ({ supporters }) =>
+    `{node} gewann Amtszeit {term} mit ${isOne(supporters) ? 'der Stimme' : 'den Stimmen'} von {supporters} (${nodesIn(supporters).length} von {of}).`,
   'terms-lost': termsLost,
   'tie-broken': ({ at }) =>
     `Zufällige Timeouts lösten das Patt auf: Der Timer von {node} lief bei ${rounded(at)} als erster wieder ab.`,
@@ -316,8 +318,8 @@ export const accountClaims = {
   'attempt-failed': ({ at, how }) => `Bei ${rounded(at)} scheiterte ein Versuch, weil {node} ${FAILURES[`${how}`]}.`,
   'retry-committed':
     '{client} schickte `{command}` noch einmal, und diese Wiederholung wurde als Eintrag {slot} bestätigt.',
-  'retry-skipped':
-    'Die Wiederholung von `{command}` wurde Eintrag {slot}, aber nicht noch einmal ausgeführt: Die Sitzung von {client} hatte noch das Ergebnis von Eintrag {first}.',
+  'retry-skipped': ({ resent }) =>
+    `${resent ? 'Die Wiederholung' : 'Eine zweite Kopie'} von \`{command}\` wurde als Eintrag {slot} angehängt, aber nicht noch einmal ausgeführt: Die Sitzung von {client} hatte noch das Ergebnis von Eintrag {first}.`,
   'stale-read': ({ at }) =>
     `{client} bekam eine veraltete Antwort: Sein \`{command}\` sah \`{write}\` nicht, das bei ${rounded(at)} bestätigt worden war.`,
   'write-missed': ({ at }) =>

@@ -210,6 +210,7 @@ export const claims = {
   'links-lossy': (values) =>
     `${links(values)} von {node} nach {nodes} ${count(values.nodes) > 1 ? 'verlieren' : 'verliert'} ${share(values)}.`,
   'network-lossy': (values) => `Alle Verbindungen zwischen den Servern verlieren ${share(values)}.`,
+  'link-slow': 'Eine Nachricht von {from} an {to} braucht {latency}.',
   'link-cut': 'Die Verbindung von {from} nach {to} ist getrennt.',
   writing: ({ nodes }) => `{nodes} ${count(nodes) > 1 ? 'schreiben' : 'schreibt'} noch auf die Platte.`,
   role: ({ role, epoch }) =>
@@ -300,7 +301,8 @@ export const claims = {
     'Die Wahl-Timeouts ({timeout}) liegen weniger weit auseinander, als eine Bitte um eine Stimme unterwegs ist.',
 
   // Entries.
-  committed: 'Eintrag {slot} ist bestätigt.',
+  committed: ({ replacement }) =>
+    replacement ? 'Der Eintrag, der ihn ersetzt hat, ist bestätigt.' : 'Eintrag {slot} ist bestätigt.',
   'not-committed': 'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt.',
   superseded:
     'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt: An seiner Stelle ist ein anderer bestätigt.',

@@ -95,7 +95,7 @@ export const kinds = {
   'answered-sooner': 'wartet {client} nur {took}',
   'read-fresh': ({ exists }) => `findet {client} mit \`{command}\` ${exists ? 'den Wert {outcome}' : 'keinen Wert'}`,
   'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
-  'catches-up-later': 'hat {node} {after} später aufgeholt',
+  'catches-up-later': ({ after }) => `hat {node} ${after === '0ms' ? 'sofort' : '{after} später'} aufgeholt`,
   'catches-up-at': ({ at }) => `ist {node} bei ${rounded(at)} auf dem neuesten Stand`,
   'takes-lead': ({ after }) => `wird {node} ${after === '0ms' ? 'sofort' : '{after} später'} stabiler Leader`,
   'keeps-lead': 'ist {node} {after} später noch Leader',
