@@ -1,5 +1,8 @@
 //! Answers questions about a run: replays its last steps, records them, and explains.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use super::Playground;
 use super::why::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, History, Original, Question, Record};
 use crate::kv::ShownKeys;
@@ -18,6 +21,14 @@ pub struct Explanations<'a> {
     cluster: &'a Playground,
     record: Record,
     breaches: Vec<Breach>,
+    past_views: RefCell<Vec<PastView>>,
+}
+
+/// A result of [`Explanations::view_after`], which is kept because it takes a replay.
+struct PastView {
+    steps: u64,
+    from_slot: Option<u64>,
+    view: Rc<DetailedView>,
 }
 
 impl Explanations<'_> {
@@ -70,11 +81,17 @@ impl Explanations<'_> {
     }
 
     /// The cluster after so many steps, with its logs from a slot on.
-    fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<DetailedView> {
+    fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
+        let mut known = self.past_views.borrow_mut();
+        if let Some(past) = known.iter().find(|past| past.steps == steps && past.from_slot == from_slot) {
+            return Some(past.view.clone());
+        }
         let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
         let run = past.present();
         let view = run.view(from_slot, ShownMessages::None, ShownKeys::None);
-        Some(run.explain_source().with_details(view))
+        let view = Rc::new(run.explain_source().with_details(view));
+        known.push(PastView { steps, from_slot, view: view.clone() });
+        Some(view)
     }
 
     /// Why a node, which must exist, would win an election now, or not.
@@ -85,7 +102,7 @@ impl Explanations<'_> {
 
     /// See [`why::granted_vote`]. Both nodes must exist.
     pub(crate) fn granted_vote(&self, voter: NodeId, candidate: NodeId) -> Option<Claim> {
-        let view_after = |steps| self.view_after(steps, None).map(|past| past.view);
+        let view_after = |steps| self.view_after(steps, None).map(|past| past.view.clone());
         why::granted_vote(&self.record, voter, candidate, &view_after)
     }
 }
@@ -138,7 +155,7 @@ impl Playground {
         if !super::impossible_states(&self.settings).is_empty() {
             breaches.push(Breach::ImpossibleStart);
         }
-        Ok(Explanations { cluster: self, record, breaches })
+        Ok(Explanations { cluster: self, record, breaches, past_views: RefCell::default() })
     }
 
     /// The messages of a request in these steps of the run, which count from 1; see [`super::request_trace`].

@@ -19,8 +19,27 @@ pub(crate) struct DocumentedKind {
     values: Vec<&'static str>,
 }
 
-/// Claims that answers no longer have, with their values. They stay documented, since programs may know them.
-const RETIRED_CLAIMS: &[(&str, &[&str])] = &[("not-started", &["nodes"])];
+/// Kinds that answers no longer have, with their values. They stay documented, since programs may know them.
+type Retired = &'static [(&'static str, &'static [&'static str])];
+
+const RETIRED_CLAIMS: Retired = &[
+    ("challenges", &["count", "node", "since", "why"]),
+    ("incoming-links-cut", &["node", "nodes"]),
+    ("last-elected", &["node"]),
+    ("leaders-gone", &["count", "crashed", "since", "until"]),
+    ("links-cut", &["node", "nodes"]),
+    ("messages-lost", &["count", "since", "until"]),
+    ("most-elections", &["count", "node", "since", "started", "until"]),
+    ("not-started", &["nodes"]),
+    ("persists", &["failing", "schedules", "why"]),
+    ("timeout-sufficient", &["timeout", "total"]),
+];
+const RETIRED_REASONS: Retired = &[
+    ("stays-behind", &["node", "slot", "within"]),
+    ("unanswered", &["client", "seq", "succeeds", "within"]),
+    ("unsettled", &["within"]),
+    ("write-unanswered", &["client", "seq", "within"]),
+];
 
 /// The kind and the names of the values in `"kind"(a, b = f(c, d)), "template"`.
 fn declaration(text: &str) -> Option<(&str, Vec<&str>)> {
@@ -80,15 +99,18 @@ fn list_item((kind, values): (&String, &BTreeSet<String>)) -> String {
 
 #[test]
 fn the_documented_kinds_are_those_of_the_source_and_none_is_lost() {
-    for (section, macro_call) in
-        [("events", "sentence!("), ("reasons", "reason!("), ("refusals", "refusal!("), ("claims", "claim!(")]
-    {
+    for (section, macro_call, retired) in [
+        ("events", "sentence!(", &[][..]),
+        ("reasons", "reason!(", RETIRED_REASONS),
+        ("refusals", "refusal!(", &[]),
+        ("claims", "claim!(", RETIRED_CLAIMS),
+    ] {
         let mut groups = declared_kinds(macro_call);
-        if section == "claims" {
-            let retired = RETIRED_CLAIMS
-                .iter()
-                .map(|(kind, names)| (kind.to_string(), names.iter().map(ToString::to_string).collect()));
-            groups.insert("Retired", retired.collect());
+        for (kind, names) in retired {
+            let is_reused = groups.iter().any(|(origin, kinds)| *origin != "Retired" && kinds.contains_key(*kind));
+            assert!(!is_reused, "programs may know `{kind}` with another meaning");
+            let names = names.iter().map(ToString::to_string).collect();
+            groups.entry("Retired").or_default().insert(kind.to_string(), names);
         }
 
         for DocumentedKind { kind, values, .. } in documented_kinds(section) {

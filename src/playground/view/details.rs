@@ -74,6 +74,7 @@ pub(crate) fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<No
 
 /// A view, with the facts for which that public type has no fields.
 #[derive(Clone)]
+#[non_exhaustive]
 pub struct DetailedView {
     pub(crate) view: View,
     /// In the order of the nodes.

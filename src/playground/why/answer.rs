@@ -3,7 +3,6 @@
 //! A method named `explain_*` answers a whole question. One named `add_*` appends claims if they apply, and otherwise
 //! does nothing. Claims are shown in the order of these calls, and one that the answer already has is not repeated.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::breach::Breach;
@@ -22,14 +21,7 @@ use crate::types::{NodeId, NodeSet, Process, Span};
 const USUAL_TIMEOUT: Span = Span::millis(300);
 
 /// Gives the cluster after so many steps, with its logs from a slot on.
-pub(crate) type ViewAfter<'a> = &'a dyn Fn(u64, Option<u64>) -> Option<DetailedView>;
-
-/// A view that [`ViewAfter`] has given, which is kept because it takes a replay.
-pub(super) struct PastView {
-    steps: u64,
-    from_slot: Option<u64>,
-    view: Rc<DetailedView>,
-}
+pub(crate) type ViewAfter<'a> = &'a dyn Fn(u64, Option<u64>) -> Option<Rc<DetailedView>>;
 
 /// Answers a question about one moment.
 pub(super) struct Explainer<'a> {
@@ -40,7 +32,6 @@ pub(super) struct Explainer<'a> {
     /// The cluster at the moment of the question.
     pub view: &'a DetailedView,
     pub past: ViewAfter<'a>,
-    pub past_views: RefCell<Vec<PastView>>,
     pub words: Vocabulary,
     pub claims: Vec<Claim>,
     /// The events that the claims are about, as indexes into the record.
@@ -86,7 +77,6 @@ impl<'a> Explainer<'a> {
             breaches: None,
             view,
             past: &|_, _| None,
-            past_views: RefCell::default(),
             words: run.words(),
             claims: Vec::new(),
             events: Vec::new(),
@@ -95,21 +85,11 @@ impl<'a> Explainer<'a> {
 
     /// The cluster right after a recorded event. It shows the logs from a slot on, or else their ends.
     pub(super) fn view_after(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        self.past_view(self.record.events[event].steps, from_slot)
+        (self.past)(self.record.events[event].steps, from_slot)
     }
 
     pub(super) fn view_before(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        self.past_view(self.record.events[event].steps - 1, from_slot)
-    }
-
-    fn past_view(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        let mut known = self.past_views.borrow_mut();
-        if let Some(past) = known.iter().find(|past| past.steps == steps && past.from_slot == from_slot) {
-            return Some(past.view.clone());
-        }
-        let view = Rc::new((self.past)(steps, from_slot)?);
-        known.push(PastView { steps, from_slot, view: view.clone() });
-        Some(view)
+        (self.past)(self.record.events[event].steps - 1, from_slot)
     }
 
     /// Adds all facts about a question, in the order in which they follow from each other.
@@ -224,7 +204,9 @@ impl<'a> Explainer<'a> {
     /// Adds a claim, unless the answer has it already.
     #[inline(never)]
     pub(super) fn push(&mut self, claim: Claim) {
-        if !self.claims.contains(&claim) {
+        // Two kinds can come to the same sentence, such as those for one lossy link and for all of a node.
+        let is_same = |known: &Claim| *known == claim || (known.kind != claim.kind && known.text == claim.text);
+        if !self.claims.iter().any(is_same) {
             self.claims.push(claim);
         }
     }

@@ -41,7 +41,7 @@ pub struct Experiment {
     /// starts, and with `partial` only a part of it is.
     pub faults: Vec<Claim>,
     /// The further faults that the sentence names as causes, although this experiment does not undo them. In both lists,
-    /// the value `later` marks one that came after the subject had begun, and so has only kept it going.
+    /// the value `sustains` marks one that has only kept the subject going, and `later` one that came after it had begun.
     pub other_faults: Vec<Claim>,
 }
 

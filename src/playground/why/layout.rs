@@ -10,7 +10,7 @@ use crate::protocol::Value;
 use crate::types::Time;
 
 /// The main part takes a further claim of the mechanism only if it then has no more words than this.
-const MAX_WORDS: usize = 105;
+const MAX_WORDS: usize = 120;
 /// An answer that consists only of facts shows them up to this length, and no more of them than [`MAX_FACTS`].
 const MAX_WORDS_OF_FACTS: usize = 75;
 const MAX_FACTS: usize = 5;
@@ -18,16 +18,18 @@ const MAX_FACTS: usize = 5;
 /// If the main part has a claim of the first kind, facts of the other kinds add nothing to it.
 const RESTATED: &[(&str, &[&str])] = &[
     ("no-leader", &["no-leader", "only-leaders-commit"]),
-    ("other-leader", &["leads", "role", "later-epoch"]),
-    ("leader-without-majority", &["leads", "role"]),
-    ("leader-paused", &["leads", "role", "paused"]),
+    ("other-leader", &["leads", "role", "later-epoch", "event"]),
+    ("leader-without-majority", &["leads", "role", "event"]),
+    ("commit-stalled", &["leads", "role", "event", "rule"]),
+    ("leader-paused", &["leads", "role", "paused", "event"]),
     ("leads", &["leads", "role"]),
     ("reaches-majority", &["cut-off"]),
-    ("discarded", &["rule", "never-overwritten", "commit-index"]),
+    ("discarded", &["committed", "rule", "never-overwritten", "commit-index"]),
     ("votes-split", &["rival-candidates", "campaigning", "no-candidate", "tally"]),
     ("next-timeout", &["no-candidate"]),
     ("reaches-minority", &["cut-off", "tally"]),
     ("held-by-minority", &["copies-missing"]),
+    ("copies-missing", &["copies-missing"]),
     ("copies-lost", &["message-lost"]),
     ("appended", &["in-log"]),
     ("behind", &["commit-index", "lacks-entry"]),
@@ -35,7 +37,6 @@ const RESTATED: &[(&str, &[&str])] = &[
     ("won-votes", &["rule"]),
     ("timed-out", &["rule"]),
     ("mechanism", &["rule"]),
-    ("stale-read", &["answer-broke-guarantee"]),
     ("copy-outdated", &["read-from-store"]),
 ];
 
@@ -79,6 +80,8 @@ pub(super) fn arrange(
     let mut mechanism = account.mechanism;
     // The state that a fault has brought about, such as who is cut off from whom, does add to the mechanism.
     mechanism.retain(|claim| claim.values.get("at").is_none() || !findings.restates(claim));
+    // General rules are the first to make room.
+    mechanism.sort_by_key(|claim| claim.kind == "mechanism");
     facts.retain(|fact| !findings.restates(fact));
 
     let mut main = [account.opening, findings.verdict].concat();
@@ -92,7 +95,7 @@ pub(super) fn arrange(
     facts.retain(|fact| {
         let is_listed = past.chain.iter().any(|link| quotes(fact, link.steps));
         let is_restated = told.iter().any(|claim| restates(claim, fact));
-        !told.contains(fact) && !is_listed && !is_restated
+        !told.iter().any(|claim| claim.text == fact.text) && !is_listed && !is_restated
     });
 
     let details_from = main.len();
@@ -103,9 +106,11 @@ fn restates(claim: &Claim, fact: &Claim) -> bool {
     RESTATED.iter().any(|(kind, restated)| *kind == claim.kind && restated.contains(&fact.kind))
 }
 
-/// Whether a claim quotes the event list's line for a step.
+/// Whether a claim only quotes the event list's line for a step. That of a violation also says what is wrong.
 fn quotes(claim: &Claim, steps: u64) -> bool {
-    claim.kind == Claim::EVENT && claim.values.get("steps") == Some(&Value::Number(steps))
+    claim.kind == Claim::EVENT
+        && claim.values.get("invariant").is_none()
+        && claim.values.get("steps") == Some(&Value::Number(steps))
 }
 
 fn words_in(claims: &[Claim]) -> usize {

@@ -63,13 +63,24 @@ impl Explainer<'_> {
     }
 
     pub(super) fn leads_claim(&self, leader: &NodeCard) -> Claim {
-        let node = leader.id;
-        let epoch = leader.epoch_text();
-        let sentence = match &epoch[..] {
-            "" => claim!("leads"(node, epoch), "{node} is the {}.", self.leader_role()),
-            _ => claim!("leads"(node, epoch), "{node} leads {} {epoch}.", self.words.epoch),
-        };
-        self.write("", &sentence)
+        self.write(
+            "",
+            &claim!("leads"(node = leader.id, epoch = leader.epoch_text()), "{node} {}.", self.lead_phrase(leader)),
+        )
+    }
+
+    /// What a leader does, in the terms of its protocol: `leads term 2`, `is the primary of view 2`.
+    pub(super) fn lead_phrase(&self, leader: &NodeCard) -> String {
+        let role = self.leader_role();
+        let word = self.words.epoch;
+        match leader.epoch_text() {
+            // A single server has the name of its role.
+            _ if leader.name == role => "answers all requests".to_string(),
+            epoch if epoch.is_empty() => format!("is the {role}"),
+            epoch if self.has_votes() => format!("leads {word} {epoch}"),
+            epoch if self.decides_slots_separately() => format!("leads with {word} {epoch}"),
+            epoch => format!("is the {role} of {word} {epoch}"),
+        }
     }
 
     /// Says if a running node is in a later epoch than a leader.

@@ -193,7 +193,11 @@ pub(crate) fn explain(
 
     let lost_write = original.and_then(|original| explainer.lost_write_account(asked, original));
     let account = lost_write.unwrap_or_else(|| explainer.account(asked));
-    let findings = original.map(|original| explainer.run_experiments(&account, original)).unwrap_or_default();
+    let mut findings = original.map(|original| explainer.run_experiments(&account, original)).unwrap_or_default();
+    // Each verdict on a node needs its reason, even if that is a cause too.
+    if matches!(asked, Asked::About(Question::Elections)) {
+        findings.restated.clear();
+    }
 
     // The event that the subject is about comes first, and the user's own actions next.
     let (own_event, others) = account.events.split_at(account.events.len().min(1));

@@ -53,9 +53,10 @@ pub(super) enum Situation {
     SplitVote {
         term: u64,
     },
-    /// A node has replaced a leader, first in the event `first`.
+    /// A node has replaced a leader, for the first and the last time in these events.
     Takeover {
         first: usize,
+        last: usize,
         keeps_happening: bool,
     },
     /// A leader has not heard that another one has replaced it.

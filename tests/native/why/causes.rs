@@ -117,7 +117,7 @@ fn a_question_changes_nothing_and_can_be_about_the_past() {
     run.seek(9).expect("a moment of this run");
     let answer = ask(&run, "leader");
     assert_eq!(answer.moment, run.exact_moment().to_string());
-    assert_says(&answer, &[" is the next one due, at "]);
+    assert_says(&answer, &[" is the next one to run out, at "]);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn each_branch_has_its_own_past() {
     run.undo().expect("a step to undo");
     run.advance(Span::secs(1)).expect("time advances");
     let answer = ask(&run, "leader");
-    assert_says(&answer, &["n5 is leader of term 1"]);
+    assert_says(&answer, &["n5 leads term 1."]);
     assert!(!events(&answer).contains("crashed"), "{}", events(&answer));
     run.switch(first).expect("the branch exists");
     assert_led_here(&ask(&run, "leader"), &["n5 crashes", "is leader of term 2"]);

@@ -35,12 +35,12 @@ fn timing_that_explains_no_trouble_is_among_the_details() {
         let answer = run.explain("changes").expect("an answer");
         answer.claims[answer.details_from..].iter().map(|claim| claim.kind).collect()
     };
-    assert!(details_of(&shipped_run("leader_crash")).ends_with(&["election-duration", "timeout-sufficient"]));
+    assert!(!details_of(&shipped_run("leader_crash")).contains(&"election-duration"));
 
     let mut run = cluster("num_nodes=3");
     apply_all(&mut run, &["latency all 200ms", "drift n2 +10%"]);
     advance(&mut run, 1_900);
-    assert!(details_of(&run).ends_with(&["clocks-drift"]));
+    assert!(details_of(&run).contains(&"clocks-drift"));
 }
 
 #[test]
@@ -48,7 +48,10 @@ fn with_slow_disks_no_node_is_said_to_win() {
     let mut run = cluster("num_nodes=3");
     run.apply("disk all 250ms").expect("a valid step");
     advance(&mut run, 5_000);
-    assert_says(&ask(&run, "leader"), &["to write its vote to disk. (Raft §5.6)", "elections and won none."]);
+    assert_says(
+        &ask(&run, "leader"),
+        &["to write its vote to disk. (Raft §5.6)", "That is longer than the election timeout"],
+    );
     assert_says(
         &ask(&run, "elections"),
         &["If no timer ran out first, n", "n2's timer would run out before the votes"],
@@ -64,7 +67,7 @@ fn a_removed_node_is_named() {
     run.apply("tell n1 remove n4").expect("a valid step");
     advance(&mut run, 5_000);
     for question in ["changes", "leader"] {
-        assert_says(&ask(&run, question), &["n4 started ", "against a leader that had removed it"]);
+        assert_says(&ask(&run, question), &["n4's election timer ran out", "from n4, and stepped down."]);
     }
 }
 
@@ -78,30 +81,36 @@ fn a_node_that_keeps_returning_is_named() {
         run.apply(step).expect("a valid step");
         advance(&mut run, 700);
     }
-    assert_says(&ask(&run, "changes"), &["n3 started ", "while the link from the leader was cut"]);
+    assert_says(
+        &ask(&run, "changes"),
+        &["elected again 4 times", "heartbeats did not reach n3.", "from n3, and stepped down."],
+    );
 }
 
 #[test]
-fn crashes_of_leaders_are_counted() {
+fn crashes_of_leaders_are_named() {
     let mut run = cluster("num_nodes=3");
     for _ in 0..3 {
         advance(&mut run, 800);
         apply_all(&mut run, &["crash leader", "resume"]);
     }
     advance(&mut run, 800);
-    assert_says(&ask(&run, "changes"), &["3 times a leader crashed, the first time at 800ms."]);
+    assert_says(
+        &ask(&run, "changes"),
+        &["elected again 3 times", "The cause is the crash of n1 at 800ms. It went on because of the crashes of "],
+    );
 }
 
 #[test]
 fn a_node_that_is_heard_but_hears_nothing_in_time_is_named() {
     for (faults, expected) in [
-        (["cut n1->n3", "cut n2->n3"], "n3 can send to n1 and n2 but hears nothing from them"),
-        (["latency n1->n3 1s", "latency n2->n3 1s"], "for n3: that is its round trip to n1."),
+        (["cut n1->n3", "cut n2->n3"], "n1's heartbeats did not reach n3."),
+        (["latency n1->n3 1s", "latency n2->n3 1s"], "n1's first heartbeat had not reached n3 yet."),
     ] {
         let mut run = cluster("num_nodes=3");
         apply_all(&mut run, &faults);
         advance(&mut run, 5_000);
-        assert_says(&ask(&run, "changes"), &["n3 alone started ", expected]);
+        assert_says(&ask(&run, "changes"), &["n3's election timer ran out", expected]);
     }
 }
 
@@ -112,5 +121,5 @@ fn a_leader_that_keeps_its_followers_but_has_no_majority_is_named() {
     advance(&mut run, 100);
     apply_all(&mut run, &["cut n2->n1", "cut n3->n1"]);
     advance(&mut run, 3_000);
-    assert_says(&ask(&run, "leader"), &["n1 reaches no majority: it exchanges messages with no other voter."]);
+    assert_says(&ask(&run, "leader"), &["n1 reaches no other voter, and 1 of 3 is no majority."]);
 }

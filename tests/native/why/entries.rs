@@ -23,7 +23,8 @@ fn an_entry_of_an_isolated_minority_has_lost_its_place() {
         &[
             "Entry 1 of n2, `put x 3`, is not committed: another one is committed in its place.",
             "So the one that n2 has is never committed.",
-            "n2 is cut off from n3.",
+            "n2 reached only n1, and 2 of 5 is no majority.",
+            "n3 lacked that entry, and won term 2 with the votes of n3, n4 and n5.",
         ],
     );
     let expected = ["The network splits: n1 n2 | n3 n4 n5", "n2 adds `put x 3`", "n3 commits entry 1"];
@@ -37,9 +38,8 @@ fn an_uncommitted_entry_lists_the_nodes_that_have_it() {
     assert_says(
         &answer,
         &[
-            "Entry 1 must be on the disks of a majority, 3 of n1, n2, n3, n4 and n5. As far as n2, the leader of term 1, \
-             knows, only n1 and n2 have it. (Raft §5.3)",
-            "n3, n4 and n5 are cut off from n2.",
+            "Only n1 and n2 have entry 1, but a commit needs 3 of the 5 voters. (Raft §5.3)",
+            "n2 reaches only n1, and 2 of 5 is no majority.",
         ],
     );
     assert_led_here(&answer, &["The network splits", "n2 adds `put x 3`"]);
@@ -50,7 +50,7 @@ fn an_uncommitted_entry_lists_the_nodes_that_are_down() {
     let run =
         first_moment(fixed_run("no_quorum"), |view| view.nodes[0].node.peers.iter().any(|peer| peer.matched == 3));
     let answer = ask(&run, "entry 3");
-    assert_says(&answer, &["only n1 and n2 have it.", "n3, n4 and n5 are down."]);
+    assert_says(&answer, &["Only n1 and n2 have entry 3", "The causes are the crashes of n3, n4 and n5."]);
     assert_led_here(&answer, &["n3 crashes", "n5 crashes", "n1 adds `put c 3`"]);
 }
 
@@ -81,11 +81,12 @@ fn an_entry_of_an_earlier_term_waits_for_one_of_the_current_term() {
 fn a_committed_entry_says_which_leader_committed_it() {
     let run = fixed_run("no_quorum");
     let answer = ask(&run, "entry 2");
-    let expected = ["Entry 2 is committed.", "n1 commits entries 1 to 3: a majority holds them. (Raft §5.3)"];
+    let expected =
+        ["Entry 2 is committed.", "n1 committed it at 0ms, together with entry 3, which n1, n2 and n3 had on disk"];
     assert_says(&answer, &expected);
-    let expected = ["n3 restarts", "n3 stores entries 1 to 3 from n1", "n1 commits entries 1 to 3"];
+    let expected = ["n3 stores entries 1 to 3 from n1", "n1 commits entries 1 to 3"];
     assert_led_here(&answer, &expected);
-    let expected = ["Entry 2 is committed.", "n4 does not have entry 2.", "n4 is down."];
+    let expected = ["Entry 2 is committed.", "n4 is down, and lacks the committed entries 1 to 3."];
     assert_says(&ask(&run, "entry n4 2"), &expected);
     assert_says(&ask(&run, "entry 9"), &["No node has entry 9."]);
 }
@@ -110,7 +111,7 @@ fn entries_of_other_protocols_are_explained_too() {
     run.apply("put c1 zz 1").expect("a valid step");
     run.advance(Span::millis(100)).expect("time advances");
     assert!(run.view(None).last_slot > 0, "earlier commands were chosen");
-    let expected = ["none has accepted it.", "Acceptor 1, acceptor 2 and acceptor 3 are down."];
+    let expected = ["none has accepted it.", "the crashes of acceptor 1, acceptor 2 and acceptor 3"];
     assert_says(&ask(&run, "client c1"), &expected);
 }
 
@@ -126,7 +127,7 @@ fn an_entry_stays_committed_when_all_who_knew_it_are_down() {
     assert_says(&ask(&run, "entry 2"), &expected);
     assert_says(
         &ask(&run, "entry n1 2"),
-        &["The commitIndex of n1 is 1, so it does not know that entry 2 is committed."],
+        &["n1 has all committed entries on disk, but its commitIndex is only 1, instead of 2."],
     );
 }
 

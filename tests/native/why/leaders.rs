@@ -17,26 +17,26 @@ fn a_split_vote_lists_the_votes_of_each_candidate() {
     assert_says(
         &answer,
         &[
-            "n1 is asking for votes in term 1. It has 2 of the 3 votes that it needs: n1 and n3 voted for it; n2 refused. \
-             It has no answer from n4. (Raft §5.2)",
-            "n1 and n2 compete for the votes of term 1",
-            " is the next one due, at ",
+            "The votes of term 1 are split between n1 and n2, so no node wins it.",
+            "n1 has its own vote and that of n3, and needs 3.",
+            "n2 has its own vote and that of n4, and needs 3.",
+            " is the next one to run out, at ",
         ],
     );
-    let expected = ["n1 asks for votes in term 1", "n3 votes for n1", "n2 refuses to vote for n1"];
+    let expected = ["n1 asks for votes in term 1", "n3 votes for n1", "n4 votes for n2"];
     assert_led_here(&answer, &expected);
 }
 
 #[test]
 fn an_isolated_leader_is_replaced_but_still_believes_that_it_leads() {
     let mut run = cluster_after("", 500);
-    assert_says(&ask(&run, "leader"), &["n5 is leader of term 1, with 3 of 5 votes. (Raft §5.2)"]);
+    assert_says(&ask(&run, "leader"), &["n5 won term 1 with the votes of n1, n3 and n5 (3 of 5). (Raft §5.2)"]);
     run.apply("isolate n5").expect("a valid step");
-    let expected = "The links from n5 to n1, n2, n3 and n4 are cut.";
+    let expected = "n5 reaches no other voter, and 1 of 5 is no majority.";
     assert_says(&ask(&run, "leader"), &[expected]);
     run.advance(Span::secs(2)).expect("time advances");
     let answer = ask(&run, "leader");
-    assert_says(&answer, &["n5 also believes that it leads, in term 1, while "]);
+    assert_says(&answer, &["but n5 still believes that it leads term 1."]);
     // The isolation is the reason for the new election.
     let expected = ["n5 is cut off from all other nodes", "asks for votes in term 2", "is leader of term 2"];
     assert_led_here(&answer, &expected);
@@ -47,8 +47,8 @@ fn without_a_leader_the_answer_names_the_last_one() {
     let mut run = cluster_after("num_nodes=3", 500);
     let leader = run.view(None).roles().leader.expect("a leader");
     run.apply("crash leader").expect("a valid step");
-    let expected = format!("The last node to be elected was {leader}. ()\nAt 500ms: {leader} crashes");
-    assert_says(&ask(&run, "leader"), &[&expected, "No node is asking for votes now."]);
+    let expected = format!("No node has led since 500ms. ()\nThe cause is the crash of {leader} at 500ms.");
+    assert_says(&ask(&run, "leader"), &[&expected, "election timer is the next one to run out"]);
     run.apply("crash follower").expect("a valid step");
     assert_says(&ask(&run, "leader"), &["A leader needs the votes of a majority, 2 of n1, n2 and n3, but only n"]);
     assert_says(&ask(&run, &format!("node {leader}")), &[&format!("{leader} is down.")]);
@@ -57,7 +57,8 @@ fn without_a_leader_the_answer_names_the_last_one() {
 #[test]
 fn a_role_is_explained_by_what_happened_to_the_node() {
     let run = fixed_run("partition");
-    let expected = ["n2 is a follower in term 2.", "n2 believes that n3 leads.", "n2 no longer leads: n3 is in term 2"];
+    let expected =
+        ["n2 is a follower in term 2.", "n2 believes that n3 leads.", "n2 learned of the later term 2 from n3"];
     assert_says(&ask(&run, "node n2"), &expected);
 }
 
@@ -85,7 +86,7 @@ fn a_new_node_does_not_change_how_many_votes_a_leader_needs() {
         &[
             "A leader needs the votes of a majority, 2 of n1, n2 and n3, but of these only n1 is running.",
             // n4 is not a member, so its timer does not count.
-            "The election timer of n1 is the next one due",
+            "n1's election timer is the next one to run out",
         ],
     );
 }
@@ -128,9 +129,8 @@ fn during_joint_consensus_the_answer_names_the_side_without_a_majority() {
         &answer,
         &[
             "The members are changing from n1, n2 and n3 to n4, n5 and n6.",
-            " must be on the disks of a majority, 2 of the new members n4, n5 and n6. As far as n1, the leader of \
-             term 1, knows, of these only n4 has it.",
-            "n5 and n6 are down.",
+            "Only n1, n2, n3 and n4 have entry 3, but a commit needs 2 of n4, n5 and n6.",
+            "the crashes of n5 and n6",
         ],
     );
     assert!(!sentences(&answer).contains("2 of the old members"), "{}", sentences(&answer));
@@ -151,14 +151,12 @@ fn an_election_by_an_admin_command_is_not_explained_by_a_timeout() {
             "timeout n1\nat 200ms tell n1 transfer n2\nwhen role n2 = candidate expect role n2 = candidate",
         );
         let answer = ask(&run, "node n2");
-        let expected = ["n2 asks for votes in term 2: n1 asks it to take over.", "A leader can hand over leadership"];
+        let expected = ["n2 asks for votes in term 2: n1 asks it to take over.", "To hand over leadership"];
         assert_says(&answer, &expected);
         assert!(!sentences(&answer).contains(timeout), "{}", sentences(&answer));
     }
     let answer = ask(&run_script("num_nodes=3", "tell n3 campaign"), "node n3");
-    let expected =
-        ["n3 asks for votes in term 1: an operator asks it to.", "An operator can tell a node to start an election"];
-    assert_says(&answer, &expected);
+    assert_says(&answer, &["n3 asks for votes in term 1: an operator asks it to."]);
     assert!(!sentences(&answer).contains(timeout), "{}", sentences(&answer));
     let run = run_script("num_nodes=3 pre_vote=true", "tell n3 campaign");
     assert_says(&ask(&run, "node n3"), &["n3 receives the admin command `campaign`."]);

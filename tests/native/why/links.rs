@@ -11,7 +11,7 @@ fn a_node_that_hears_nothing_keeps_the_others_from_timing_out() {
         &["n2 can send to n1 and n3 but hears nothing from them", "n1 and n3 have voted for n2 in term ", "restarts"],
     );
     assert_omits(&answer, &["cut off from"]);
-    assert_says(&ask(&run, "node n2"), &["The links from n1 and n3 to n2 are cut."]);
+    assert_says(&ask(&run, "node n2"), &["the cut link from n3 to n2 and the cut link from n1 to n2"]);
 }
 
 #[test]
@@ -25,17 +25,20 @@ fn lost_messages_are_no_split_vote() {
     let run = run_script("num_nodes=5", "loss all 100%\nat 2s expect no leader");
     for question in ["leader", "changes", "elections"] {
         let answer = ask(&run, question);
-        assert_says(&answer, &["All links between the nodes lose every message."]);
-        assert_omits(&answer, &["compete", "would win an election now", "cut links", "An election takes"]);
+        assert_omits(&answer, &["split", "compete", "would win an election now", "cut links", "An election takes"]);
     }
-    assert_says(&ask(&run, "elections"), &["If no message were lost, n"]);
+    assert_says(&ask(&run, "leader"), &["The cause is the 100% message loss on all links."]);
+    assert_says(
+        &ask(&run, "elections"),
+        &["All links between the nodes lose every message.", "If no message were lost, n"],
+    );
 }
 
 #[test]
 fn a_link_that_loses_every_message_is_no_connection() {
     let script = "timeout n2\nat 100ms loss n1->n2 100%\nloss n3->n2 100%\nloss n2->c1 40%\nput c1 k v to n2\nat 200ms";
     let run = run_script("num_nodes=3", script);
-    assert_says(&ask(&run, "leader"), &["n2 reaches no majority", "The link from n3 to n2 loses every message."]);
+    assert_says(&ask(&run, "leader"), &["n2 reaches no other voter", "the 100% message loss from n3 to n2"]);
     assert_led_here(&ask(&run, "client c1"), &["Message loss from n1 to n2", "Message loss from n3 to n2"]);
 }
 

@@ -6,7 +6,7 @@ use super::{ask, assert_omits, assert_says, run_script};
 fn a_leader_in_a_joint_configuration_names_the_side_that_it_lacks() {
     let script = "timeout n2\nat 100ms start n4\nstart n5\ntell n2 members n2 n4 n5 stay\nat 600ms pause n1\ncrash n3";
     let expected =
-        ["n2 reaches no majority of the old members n1, n2 and n3, which its joint", "n3 is down.", "n1 is paused."];
+        ["n2 reaches no other voter in one half of its joint configuration", "the pause of n1 and the crash of n3"];
     assert_says(&ask(&run_script("num_nodes=3", script), "leader"), &expected);
 }
 
@@ -29,7 +29,7 @@ fn a_change_that_one_log_has_binds_no_other_node() {
 fn a_node_that_a_stale_leader_does_not_know_is_not_called_removed() {
     let script = "timeout n3\nat 100ms isolate n3\ntimeout n1\nat 200ms start n4\ncut n3--n4\ntell n1 add n4\n\
                   at 500ms crash n1\ntimeout n4";
-    let answer = ask(&run_script("num_nodes=3", script), "changes");
-    assert_says(&answer, &["n4 started 1 election because its timeout was forced."]);
+    let answer = ask(&run_script("num_nodes=3", script), "node n4");
+    assert_says(&answer, &["n4 started one election"]);
     assert_omits(&answer, &["removed"]);
 }

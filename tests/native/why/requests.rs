@@ -35,9 +35,9 @@ fn the_answer_to_a_client_is_explained_by_the_last_change_of_the_key() {
             "The last change of `b` before that was `put b val_66`, entry 10. A put does not overwrite a value.",
         ],
     );
-    let expected = ["n5 adds `put b val_66`", "n5 commits entry 10", "n5 commits entry 11", "c2 is answered"];
+    let expected = ["n5 commits entry 10", "n5 commits entry 11", "c2 is answered"];
     assert_led_here(&answer, &expected);
-    assert_says(&ask(&run, "request c2#1"), &["key not found: c", "The key has no value."]);
+    assert_says(&ask(&run, "request c2#1"), &["The key has no value."]);
     assert_says(&ask(&run, "client c2"), &["c2 is answered: delete b → OK."]);
 }
 
@@ -85,7 +85,7 @@ fn a_violation_is_explained_by_the_events_that_led_to_it() {
     let answer = ask(&shipped_run("single_server_bug"), "violation");
     let expected = "n1 leads term 3 without the committed entries up to 1.";
     assert_says(&answer, &[expected]);
-    assert_led_here(&answer, &["n1 asks for votes in term 3", "n1 is leader of term 3"]);
+    assert_led_here(&answer, &["n1 crashes", "n1 is leader of term 3"]);
 }
 
 #[test]
@@ -120,12 +120,12 @@ fn a_request_that_waits_has_a_cause() {
         (
             "",
             "crash n2\ntell n1 transfer n2\nput c1 k v to n1",
-            &["it is handing over leadership to n2.", "n2 is down."],
+            &["it is handing over leadership to n2.", "the crash of n2"],
         ),
         (
             "reads=index",
             "isolate n1\nget c1 k to n1",
-            &["must confirm that it still leads. So far only n1 has.", "n2 and n3 are cut off from n1."],
+            &["must confirm that it still leads. So far only n1 has.", "the isolation of n1"],
         ),
         (
             "reads=follower",
@@ -160,7 +160,7 @@ fn back_pressure_is_a_cause() {
     let expected = [
         "n1 refused the last attempt, because it was too busy.",
         "over 1 (`uncommitted_bytes`)",
-        "n2 and n3 are cut off from n1.",
+        "the isolation of n1",
     ];
     assert_says(&ask(&run, &format!("client {busy}")), &expected);
 }

@@ -1,18 +1,16 @@
-//! The subjects about an entry: it is committed, waits for its commit, or has been overwritten.
+//! The subjects about an entry: it is committed, or waits for its commit.
 
 use super::Account;
 use super::lag::entries;
 use super::reach::Minority;
-use super::succession::Tenure;
-use crate::playground::outcomes::Outcome;
+use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
-use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::{EntryName, Situation};
-use crate::protocol::view::{Slot, SlotKind};
-use crate::protocol::{Listed, Mechanism, Value, claim};
+use crate::protocol::view::Slot;
+use crate::protocol::{Listed, Value, claim};
 use crate::types::{NodeId, NodeSet};
 
 /// The event in which a leader commits the entries up to `last`.
@@ -60,16 +58,17 @@ impl Explainer<'_> {
         let appended = proposal.map(|proposal| proposal.event);
 
         let mut account = Account::new(Situation::Ordinary("uncommitted"), self.record.stamp(appended), headline);
-        account.opening.extend(self.fact(&["can-be-overwritten", "no-overwrite-found"]));
+        account.opening.extend(self.fact(&["can-be-overwritten"]));
         account.cite(appended);
         // The leader that could commit it may be another node than the one in question.
         let holders = holders_of(self.view, entry);
         let leader = self.leaders().into_iter().find(|leader| holders.contains(leader.id));
-        let is_on_majority = self.view.unmet_quorum(card.id, holders).is_none();
+        let is_on_majority = self.view.unmet_quorum(card.id, holders).is_none() && !self.has_fact(&["copies-missing"]);
         self.tell_commit_wait(&mut account, leader.map_or(card.id, |leader| leader.id), slot);
         if leader.is_none() {
             account.tell(self.fact(&["only-leaders-commit", "leader-lacks-entry", "leader-has-other-entry"]));
         }
+        account.tell(self.fact(&["no-overwrite-found"]));
         let elected = leader.and_then(|leader| self.election_of(leader.id)).map(|won| won.event);
         account.cite(elected.filter(|_| elected > appended));
         account.cite(holders.iter().filter_map(|id| self.arrival_of_slot(id, slot)));
@@ -86,137 +85,13 @@ impl Explainer<'_> {
         Some(account)
     }
 
-    // ------------------------------------------------------------------------------------------------ overwritten
-
-    /// A node still has an entry, although another one is committed in its slot.
-    fn superseded_account(&self, card: &NodeCard, slot: u64) -> Option<Account> {
-        let entry = card.slot(slot).filter(|_| self.has_votes())?;
-        let committed = self.commit_event(slot)?;
-        let situation = Situation::Overwritten(EntryName::of(entry));
-        let mut account = Account::new(situation, self.record.stamp(Some(committed)), self.fact(&["superseded"])?);
-        account.cite([committed]);
-        self.tell_overwrite(&mut account, card.id, entry, committed);
-        Some(account)
-    }
-
-    /// `None` unless a node has just discarded an entry: the one in this slot, or else any.
-    pub(super) fn discard_account(&self, card: &NodeCard, slot: Option<u64>) -> Option<Account> {
-        let node = card.id;
-        let index = self.last_event_of(node.into(), |event| event.line_of(node, "entries-removed").is_some())?;
-        if !self.is_latest_news(index) {
-            return None;
-        }
-        let removal = self.record.events[index].line_of(node, "entries-removed")?;
-        let from = Some(slot.unwrap_or(removal.number("first")));
-        let before = self.view_before(index, from)?;
-        let after = self.view_after(index, from)?;
-        let Outcome::Discarded { leader, entries, .. } = Outcome::of_event(removal, &before, &after)? else {
-            return None;
-        };
-        let entry = match slot {
-            Some(slot) => entries.iter().find(|entry| entry.index == slot)?,
-            None => entries.iter().find(|entry| entry.kind == SlotKind::Command).unwrap_or(&entries[0]),
-        };
-
-        let at = self.record.events[index].at;
-        let sentence = claim!(
-            "discarded"(node, slot = entry.index, command = entry.text, term = entry.epoch.number, leader, at),
-            "{node} discarded its entry {slot}, `{command}` from term {term}, because the log of its leader {leader} \
-             differs there."
-        );
-        let situation = Situation::Overwritten(EntryName::of(entry));
-        let mut account = Account::new(situation, self.record.stamp(Some(index)), self.write("Raft §5.3", &sentence));
-        account.cite([index]);
-        self.tell_overwrite(&mut account, node, entry, index);
-        Some(account)
-    }
-
-    /// Tells why the entry of a node was not safe, and how a leader without it came to power before the event `end`.
-    fn tell_overwrite(&self, account: &mut Account, node: NodeId, entry: &Slot, end: usize) -> Option<()> {
-        let won = self.record.last_win(end)?;
-        account.cite([won.event]);
-
-        // Once the new leader repairs logs, the entry only loses replicas.
-        let removes_it = |index: &usize| {
-            let mut removals = self.record.events[*index].lines.iter().filter(|line| line.kind == "entries-removed");
-            removals.any(|line| (line.number("first")..=line.number("last")).contains(&entry.index))
-        };
-        let peak = (won.event..end).find(removes_it).unwrap_or(end);
-        let view = self.view_before(peak, Some(entry.index))?;
-        let holders = self.minority_holders_claim(&view, node, entry, Some(view.now));
-        let was_on_majority = holders.is_none();
-        match holders {
-            Some(holders) => {
-                self.tell_failed_replication(account, EntryName::of(entry), peak);
-                account.tell([holders]);
-            }
-            None => account.tell([self.majority_holders_claim(entry, holders_of(&view, entry))]),
-        }
-        if let Some(proposal) = self.proposal_of(EntryName::of(entry)) {
-            self.tell_crash(account, &Tenure { leader: proposal.leader, events: proposal.event..won.event });
-        }
-        account.tell(self.win_with_entry_claim(won, entry));
-        account.tell(self.committed_retry_claim(entry));
-        if was_on_majority && !entry.committed {
-            account.tell(self.rule_for(Mechanism::OwnEpoch));
-        }
-        Some(())
-    }
-
-    fn majority_holders_claim(&self, entry: &Slot, holders: NodeSet) -> Claim {
-        let sentence = claim!(
-            "held-by-majority"(slot = entry.index, nodes = Listed(holders), term = entry.epoch.number),
-            "{nodes} had entry {slot} from term {term}, which is a majority."
-        );
-        self.write("", &sentence)
-    }
-
-    /// Says who voted for a node, and whether it had an entry when it won.
-    fn win_with_entry_claim(&self, won: &Attempt, entry: &Slot) -> Option<Claim> {
-        let view = self.view_after(won.event, Some(entry.index))?;
-        let state = &view.nodes[won.node.index()].node;
-        if won.is_imposed || state.first_slot > entry.index {
-            return None;
-        }
-        let holders = holders_of(&view, entry);
-        let has = holders.contains(won.node);
-        let votes = Listed(won.supporters);
-
-        // A voter that has the entry accepts a log without it only if that ends in a later term (§5.4.1).
-        let last_term = state.slots.iter().map(|own| own.epoch.number).filter(|term| *term < won.epoch).max();
-        let has_convinced_holder = !has && !holders.and(won.supporters).is_empty();
-        let later = has_convinced_holder && last_term > Some(entry.epoch.number);
-        let sentence = claim!(
-            "won-regarding-entry"(node = won.node, term = won.epoch, votes, slot = entry.index, has, later),
-            "{node} {} and won term {term} with the {} of {votes}{}.",
-            if has { "had that entry," } else { "lacked that entry," },
-            votes.verb("vote", "votes"),
-            if later { ", because its log ended in a later term" } else { "" }
-        );
-        Some(self.write("Raft §5.4.1", &sentence))
-    }
-
-    /// Says if the client sent the request of an overwritten entry again, and that retry was committed.
-    fn committed_retry_claim(&self, entry: &Slot) -> Option<Claim> {
-        let proposal = &self.record.events[self.proposal_of(EntryName::of(entry))?.event];
-        let sender = proposal.arrived.first()?.from;
-        let mut earlier = self.record.requests.iter().filter(|request| request.sent.steps < proposal.steps);
-        let request = earlier.rfind(|it| sender == it.client.into() && it.request.command.to_string() == entry.text)?;
-        let mut applied = self.record.first_applied.iter();
-        let (slot, _) = applied.find(|(_, (_, applied))| applied.request.origin == request.request.origin)?;
-        let sentence = claim!(
-            "retry-committed"(client = request.client, command = entry.text, slot),
-            "{client} sent `{command}` again, and that retry was committed as entry {slot}."
-        );
-        Some(self.write("", &sentence))
-    }
-
     // ------------------------------------------------------------------------------------------------ committed
 
     /// `None` unless the record shows how a Raft leader committed the slot.
     fn committed_account(&self, slot: u64) -> Option<Account> {
         let index = self.commit_event(slot)?;
-        let line = self.record.events[index].lines.iter().find(|line| line.kind == "entries-committed")?;
+        let commits_it = |line: &&LoggedEvent| line.kind == "entries-committed" && line.number("last") >= slot;
+        let line = self.record.events[index].lines.iter().find(commits_it)?;
         let leader = line.node()?;
         let last = line.number("last");
         let view = self.view_after(index, Some(slot))?;
@@ -232,8 +107,8 @@ impl Explainer<'_> {
             self.tell_survival(&mut account, entry, index);
         }
 
-        let commit = Commit { event: index, leader, last, replicas: replicas_known_to(card, last) };
-        account.tell([self.commit_claim(commit, slot, is_inherited)]);
+        let commit = Commit { event: index, leader, last, replicas: self.counted_replicas(card, last, index)? };
+        account.tell([self.retelling(self.commit_claim(commit, slot, is_inherited), index, line)]);
         account.cite(commit.replicas.without(leader).iter().filter_map(|id| self.last_arrival(id, last, index)));
         if line.number("first") == 1 {
             account.tell(self.recommit_claim(commit, &view));
@@ -241,8 +116,15 @@ impl Explainer<'_> {
 
         let skipped = self.skipped_retries().find(|retry| retry.first == slot || retry.slot == slot);
         if let Some(retry) = skipped {
-            account.situation = Situation::Ordinary("retry-skipped");
-            self.tell_skipped_retry(&mut account, &retry);
+            account.cite([retry.event]);
+            let claim = self.skipped_retry_claim(&retry);
+            if retry.slot == slot {
+                account.situation = Situation::Ordinary("retry-skipped");
+                account.began = self.record.stamp(Some(retry.event));
+                account.opening.splice(..0, claim);
+            } else {
+                account.tell(claim);
+            }
         }
         account.tell(self.fact(&["never-overwritten", "can-be-overwritten"]));
         Some(account)
@@ -263,6 +145,19 @@ impl Explainer<'_> {
             self.tell_lost_copies(account, proposal, entry.index);
         }
         account.tell(self.win_with_entry_claim(won, entry));
+    }
+
+    /// The nodes of which a leader knew that they had a slot on disk, when it committed that in an event. `leader` is
+    /// its card right afterward.
+    fn counted_replicas(&self, leader: &NodeCard, slot: u64, event: usize) -> Option<NodeSet> {
+        // A commit that changes the members can make a leader forget followers, even the one whose reply has just come.
+        let before = self.view_before(event, None)?;
+        let peers = before.nodes.get(leader.id.index())?.node.peers.iter().chain(&leader.node.peers);
+        let acknowledged = peers.filter(|peer| peer.matched >= slot).map(|peer| peer.node);
+        let sender = self.record.events[event].arrived.first().and_then(|id| id.from.node());
+        let last_reply = sender.filter(|sender| leader.node.peers.iter().all(|peer| peer.node != *sender));
+        let own = leader.node.durable.is_none_or(|durable| durable >= slot).then_some(leader.id);
+        Some(acknowledged.chain(last_reply).chain(own).collect())
     }
 
     /// Says if a leader that had lost its commit index goes through the whole log once more. `after` shows the cluster
@@ -302,11 +197,4 @@ impl Explainer<'_> {
         );
         self.write(if inherited { "Raft §5.4.2" } else { "Raft §5.3" }, &sentence)
     }
-}
-
-/// The nodes of which a leader knows that they have a slot on disk.
-fn replicas_known_to(leader: &NodeCard, slot: u64) -> NodeSet {
-    let acknowledged = leader.node.peers.iter().filter(|peer| peer.matched >= slot).map(|peer| peer.node);
-    let own = leader.node.durable.is_none_or(|durable| durable >= slot).then_some(leader.id);
-    acknowledged.chain(own).collect()
 }

@@ -30,7 +30,8 @@ impl Explainer<'_> {
         }
         let is_overdue = self.overdue_since(self.commit_event(known + 1)).at < self.view.now;
         let is_unreachable = leader.is_none_or(|leader| self.is_unreachable(leader.id, node));
-        if !is_overdue && !is_unreachable && !self.has_fact(&HINDRANCES) {
+        let is_slow = self.slow_link_claim(node).is_some() && stored < self.view.committed;
+        if !is_overdue && !is_unreachable && !is_slow && !self.has_fact(&HINDRANCES) {
             return None;
         }
 
@@ -48,12 +49,28 @@ impl Explainer<'_> {
         if has_all_entries && setback > missed {
             account.tell(self.rule_for(Mechanism::Persistence));
         }
-        self.tell_hindrance(&mut account, card, stored + 1);
+        if !has_all_entries && setback.is_none() {
+            self.tell_absence(&mut account, node, stored + 1);
+        }
+        self.tell_hindrance(&mut account, card);
         Some(account)
     }
 
+    /// Tells if a node has all committed entries, but has lost its commit index in a restart.
+    pub(super) fn tell_forgotten_commits(&self, account: &mut Account, card: &NodeCard) -> Option<()> {
+        let restart = self.last_restart(card.id).filter(|_| self.has_votes())?;
+        let committed = self.view.committed;
+        let has_forgotten = card.node.committed < card.node.first_slot && card.node.committed < committed;
+        if has_forgotten && self.stored_commits(card) >= committed {
+            account.opening.push(self.behind_claim(card, card.node.committed, committed));
+            account.tell(self.rule_for(Mechanism::Persistence));
+            account.cite([restart]);
+        }
+        Some(())
+    }
+
     /// Up to which slot a node has the committed entries, whether or not it knows that they are committed.
-    fn stored_commits(&self, card: &NodeCard) -> u64 {
+    pub(super) fn stored_commits(&self, card: &NodeCard) -> u64 {
         let last = card.node.last_slot.min(self.view.committed);
         // Such a log can have gaps, or the view cannot tell which of its entries are committed.
         if !self.has_votes() {
@@ -65,7 +82,7 @@ impl Explainer<'_> {
         shown.max(state.committed).max(state.first_slot - 1)
     }
 
-    fn behind_claim(&self, card: &NodeCard, known: u64, stored: u64) -> Claim {
+    pub(super) fn behind_claim(&self, card: &NodeCard, known: u64, stored: u64) -> Claim {
         let committed = self.view.committed;
         let count = committed - known;
         let up = card.up;
@@ -80,13 +97,13 @@ impl Explainer<'_> {
                 self.noun()
             )
         } else {
-            format!("is down, and has missed at least {count} of the {committed} commits")
+            format!("is down, and has missed at least {count} {}", if count == 1 { "commit" } else { "commits" })
         };
         self.write("", &claim!("behind"(node = card.id, count, known, stored, committed, up), "{node} {}.", what))
     }
 
-    /// Tells the most basic reason why a node lags. `missing` is the first entry that it lacks.
-    fn tell_hindrance(&self, account: &mut Account, card: &NodeCard, missing: u64) {
+    /// Tells the most basic reason why a node lags.
+    fn tell_hindrance(&self, account: &mut Account, card: &NodeCard) {
         let node = card.id;
         let leader = self.latest_leader();
         let is_unheard = leader.is_some_and(|leader| self.view.blocks(node, leader.id));
@@ -114,15 +131,38 @@ impl Explainer<'_> {
         } else if card.unflushed > 0 {
             (self.fact(&["writing"]), Mechanism::WriteBeforeReply)
         } else {
-            self.tell_absence(account, node, missing);
-            (self.fact(&["network-lossy", "links-lossy"]), Mechanism::Replication)
+            (
+                self.fact(&["network-lossy", "links-lossy"]).or_else(|| self.slow_link_claim(node)),
+                Mechanism::Replication,
+            )
         };
         account.tell(fact);
         account.tell(self.rule_for(mechanism).or_else(|| self.rule_for(Mechanism::Replication)));
     }
 
+    /// Says if the messages of the leader take notably longer to reach a node than to reach another one.
+    fn slow_link_claim(&self, node: NodeId) -> Option<Claim> {
+        let leader = self.latest_leader()?.id;
+        let latency_to = |id: NodeId| self.run.delays(leader, id).0;
+        let latency = latency_to(node);
+        let others = self.view.running().filter(|card| card.id != leader && card.id != node);
+        let fastest = others.map(|card| latency_to(card.id).max).min()?;
+        let sentence = claim!(
+            "link-slow"(from = leader, to = node, latency = latency.to_string()),
+            "A message from {from} to {to} takes {latency}."
+        );
+        (latency.min.0 > 2 * fastest.0).then(|| self.write("", &sentence))
+    }
+
+    /// Tells why a node lacked committed entries right before an event, if it did.
+    pub(super) fn tell_first_gap(&self, account: &mut Account, node: NodeId, event: usize) -> Option<()> {
+        let view = self.view_before(event, None)?;
+        let missing = view.nodes.get(node.index())?.node.last_slot + 1;
+        self.tell_absence(account, node, Some(missing).filter(|missing| *missing <= view.committed)?)
+    }
+
     /// Tells if a node was down, paused or cut off from the leader when that committed a slot.
-    pub(super) fn tell_absence(&self, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
+    fn tell_absence(&self, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
         let index = self.commit_event(slot)?;
         let leader = self.record.commits.iter().find(|commit| commit.event == index)?.node;
         let view = self.view_after(index, None)?;

@@ -3,6 +3,7 @@
 use std::ops::{Range, RangeInclusive};
 
 use super::Account;
+use super::succession::Tenure;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded, rounded_time, times};
@@ -58,14 +59,17 @@ struct Wait {
 }
 
 impl Explainer<'_> {
-    /// None if the request was answered in time, got no result, or began before the record.
+    /// None if the request was committed and answered in time, got no result, or began before the record.
     pub(super) fn late_account(&self, request: &LoggedRequest) -> Option<Account> {
-        if !request.is_late(self.longest_timeout()) {
-            return None;
-        }
         let (_, answered) = request.result()?;
         let events =
             self.record.event_after_steps(request.sent.steps)?..=self.record.event_after_steps(answered.steps)?;
+        let wait_for_commit = self.wait_for_commit(request, &events);
+        let has_slow_commit = wait_for_commit.as_ref().is_some_and(|wait| 2 * wait.length.0 > self.longest_timeout().0);
+        if !request.is_late(self.longest_timeout()) && !has_slow_commit {
+            return None;
+        }
+
         let took = request.duration()?;
         let retries = request.retries;
         let late = claim!(
@@ -85,11 +89,7 @@ impl Explainer<'_> {
             }
         );
 
-        let waits = [
-            self.wait_for_commit(request, &events),
-            self.wait_for_transfer(request, &events),
-            self.wait_for_leader(request, &events),
-        ];
+        let waits = [wait_for_commit, self.wait_for_transfer(request, &events), self.wait_for_leader(request, &events)];
         let longest = waits.into_iter().flatten().max_by_key(|wait| wait.length);
         let longest = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
 
@@ -97,6 +97,9 @@ impl Explainer<'_> {
         let mut account = Account::new(situation, self.late_since(request), self.write("", &late));
         account.cite(self.ends_of(request));
         let has_vain_attempts = self.tell_vain_attempts(&mut account, request);
+        if !has_vain_attempts {
+            self.tell_weak_leader(&mut account, &events);
+        }
         let mut rule = longest.as_ref().map(|wait| wait.mechanism);
         match longest {
             Some(wait) => account.tell([wait.claim]),
@@ -116,22 +119,43 @@ impl Explainer<'_> {
             account.cite([won.event]);
         }
         if let Some(retry) = self.skipped_retry_of(request) {
-            self.tell_skipped_retry(&mut account, &retry);
+            account.tell(self.skipped_retry_claim(&retry));
+            account.cite([retry.event]);
         }
         account.tell(rule.and_then(|mechanism| self.rule_for(mechanism)));
         Some(account)
+    }
+
+    /// Tells if the leader at the start of these events was without a majority in them, and what became of it.
+    fn tell_weak_leader(&self, account: &mut Account, during: &RangeInclusive<usize>) -> Option<()> {
+        let leader = self.record.last_win(*during.start())?.node;
+        let tenure = Tenure { leader, events: *during.start()..*during.end() };
+        let minority = self.past_minority(leader, tenure.events.clone())?;
+        account.tell([self.reach_claim(minority)]);
+        self.tell_resignation(account, &tenure);
+        Some(())
     }
 
     /// The events in which a node has put a request from its client into its log.
     pub(super) fn appends(&self, request: &LoggedRequest, node: NodeId) -> Vec<usize> {
         let command = Value::text(&request.request.command);
         let appends_it = |index: &usize| {
-            let event = &self.record.events[*index];
-            let is_from_client = event.arrived.iter().any(|id| id.from == request.client.into());
-            let proposal = event.line_of(node, "entry-proposed");
-            is_from_client && proposal.is_some_and(|line| line.values.get("command") == Some(&command))
+            let proposal = self.record.events[*index].line_of(node, "entry-proposed");
+            proposal.is_some_and(|line| line.values.get("command") == Some(&command))
+                && self.requester(*index) == Some(request.client.into())
         };
         self.events_of(request).filter(appends_it).collect()
+    }
+
+    /// The client whose request arrives in an event, directly or forwarded by other nodes.
+    pub(super) fn requester(&self, mut index: usize) -> Option<Process> {
+        loop {
+            let id = *self.record.events[index].arrived.first()?;
+            if id.from.node().is_none() {
+                return Some(id.from);
+            }
+            index = self.record.sent_in(id, index).filter(|sent| *sent < index)?;
+        }
     }
 
     /// The recorded events from the first attempt of a request up to its answer, or up to the present.

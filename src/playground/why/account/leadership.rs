@@ -11,6 +11,11 @@ use crate::playground::why::subject::Situation;
 use crate::protocol::{Listed, Mechanism, Topic, claim};
 use crate::types::NodeId;
 
+/// Fewer takeovers than this can be a coincidence.
+const MIN_SERIES: usize = 3;
+/// A longer series is not told one by one.
+const MAX_TOLD: usize = 4;
+
 impl<'a> Explainer<'a> {
     pub(super) fn leader_account(&self) -> Option<Account> {
         let Some(leader) = self.latest_leader() else { return Some(self.no_leader_account()) };
@@ -22,7 +27,9 @@ impl<'a> Explainer<'a> {
     }
 
     pub(super) fn changes_account(&self) -> Option<Account> {
-        let takeovers = self.last_takeovers();
+        // The question is about a series, so takeovers in quick succession belong together whatever their causes.
+        let series: Vec<&Attempt> = self.last_stretch().iter().filter(|it| it.predecessor.is_some()).collect();
+        let takeovers = if series.len() >= MIN_SERIES { series } else { self.last_takeovers() };
         let is_recent = |last: &&Attempt| self.last_stretch().first().is_some_and(|first| first.event <= last.event);
         let has_changed_recently = takeovers.last().is_some_and(is_recent);
         let Some(leader) = self.latest_leader() else {
@@ -37,7 +44,10 @@ impl<'a> Explainer<'a> {
             return self.takeover_account(&takeovers);
         }
         let challenger = self.view.nodes.iter().find_map(|card| self.campaign_account(card));
-        challenger.or_else(|| self.takeover_account(&takeovers)).or_else(|| self.stall_account(leader))
+        challenger
+            .or_else(|| self.takeover_account(&takeovers))
+            .or_else(|| self.two_leaders_account(self.leaders().get(1)?))
+            .or_else(|| self.stall_account(leader))
     }
 
     /// Why this node leads: it has taken over, or it has won the first election.
@@ -73,15 +83,10 @@ impl<'a> Explainer<'a> {
     /// Says that a node leads, and whom it has replaced when it `won`.
     fn leads_since_claim(&self, leader: &NodeCard, won: &Attempt) -> Option<Claim> {
         let before = won.predecessor?;
-        let epoch = leader.epoch_text();
-        let leads = match epoch.is_empty() {
-            true => format!("is the {}", self.leader_role()),
-            false => format!("leads {} {epoch}", self.words.epoch),
-        };
         let sentence = claim!(
-            "leads"(node = leader.id, epoch, before, at = won.at),
+            "leads"(node = leader.id, epoch = leader.epoch_text(), before, at = won.at),
             "{node} {}: it {} at {}.",
-            leads,
+            self.lead_phrase(leader),
             self.takeover_phrase(leader.id, before),
             rounded_time(won.at)
         );
@@ -113,21 +118,26 @@ impl<'a> Explainer<'a> {
 
     pub(super) fn takeover_account(&self, takeovers: &[&Attempt]) -> Option<Account> {
         let (first, last) = (takeovers.first()?, takeovers.last()?);
-        let situation = Situation::Takeover { first: first.event, keeps_happening: self.keeps_changing(takeovers) };
+        let situation = Situation::Takeover {
+            first: first.event,
+            last: last.event,
+            keeps_happening: self.keeps_changing(takeovers),
+        };
         let mut account =
             Account::new(situation, self.record.stamp(Some(first.event)), self.takeover_claim(takeovers)?);
-        if takeovers.len() == 1 {
-            self.tell_succession(&mut account, last);
+
+        account.cite([last.event]);
+        let has_several_causes = self.record.events[first.event..last.event].iter().any(|event| event.is_intervention);
+        if has_several_causes && takeovers.len() <= MAX_TOLD {
+            for won in takeovers {
+                self.tell_succession_briefly(&mut account, won);
+            }
             return Some(account);
         }
 
-        // The first takeover shows what set the series off, and the last one why the present leader leads.
-        account.cite([last.event]);
+        // The first takeover shows what set a series off, and the last one why the present leader leads.
         self.tell_succession(&mut account, first);
-        let votes = self.votes_claim(first);
-        for claim in account.mechanism.iter_mut().filter(|claim| Some(&**claim) == votes.as_ref()) {
-            *claim = self.votes_claim(last)?;
-        }
+        account.tell(self.votes_claim(last));
         Some(account)
     }
 
@@ -141,9 +151,11 @@ impl<'a> Explainer<'a> {
         let sentence = if count > 1 {
             claim!(
                 "takeovers"(count, since, at, node, before),
-                "Between {} and {}, a {} had to be {} again {}.",
-                rounded_time(since),
-                rounded_time(at),
+                "{}, a {} had to be {} again {}.",
+                match (rounded_time(since), rounded_time(at)) {
+                    (first, last) if first == last => format!("At {last}"),
+                    (first, last) => format!("Between {first} and {last}"),
+                },
                 self.leader_role(),
                 if self.has_votes() { "elected" } else { "found" },
                 times(count)
@@ -165,15 +177,17 @@ impl<'a> Explainer<'a> {
         let won = self.election_of(leader.id);
         let began = self.record.stamp(won.map(|won| won.event));
         let mut account = Account::new(Situation::TwoLeaders, began, self.other_leader_claim(stale, leader));
-        if stale.paused {
-            account.tell([self.paused_claim(Listed::only(stale.id))]);
+        match won {
+            Some(won) if won.predecessor == Some(stale.id) && !won.is_imposed => {
+                self.tell_succession(&mut account, won)
+            }
+            _ => {
+                account.cite(won.map(|won| won.event));
+                account.tell(won.and_then(|won| self.votes_claim(won)));
+                account.tell(stale.paused.then(|| self.paused_claim(Listed::only(stale.id))));
+            }
         }
         account.tell(Minority::of(self.view, stale.id).map(|minority| self.reach_claim(minority)));
-        if let Some(won) = won {
-            account.cite([won.event]);
-            account.cite(self.starts([won.node].into_iter().collect(), 0..won.event).next_back().map(|it| it.event));
-            account.tell(self.votes_claim(won));
-        }
         let safety = self.rule_for(Mechanism::TwoLeaders).filter(|_| self.assumptions_hold());
         account.tell(safety.or_else(|| self.rule_for(Mechanism::StaleLeader)));
         Some(account)
@@ -186,6 +200,7 @@ impl<'a> Explainer<'a> {
             let since = self.loss_of_majority(leader.id);
             let mut account = Account::new(situation, self.record.stamp(since), self.cannot_commit_claim(minority));
             account.cite(since);
+            account.tell(self.fact(&["cannot-hear"]));
             account.tell([self.reach_claim(minority)]);
             account.tell(self.rule_for(Mechanism::KeepsLead).or_else(|| self.rule_for(Mechanism::Commit)));
             return Some(account);

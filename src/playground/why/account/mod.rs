@@ -8,8 +8,9 @@
 //! | --- | --- |
 //! | `leadership.rs`, `vacancy.rs` | the subjects of `leader` and `changes`, with and without a leader |
 //! | `node.rs`, `lag.rs` | the subjects of `node` and `refusal` |
-//! | `entry.rs` | the subjects of `entry` |
+//! | `entry.rs`, `overwrite.rs` | the subjects of `entry` |
 //! | `request.rs`, `late.rs` | the subjects of `client` and `request` |
+//! | `violation.rs` | the subjects of a broken guarantee and of a lost write |
 //! | `succession.rs`, `terms.rs`, `reach.rs`, `replicas.rs` | mechanisms that several subjects share |
 
 mod entry;
@@ -17,12 +18,14 @@ mod lag;
 mod late;
 mod leadership;
 mod node;
+mod overwrite;
 mod reach;
 mod replicas;
 mod request;
 mod succession;
 mod terms;
 mod vacancy;
+mod violation;
 
 use super::answer::Explainer;
 use super::claim::Claim;
@@ -30,7 +33,8 @@ use super::layout;
 use super::question::{Asked, Question};
 use super::request_log::Stamp;
 use super::subject::Situation;
-use crate::protocol::{Mechanism, Value};
+use crate::playground::timeline::LoggedEvent;
+use crate::protocol::Claims;
 
 /// The subject of an answer, and how it came about.
 pub(super) struct Account {
@@ -38,19 +42,19 @@ pub(super) struct Account {
     pub began: Stamp,
     /// States the subject. The causes follow right after it.
     pub opening: Vec<Claim>,
-    /// In the order in which it happened. General rules come last, so they are the first to make room.
+    /// In the order in which it happened.
     pub mechanism: Vec<Claim>,
     /// The events that matter, as indexes into the record. If there are too many, the first ones are listed.
     pub events: Vec<usize>,
 }
 
 impl Account {
-    pub(super) fn new(situation: Situation, began: Stamp, headline: Claim) -> Account {
+    fn new(situation: Situation, began: Stamp, headline: Claim) -> Account {
         Account { situation, began, opening: vec![headline], mechanism: Vec::new(), events: Vec::new() }
     }
 
     /// Adds to the mechanism. An `Option` adds nothing if it is `None`, such as a rule that the protocol lacks.
-    pub(super) fn tell(&mut self, claims: impl IntoIterator<Item = Claim>) {
+    fn tell(&mut self, claims: impl IntoIterator<Item = Claim>) {
         for claim in claims {
             if !self.opening.contains(&claim) && !self.mechanism.contains(&claim) {
                 self.mechanism.push(claim);
@@ -93,32 +97,21 @@ impl Explainer<'_> {
         Account { situation: Situation::Ordinary(kind), began, opening, mechanism, events }
     }
 
-    /// Whether a fact tells of the run's first violation. Experiments explain no later one.
-    fn mentions_violation(&self) -> bool {
-        let Some(broken) = &self.view.violation else { return false };
-        let quotes_it = |claim: &Claim| {
-            let is_violation = claim.values.get("event").is_some_and(|kind| kind.to_string() == "violation");
-            is_violation && claim.values.get("steps") == Some(&Value::Number(broken.steps))
-        };
-        self.has_fact(&["violation", "answer-broke-guarantee"]) || self.claims.iter().any(quotes_it)
-    }
-
-    fn violation_account(&self) -> Option<Account> {
-        let broken = self.view.violation.as_ref()?;
-        let [violation, guarantee] = self.violation_claims(broken);
-        let began = Stamp { at: broken.at, steps: broken.steps };
-        let mut account = Account::new(Situation::Violation, began, violation);
-        account.opening.push(guarantee);
-        if self.has_fact(&["read-by-lease"]) {
-            account.tell(self.rule_for(Mechanism::Lease));
-        }
-        account.cite(self.record.with_triggers(self.record.event_after_steps(broken.steps).as_slice()));
-        Some(account)
-    }
-
     /// A fact of the first of these kinds that the answer has.
     fn fact(&self, kinds: &[&str]) -> Option<Claim> {
         kinds.iter().find_map(|kind| self.claims.iter().find(|claim| claim.kind == *kind)).cloned()
+    }
+
+    /// The protocol's claim of the first of these kinds that it makes.
+    fn pick(&self, claims: &Claims, kinds: &[&str]) -> Option<Claim> {
+        let of_kind = |kind: &&str| claims.list.iter().find(|(_, sentence)| sentence.kind() == *kind);
+        kinds.iter().find_map(of_kind).map(|(section, sentence)| self.write(section, sentence))
+    }
+
+    /// Gives a claim that stands for a line of the event list the values of its quote, for programs that look for these.
+    fn retelling(&self, mut claim: Claim, event: usize, line: &LoggedEvent) -> Claim {
+        claim.values.extend(&self.quote(event, line.into()).values);
+        claim
     }
 
     /// When something that began in this event had taken unusually long, or the present if it has not yet.

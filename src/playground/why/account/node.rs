@@ -2,6 +2,7 @@
 
 use super::Account;
 use super::reach::Minority;
+use super::succession::Tenure;
 use crate::playground::view::NodeCard;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time, times};
@@ -18,6 +19,7 @@ impl Explainer<'_> {
         if self.lacks_leader() && is_running {
             let mut account = self.no_leader_account();
             account.opening.extend(self.fact(&["role"]));
+            self.tell_forgotten_commits(&mut account, card);
             return Some(account);
         }
         if card.is_leader() {
@@ -27,8 +29,11 @@ impl Explainer<'_> {
         self.campaign_account(card)
             .or_else(|| self.discard_account(card, None))
             .or_else(|| self.lag_account(card, self.view.committed))
-            .or_else(|| self.catch_up_account(card))
-            .or_else(|| self.late_copy_account(self.last_event(|event| event.late_copy_receiver == Some(card.id))?))
+            .or_else(|| {
+                let late_copy = self.last_event(|event| event.late_copy_receiver == Some(card.id));
+                let news = [self.catch_up_account(card), late_copy.and_then(|index| self.late_copy_account(index))];
+                news.into_iter().flatten().max_by_key(|account| account.began.steps)
+            })
             .or_else(|| self.ex_leader_account(card))
             .or_else(|| self.pre_vote_account(card))
     }
@@ -69,10 +74,17 @@ impl Explainer<'_> {
         account.cite([first]);
         account.cite(starts.last().map(|start| start.event));
 
-        // The node may have begun under an earlier leader.
-        let tenure = self.record.last_win(first).map(|won| self.tenure(won.node, first + 1));
+        // The node may have begun under an earlier leader, or have been that leader.
+        let resigned = since.checked_sub(1).filter(|last| self.record.events[*last].has("quorum-lost"));
+        let tenure = match resigned {
+            Some(resigned) => Some(Tenure { leader: node, events: resigned..first + 1 }),
+            None => self.record.last_win(first).map(|won| self.tenure(won.node, first + 1)),
+        };
         let rule = self.tell_timeout(&mut account, tenure.as_ref(), Some((node, first)));
         account.tell(Minority::of(self.view, node).map(|minority| self.reach_claim(minority)));
+        if card.node.last_slot < self.view.committed && self.has_votes() {
+            account.tell([self.behind_claim(card, card.node.committed, self.stored_commits(card))]);
+        }
         if starts.is_empty() {
             account.tell(rule.or_else(|| self.rule_for(Mechanism::PreVote)));
             return Some(account);
@@ -87,7 +99,7 @@ impl Explainer<'_> {
         let since = self.record.events[first].at;
         let attempts = self.attempt_word(count);
         let what = match count {
-            1 => format!("has started one {attempts}, at {}", rounded_time(since)),
+            1 => format!("started one {attempts}, at {}", rounded_time(since)),
             _ => format!("has started {count} {attempts} in vain since {}", rounded_time(since)),
         };
         let role = self.leader_role();
@@ -163,12 +175,7 @@ impl Explainer<'_> {
         let candidate = refusal.node_named("candidate")?;
         let mut account = self.plain_account("vote-refused");
         account.mechanism.clear();
-
-        let view = self.view_after(index, None)?;
-        let missing = view.nodes[candidate.index()].node.last_slot + 1;
-        if missing <= view.committed {
-            self.tell_absence(&mut account, candidate, missing);
-        }
+        self.tell_first_gap(&mut account, candidate, index);
         account.tell(self.fact(&["rule"]));
 
         // The candidate cannot win, but its term does its harm all the same.

@@ -10,7 +10,7 @@ use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::Claim;
 use crate::playground::why::subject::EntryName;
 use crate::protocol::view::{LeadAttempt, Slot};
-use crate::protocol::{Listed, Mechanism, claim};
+use crate::protocol::{Listed, Mechanism, Topic, claim};
 use crate::sim::LossReason;
 use crate::types::{NodeId, NodeSet, Time};
 
@@ -39,11 +39,16 @@ impl Explainer<'_> {
 
         let holders = entry.and_then(|entry| self.minority_holders_claim(&view, node, entry, None));
         let lacks_replicas = holders.is_some();
-        account.tell(holders.or_else(|| self.fact(&["copies-missing", "accepts-missing"])));
+        let unacknowledged = || {
+            let claims = self.run.claims(Topic::Uncommitted(slot, Some(node)));
+            self.pick(&claims, &["copies-missing", "accepts-missing"])
+        };
+        account.tell(holders.or_else(unacknowledged));
         if self.lacks_own_entry() {
             return account.tell(self.fact(&["entry-of-earlier-term"]));
         }
         if let Some(minority) = minority {
+            account.tell(self.fact(&["cannot-hear"]));
             return account.tell([self.reach_claim(minority)]);
         }
 

@@ -23,7 +23,7 @@ pub(super) struct SkippedRetry {
     command: Command,
     pub first: u64,
     pub slot: u64,
-    event: usize,
+    pub event: usize,
 }
 
 impl LoggedRequest {
@@ -117,7 +117,7 @@ impl<'a> Explainer<'a> {
         let is_uncommitted = self.has_fact(&["in-log"]) && !self.has_fact(&["committed", "superseded"]);
         let is_on_its_way = running.attempts == 1 && !is_uncommitted && self.has_fact(&["in-flight"]);
         if self.lacks_leader() && !is_on_its_way && !self.is_local_read(request) {
-            let since = self.last_event(|event| event.ex_leader.is_some());
+            let since = self.loss_of_leader();
             account.tell([self.no_leader_claim(since)]);
             account.cite(since);
             if !self.tell_election_obstacle(account) {
@@ -221,15 +221,19 @@ impl<'a> Explainer<'a> {
         self.skipped_retries().find(|retry| retry.origin == request.request.origin)
     }
 
-    pub(super) fn tell_skipped_retry(&self, account: &mut Account, retry: &SkippedRetry) {
-        let Some((client, _)) = retry.origin else { return };
+    pub(super) fn skipped_retry_claim(&self, retry: &SkippedRetry) -> Option<Claim> {
+        let (client, seq) = retry.origin?;
+        // The network can also have made the second copy.
+        let appended = self.record.last_slots.iter().find(|change| change.reaches(retry.slot))?;
+        let steps = self.record.events[appended.event].steps;
+        let resent = self.record.requests.find(client, seq)?.first_retry.is_some_and(|first| first.steps < steps);
         let sentence = claim!(
-            "retry-skipped"(client, command = retry.command, first = retry.first, slot = retry.slot),
-            "The retry of `{command}` became entry {slot}, but was not applied again: the session of {client} still \
-             had the result of entry {first}."
+            "retry-skipped"(client, command = retry.command, first = retry.first, slot = retry.slot, resent),
+            "{} of `{command}` became entry {slot}, but was not applied again: the session of {client} still had the \
+             result of entry {first}.",
+            if resent { "The retry" } else { "A second copy" }
         );
-        account.tell([self.write("Raft §8", &sentence)]);
-        account.cite([retry.event]);
+        Some(self.write("Raft §8", &sentence))
     }
 
     fn stale_read_account(&self, read: &LoggedRequest, write: &LoggedRequest, headline: Claim) -> Option<Account> {
@@ -251,7 +255,12 @@ impl<'a> Explainer<'a> {
     }
 
     /// Says if the node that answered a read in the event `index` had not applied the entry of a write yet.
-    fn outdated_copy_claim(&self, index: usize, read: &LoggedRequest, write: &LoggedRequest) -> Option<Claim> {
+    pub(super) fn outdated_copy_claim(
+        &self,
+        index: usize,
+        read: &LoggedRequest,
+        write: &LoggedRequest,
+    ) -> Option<Claim> {
         let mut executions = self.record.events[index].applied.iter();
         let (node, applied) = executions.find(|(_, applied)| applied.request.origin == read.request.origin)?;
         let mut writes = self.record.first_applied.iter();
@@ -316,7 +325,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// How a node answered this get without asking the others, if it did.
-    fn unchecked_read(&self, read: &LoggedRequest) -> Option<Mechanism> {
+    pub(super) fn unchecked_read(&self, read: &LoggedRequest) -> Option<Mechanism> {
         self.read_mechanism(read).filter(|mechanism| matches!(mechanism, Mechanism::LocalRead | Mechanism::Lease))
     }
 

@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::Account;
+use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded, rounded_time};
@@ -37,7 +38,9 @@ enum Silence {
     Refused,
     /// So many messages were lost in a row.
     Lost(u64),
-    /// Nothing was lost, but nothing arrived for this long.
+    /// Nothing was lost, but nothing had arrived since the leader's election.
+    NotYet,
+    /// The same since its last message, which was this long ago.
     Gap(Span),
 }
 
@@ -53,6 +56,7 @@ impl Silence {
             Silence::Removed => "removed",
             Silence::Refused => "refused",
             Silence::Lost(_) => "lost",
+            Silence::NotYet => "not-yet",
             Silence::Gap(_) => "gap",
         }
     }
@@ -64,10 +68,17 @@ impl Silence {
             Silence::Retired => Some(Mechanism::RemovedLeader),
             Silence::Removed => Some(Mechanism::RemovedNode),
             Silence::Refused => Some(Mechanism::StaleHeartbeats),
-            Silence::Gap(_) => Some(Mechanism::HeartbeatInterval),
+            Silence::NotYet | Silence::Gap(_) => Some(Mechanism::HeartbeatInterval),
             Silence::Crashed | Silence::Paused | Silence::CutOff(_) | Silence::Lost(_) => None,
         }
     }
+}
+
+/// These nodes, and all whose messages reach one of them. Others have no part in their elections, however many they
+/// start.
+pub(super) fn heard_by(view: &DetailedView, listeners: NodeSet) -> NodeSet {
+    let is_heard = |id: &NodeId| listeners.iter().any(|listener| !view.blocks(*id, listener));
+    view.running().map(|card| card.id).filter(is_heard).collect::<NodeSet>().or(listeners)
 }
 
 impl<'a> Explainer<'a> {
@@ -99,9 +110,8 @@ impl<'a> Explainer<'a> {
     pub(super) fn tell_succession(&self, account: &mut Account, won: &Attempt) {
         account.cite([won.event]);
 
-        // A node that the winner cannot reach has had no part in this, however many elections it has started.
-        let partners = self.view_after(won.event, None).map_or(NodeSet::EMPTY, |view| view.partners_of(won.node));
-        let nodes = partners.with(won.node);
+        let winner = NodeSet::EMPTY.with(won.node);
+        let nodes = self.view_after(won.event, None).map_or(winner, |view| heard_by(&view, winner));
         let tenure = won.predecessor.map(|leader| self.tenure(leader, won.event));
         // A node that needs no other vote starts and wins in one step.
         let during = tenure.as_ref().map_or(0, |tenure| tenure.events.start)..won.event + 1;
@@ -109,6 +119,30 @@ impl<'a> Explainer<'a> {
         let rule = self.tell_elections(account, tenure.as_ref(), nodes, during, Some(won));
         account.tell(self.votes_claim(won));
         account.tell(rule);
+
+        let start = self.starts(winner, 0..won.event).next_back();
+        account.cite(start.map(|start| start.event));
+        account.cite(start.into_iter().flat_map(|start| self.votes_for(start, won.supporters)));
+    }
+
+    /// Tells only what set an election off, and who voted.
+    pub(super) fn tell_succession_briefly(&self, account: &mut Account, won: &Attempt) {
+        let mut whole = Account::new(account.situation, account.began, account.opening[0].clone());
+        self.tell_succession(&mut whole, won);
+        account.tell(whole.mechanism.into_iter().next());
+        account.tell(self.votes_claim(won));
+        account.cite([won.event]);
+    }
+
+    /// The events in which some voters vote in the election that began with `start`.
+    pub(super) fn votes_for(&self, start: &Attempt, voters: NodeSet) -> Vec<usize> {
+        let vote_of = |voter: NodeId| {
+            let is_vote = |line: &LoggedEvent| {
+                line.node_named("candidate") == Some(start.node) && line.number("term") == start.epoch
+            };
+            self.last_event_of(voter.into(), |event| event.line_of(voter, "vote-granted").is_some_and(is_vote))
+        };
+        voters.iter().filter_map(vote_of).collect()
     }
 
     /// Tells of the elections that some nodes started in these events, before the one that was `won`: how the first
@@ -152,8 +186,8 @@ impl<'a> Explainer<'a> {
         let event = &self.record.events[index];
         account.cite([index]);
         if event.timer_fired == Some(node) {
-            account.tell([self.timer_claim(node, index, tenure.map_or(0, |tenure| tenure.events.start))]);
-            let is_timing_suspect = matches!(silence, Some(Silence::Gap(_)));
+            account.tell([self.timer_claim(node, index)]);
+            let is_timing_suspect = matches!(silence, Some(Silence::NotYet | Silence::Gap(_)));
             return if is_timing_suspect { self.timing_fault().or(rule) } else { rule };
         }
 
@@ -182,11 +216,12 @@ impl<'a> Explainer<'a> {
         if was_aborted { Mechanism::TransferTimeout } else { Mechanism::Transfer }
     }
 
-    /// Says that the timer of a node ran out in the event `index`, and whether it was the first since the event `since`.
-    fn timer_claim(&self, node: NodeId, index: usize, since: usize) -> Claim {
+    /// Says that the timer of a node ran out in an event, and whether it was the first since the last election.
+    fn timer_claim(&self, node: NodeId, index: usize) -> Claim {
         let Event { at, is_forced: forced, .. } = self.record.events[index];
         let is_timeout = |event: &Event| event.timer_fired.is_some_and(|id| event.changes_election_of(id.into()));
-        let first = !forced && !self.record.events[since.min(index)..index].iter().any(is_timeout);
+        let since = self.record.last_win(index).map_or(0, |won| won.event + 1);
+        let first = !forced && !self.record.events[since..index].iter().any(is_timeout);
         let sentence = claim!(
             "timed-out"(node, at, forced, first),
             "{node}'s {} {} at {}.",
@@ -208,6 +243,14 @@ impl<'a> Explainer<'a> {
         }
     }
 
+    /// Tells if a tenure has ended although its leader kept running.
+    pub(super) fn tell_resignation(&self, account: &mut Account, tenure: &Tenure) {
+        let end = self.end_of(tenure).filter(|end| !self.record.events[*end].stops_a_node);
+        if end.is_some() && self.tell_silence(account, tenure, None).is_none() {
+            self.tell_deposal(account, end);
+        }
+    }
+
     /// `trigger` is the node that started the first election, and the event that set it off.
     fn tell_silence(
         &self,
@@ -219,14 +262,17 @@ impl<'a> Explainer<'a> {
         let leader = tenure.leader;
 
         // An election that began while the leader was still in office is not due to its end.
-        let end = self.end_of(tenure).filter(|end| trigger.is_none_or(|(_, start)| *end < start));
+        let is_over_at =
+            |start: usize| self.view_after(start, None).is_some_and(|view| !view.nodes[leader.index()].is_leader());
+        let end = self.end_of(tenure).filter(|end| trigger.is_none_or(|(_, start)| *end < start && is_over_at(start)));
         let silence = match end.map(|end| &events[end]) {
             Some(event) if event.stops_a_node || event.has_panic => Silence::Crashed,
             Some(event) if event.has("quorum-lost") || event.has("ballot-abandoned") => Silence::LostQuorum,
             Some(event) if event.has("leader-retired") => Silence::Retired,
             Some(_) => return None,
             None => {
-                let (node, index) = trigger?;
+                // A pre-vote that is answered late can be older than the leader.
+                let (node, index) = trigger.filter(|(_, index)| tenure.events.start <= *index)?;
                 self.silence_before(leader, node, tenure.events.start..index)?
             }
         };
@@ -274,7 +320,7 @@ impl<'a> Explainer<'a> {
             return Some(Silence::CutOff(NodeSet::EMPTY.with(node)));
         }
         Some(match lost().count() {
-            0 => Silence::Gap(timeout.at.since(silent.first()?.at)),
+            0 => last_heard.map_or(Silence::NotYet, |index| Silence::Gap(timeout.at.since(events[index].at))),
             count => Silence::Lost(count as u64),
         })
     }
@@ -298,11 +344,12 @@ impl<'a> Explainer<'a> {
             Silence::LostQuorum => format!("{name} heard from no majority, and stepped down"),
             Silence::Retired => format!("{name} committed its own removal from the voters, and stepped down"),
             Silence::Paused => format!("While {name} was paused, it sent no {heartbeat}s"),
-            Silence::CutOff(_) => format!("{name}'s {heartbeat}s no longer reached {others}"),
+            Silence::CutOff(_) => format!("{name}'s {heartbeat}s did not reach {others}"),
             Silence::Removed => format!("{name} had removed {others}, and sent it no more {heartbeat}s"),
             Silence::Refused => format!("{others} rejected {name}'s {heartbeat}s, because it was in a later term"),
             Silence::Lost(1) => format!("A {heartbeat} from {name} to {others} was lost"),
             Silence::Lost(count) => format!("{count} {heartbeat}s from {name} to {others} were lost"),
+            Silence::NotYet => format!("{name}'s first {heartbeat} had not reached {others} yet"),
             Silence::Gap(span) => format!("{others} got no {heartbeat} from {name} for {}", rounded(span)),
         };
         let count = if let Silence::Lost(count) = silence { count } else { 0 };
@@ -318,9 +365,10 @@ impl<'a> Explainer<'a> {
         let leader = event.ex_leader?;
         let line = event.line_of(leader, "stepped-down")?;
         let from = line.node_named("from")?;
+        let term = line.number("new");
         let reunion = self.reunion(leader, from, index);
         let sentence = claim!(
-            "deposed"(leader, from, term = line.number("new"), at = event.at, reconnected = reunion.is_some()),
+            "deposed"(leader, from, term, at = event.at, reconnected = reunion.is_some()),
             "{}{leader} learned of the later term {term} from {from}, and stepped down.",
             if reunion.is_some() { "Once they were in touch again, " } else { "" }
         );
@@ -349,14 +397,14 @@ impl<'a> Explainer<'a> {
         let Some(elected) = event.line_of(won.node, "elected") else {
             return event.main_lines(Some(won.node.into())).next().map(|line| self.quote(won.event, line.into()));
         };
-        let votes = Listed(won.supporters);
+        let supporters = Listed(won.supporters);
         let of = elected.number("of");
         let sentence = claim!(
-            "won-votes"(node = won.node, term = won.epoch, votes, of, at = won.at),
-            "{node} won term {term} with the {} of {votes} ({} of {of}).",
-            votes.verb("vote", "votes"),
+            "won-votes"(node = won.node, term = won.epoch, supporters, of, at = won.at),
+            "{node} won term {term} with the {} of {supporters} ({} of {of}).",
+            supporters.verb("vote", "votes"),
             won.supporters.len()
         );
-        Some(self.write("Raft §5.2", &sentence))
+        Some(self.retelling(self.write("Raft §5.2", &sentence), won.event, elected))
     }
 }

@@ -10,7 +10,7 @@ use crate::playground::why::elections::LOG_REFUSALS;
 use crate::playground::why::record::Attempt;
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Listed, Mechanism, claim};
-use crate::types::{MAX_NODES, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 /// One node's election, with the answers that it got.
 struct Campaign {
@@ -70,6 +70,11 @@ impl Explainer<'_> {
         // The first series shows how the trouble began, and the last one how it ended.
         let ends = [series.first(), series.last()];
         account.tell(ends.iter().flatten().map(|terms| self.lost_terms_claim(terms)));
+        if let Some(terms) = series.last().filter(|terms| terms.failure == Failure::OldLog)
+            && let Some(candidate) = terms.candidates.iter().next()
+        {
+            self.tell_first_gap(account, candidate, terms.event);
+        }
         let Some(last) = series.last().filter(|terms| terms.failure == Failure::Split) else { return };
         account.cite([last.event]);
         match won.and_then(|won| self.tie_breaker(won, during)) {
@@ -81,9 +86,9 @@ impl Explainer<'_> {
         }
     }
 
-    /// Whether so many voters have refused a candidate for its log that the others are too few.
+    /// Whether so many voters have refused a candidate for its log that the others whom it reaches are too few.
     fn is_turned_down(&self, campaign: &Campaign) -> bool {
-        let others = NodeSet::first(MAX_NODES).minus(campaign.newer_logs);
+        let others = self.view.partners_of(campaign.start.node).minus(campaign.newer_logs);
         self.view.unmet_quorum(campaign.start.node, others).is_some() && !campaign.newer_logs.is_empty()
     }
 

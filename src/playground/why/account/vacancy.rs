@@ -1,14 +1,15 @@
 //! The subjects of a cluster without a working leader: none leads, the votes are split, or the leader is paused.
 
 use super::Account;
-use super::succession::Tenure;
+use super::succession::{Tenure, heard_by};
 use crate::playground::outcomes::{Candidate, Outcome};
 use crate::playground::view::NodeCard;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
+use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::Situation;
 use crate::protocol::view::RoleMark;
-use crate::protocol::{Claims, Listed, Mechanism, claim};
+use crate::protocol::{Listed, Mechanism, claim};
 use crate::types::{MAX_NODES, NodeSet};
 
 /// The claims that say why no node is able to win, the most basic one first. Each includes its rule.
@@ -20,7 +21,15 @@ impl Explainer<'_> {
     /// An election that is only a matter of time is left to the verdicts on the nodes.
     pub(super) fn elections_account(&self) -> Option<Account> {
         let is_hopeless = !self.has_fact(&["would-win"]) || self.has_fact(&["timeout-too-short"]);
-        (self.lacks_leader() && is_hopeless).then(|| self.no_leader_account())
+        let account = self.lacks_leader().then(|| self.no_leader_account())?;
+        let is_overdue =
+            self.view.now.since(self.record.stamp(self.loss_of_leader()).at).0 > 2 * self.longest_timeout().0;
+        (is_hopeless || is_overdue).then_some(account)
+    }
+
+    /// The event in which the last leader was lost.
+    pub(super) fn loss_of_leader(&self) -> Option<usize> {
+        self.last_event(|event| event.ex_leader.is_some())
     }
 
     /// Call it only if no node leads.
@@ -28,13 +37,23 @@ impl Explainer<'_> {
         if let Some(account) = self.split_vote_account() {
             return account;
         }
-        let since = self.last_event(|event| event.ex_leader.is_some());
+        let since = self.loss_of_leader();
         let situation = if self.has_leaders() { Situation::NoLeader } else { Situation::Ordinary("state") };
-        let mut account = Account::new(situation, self.record.stamp(since), self.no_leader_claim(since));
+        // Every run starts without a leader, which is no problem until the first election is overdue.
+        let began = match since {
+            None if self.record.is_complete && !self.record.events.is_empty() => self.overdue_since(Some(0)),
+            _ => self.record.stamp(since),
+        };
+        let mut account = Account::new(situation, began, self.no_leader_claim(since));
         account.cite(since);
-        if !self.tell_election_obstacle(&mut account) {
+        if !self.has_election_obstacle() {
             self.tell_election_so_far(&mut account);
+            return account;
         }
+        if let Some(tenure) = self.last_tenure() {
+            self.tell_resignation(&mut account, &tenure);
+        }
+        self.tell_election_obstacle(&mut account);
         account
     }
 
@@ -50,6 +69,10 @@ impl Explainer<'_> {
             }
             None => self.write("", &claim!("no-leader"(), "No node leads.")),
         }
+    }
+
+    fn has_election_obstacle(&self) -> bool {
+        self.pick(&self.no_leader_claims(), &OBSTACLES).is_some() || self.timing_fault().is_some()
     }
 
     /// Tells what keeps every node from winning an election. Returns whether anything does.
@@ -79,6 +102,7 @@ impl Explainer<'_> {
         let rule = self.tell_vacancy(account);
         let claims = self.no_leader_claims();
         if self.view.running().any(|card| card.node.mark == RoleMark::Seeking) {
+            account.tell(self.pick(&claims, &["votes-unheard"]));
             account.tell(self.pick(&claims, &["campaigning", "preparing"]));
             account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));
         } else {
@@ -92,9 +116,8 @@ impl Explainer<'_> {
     fn tell_vacancy(&self, account: &mut Account) -> Option<Claim> {
         let tenure = self.last_tenure();
         let during = tenure.as_ref().map_or(0..self.record.events.len(), |tenure| tenure.events.clone());
-        // A node that is cut off from the others has no part in their election.
         let reaches_quorum = |card: &NodeCard| self.view.reaches_quorum(card.id);
-        let nodes = self.nodes_where(NodeSet::first(MAX_NODES), &reaches_quorum).0;
+        let nodes = heard_by(self.view, self.nodes_where(NodeSet::first(MAX_NODES), &reaches_quorum).0);
 
         self.tell_elections(account, tenure.as_ref(), nodes, during, None)
     }
@@ -111,22 +134,27 @@ impl Explainer<'_> {
             Outcome::SplitVote { term, candidates } => Some((term, candidates)),
             _ => None,
         })?;
+        // If no election can succeed, it does not matter how the votes of this one fell.
+        let timing = self.timing_fault();
+        let is_too_slow = timing.as_ref().is_some_and(|fault| fault.kind == "timeout-too-short");
+        if is_too_slow || self.pick(&self.no_leader_claims(), &OBSTACLES).is_some() {
+            return None;
+        }
         let nodes: NodeSet = candidates.iter().map(|candidate| candidate.id).collect();
         let starts = self.starts(nodes, 0..self.record.events.len()).filter(|start| start.epoch == term);
-        let starts: Vec<usize> = starts.map(|start| start.event).collect();
+        let starts: Vec<&Attempt> = starts.collect();
 
         let sentence = claim!(
             "votes-split"(nodes = Listed(nodes), term),
             "The votes of term {term} are split between {nodes}, so no node wins it."
         );
-        let began = self.record.stamp(starts.last().copied());
+        let began = self.record.stamp(starts.last().map(|start| start.event));
         let mut account = Account::new(Situation::SplitVote { term }, began, self.write("", &sentence));
-        account.cite(starts);
+        account.cite(starts.iter().map(|start| start.event));
+        account.cite(starts.iter().flat_map(|start| self.votes_for(start, NodeSet::first(MAX_NODES))));
         account.tell(candidates.iter().map(|candidate| self.candidate_claim(candidate, term)));
-        account.tell(self.pick(&self.bad_timing(None), &["timeouts-too-similar"]));
-        if account.mechanism.len() == candidates.len() {
-            account.tell(self.rule_for(Mechanism::SplitVote));
-        }
+        let explains_tie = |fault: &Claim| fault.kind != "heartbeat-too-rare";
+        account.tell(timing.filter(explains_tie).or_else(|| self.rule_for(Mechanism::SplitVote)));
         Some(account)
     }
 
@@ -165,11 +193,5 @@ impl Explainer<'_> {
         account.tell(progress.or_else(|| self.next_timeout_claim(claims.electable)));
         account.tell(self.rule_for(Mechanism::Timeout).or_else(|| self.rule_for(Mechanism::NeedsLeader)));
         Some(account)
-    }
-
-    /// The protocol's claim of the first of these kinds that it makes.
-    fn pick(&self, claims: &Claims, kinds: &[&str]) -> Option<Claim> {
-        let of_kind = |kind: &&str| claims.list.iter().find(|(_, sentence)| sentence.kind() == *kind);
-        kinds.iter().find_map(of_kind).map(|(section, sentence)| self.write(section, sentence))
     }
 }

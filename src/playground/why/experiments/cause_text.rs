@@ -45,14 +45,14 @@ impl Place {
 
 /// All faults that an answer names, as noun phrases such as `the crash of n2 at 1s`.
 pub(super) struct Naming {
-    /// Those that the run had had when the subject began.
+    /// Those that have begun the subject.
     pub origins: String,
     pub origin_count: usize,
-    /// Those that came afterward, and so cannot have begun it.
-    pub later: String,
-    pub later_count: usize,
-    /// Whether the most useful cause is among the later ones.
-    pub starts_with_later: bool,
+    /// Those that have only kept it going.
+    pub sustaining: String,
+    pub sustaining_count: usize,
+    /// Whether the most useful cause is among the latter.
+    pub starts_with_sustaining: bool,
     /// Whether the subject would go on without a repair.
     pub lasts: bool,
     /// Whether another repair would do, too.
@@ -62,8 +62,8 @@ pub(super) struct Naming {
 impl Naming {
     /// One sentence for each group of faults, that of the most useful cause first.
     fn text(&self, is_doubtful: bool) -> String {
-        let Naming { origins, later, .. } = self;
-        let began = match (self.origin_count, self.starts_with_later, is_doubtful) {
+        let Naming { origins, sustaining, .. } = self;
+        let began = match (self.origin_count, self.starts_with_sustaining, is_doubtful) {
             (0, ..) => None,
             (_, true, _) => Some(format!("It began with {origins}.")),
             (1, _, false) => Some(format!("The cause is {origins}.")),
@@ -71,13 +71,13 @@ impl Naming {
             (_, _, false) => Some(format!("The causes are {origins}.")),
             (_, _, true) => Some(format!("Possible causes are {origins}.")),
         };
-        let prolonged = match (self.later_count, self.lasts, is_doubtful) {
+        let prolonged = match (self.sustaining_count, self.lasts, is_doubtful) {
             (0, ..) => None,
-            (_, _, true) => Some(format!("It may have been prolonged by {later}.")),
-            (_, true, _) => Some(format!("It is kept going by {later}.")),
-            (_, false, _) => Some(format!("It was prolonged by {later}.")),
+            (_, _, true) => Some(format!("It may have gone on because of {sustaining}.")),
+            (_, true, _) => Some(format!("It continues because of {sustaining}.")),
+            (_, false, _) => Some(format!("It went on because of {sustaining}.")),
         };
-        let sentences = if self.starts_with_later { [prolonged, began] } else { [began, prolonged] };
+        let sentences = if self.starts_with_sustaining { [prolonged, began] } else { [began, prolonged] };
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 }
@@ -97,6 +97,7 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
         );
     }
 
+    let within = first.finding.example.deadline.since(first.finding.example.start);
     let repair = repair_steps(&first.faults);
     let steps = repair.join(", ");
     let how = match (repair.len() <= MAX_LISTED, suffices) {
@@ -105,7 +106,17 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
         (false, _) => "Once that is repaired,".to_string(),
     };
     claim!(
-        "cause-undone"(steps, agreed, failing, schedules, place = place.word(), lasts, suffices),
+        "cause-undone"(
+            steps,
+            omitted = false,
+            within,
+            agreed,
+            failing,
+            schedules,
+            place = place.word(),
+            lasts,
+            suffices
+        ),
         "{} {} {why}.",
         causes,
         how

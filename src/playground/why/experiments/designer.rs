@@ -122,7 +122,7 @@ impl<'a> Designer<'a> {
                 let is_far_behind = missed.is_none_or(|index| self.facts.record.events[index].at + MAX_LAG < now);
                 is_far_behind.then(|| by(now, Goal::CatchesUp { node, slot: 1, since: now }))
             }
-            (Situation::Uncommitted(entry), Some(Success::Committed { at })) => {
+            (Situation::Uncommitted(entry), Some(Success::Committed { at, .. })) => {
                 Some(by(now + Span(at.since(now).0 / 2), Goal::Commits(entry)))
             }
             (Situation::Waiting(name), _) => return self.earlier_answer(name, ending, start).unwrap_or_default(),
@@ -137,9 +137,13 @@ impl<'a> Designer<'a> {
             let replay = Replay { start, decided: at.steps, is_frozen: true };
             Design { goal, deadline, replay: Some(replay), requests: Vec::new() }
         };
-        let leading = |goal: Leadership| frozen(self.began, Goal::Leadership(goal), self.began.at);
+        let decided = match self.situation {
+            Situation::Takeover { last, .. } => self.facts.record.stamp(Some(last)),
+            _ => self.began,
+        };
+        let leading = |goal: Leadership| frozen(decided, Goal::Leadership(goal), decided.at);
         match self.situation {
-            Situation::NoLeader | Situation::Takeover { .. } | Situation::TwoLeaders => {
+            Situation::NoLeader | Situation::Takeover { .. } | Situation::TwoLeaders | Situation::Stalled { .. } => {
                 self.steady_leadership().into_iter().map(leading).collect()
             }
             // If chance has split the votes, what matters is why there was an election at all.
@@ -151,7 +155,16 @@ impl<'a> Designer<'a> {
                 let missed = self.facts.record.stamp(Some(missed));
                 vec![frozen(missed, Goal::CatchesUp { node, slot: 1, since: missed.at }, missed.at)]
             }
-            Situation::Overwritten(entry) => {
+            Situation::Campaigning { node } => {
+                let goal = Goal::Holds { state: GoodState::Follows(node), since: self.began.at };
+                vec![frozen(self.began, goal, self.began.at)]
+            }
+            Situation::Waiting(name) if self.began.at < self.now() => {
+                let design = self.request(name).map(|request| self.replay_for_prompt_answer(request, start));
+                let replay = Some(Replay { start, decided: self.began.steps, is_frozen: true });
+                design.map(|design| Design { replay, ..design }).into_iter().collect()
+            }
+            Situation::Uncommitted(entry) | Situation::Overwritten(entry) => {
                 vec![frozen(self.began, Goal::Commits(entry), self.began.at + self.patience())]
             }
             Situation::Violation => {
@@ -194,7 +207,8 @@ impl<'a> Designer<'a> {
             None => return Vec::new(),
         };
         let strict = Leadership::Steady { since, transfer_time: None };
-        if !self.has_transfer_since(since) {
+        let is_series = matches!(self.situation, Situation::Takeover { first, last, .. } if first != last);
+        if is_series || !self.has_transfer_since(since) {
             return vec![strict];
         }
 
@@ -294,6 +308,10 @@ impl<'a> Designer<'a> {
     fn sooner_answer(&self, request: &LoggedRequest, start: u64) -> Option<Vec<Design>> {
         if request.sent.steps <= start {
             return None;
+        }
+        if !request.is_late(self.facts.longest_timeout()) {
+            let sooner = Span(request.duration()?.0 * 2 / 3);
+            return Some(vec![self.replay_request(request, Demand::Sooner(sooner), request.sent.at + sooner, start)]);
         }
         let mut designs = vec![self.replay_for_prompt_answer(request, start)];
         // A request can be late without any fault, as during the first election, and still be held up by one.

@@ -24,7 +24,7 @@ pub(super) enum Goal {
         state: GoodState,
         since: Time,
     },
-    /// This entry is committed, and not another one in its slot.
+    /// This entry is committed. In a replay it may have a later slot.
     Commits(EntryName),
     Request {
         request: RequestId,
@@ -122,6 +122,7 @@ pub(super) enum Success {
         at: Time,
     },
     Committed {
+        slot: u64,
         at: Time,
     },
     Answered(LoggedRequest),

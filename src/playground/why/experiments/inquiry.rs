@@ -9,8 +9,9 @@ use super::faults::{Class, Fault, Normal, undoing};
 use super::goal::{Goal, Verdict};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES};
-use super::search::{Cause, Suspects, find_combination, find_suspects, worth_naming};
+use super::search::{Cause, Suspects, find_combination, find_suspects, named_faults, worth_naming};
 use super::trial::Trial;
+use crate::playground::why::request_log::Stamp;
 use crate::playground::why::subject::Situation;
 use crate::types::Time;
 
@@ -22,12 +23,22 @@ const MAX_FAULTS: usize = 40;
 pub(super) struct Diagnosis {
     /// The most telling one first.
     pub causes: Vec<Cause>,
+    /// If some causes came after the subject had begun: the faults without which it would not have arisen, if known.
+    pub origins: Option<Vec<Fault>>,
     pub advice: Vec<Advice>,
     /// How many faults were tried.
     pub tried: usize,
     /// Where the replays begin, if that is not the start of the run.
     pub examined_since: Option<Time>,
     pub course: Option<Course>,
+}
+
+impl Diagnosis {
+    /// Whether a fault among the causes only keeps the subject going, which began at the moment `began`.
+    pub(super) fn only_sustains(&self, fault: &Fault, began: Stamp) -> bool {
+        let is_no_origin = |origins: &Vec<Fault>| !origins.iter().any(|origin| origin.is_same(fault));
+        fault.is_after(began) || self.origins.as_ref().is_some_and(is_no_origin)
+    }
 }
 
 /// What happens in copies that run on unchanged.
@@ -58,19 +69,33 @@ impl<'a> Inquiry<'a> {
     pub(super) fn diagnose(&self) -> Diagnosis {
         let mut diagnosis = self.diagnose_present().unwrap_or_default();
         let began = self.designer.began;
-        let has_begun_it = |cause: &Cause| !cause.is_doubtful() && cause.faults.iter().any(|it| !it.is_after(began));
-        if diagnosis.causes.iter().any(has_begun_it) {
+        let has_later_fault = named_faults(&diagnosis.causes).iter().any(|fault| fault.is_after(began));
+        if !has_later_fault && diagnosis.causes.iter().any(|cause| !cause.is_doubtful()) {
             return diagnosis;
         }
 
-        let Some(origin) = self.diagnose_past(&|start| self.designer.prevention(start)) else { return diagnosis };
-        diagnosis.causes.extend(origin.causes);
+        // If it takes a later fault to keep the subject going, the earlier ones need not be what began it.
+        let origin = self.diagnose_past(&|start| self.designer.prevention(start));
+        let mut origins = named_faults(origin.as_ref().map_or(&[], |origin| &origin.causes));
+        origins.retain(|fault| !fault.is_after(began));
+        diagnosis.origins = (has_later_fault && !origins.is_empty()).then(|| origins.into_iter().cloned().collect());
+        let Some(mut origin) = origin else { return diagnosis };
+
+        let is_known =
+            |cause: &Cause| diagnosis.causes.iter().any(|known| !known.is_doubtful() && known.has_faults_of(cause));
+        origin.causes.retain(|cause| !is_known(cause));
+        diagnosis.causes.append(&mut origin.causes);
         diagnosis.causes = worth_naming(diagnosis.causes);
         match diagnosis.course {
             // An option that would have prevented a problem need not end it.
             Some(Course::Lasts) => diagnosis,
             _ if diagnosis.tried > 0 && !diagnosis.advice.is_empty() => diagnosis,
-            _ => Diagnosis { causes: diagnosis.causes, course: diagnosis.course, ..origin },
+            _ => Diagnosis {
+                advice: origin.advice,
+                tried: origin.tried,
+                examined_since: origin.examined_since,
+                ..diagnosis
+            },
         }
     }
 
@@ -206,6 +231,7 @@ impl<'a> Inquiry<'a> {
         let mut faults = self.normal.in_force(&*start, original.steps_before(&*start));
         let earlier_steps = runner.plan.partition_point(|planned| planned.before < window.decided);
         faults.append(&mut self.normal.planned(&runner.plan[..earlier_steps], design.goal));
+        self.designer.drop_overcome_faults(&mut faults, self.normal);
         Some(BadReplay { runner, faults: most_suspect(faults, design.goal) })
     }
 }

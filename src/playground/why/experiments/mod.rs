@@ -10,7 +10,7 @@
 //! | files | job |
 //! | --- | --- |
 //! | `designer.rs`, `goal.rs` | what would count as a good outcome, and how far back to look |
-//! | `conditions.rs`, `faults.rs` | what can be undone |
+//! | `conditions.rs`, `faults.rs`, `overcome.rs` | what can be undone |
 //! | `inquiry.rs`, `search.rs`, `advice.rs` | which experiments to run, and what to conclude |
 //! | `runner.rs`, `budget.rs` | one experiment: a change in several schedules |
 //! | `trial.rs`, `plan.rs`, `trigger.rs`, `swap.rs`, `watch/`, `cluster.rs` | one copy in one schedule |
@@ -26,6 +26,7 @@ mod fault_text;
 mod faults;
 mod goal;
 mod inquiry;
+mod overcome;
 mod plan;
 mod report;
 mod result_text;
@@ -52,7 +53,7 @@ use budget::Budget;
 use designer::Designer;
 use fault_text::FaultText;
 use faults::Normal;
-use inquiry::Inquiry;
+use inquiry::{Course, Inquiry};
 use report::Report;
 
 /// The run that the experiments are about.
@@ -84,11 +85,15 @@ impl Explainer<'_> {
         }
         self.inquire(account.situation, account.began, original, |inquiry, mut report| {
             let diagnosis = inquiry.diagnose();
+            let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == self.view.now;
+            if is_in_time && diagnosis.causes.is_empty() && matches!(diagnosis.course, Some(Course::Passes { .. })) {
+                return Findings::default();
+            }
             report.add_diagnosis(&diagnosis);
             if inquiry.budget.has_run_out() {
                 report.add_budget_spent();
             }
-            let faults = report::named_faults(&diagnosis.causes);
+            let faults = search::named_faults(&diagnosis.causes);
             let events = faults.iter().filter_map(|fault| self.record.event_after_steps(fault.when?.steps));
             Findings { events: events.collect(), ..report.findings }
         })
@@ -107,11 +112,7 @@ impl Explainer<'_> {
         let headline = self.inquire(situation, now, original, |inquiry, report| {
             report.lost_write_claim(&inquiry.missed_by_new_read()?)
         })?;
-
-        let mut account = Account::new(situation, now, headline);
-        account.events.extend(write.answer.as_ref().and_then(|(_, at)| self.record.event_after_steps(at.steps)));
-        account.tell(self.rule_for_missed_write(write));
-        Some(account)
+        Some(self.account_of_loss(write, now, headline))
     }
 
     /// Sets up the experiments about a situation, with a budget of their own, and hands them to `work`.

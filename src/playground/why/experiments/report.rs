@@ -10,7 +10,7 @@ use super::goal::Verdict;
 use super::inquiry::{Course, Diagnosis};
 use super::result_text::tell_success;
 use super::runner::SCHEDULES;
-use super::search::Cause;
+use super::search::{Cause, named_faults};
 use super::trial::Trial;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{Claim, Experiment};
@@ -26,22 +26,10 @@ pub(super) struct Report<'a> {
     pub findings: Findings,
 }
 
-/// All faults of these causes, each once, in the order in which the run got them.
-pub(super) fn named_faults(causes: &[Cause]) -> Vec<&Fault> {
-    let mut faults: Vec<&Fault> = Vec::new();
-    for fault in causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins)) {
-        if !faults.iter().any(|known| known.is_same(fault)) {
-            faults.push(fault);
-        }
-    }
-    faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
-    faults
-}
-
 impl Report<'_> {
     pub(super) fn add_diagnosis(&mut self, diagnosis: &Diagnosis) {
         let Diagnosis { causes, advice, course, .. } = diagnosis;
-        self.add_causes(causes, matches!(course, Some(Course::Lasts)));
+        self.add_causes(diagnosis);
         for (index, advice) in advice.iter().enumerate() {
             match index {
                 0 if causes.is_empty() => self.findings.verdict.extend(self.advice_claim(advice, Place::Main)),
@@ -63,7 +51,8 @@ impl Report<'_> {
     }
 
     /// One sentence names all causes, with the experiment of the first. The other experiments are details.
-    fn add_causes(&mut self, causes: &[Cause], lasts: bool) {
+    fn add_causes(&mut self, diagnosis: &Diagnosis) {
+        let causes = &diagnosis.causes[..];
         let [first, further @ ..] = causes else { return };
         let named = named_faults(causes);
         for fault in &named {
@@ -71,20 +60,22 @@ impl Report<'_> {
             self.findings.restated.extend(restated_kinds(fault).iter().map(|kind| (*kind, at)));
         }
 
-        let (later, earlier): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| fault.is_after(self.began));
+        let began = self.began;
+        let only_sustains = |fault: &Fault| diagnosis.only_sustains(fault, began);
+        let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| only_sustains(fault));
         let naming = Naming {
-            origins: self.text.noun_phrase(&earlier),
-            origin_count: earlier.len(),
-            later: self.text.noun_phrase(&later),
-            later_count: later.len(),
-            starts_with_later: first.faults.iter().all(|fault| fault.is_after(self.began)),
-            lasts,
+            origins: self.text.noun_phrase(&origins),
+            origin_count: origins.len(),
+            sustaining: self.text.noun_phrase(&sustaining),
+            sustaining_count: sustaining.len(),
+            starts_with_sustaining: first.faults.iter().all(only_sustains),
+            lasts: matches!(diagnosis.course, Some(Course::Lasts)),
             has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.finding.is_replay),
         };
-        let mut main = self.cause_claim(first, causes_sentence(first, &naming, Place::of(0, causes.len())));
+        let mut main = self.cause_claim(diagnosis, first, causes_sentence(first, &naming, Place::of(0, causes.len())));
         if let Some(experiment) = main.as_mut().and_then(|claim| claim.experiment.as_mut()) {
             let others = named.iter().filter(|fault| !first.faults.iter().any(|own| own.is_same(fault)));
-            experiment.other_faults = others.map(|fault| self.fault_claim(fault)).collect();
+            experiment.other_faults = others.map(|fault| self.fault_claim(diagnosis, fault)).collect();
         }
         self.findings.verdict.extend(main);
 
@@ -96,7 +87,7 @@ impl Report<'_> {
         }
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
-            self.findings.details.extend(self.cause_claim(cause, sentence));
+            self.findings.details.extend(self.cause_claim(diagnosis, cause, sentence));
         }
     }
 
@@ -140,16 +131,17 @@ impl Report<'_> {
         Experiment { script, shared_steps, faults: Vec::new(), other_faults: Vec::new() }
     }
 
-    fn fault_claim(&self, fault: &Fault) -> Claim {
+    fn fault_claim(&self, diagnosis: &Diagnosis, fault: &Fault) -> Claim {
         let mut claim = self.text.claim(fault);
         claim.values.add("later", &fault.is_after(self.began));
+        claim.values.add("sustains", &diagnosis.only_sustains(fault, self.began));
         claim
     }
 
-    fn cause_claim(&self, cause: &Cause, sentence: Sentence) -> Option<Claim> {
+    fn cause_claim(&self, diagnosis: &Diagnosis, cause: &Cause, sentence: Sentence) -> Option<Claim> {
         let Cause { faults, finding, .. } = cause;
         let mut claim = self.claim_with_result(sentence, &finding.example, finding.is_replay)?;
-        let told: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(fault)).collect();
+        let told: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(diagnosis, fault)).collect();
         claim.section = told.iter().map(|fault| fault.section).find(|section| !section.is_empty()).unwrap_or("");
         claim.experiment.as_mut()?.faults = told;
         Some(claim)

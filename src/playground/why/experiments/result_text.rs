@@ -18,7 +18,7 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<
         (&Success::Leads { node, elected: Some(elected) }, _) => reason!(
             "takes-lead"(node, after = rounded(elected.since(now)), held = rounded(trial.moment().at.since(elected))),
             "{node} becomes a stable leader {}",
-            if elected == now { "at once".to_string() } else { format!("{} later", rounded(elected.since(now))) }
+            how_soon(elected, now)
         ),
         (&Success::Leads { node, elected: None }, _) => {
             let after = rounded(trial.moment().at.since(now));
@@ -28,7 +28,11 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<
             reason!("catches-up-at"(node, slot, at), "{node} is keeping up at {}", rounded_time(at))
         }
         (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) => {
-            reason!("catches-up-later"(node, slot, after = rounded(at.since(now))), "{node} catches up {after} later")
+            reason!(
+                "catches-up-later"(node, slot, after = rounded(at.since(now))),
+                "{node} catches up {}",
+                how_soon(at, now)
+            )
         }
         (&Success::Holds { leader, at }, Goal::Holds { state: GoodState::Follows(node), .. }) => reason!(
             "follows-from"(node, leader, at),
@@ -39,16 +43,16 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<
         (&Success::Holds { leader: node, at }, _) => {
             reason!("leads-alone"(node, at), "only {node} leads from {} on", rounded_time(at))
         }
-        (&Success::Committed { at }, Goal::Commits(entry)) => {
-            reason!(
-                "committed-at"(slot = entry.slot, term = entry.epoch, at),
-                "the entry is committed at {}",
-                rounded_time(at)
-            )
+        (&Success::Committed { slot, at }, Goal::Commits(entry)) => {
+            reason!("committed-at"(slot, term = entry.epoch, at), "the entry is committed at {}", rounded_time(at))
         }
         (Success::Answered(request), Goal::Request { demand, .. }) => tell_answer(request, demand, is_replay, now)?,
         _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee is broken up to {at}"),
     })
+}
+
+fn how_soon(at: Time, now: Time) -> String {
+    if at == now { "at once".to_string() } else { format!("{} later", rounded(at.since(now))) }
 }
 
 fn tell_replayed_leadership(trial: &Trial, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {

@@ -47,6 +47,10 @@ impl Cause {
         self
     }
 
+    pub(super) fn has_faults_of(&self, other: &Cause) -> bool {
+        other.faults.iter().all(|fault| self.faults.iter().any(|own| own.is_same(fault)))
+    }
+
     pub(super) fn is_background(&self) -> bool {
         self.faults.iter().all(|fault| fault.class == Class::Background)
     }
@@ -73,6 +77,18 @@ impl Cause {
         let mostly_helps = self.is_essential && 2 * agreed > SCHEDULES;
         !self.finding.is_clear() && !restores_guarantee && !mostly_helps
     }
+}
+
+/// All faults of these causes, each once, in the order in which the run got them.
+pub(super) fn named_faults(causes: &[Cause]) -> Vec<&Fault> {
+    let mut faults: Vec<&Fault> = Vec::new();
+    for fault in causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins)) {
+        if !faults.iter().any(|known| known.is_same(fault)) {
+            faults.push(fault);
+        }
+    }
+    faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
+    faults
 }
 
 /// Faults that may be causes, in the order of their rank.

@@ -70,7 +70,7 @@ impl Watch {
             Watch::Leader(watch) => watch.observe(copy),
             Watch::Lag(watch) => watch.observe(copy),
             Watch::State(watch) => watch.observe(copy),
-            Watch::Commit { entry, .. } => judge_commit(*entry, copy),
+            Watch::Commit { entry, .. } => judge_commit(entry, copy),
             Watch::Request(watch) => watch.observe(copy),
             Watch::Safety { .. } => copy.is_broken().then_some(Verdict::Bad),
         }
@@ -88,9 +88,17 @@ impl Watch {
     }
 }
 
-/// `None` until some node has committed the slot of the entry.
-fn judge_commit(entry: EntryName, copy: &dyn ExperimentCluster) -> Option<Verdict> {
-    let node = copy.nodes().find(|id| copy.machine(*id).committed >= entry.slot)?;
-    let is_same_entry = copy.entry_in(node, entry.slot) == Some(entry);
-    Some(if is_same_entry { Verdict::Good(Success::Committed { at: copy.now() }) } else { Verdict::Bad })
+/// `None` until the entry or one of a later epoch is committed. In a replay, other requests can overtake that of the
+/// entry, so `awaited` moves on to the next slot whenever another entry is committed in its own.
+fn judge_commit(awaited: &mut EntryName, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    loop {
+        let node = copy.nodes().find(|id| copy.machine(*id).committed >= awaited.slot)?;
+        match copy.entry_in(node, awaited.slot) {
+            Some(entry) if entry == *awaited => {
+                return Some(Verdict::Good(Success::Committed { slot: entry.slot, at: copy.now() }));
+            }
+            Some(entry) if entry.epoch <= awaited.epoch => awaited.slot += 1,
+            _ => return Some(Verdict::Bad),
+        }
+    }
 }

@@ -53,7 +53,8 @@ impl Grade {
 /// Whether a cause among these claims names one of these steps.
 fn names_any(claims: &[Claim], steps: &[FaultStep]) -> bool {
     let causes = claims.iter().filter(|claim| claim.kind.starts_with("cause-"));
-    let mut faults = causes.filter_map(|cause| cause.experiment.as_ref()).flat_map(|experiment| &experiment.faults);
+    let experiments = causes.filter_map(|cause| cause.experiment.as_ref());
+    let mut faults = experiments.flat_map(|experiment| experiment.faults.iter().chain(&experiment.other_faults));
     faults.any(|fault| steps.iter().any(|step| step.is_named_by(fault)))
 }
 

@@ -1,0 +1,163 @@
+//! The subject about an entry that has lost its place to another one.
+
+use super::Account;
+use super::succession::Tenure;
+use crate::playground::outcomes::Outcome;
+use crate::playground::view::NodeCard;
+use crate::playground::view::lookup::holders_of;
+use crate::playground::why::answer::Explainer;
+use crate::playground::why::claim::Claim;
+use crate::playground::why::record::Attempt;
+use crate::playground::why::subject::{EntryName, Situation};
+use crate::protocol::view::{Slot, SlotKind};
+use crate::protocol::{Listed, Mechanism, claim};
+use crate::types::{NodeId, NodeSet};
+
+impl Explainer<'_> {
+    /// A node still has an entry, although another one is committed in its slot.
+    pub(super) fn superseded_account(&self, card: &NodeCard, slot: u64) -> Option<Account> {
+        let entry = card.slot(slot).filter(|_| self.has_votes())?;
+        let committed = self.commit_event(slot)?;
+        let situation = Situation::Overwritten(EntryName::of(entry));
+        let mut account = Account::new(situation, self.record.stamp(Some(committed)), self.fact(&["superseded"])?);
+        account.cite([committed]);
+        self.tell_overwrite(&mut account, card.id, entry, committed);
+        Some(account)
+    }
+
+    /// `None` unless a node has just discarded an entry: the one in this slot, or else any.
+    pub(super) fn discard_account(&self, card: &NodeCard, slot: Option<u64>) -> Option<Account> {
+        let node = card.id;
+        let index = self.last_event_of(node.into(), |event| event.line_of(node, "entries-removed").is_some())?;
+        if !self.is_latest_news(index) {
+            return None;
+        }
+        let removal = self.record.events[index].line_of(node, "entries-removed")?;
+        let from = Some(slot.unwrap_or(removal.number("first")));
+        let before = self.view_before(index, from)?;
+        let after = self.view_after(index, from)?;
+        let Outcome::Discarded { leader, entries, .. } = Outcome::of_event(removal, &before, &after)? else {
+            return None;
+        };
+        let entry = match slot {
+            Some(slot) => entries.iter().find(|entry| entry.index == slot)?,
+            None => entries.iter().find(|entry| entry.kind == SlotKind::Command).unwrap_or(&entries[0]),
+        };
+
+        let at = self.record.events[index].at;
+        let sentence = claim!(
+            "discarded"(node, slot = entry.index, command = entry.text, term = entry.epoch.number, leader, at),
+            "{node} discarded its entry {slot}, `{command}` from term {term}, because the log of its leader {leader} \
+             differs there."
+        );
+        let situation = Situation::Overwritten(EntryName::of(entry));
+        let mut account = Account::new(situation, self.record.stamp(Some(index)), self.write("Raft §5.3", &sentence));
+        account.cite([index]);
+        self.tell_overwrite(&mut account, node, entry, index);
+        if self.has_fact(&["committed"]) {
+            let sentence = claim!(
+                "committed"(slot = entry.index, replacement = true),
+                "The entry that has replaced it is committed."
+            );
+            account.tell([self.write("", &sentence)]);
+        }
+        Some(account)
+    }
+
+    /// Tells why the entry of a node was not safe, and how a leader without it came to power before the event `end`.
+    fn tell_overwrite(&self, account: &mut Account, node: NodeId, entry: &Slot, end: usize) -> Option<()> {
+        let won = self.record.last_win(end)?;
+        account.cite([won.event]);
+        let proposal = self.proposal_of(EntryName::of(entry));
+        // A leader that does not know of its successor goes on appending entries.
+        let came_too_late = proposal.is_some_and(|proposal| proposal.event > won.event);
+        if came_too_late {
+            account.tell(self.votes_claim(won));
+        }
+
+        // Once the new leader repairs logs, the entry only loses replicas.
+        let removes_it = |index: &usize| {
+            let mut removals = self.record.events[*index].lines.iter().filter(|line| line.kind == "entries-removed");
+            removals.any(|line| (line.number("first")..=line.number("last")).contains(&entry.index))
+        };
+        let first = proposal.map_or(won.event, |proposal| proposal.event.max(won.event));
+        let removal = (first..self.record.events.len()).find(removes_it);
+        let view = match removal {
+            Some(removal) => self.view_before(removal, Some(entry.index))?,
+            None => self.view_after(self.record.events.len() - 1, Some(entry.index))?,
+        };
+        let holders = self.minority_holders_claim(&view, node, entry, Some(view.now));
+        let was_on_majority = holders.is_none();
+        match holders {
+            Some(holders) => {
+                self.tell_failed_replication(
+                    account,
+                    EntryName::of(entry),
+                    removal.unwrap_or(self.record.events.len()),
+                );
+                account.tell([holders]);
+            }
+            None => account.tell([self.majority_holders_claim(entry, holders_of(&view, entry))]),
+        }
+        if !came_too_late {
+            if let Some(proposal) = proposal {
+                self.tell_crash(account, &Tenure { leader: proposal.leader, events: proposal.event..won.event });
+            }
+            account.tell(self.win_with_entry_claim(won, entry));
+        }
+        account.tell(self.committed_retry_claim(entry));
+        if was_on_majority && !entry.committed {
+            account.tell(self.rule_for(Mechanism::OwnEpoch));
+        }
+        Some(())
+    }
+
+    fn majority_holders_claim(&self, entry: &Slot, holders: NodeSet) -> Claim {
+        let sentence = claim!(
+            "held-by-majority"(slot = entry.index, nodes = Listed(holders), term = entry.epoch.number),
+            "{nodes} had entry {slot} from term {term}, which is a majority."
+        );
+        self.write("", &sentence)
+    }
+
+    /// Says who voted for a node, and whether it had an entry when it won.
+    pub(super) fn win_with_entry_claim(&self, won: &Attempt, entry: &Slot) -> Option<Claim> {
+        let view = self.view_after(won.event, Some(entry.index))?;
+        let state = &view.nodes[won.node.index()].node;
+        if won.is_imposed || state.first_slot > entry.index {
+            return None;
+        }
+        let holders = holders_of(&view, entry);
+        let has = holders.contains(won.node);
+        let votes = Listed(won.supporters);
+
+        // A voter that has the entry accepts a log without it only if that ends in a later term (§5.4.1).
+        let last_term = state.slots.iter().map(|own| own.epoch.number).filter(|term| *term < won.epoch).max();
+        let has_convinced_holder = !has && !holders.and(won.supporters).is_empty();
+        let later = has_convinced_holder && last_term > Some(entry.epoch.number);
+        let sentence = claim!(
+            "won-regarding-entry"(node = won.node, term = won.epoch, votes, slot = entry.index, has, later),
+            "{node} {} and won term {term} with the {} of {votes}{}.",
+            if has { "had that entry," } else { "lacked that entry," },
+            votes.verb("vote", "votes"),
+            if later { ", because its log ended in a later term" } else { "" }
+        );
+        Some(self.write("Raft §5.4.1", &sentence))
+    }
+
+    /// Says if the client sent the request of an overwritten entry again, and that retry was committed.
+    fn committed_retry_claim(&self, entry: &Slot) -> Option<Claim> {
+        let proposed = self.proposal_of(EntryName::of(entry))?.event;
+        let proposal = &self.record.events[proposed];
+        let sender = self.requester(proposed)?;
+        let mut earlier = self.record.requests.iter().filter(|request| request.sent.steps < proposal.steps);
+        let request = earlier.rfind(|it| sender == it.client.into() && it.request.command.to_string() == entry.text)?;
+        let mut applied = self.record.first_applied.iter();
+        let (slot, _) = applied.find(|(_, (_, applied))| applied.request.origin == request.request.origin)?;
+        let sentence = claim!(
+            "retry-committed"(client = request.client, command = entry.text, slot),
+            "{client} sent `{command}` again, and that retry was committed as entry {slot}."
+        );
+        Some(self.write("", &sentence))
+    }
+}

@@ -1,0 +1,73 @@
+//! Finds the faults that a cluster had got over before a wrong result came about.
+//!
+//! The cause of a wrong result can lie dormant through any number of elections, so the replays go far back. There, any
+//! earlier outage would pass for a cause, because it has decided which node leads.
+
+use super::designer::Designer;
+use super::faults::{Class, Fault, Normal};
+use crate::playground::view::{DetailedView, NodeCard};
+use crate::playground::why::subject::Situation;
+use crate::protocol::AdminCommand;
+use crate::sim::Step;
+
+/// Each look at a past moment takes a replay.
+const MAX_LOOKS: usize = 12;
+
+impl Designer<'_> {
+    /// Removes the outages and forced elections that were over at a moment when all nodes were in step.
+    pub(super) fn drop_overcome_faults(&self, faults: &mut Vec<Fault>, normal: &Normal<'_>) -> Option<()> {
+        let steps = self.last_moment_in_step()?;
+        let cluster = (self.original.after_steps)(steps)?;
+        let in_force = normal.in_force(&*cluster, self.original.steps_before(&*cluster));
+        let was_over = |fault: &Fault| {
+            fault.when.is_some_and(|when| when.steps <= steps) && !in_force.iter().any(|other| other.is_same(fault))
+        };
+        faults.retain(|fault| !(leaves_no_trace(fault) && was_over(fault)));
+        Some(())
+    }
+
+    /// The number of steps at such a moment after a takeover, and before the requests that went wrong.
+    fn last_moment_in_step(&self) -> Option<u64> {
+        let record = self.facts.record;
+        let end = match self.situation {
+            Situation::Violation => self.began.steps,
+            Situation::Failed(request)
+            | Situation::LostWrite(request)
+            | Situation::StaleRead { write: request, .. } => {
+                record.requests.find(request.client, request.seq)?.sent.steps
+            }
+            _ => return None,
+        };
+        let end = record.event_after_steps(end)?;
+        let takeover = record.attempts.iter().find(|attempt| attempt.predecessor.is_some())?.event;
+
+        // A cluster is most likely to be at rest just before someone disturbs it again.
+        let is_disturbance = |index: &usize| *index == end || record.events[*index].is_intervention;
+        let mut disturbances = (takeover + 1..=end).rev().filter(is_disturbance).take(MAX_LOOKS);
+        let found =
+            disturbances.find(|index| self.facts.view_before(*index, None).is_some_and(|view| is_in_step(&view)));
+        Some(record.events[found?].steps - 1)
+    }
+}
+
+/// Whether the fault changes nothing for good but the leader and its epoch.
+fn leaves_no_trace(fault: &Fault) -> bool {
+    let forces_election = matches!(
+        fault.step,
+        Step::Timeout(..) | Step::AdminCommand(_, AdminCommand::Campaign | AdminCommand::Transfer(_))
+    );
+    fault.class == Class::Failure || forces_election
+}
+
+/// Whether all nodes run and follow one leader, their logs end like its log, and no client is retrying.
+fn is_in_step(view: &DetailedView) -> bool {
+    let Some(leader) = view.nodes.iter().find(|card| card.is_leader()) else { return false };
+    let last_epoch = |card: &NodeCard| card.node.slots.last().map(|entry| entry.epoch.number);
+    let is_level = |card: &NodeCard| {
+        let has_entry_of_leader = last_epoch(card) == Some(leader.epoch_number());
+        has_entry_of_leader || (card.node.last_slot, last_epoch(card)) == (leader.node.last_slot, last_epoch(leader))
+    };
+    let follows = |card: &NodeCard| card.id == leader.id || card.node.leader == Some(leader.id);
+    let is_retrying = view.clients.iter().any(|client| client.running.as_ref().is_some_and(|it| it.attempts > 1));
+    !is_retrying && view.nodes.iter().all(|card| card.up && !card.paused && follows(card) && is_level(card))
+}
