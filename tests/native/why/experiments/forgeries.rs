@@ -3,13 +3,13 @@
 use raft_playground::playground::explain::{Claim, Experiment, Explained};
 use raft_playground::types::{Span, Time};
 
-use super::judge::{Check, Subject, flaws, report};
+use super::judge::{Baseline, Check, flaws, report};
 use super::trace::{Pace, Trace};
 use crate::common::settings::settings;
 
 /// A run, a question and its answer.
 struct Specimen {
-    subject: Subject,
+    baseline: Baseline,
     question: &'static str,
     answer: Explained,
 }
@@ -26,18 +26,18 @@ impl Specimen {
                 None => trace.run_until(time(line)),
             }
         }
-        let subject = Subject::of(&trace.run, Some(&typed));
+        let baseline = Baseline::of(&trace.run, Some(&typed));
         let answer = trace.run.explain(question).expect("an answer");
-        let found = flaws(&subject, question, &answer);
+        let found = flaws(&baseline, question, &answer);
         assert!(found.is_empty(), "{}", report(question, &answer, &found));
-        Specimen { subject, question, answer }
+        Specimen { baseline, question, answer }
     }
 
     #[track_caller]
     fn assert_rejected(&self, check: Check, forge: impl FnOnce(&mut Explained)) {
         let mut forged = self.answer.clone();
         forge(&mut forged);
-        let found = flaws(&self.subject, self.question, &forged);
+        let found = flaws(&self.baseline, self.question, &forged);
         let is_caught = found.iter().any(|flaw| flaw.check == check);
         assert!(is_caught, "{check:?} does not object to {}", report(self.question, &forged, &found));
     }
@@ -94,16 +94,22 @@ fn the_judge_rejects_a_repair_that_is_not_as_described() {
 
 #[test]
 fn the_judge_rejects_a_replay_that_differs_from_the_run_in_more_than_its_cause() {
-    let steps = "0 timeout n1; 3000 timeout n2; 3200 drift leader +1%; 3300 drift n3 +1%; 3400";
+    let steps = "0 timeout n1; 3000 timeout n2; 3005 drift follower +1%; 3008 drift n1 +1%; 3200 drift n3 +2%; 3400";
     let election = Specimen::new("", steps, "changes");
-    let last_step = "at 3.3s drift n3 +1%; ";
+    let last_step = "at 3.008s drift n1 +1%; ";
     election.assert_rejected(Check::StepsKept, |answer| replace(answer, last_step, ""));
-    election.assert_rejected(Check::NothingAdded, |answer| replace(answer, "at 3.3s", "at 3.31s"));
+    election.assert_rejected(Check::NothingAdded, |answer| replace(answer, "at 3.008s", "at 3.009s"));
     election.assert_rejected(Check::NothingAdded, |answer| {
-        replace(answer, "at 3.2s", "at 3s timeout n2 election; at 3.2s");
+        replace(answer, "at 3.005s", "at 3s timeout n2 election; at 3.005s");
     });
-    // In the run, `leader` was n2. In the replay it is n1.
-    election.assert_rejected(Check::NothingAdded, |answer| replace(answer, "drift n1", "drift n2"));
+    // In the run, `follower` was n3. In the replay it is n2.
+    election.assert_rejected(Check::NothingAdded, |answer| replace(answer, "drift n2", "drift n3"));
+
+    // The replay lacks the step after the takeover. It has to say so, and to lack it if it says so.
+    election.assert_rejected(Check::StepsKept, |answer| answer.claims.retain(|claim| claim.kind != "schedules-agree"));
+    election.assert_rejected(Check::NothingAdded, |answer| {
+        replace(answer, last_step, &format!("{last_step}at 3.2s drift n3 +2%; "));
+    });
 }
 
 #[test]
@@ -130,22 +136,90 @@ fn the_judge_rejects_a_result_about_another_request_or_at_another_time() {
 
 #[test]
 fn the_judge_rejects_a_good_outcome_that_does_not_last() {
-    let lag = Specimen::new("pre_vote=true", "0 timeout n1; 300 cut n1->n3; 300 put c1 a 1; 1000", "node n3");
-    let relapse = ["at 1.5s cut n1->n3", "at 1.5s put c1 b 1", "at 4s"];
+    let lag = Specimen::new("", "0 timeout n1; 300 crash n3; 300 put c1 a 1; 1000", "node n3");
+    let relapse = ["at 1.5s crash n3", "at 1.5s put c1 b 1", "at 4s"];
     lag.assert_rejected(Check::OutcomeLasts, |answer| end_with(answer, &relapse));
     lag.assert_rejected(Check::OutcomeLasts, |answer| end_with(answer, &["at 1.5s"]));
+
+    let campaign = Specimen::new("pre_vote=true", "0 timeout n1; 300 cut n1->n3; 1000", "node n3");
+    campaign.assert_rejected(Check::OutcomeLasts, |answer| end_with(answer, &["at 1.5s"]));
+    campaign.assert_rejected(Check::StatedResult, |answer| end_with(answer, &["at 1.5s cut n1->n3", "at 4s"]));
 }
 
 #[test]
 fn the_judge_rejects_a_bad_outcome_that_the_run_does_not_have() {
-    let healthy = Specimen::new("", "0 timeout n1; 3400", "changes");
-    let crashes = two_crashes();
-    let persists = crashes.answer.claims.iter().find(|claim| claim.kind == "persists").expect("a control");
-    healthy.assert_rejected(Check::BadOutcome, |answer| answer.claims.push(persists.clone()));
+    // With only one node down, the others elect a leader without any repair.
+    let one_crash = Specimen::new("", "1000 crash n1; 2000", "leader");
+    let mut crashes = two_crashes();
+    replace(&mut crashes.answer, "at 1s crash n2; ", "");
+    experiment(&mut crashes.answer).shared_steps = 0;
+    one_crash.assert_rejected(Check::BadOutcome, |answer| answer.claims.push(cause(&mut crashes.answer).clone()));
 
+    let healthy = Specimen::new("", "0 timeout n1; 3400", "changes");
     let mut election = Specimen::new("", "0 timeout n1; 3000 timeout n2; 3400", "changes");
     experiment(&mut election.answer).shared_steps = 0;
     healthy.assert_rejected(Check::BadOutcome, |answer| answer.claims.push(cause(&mut election.answer).clone()));
+}
+
+#[test]
+fn the_judge_rejects_a_cause_that_is_younger_than_its_effect() {
+    let steps = "0 timeout n1; 1000 crash n1; 3000 isolate leader; 3100";
+    let takeover = Specimen::new("", steps, "changes");
+    let mut stall = Specimen::new("", steps, "leader");
+    let isolation = experiment(&mut stall.answer).faults.clone();
+    let blame_isolation = |answer: &mut Explained| experiment(answer).other_faults.clone_from(&isolation);
+    takeover.assert_rejected(Check::CausePrecedes, blame_isolation);
+    // It does not help to postdate the takeover.
+    takeover.assert_rejected(Check::SubjectDate, |answer| {
+        blame_isolation(answer);
+        answer.subject.since = stall.answer.subject.since;
+        answer.subject.steps = stall.answer.subject.steps;
+    });
+
+    let prolonged = Specimen::new("", "0 timeout n1; 300 crash n1; 310 crash n2; 2000", "leader");
+    prolonged.assert_rejected(Check::CausePrecedes, |answer| {
+        cause(answer).text = "The causes are the crashes of n1 and n2.".to_string();
+    });
+}
+
+#[test]
+fn the_judge_rejects_a_subject_that_began_at_another_moment() {
+    let steps = "0 timeout n1; 300 isolate n1; 400 put c1 a 1 to n1; 1500";
+    let specimens = [
+        two_crashes(),
+        Specimen::new("", "0 timeout n1; 300 crash n2; 300 crash n3; 1000", "leader"),
+        Specimen::new("", steps, "leader"),
+        Specimen::new("", steps, "changes"),
+        Specimen::new("", steps, "client c1"),
+    ];
+    let kinds = specimens.each_ref().map(|specimen| specimen.answer.subject.kind);
+    assert_eq!(kinds, ["no-leader", "cannot-commit", "two-leaders", "takeover", "late-answer"]);
+    for specimen in &specimens {
+        let (at, steps) = specimen.answer.answer.moment.split_once('#').expect("a moment");
+        specimen.assert_rejected(Check::SubjectDate, |answer| {
+            answer.subject.since = Time::START + at.parse::<Span>().expect("a time");
+            answer.subject.steps = steps.parse().expect("a number");
+        });
+        specimen.assert_rejected(Check::SubjectDate, |answer| answer.subject.steps += 20);
+    }
+}
+
+#[test]
+fn the_judge_rejects_an_experiment_that_leaves_the_stated_problem() {
+    let stall = Specimen::new("", "0 timeout n1; 300 crash n2; 300 crash n3; 1000", "leader");
+    stall.assert_rejected(Check::ProblemRemoved, |answer| replace(answer, "restart n2", "timeout n1 heartbeat"));
+
+    let steps = "0 timeout n1; 300 isolate n1; 300 put c1 a 1 to n1; 1500";
+    let rivals = Specimen::new("", steps, "leader");
+    rivals.assert_rejected(Check::ProblemRemoved, |answer| replace(answer, "heal", "heal n2->n3"));
+    // Another entry is committed in that slot and term.
+    let overwritten = Specimen::new("", steps, "entry n1 2");
+    overwritten.assert_rejected(Check::ProblemRemoved, |answer| replace(answer, "put c1 a 1", "put c1 a 2"));
+
+    // n1 keeps its title, but can commit nothing.
+    let takeover = Specimen::new("", "0 timeout n1; 3000 timeout n2; 3400", "changes");
+    takeover.assert_rejected(Check::ProblemRemoved, |answer| end_with(answer, &["at 5s isolate n1", "at 5.029s"]));
+    takeover.assert_rejected(Check::ProblemRemoved, |answer| end_with(answer, &["at 3.1s timeout n3", "at 5.029s"]));
 }
 
 #[test]
@@ -153,7 +227,8 @@ fn the_judge_rejects_an_answer_that_proves_before_it_explains() {
     let crashes = two_crashes();
     crashes.assert_rejected(Check::FactFirst, |answer| answer.claims[0] = cause(answer).clone());
     crashes.assert_rejected(Check::CountsInDetails, |answer| cause(answer).text += " (5 of 5 schedules)");
-    crashes.assert_rejected(Check::Length, |answer| cause(answer).text += &" very".repeat(80));
-    crashes.assert_rejected(Check::Length, |answer| cause(answer).text += &" Yes.".repeat(5));
+    crashes.assert_rejected(Check::Length, |answer| cause(answer).text += &" very".repeat(120));
+    crashes.assert_rejected(Check::CausesTogether, |answer| experiment(answer).other_faults.clear());
+    crashes.assert_rejected(Check::CausesTogether, |answer| answer.details_from = answer.claims.len());
     crashes.assert_rejected(Check::Coherent, |answer| cause(answer).text += " after ``");
 }

@@ -9,8 +9,6 @@ mod planted;
 mod random_runs;
 mod trace;
 
-use std::collections::BTreeSet;
-
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::scenario::{Ask, Failure, Scenario};
@@ -37,24 +35,25 @@ fn end_of(settings: &str, lines: &str) -> Playground {
 fn the_cause_of_a_broken_guarantee_follows_the_claim_that_it_is_broken() {
     let script = "partition n1 n2 | n3 n4; timeout n1; at 50ms timeout n3; at 100ms";
     let answer = end_of("num_nodes=4 bug=half_quorum noop=false", script).explain("leader").expect("an answer");
-    assert!(answer.claims[1].text.contains("both lead term 1"), "{}", sentences(&answer.answer));
+    assert!(answer.claims[0].text.contains("both lead term 1"), "{}", sentences(&answer.answer));
+    assert_eq!(answer.subject.kind, "violation");
     assert_eq!(answer.claims[2].kind, "cause-replayed");
 }
 
 #[test]
 fn a_role_counts_only_on_the_branch_that_has_its_step() {
-    let mut run = end_of("", "timeout n1; at 500ms pause n1; at 1s resume n1; at 2s");
-    let causes_after = |run: &mut Playground, step: &str| {
-        run.apply(step).expect("n3 leads");
+    let mut run = end_of("", "timeout n1; at 1s timeout n2; at 1005ms");
+    let replayed_as = |run: &mut Playground, step: &str| {
+        run.apply(step).expect("n3 follows");
         advance(run, 1000);
         let answer = run.explain("changes").expect("an answer");
-        let faults = answer.claims.iter().filter_map(|claim| claim.experiment.as_ref()).flat_map(|it| &it.faults);
-        faults.map(|fault| fault.values.get("step").expect("a step").to_string()).collect::<Vec<_>>()
+        let replay = answer.claims.iter().find_map(|claim| claim.experiment.as_ref()).expect("a cause");
+        replay.script.iter().find_map(|line| Some(line.split_once(" drift ")?.1.to_string())).expect("the step")
     };
-    // Without the pause, `leader` is n1, whose crash is a change, too.
-    assert_eq!(causes_after(&mut run, "Crash leader # as typed"), ["pause n1", "crash n3"]);
+    // Without its timeout, n2 is the first follower.
+    assert_eq!(replayed_as(&mut run, "Drift follower +1% # as typed"), "n2 +1%");
     run.undo().expect("a step to undo");
-    assert_eq!(causes_after(&mut run, "crash n3"), ["pause n1"]);
+    assert_eq!(replayed_as(&mut run, "drift n3 +1%"), "n3 +1%");
 }
 
 #[test]
@@ -136,7 +135,7 @@ fn the_experiments_of_a_long_run_stop_at_their_budget_and_say_so() {
     apply_all(&mut run, &["crash follower", "put c1 a 1"]);
     advance(&mut run, 400);
     let down = run.view(None).nodes.iter().find(|card| !card.up).expect("a node that is down").id;
-    let answer = judged(&run, &format!("node {down}"), &mut BTreeSet::new());
+    let answer = judged(&run, &format!("node {down}"));
     assert!(
         sentences(&answer.answer).contains("Not all experiments fit into the budget of 500000 steps"),
         "{}",

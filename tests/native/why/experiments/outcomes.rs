@@ -68,6 +68,21 @@ impl Trace {
         self.looks.iter().find_map(|look| look.leader) != self.last().leader
     }
 
+    /// The looks in which a node has just taken the lead, unless it is the first leader or stale at once.
+    pub(super) fn takeovers(&self) -> Vec<&Look> {
+        let mut takeovers = Vec::new();
+        let mut latest = self.looks[0].latest_claimant().map(|it| it.leader);
+        for pair in self.looks.windows(2) {
+            let Some(leader) = pair[1].latest_claimant().map(|it| it.leader) else { continue };
+            let is_new = pair[0].claimants.iter().all(|it| it.leader != leader);
+            if is_new && latest.is_some_and(|latest| latest <= leader) {
+                takeovers.push(&pair[1]);
+            }
+            latest = latest.max(Some(leader));
+        }
+        takeovers
+    }
+
     /// When a leader first lost the lead.
     pub(super) fn first_lost_lead(&self) -> Option<Time> {
         let is_loss = |pair: &&[Look]| pair[0].leader.is_some() && pair[1].leader != pair[0].leader;
@@ -103,14 +118,15 @@ impl Trace {
         self.requests_of(client).into_iter().find(|request| request.seq == seq)
     }
 
-    /// Whether the client sent a request again after a timeout or a backoff. To follow a redirect is no retry.
-    pub(super) fn was_retried(&self, request: &RequestRow) -> bool {
+    /// When the client first sent a request again after a timeout or a backoff. To follow a redirect is no retry.
+    pub(super) fn first_retry(&self, request: &RequestRow) -> Option<Time> {
         let running = |look: &Look| look.running[request.client.index()].clone().filter(|it| it.seq == request.seq);
-        self.looks.windows(2).filter(|pair| pair[1].at >= request.asked.at).any(|pair| {
+        let retry = self.looks.windows(2).filter(|pair| pair[1].at >= request.asked.at).find(|pair| {
             let (Some(before), Some(after)) = (running(&pair[0]), running(&pair[1])) else { return false };
             let has_waited = before.to.is_none() || pair[1].at >= before.retry;
             after.attempts > before.attempts && has_waited
-        })
+        });
+        retry.map(|pair| pair[1].at)
     }
 
     /// The longest election timeout that a node has at the end; none if the protocol has no such option.
@@ -124,7 +140,7 @@ impl Trace {
     /// Whether a request was retried, or its answer took longer than the longest election timeout.
     pub(super) fn is_late(&self, request: &RequestRow) -> bool {
         let is_slow = duration_of(request).zip(self.longest_timeout()).is_some_and(|(took, limit)| took > limit);
-        is_slow || self.was_retried(request)
+        is_slow || self.first_retry(request).is_some()
     }
 
     /// Whether a get returned a state that an acknowledged write had replaced before the get was sent.

@@ -8,7 +8,7 @@ use raft_playground::sim::faults;
 use raft_playground::types::{Span, Time};
 use rayon::prelude::*;
 
-use super::judge::{Check, Subject, flaws, kinds_in, report};
+use super::judge::{Baseline, Check, flaws, kinds_in, report};
 use super::patterns::{Cast, FIRST_LEADER, Line, TypedStep, expand, number_from_env, scenario_file, size_pattern};
 use super::trace::{Pace, Trace};
 use crate::common::clusters::protocols;
@@ -121,13 +121,13 @@ fn examine(protocol: &str, seed: u64) -> Findings {
     let mut random = Random::new(seed * 100 + protocol.len() as u64);
     let drawn = RandomRun::draw(protocol, seed, &mut random);
     let run = &drawn.trace.run;
-    let subject = Subject::of(run, Some(&drawn.typed));
+    let baseline = Baseline::of(run, Some(&drawn.typed));
     let explanations = run.explanations().expect("a run repeats");
     let mut findings = Findings::default();
     for question in drawn.questions(&mut random) {
         let answer = explanations.explain(&question).expect(&question);
         findings.kinds.extend(kinds_in(&answer));
-        let flaws = flaws(&subject, &question, &answer);
+        let flaws = flaws(&baseline, &question, &answer);
         if !flaws.is_empty() {
             let file = scenario_file(run, &drawn.typed);
             findings.failed.extend(flaws.iter().map(|flaw| flaw.check));

@@ -2,16 +2,48 @@
 
 use raft_playground::playground::settings::Settings;
 use raft_playground::playground::timeline::Moment;
-use raft_playground::playground::view::RunningRequest;
+use raft_playground::playground::view::{NodeCard, RunningRequest, View};
 use raft_playground::playground::{Playground, open};
+use raft_playground::protocol::view::RoleMark;
 use raft_playground::sim::Roles;
-use raft_playground::types::{NodeId, Span, Time};
+use raft_playground::types::{NodeId, NodeSet, Span, Time};
 
 /// A node leads in an epoch. The order is that of the epochs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Leader {
     epoch: u64,
     pub(super) node: NodeId,
+}
+
+/// A node that believes that it leads.
+#[derive(Clone, Copy)]
+pub(super) struct Claimant {
+    pub(super) leader: Leader,
+    is_paused: bool,
+    has_majority: bool,
+}
+
+impl Claimant {
+    fn of(view: &View, card: &NodeCard) -> Claimant {
+        let epoch = card.node.epoch.as_ref().map_or(0, |epoch| epoch.number);
+        let leader = Leader { epoch, node: card.id };
+        Claimant { leader, is_paused: card.paused, has_majority: reaches_majority(view, card) }
+    }
+}
+
+/// Whether a node can exchange messages with a majority of each group of voters, or of the acceptors.
+fn reaches_majority(view: &View, card: &NodeCard) -> bool {
+    let is_open = |from: NodeId, to: NodeId| {
+        let link = view.links.iter().find(|link| link.from == from.into() && link.to == to.into());
+        link.map_or(view.network.loss != "100%", |link| !link.cut && link.words.loss != "100%")
+    };
+    let is_partner = |node: &NodeId| {
+        let is_running = view.nodes.get(node.index()).is_some_and(|other| other.up && !other.paused);
+        *node == card.id || (is_running && is_open(card.id, *node) && is_open(*node, card.id))
+    };
+    let acceptors: NodeSet = view.nodes.iter().filter(|it| it.node.role == "acceptor").map(|it| it.id).collect();
+    let mut groups = card.node.quorums.iter().chain([&acceptors]).filter(|group| !group.is_empty());
+    groups.all(|group| 2 * group.iter().filter(is_partner).count() > group.iter().count())
 }
 
 /// What one view shows of the outcomes that "Why?" examines.
@@ -21,6 +53,9 @@ pub(super) struct Look {
     pub(super) steps: u64,
     /// The leader of the latest epoch, among those that are neither down nor paused.
     pub(super) leader: Option<Leader>,
+    pub(super) claimants: Vec<Claimant>,
+    /// For each node, the leader that it follows.
+    followed: Vec<Option<NodeId>>,
     pub(super) roles: Roles,
     /// The highest slot that any node has known to be committed.
     pub(super) committed: u64,
@@ -36,21 +71,51 @@ impl Look {
     pub(super) fn of(run: &Playground) -> Look {
         // A window beyond the end of the logs saves the time to describe their entries.
         let view = run.view_without_messages(Some(u64::MAX / 2));
-        let leaders = view
-            .nodes
-            .iter()
-            .filter(|card| card.is_leader() && !card.paused)
-            .map(|card| Leader { epoch: card.node.epoch.as_ref().map_or(0, |epoch| epoch.number), node: card.id });
+        let leaders = view.nodes.iter().filter(|card| card.is_leader());
+        let claimants: Vec<Claimant> = leaders.map(|card| Claimant::of(&view, card)).collect();
+        let followed = |card: &NodeCard| card.node.leader.filter(|_| card.up && card.node.mark != RoleMark::Seeking);
         Look {
             at: view.now,
             steps: view.steps,
-            leader: leaders.max(),
+            leader: claimants.iter().filter(|it| !it.is_paused).map(|it| it.leader).max(),
+            claimants,
+            followed: view.nodes.iter().map(followed).collect(),
             roles: view.roles(),
             committed: view.committed,
             known: view.nodes.iter().map(|card| if card.up { card.node.committed } else { 0 }).collect(),
             broken_at: view.violation.map(|violation| violation.at),
             running: view.clients.into_iter().map(|card| card.running).collect(),
         }
+    }
+
+    /// The leader of the latest epoch, even if it is paused.
+    pub(super) fn latest_claimant(&self) -> Option<&Claimant> {
+        self.claimants.iter().max_by_key(|it| it.leader)
+    }
+
+    /// The leader of the latest epoch, if it is able to commit.
+    pub(super) fn working_leader(&self) -> Option<NodeId> {
+        self.latest_claimant().filter(|it| it.has_majority && !it.is_paused).map(|it| it.leader.node)
+    }
+
+    /// Whether there is a working leader, and no other node believes that it leads.
+    pub(super) fn has_sole_leader(&self) -> bool {
+        self.working_leader().is_some() && self.claimants.len() == 1
+    }
+
+    /// Whether a node follows the leader of the latest epoch, or is that leader.
+    pub(super) fn follows_latest(&self, node: NodeId) -> bool {
+        let leader = self.latest_claimant().map(|it| it.leader.node);
+        leader.is_some_and(|leader| leader == node || self.followed.get(node.index()) == Some(&Some(leader)))
+    }
+
+    /// Whether a node leads without a majority.
+    pub(super) fn is_stranded(&self, node: NodeId) -> bool {
+        self.claimants.iter().any(|it| it.leader.node == node && !it.has_majority)
+    }
+
+    pub(super) fn is_paused_leader(&self, node: NodeId) -> bool {
+        self.claimants.iter().any(|it| it.leader.node == node && it.is_paused)
     }
 
     /// The highest slot that a node knows to be committed; 0 if it is down or has not been started.

@@ -17,7 +17,7 @@ pub(crate) enum Check {
     DescribedSteps,
     /// The script has no step that neither the run nor the claim has. So a fault that is left out is gone.
     NothingAdded,
-    /// The other steps of the run keep their times and their roles, unless they are refused.
+    /// The other steps of the run keep their times and their roles, unless they are refused or said to be left out.
     StepsKept,
     /// The result is about the request that the question is about.
     SameRequest,
@@ -27,8 +27,16 @@ pub(crate) enum Check {
     OutcomeLasts,
     /// Without the change, the outcome is bad.
     BadOutcome,
+    /// The script is rid of the situation in the first sentence.
+    ProblemRemoved,
+    /// The subject began when the answer says.
+    SubjectDate,
+    /// A fault that is younger than the subject is marked so, and only said to have kept it going.
+    CausePrecedes,
     FactFirst,
-    /// Counts of schedules are details, unless the result is in doubt.
+    /// One sentence of the main part names all causes.
+    CausesTogether,
+    /// Counts of schedules are details.
     CountsInDetails,
     Length,
     /// No value is empty, and no claim contradicts another.

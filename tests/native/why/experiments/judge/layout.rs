@@ -2,26 +2,26 @@
 
 use raft_playground::playground::explain::{Claim, Explained};
 
+use super::baseline::Baseline;
 use super::flaw::{Check, Flaw};
-use super::subject::Subject;
 use super::values::ClaimValues;
 
-const MAX_SENTENCES: usize = 5;
-/// If the answer names a cause. It aims at about 60.
-const MAX_WORDS: usize = 80;
+/// Only the subject and its causes may take more room above "Details".
+const MAX_WORDS: usize = 120;
 
 /// These tell how the search went, but have no script of their own.
-const ABOUT_THE_SEARCH: [&str; 4] = ["persists", "no-cause", "budget-spent", "schedules-agree"];
+const ABOUT_THE_SEARCH: [&str; 3] = ["no-cause", "budget-spent", "schedules-agree"];
 /// Each of these deduces that no node can be elected as things are.
 const HOPELESS: [&str; 4] = ["voters-down", "no-majority-reachable", "no-voter-runs", "timeout-too-short"];
 
-pub(super) fn flaws(subject: &Subject, answer: &Explained) -> Vec<Flaw> {
+pub(super) fn flaws(baseline: &Baseline, answer: &Explained) -> Vec<Flaw> {
     let above_details = &answer.claims[..answer.details_from];
     let verdicts = [
         check_opening(above_details),
+        check_causes(answer),
         check_counts(above_details),
         check_length(above_details),
-        check_coherence(subject, &answer.claims),
+        check_coherence(baseline, &answer.claims),
     ];
     verdicts.into_iter().filter_map(Result::err).collect()
 }
@@ -35,6 +35,21 @@ fn check_opening(above_details: &[Claim]) -> Result<(), Flaw> {
     Check::FactFirst.require(above_details.first().is_some_and(is_fact), "it does not open with a fact")
 }
 
+/// The details may only give the evidence for causes that the main part has named.
+fn check_causes(answer: &Explained) -> Result<(), Flaw> {
+    let (above_details, details) = answer.claims.split_at(answer.details_from);
+    let causes: Vec<&Claim> = above_details.iter().filter(|claim| claim.is_cause()).collect();
+    Check::CausesTogether.require(causes.len() <= 1, "several sentences name causes")?;
+
+    let named = causes.first().map(|cause| cause.named_faults()).unwrap_or_default();
+    for fault in details.iter().flat_map(Claim::named_faults) {
+        let is_same = |other: &&Claim| ["step", "at"].iter().all(|name| other.text_of(name) == fault.text_of(name));
+        let step = fault.text_of("step");
+        Check::CausesTogether.require(named.iter().any(is_same), format!("only a detail names `{step}`"))?;
+    }
+    Ok(())
+}
+
 /// Whether a text has words such as "4 of 5 schedules".
 fn counts_schedules(text: &str) -> bool {
     let words: Vec<&str> = text.split(' ').collect();
@@ -42,25 +57,20 @@ fn counts_schedules(text: &str) -> bool {
 }
 
 fn check_counts(above_details: &[Claim]) -> Result<(), Flaw> {
-    let is_in_doubt = |claim: &Claim| {
-        let differs = |count: &&str| claim.has(count) && claim.text_of(count) != claim.text_of("schedules");
-        claim.is_set("doubtful") || ["agreed", "failing"].iter().any(differs)
-    };
-    match above_details.iter().find(|claim| counts_schedules(&claim.text) && !is_in_doubt(claim)) {
+    match above_details.iter().find(|claim| counts_schedules(&claim.text)) {
         Some(claim) => Err(Check::CountsInDetails.fails(&claim.text)),
         None => Ok(()),
     }
 }
 
 fn check_length(above_details: &[Claim]) -> Result<(), Flaw> {
-    let sentences: usize = above_details.iter().map(|claim| claim.text.split_terminator(". ").count()).sum();
-    Check::Length.require(sentences <= MAX_SENTENCES, format!("{sentences} sentences stand above the details"))?;
     let words: usize = above_details.iter().map(|claim| claim.text.split_whitespace().count()).sum();
-    let names_cause = above_details.iter().any(Claim::is_cause);
-    Check::Length.require(words <= MAX_WORDS || !names_cause, format!("{words} words stand above the details"))
+    let is_verdict = |claim: &Claim| claim.experiment.is_some() && claim.text_of("place") != "further";
+    let ends_with_verdict = above_details.last().is_some_and(is_verdict);
+    Check::Length.require(words <= MAX_WORDS || ends_with_verdict, format!("{words} words stand above the details"))
 }
 
-fn check_coherence(subject: &Subject, claims: &[Claim]) -> Result<(), Flaw> {
+fn check_coherence(baseline: &Baseline, claims: &[Claim]) -> Result<(), Flaw> {
     let has = |kind: &str| claims.iter().any(|claim| claim.kind == kind);
     for claim in claims {
         let has_gap = claim.text.contains("  ") || claim.text.contains("``");
@@ -74,7 +84,7 @@ fn check_coherence(subject: &Subject, claims: &[Claim]) -> Result<(), Flaw> {
         claim.kind == "passes" && claim.text_of("why") == "takes-lead" && is_unanimous
     };
     // Votes that are on their way can still make a leader.
-    let is_quiet = subject.own.trace.run.view(None).messages.is_empty();
+    let is_quiet = baseline.own.trace.run.view(None).messages.is_empty();
     let is_refuted = is_quiet && claims.iter().any(always_elects) && HOPELESS.into_iter().any(has);
     Check::Coherent.require(!is_refuted, "a deduction contradicts the experiment")
 }

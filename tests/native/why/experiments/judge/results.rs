@@ -5,9 +5,9 @@ use raft_playground::playground::explain::{Claim, Experiment};
 use raft_playground::types::{NodeId, Span, Time};
 
 use super::super::outcomes::{CALM, MAX_LAG, duration_of, has_succeeded, is_get, result_of};
-use super::super::trace::Trace;
+use super::super::trace::{Look, Trace};
+use super::baseline::{Baseline, PlayedScript};
 use super::flaw::{Check, Flaw};
-use super::subject::{PlayedScript, Subject};
 use super::values::ClaimValues;
 
 /// Sentences round durations to milliseconds.
@@ -17,18 +17,18 @@ const AFTER_VIOLATION: Span = Span::secs(1);
 
 /// A claim with the copy that its script gives.
 struct Evidence<'a> {
-    subject: &'a Subject,
+    baseline: &'a Baseline,
     claim: &'a Claim,
     trace: &'a Trace,
 }
 
 pub(super) fn check(
-    subject: &Subject,
+    baseline: &Baseline,
     claim: &Claim,
     experiment: &Experiment,
     copy: &PlayedScript,
 ) -> Result<(), Flaw> {
-    let evidence = Evidence { subject, claim, trace: &copy.trace };
+    let evidence = Evidence { baseline, claim, trace: &copy.trace };
     if claim.kind == "write-lost" {
         return evidence.lost_write();
     }
@@ -39,6 +39,9 @@ pub(super) fn check(
         "read-fresh" => evidence.fresh_read(),
         "catches-up-later" | "catches-up-at" => evidence.catching_up(),
         "takes-lead" | "keeps-lead" | "leads-throughout" | "leads-at" => evidence.lead(experiment),
+        "leads-alone" => evidence.sole_lead(),
+        "follows-from" => evidence.following(),
+        "committed-at" => evidence.commit(),
         "nothing-broken" => evidence.safety(),
         other => panic!("nothing checks the result `{other}`"),
     }?;
@@ -62,7 +65,7 @@ impl Evidence<'_> {
     /// The time of the outcome, which a claim gives as such or as a span after the question.
     fn stated_time(&self) -> Time {
         if self.claim.has("after") {
-            self.subject.now + self.claim.value::<Span>("after")
+            self.baseline.now + self.claim.value::<Span>("after")
         } else {
             self.claim.value("at")
         }
@@ -105,11 +108,11 @@ impl Evidence<'_> {
     }
 
     fn lost_write(&self) -> Result<(), Flaw> {
-        let write = self.subject.own.trace.request(self.claim.value("client"), self.claim.value("seq"));
+        let write = self.baseline.own.trace.request(self.claim.value("client"), self.claim.value("seq"));
         let write = write.filter(|write| !is_get(write) && has_succeeded(write));
         let write = write.ok_or_else(|| Check::StatedResult.fails("the run has not acknowledged such a write"))?;
         let shows_loss = |read: &&RequestRow| {
-            let is_new = read.asked.at >= self.subject.now && read.command.key() == write.command.key();
+            let is_new = read.asked.at >= self.baseline.now && read.command.key() == write.command.key();
             is_new && self.trace.is_stale(read) && answer_text(read) == self.claim.text_of("outcome")
         };
         Check::StatedResult.require(self.trace.run.requests().iter().any(shows_loss), "no new get shows the loss")
@@ -144,9 +147,9 @@ impl Evidence<'_> {
                 lasts_from(tenure.since)?;
             }
             "keeps-lead" => {
-                leads_by(self.subject.now)?;
+                leads_by(self.baseline.now)?;
                 require_time("the script ends", end, stated)?;
-                lasts_from(self.subject.now)?;
+                lasts_from(self.baseline.now)?;
             }
             "leads-throughout" => {
                 let elected = self.trace.last_election().expect("a node leads");
@@ -166,11 +169,39 @@ impl Evidence<'_> {
         Ok(stated)
     }
 
+    fn sole_lead(&self) -> Result<Time, Flaw> {
+        let node: NodeId = self.claim.value("node");
+        self.lasting_state(|look| look.claimants.iter().map(|it| it.leader.node).eq([node]))
+    }
+
+    fn following(&self) -> Result<Time, Flaw> {
+        self.lasting_state(|look| look.follows_latest(self.claim.value("node")))
+    }
+
+    /// The copy is in a state from the stated time to its end.
+    fn lasting_state(&self, holds: impl Fn(&Look) -> bool) -> Result<Time, Flaw> {
+        let first = self.trace.looks.iter().rev().take_while(|look| holds(look)).last();
+        let first = first.ok_or_else(|| Check::StatedResult.fails("that is not so at the end"))?;
+        let stated = self.stated_time();
+        Check::StatedResult.require(first.at <= stated, format!("that is so only from {} on", first.at))?;
+        let end = self.trace.now();
+        Check::OutcomeLasts.require(stated + CALM <= end, format!("the script ends at {end}"))?;
+        Ok(stated)
+    }
+
+    /// `relief.rs` checks which entry that is.
+    fn commit(&self) -> Result<Time, Flaw> {
+        let first = self.trace.looks.iter().find(|look| look.committed >= self.claim.value("slot"));
+        let first = first.ok_or_else(|| Check::StatedResult.fails("the slot is not committed"))?;
+        require_time("the slot is committed", first.at, self.stated_time())?;
+        Ok(first.at)
+    }
+
     fn safety(&self) -> Result<Time, Flaw> {
         Check::StatedResult.require(!self.trace.run.has_violation(), "a guarantee is broken")?;
         let end = self.trace.now();
         require_time("the script ends", end, self.stated_time())?;
-        let is_long_enough = self.subject.own.trace.last().broken_at.is_none_or(|at| at + AFTER_VIOLATION <= end);
+        let is_long_enough = self.baseline.own.trace.last().broken_at.is_none_or(|at| at + AFTER_VIOLATION <= end);
         Check::OutcomeLasts.require(is_long_enough, "the violation may only come a little later")?;
         Ok(end)
     }

@@ -1,40 +1,74 @@
 //! The script of an experiment differs from the run only as its claim says.
 
-use raft_playground::playground::explain::{Claim, Experiment};
+use raft_playground::playground::explain::{Claim, Experiment, Explained};
 use raft_playground::sim::Roles;
 use raft_playground::types::{NodeId, Span, Time};
 
 use super::super::trace::Pace;
+use super::baseline::{Baseline, PlayedScript, PlayedStep};
 use super::flaw::{Check, Flaw};
-use super::subject::{PlayedScript, PlayedStep, Subject};
 use super::values::ClaimValues;
 
 /// How long the steps of a replay about a wrong result may wait for the events that they followed in the run.
 const MAX_DELAY: Span = Span::secs(1);
 
 pub(super) fn check(
-    subject: &Subject,
+    baseline: &Baseline,
+    answer: &Explained,
     claim: &Claim,
     experiment: &Experiment,
     copy: &PlayedScript,
 ) -> Result<(), Flaw> {
     let has_faults = !experiment.faults.is_empty();
     Check::RealFaults.require(has_faults == claim.is_cause(), "only a cause has faults, and it has at least one")?;
-    for fault in &experiment.faults {
-        check_fault(subject, fault)?;
+    for fault in claim.named_faults() {
+        check_fault(baseline, fault)?;
     }
-    if claim.is_replay() { check_replay(subject, claim, experiment, copy) } else { check_repair(subject, claim, copy) }
+    if !claim.is_replay() {
+        return check_repair(baseline, claim, copy);
+    }
+    check_replay(baseline, claim, experiment, copy, Extent::of(baseline, answer, claim))
 }
 
-fn is_step_of(fault: &Claim, step: &PlayedStep) -> bool {
-    fault.text_of("step") == step.text && fault.text_of("at") == step.when.at.to_string()
+/// How much of the run's script a replay has. Both numbers count the steps of the run.
+#[derive(Clone, Copy)]
+struct Extent {
+    /// It must have the steps before this one.
+    required: u64,
+    /// It must lack the steps from this one on.
+    allowed: u64,
 }
 
-fn check_fault(subject: &Subject, fault: &Claim) -> Result<(), Flaw> {
+impl Extent {
+    fn of(baseline: &Baseline, answer: &Explained, claim: &Claim) -> Extent {
+        // A series of takeovers is complete only with the last one.
+        let last_takeover = baseline.own.trace.takeovers().pop().filter(|_| answer.subject.kind == "takeover");
+        let decided = last_takeover.map_or(answer.subject.steps, |look| look.steps);
+        // The replay of the main claim is described in a detail.
+        let agreement = answer.claims.iter().find(|claim| claim.kind == "schedules-agree");
+        let is_main = claim.is_cause() && !claim.has("frozen");
+        let is_frozen = agreement.filter(|_| is_main).unwrap_or(claim).is_set("frozen");
+        // Advice does not say whether its replay has the later steps.
+        if !is_frozen && claim.is_cause() {
+            return Extent { required: u64::MAX, allowed: u64::MAX };
+        }
+        let allowed = if is_frozen { decided } else { u64::MAX };
+        if !matches!(answer.subject.kind, "behind" | "caught-up") {
+            return Extent { required: decided, allowed };
+        }
+
+        // The replay of a lag stops at the first commit that the node missed, which comes after its causes.
+        let faults = claim.experiment.iter().flat_map(|experiment| &experiment.faults);
+        let steps = faults.filter_map(|fault| baseline.own.steps.iter().find(|step| step.is_named_by(fault)));
+        Extent { required: steps.map(|step| step.before).max().unwrap_or(0), allowed }
+    }
+}
+
+fn check_fault(baseline: &Baseline, fault: &Claim) -> Result<(), Flaw> {
     let step = fault.text_of("step");
-    let run = &subject.own.trace.run;
+    let run = &baseline.own.trace.run;
     let is_real = match step.split(' ').collect::<Vec<_>>()[..] {
-        _ if fault.has("at") => subject.own.steps.iter().any(|own| is_step_of(fault, own)),
+        _ if fault.has("at") => baseline.own.steps.iter().any(|own| own.is_named_by(fault)),
         ["set", "bug", bug, ..] => run.settings().bug.as_ref().is_some_and(|bugs| bugs.contains(bug)),
         ["set", ..] => run.options().iter().any(|it| step == format!("set {} {}", it.name, it.initial)),
         [_, _, value] => run.settings().environment.to_string().contains(&format!("\"{value}\"")),
@@ -44,12 +78,12 @@ fn check_fault(subject: &Subject, fault: &Claim) -> Result<(), Flaw> {
 }
 
 /// The copy is the run, followed by the described steps. It may also get another seed and one request as a probe.
-fn check_repair(subject: &Subject, claim: &Claim, copy: &PlayedScript) -> Result<(), Flaw> {
-    let own: Vec<String> = subject.own.steps.iter().map(PlayedStep::line).collect();
+fn check_repair(baseline: &Baseline, claim: &Claim, copy: &PlayedScript) -> Result<(), Flaw> {
+    let own: Vec<String> = baseline.own.steps.iter().map(PlayedStep::line).collect();
     let lines: Vec<String> = copy.steps.iter().map(PlayedStep::line).collect();
     Check::StepsKept.require(lines.starts_with(&own), "it does not begin with the script of the run")?;
     let later = &copy.steps[own.len()..];
-    Check::NothingAdded.require(later.iter().all(|step| step.when.at >= subject.now), "it changes the past")?;
+    Check::NothingAdded.require(later.iter().all(|step| step.when.at >= baseline.now), "it changes the past")?;
     let probes = later.iter().filter(|step| step.is_request()).count();
     Check::NothingAdded.require(probes <= 1, "it adds several requests")?;
     let changes = later.iter().filter(|step| !step.is_request() && !step.is_new_seed());
@@ -87,18 +121,18 @@ impl Expected<'_> {
 }
 
 /// The steps of the run without the faults that the experiment leaves out.
-fn expected_steps<'a>(subject: &'a Subject, claim: &Claim, experiment: &Experiment) -> Vec<Expected<'a>> {
+fn expected_steps<'a>(baseline: &'a Baseline, claim: &Claim, experiment: &Experiment) -> Vec<Expected<'a>> {
     let is_about_correctness =
         claim.is_set("succeeds") || ["nothing-broken", "read-fresh"].contains(&&claim.text_of("why")[..]);
     let mut delay = Span::ZERO;
     let mut expected = Vec::new();
-    for (original, spellings) in subject.own.steps.iter().zip(&subject.spellings) {
+    for (original, spellings) in baseline.own.steps.iter().zip(&baseline.spellings) {
         // People write whole milliseconds, so any other time is that of an event, which `when` has waited for.
         let has_waited = !original.when.at.0.is_multiple_of(1000);
         if has_waited && is_about_correctness {
             delay = MAX_DELAY;
         }
-        let is_named = experiment.faults.iter().any(|fault| is_step_of(fault, original));
+        let is_named = experiment.faults.iter().any(|fault| original.is_named_by(fault));
         // A replay of a long run cannot go back to an early fault, and repairs it where it begins.
         let is_left_out = is_named && original.before >= experiment.shared_steps;
         let spellings = if is_left_out {
@@ -130,13 +164,20 @@ fn undoes(step: &PlayedStep, fault: &Claim) -> bool {
 }
 
 /// Whether a step makes a random write of the run at its time. A get can be fresh or stale only after such a write.
-fn repeats_write(subject: &Subject, step: &PlayedStep) -> bool {
-    let requests = subject.own.trace.run.requests();
+fn repeats_write(baseline: &Baseline, step: &PlayedStep) -> bool {
+    let requests = baseline.own.trace.run.requests();
     step.verb() != "get" && requests.iter().any(|write| step.makes(write) && write.asked.at == step.when.at)
 }
 
-fn check_replay(subject: &Subject, claim: &Claim, experiment: &Experiment, copy: &PlayedScript) -> Result<(), Flaw> {
-    let expected = expected_steps(subject, claim, experiment);
+fn check_replay(
+    baseline: &Baseline,
+    claim: &Claim,
+    experiment: &Experiment,
+    copy: &PlayedScript,
+    extent: Extent,
+) -> Result<(), Flaw> {
+    let mut expected = expected_steps(baseline, claim, experiment);
+    expected.retain(|it| it.original.before < extent.allowed);
     let mut added: Vec<&PlayedStep> = Vec::new();
     let mut missing: Vec<Missing<'_>> = Vec::new();
     let mut waiting = &expected[..];
@@ -158,7 +199,7 @@ fn check_replay(subject: &Subject, claim: &Claim, experiment: &Experiment, copy:
         Check::DescribedSteps.require(added.iter().any(|it| it.text == *step), format!("it lacks `{step}`"))?;
     }
     let is_in_force = |fault: &&Claim| {
-        let step = subject.own.steps.iter().find(|step| is_step_of(fault, step));
+        let step = baseline.own.steps.iter().find(|step| step.is_named_by(fault));
         step.is_none_or(|step| step.before < experiment.shared_steps)
     };
     let standing: Vec<&Claim> = experiment.faults.iter().filter(is_in_force).collect();
@@ -170,7 +211,7 @@ fn check_replay(subject: &Subject, claim: &Claim, experiment: &Experiment, copy:
     // `settle` drops the messages on a cut link, so a replay without the cut has to deliver them.
     added.retain(|step| !step.is_new_seed() && step.verb() != "deliver");
     if claim.text_of("why") == "read-fresh" {
-        added.retain(|step| !repeats_write(subject, step));
+        added.retain(|step| !repeats_write(baseline, step));
     }
     // `same_request.rs` checks a request that stands for a random one, or is a probe.
     let is_one_request = added.len() == 1 && added[0].is_request() && claim.has("seq");
@@ -179,8 +220,8 @@ fn check_replay(subject: &Subject, claim: &Claim, experiment: &Experiment, copy:
 
     // Advice overrules the steps that set the same option.
     let overruled = format!("set {} ", claim.text_of("option"));
-    missing.retain(|it| !it.step.original.text.starts_with(&overruled));
-    check_all_refused(subject, copy, &missing)
+    missing.retain(|it| !it.step.original.text.starts_with(&overruled) && it.step.original.before < extent.required);
+    check_all_refused(baseline, copy, &missing)
 }
 
 /// A step of the run that a replay lacks.
@@ -191,11 +232,11 @@ struct Missing<'a> {
 }
 
 /// Plays the replay again, and tries each missing step where it belongs.
-fn check_all_refused(subject: &Subject, copy: &PlayedScript, missing: &[Missing<'_>]) -> Result<(), Flaw> {
+fn check_all_refused(baseline: &Baseline, copy: &PlayedScript, missing: &[Missing<'_>]) -> Result<(), Flaw> {
     // Whether a message is still the same one depends on its kind, which a step does not show.
     for Missing { step, place } in missing.iter().filter(|it| !it.step.original.text.contains('#')) {
         let is_accepted = |spelling: &String| {
-            let mut trace = subject.restart(Pace::Never);
+            let mut trace = baseline.restart(Pace::Never);
             for earlier in &copy.steps[..*place] {
                 trace.advance_to(earlier.when).expect("the replay has been played before");
                 trace.apply(&earlier.text).expect("the replay has been played before");

@@ -21,6 +21,9 @@ pub(super) trait ClaimValues {
 
     fn is_cause(&self) -> bool;
 
+    /// All faults that it names, whether or not its own experiment undoes them.
+    fn named_faults(&self) -> Vec<&Claim>;
+
     /// Whether its experiment changes the past. Any other runs on from the moment of the question.
     fn is_replay(&self) -> bool;
 
@@ -39,6 +42,10 @@ impl ClaimValues for Claim {
 
     fn is_cause(&self) -> bool {
         self.kind.starts_with("cause-")
+    }
+
+    fn named_faults(&self) -> Vec<&Claim> {
+        self.experiment.iter().flat_map(|experiment| experiment.faults.iter().chain(&experiment.other_faults)).collect()
     }
 
     fn is_replay(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use raft_playground::check::RequestRow;
 use raft_playground::playground::Playground;
-use raft_playground::playground::explain::Experiment;
+use raft_playground::playground::explain::{Claim, Experiment};
 use raft_playground::playground::timeline::Moment;
 use raft_playground::sim::Roles;
 use raft_playground::types::{ClientId, NodeId, Time};
@@ -10,6 +10,7 @@ use raft_playground::types::{ClientId, NodeId, Time};
 use super::super::patterns::TypedStep;
 use super::super::trace::{Look, Pace, Trace};
 use super::flaw::{Check, Flaw};
+use super::values::ClaimValues;
 
 /// A step of a script that has been played.
 #[derive(Clone)]
@@ -39,6 +40,10 @@ impl PlayedStep {
     pub(super) fn makes(&self, request: &RequestRow) -> bool {
         let command = request.command.to_string().replacen(' ', &format!(" {} ", request.client), 1);
         self.text.strip_prefix(&command).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+    }
+
+    pub(super) fn is_named_by(&self, fault: &Claim) -> bool {
+        fault.text_of("step") == self.text && fault.text_of("at") == self.when.at.to_string()
     }
 
     pub(super) fn line(&self) -> String {
@@ -73,7 +78,7 @@ impl PlayedScript {
 }
 
 /// A run at the moment of a question.
-pub(crate) struct Subject {
+pub(crate) struct Baseline {
     pub(super) own: PlayedScript,
     pub(super) now: Time,
     pub(super) moment: Moment,
@@ -81,9 +86,9 @@ pub(crate) struct Subject {
     pub(super) spellings: Vec<Vec<String>>,
 }
 
-impl Subject {
+impl Baseline {
     /// A run does not show which of its steps named a role. Without `typed`, any step may have.
-    pub(crate) fn of(run: &Playground, typed: Option<&[TypedStep]>) -> Subject {
+    pub(crate) fn of(run: &Playground, typed: Option<&[TypedStep]>) -> Baseline {
         let moment = run.exact_moment();
         let lines = run.script().iter().map(|recorded| format!("at {} {}", recorded.when, recorded.step));
         let script: Vec<String> = lines.chain([format!("at {moment}")]).collect();
@@ -93,7 +98,7 @@ impl Subject {
             Some(typed) => own.steps.iter().zip(typed).map(|(step, typed)| known_spelling(step, typed)).collect(),
             None => own.steps.iter().map(possible_spellings).collect(),
         };
-        Subject { own, now: moment.at, moment, spellings }
+        Baseline { own, now: moment.at, moment, spellings }
     }
 
     /// A new run with the same settings.
@@ -121,6 +126,11 @@ impl Subject {
         Ok(copy)
     }
 
+    /// A copy at the end of an experiment that is known to be playable, without looks at its past.
+    pub(super) fn end_of(&self, experiment: &Experiment) -> Trace {
+        PlayedScript::play(self.restart(Pace::Never), &experiment.script).expect("a playable script").trace
+    }
+
     /// The script of the run, with further steps at the moment of the question.
     fn script_with(&self, steps: &[String]) -> Vec<String> {
         let now = self.moment;
@@ -134,6 +144,12 @@ impl Subject {
     /// A copy at the moment of the question, after these steps.
     pub(super) fn control(&self, steps: &[String]) -> Result<Trace, Flaw> {
         Ok(self.play_after(self.own.trace.run.steps(), &self.script_with(steps))?.trace)
+    }
+
+    /// How many steps the run had had after those that a user took in one go from this look on, such as two crashes.
+    pub(super) fn end_of_action(&self, look: &Look) -> u64 {
+        let is_by_user = |before: &u64| self.own.steps.iter().any(|it| it.before == *before && it.when.at == look.at);
+        look.steps + (look.steps..).take_while(is_by_user).count() as u64
     }
 
     /// The request that `client c1` or `request c1#4` is about.
