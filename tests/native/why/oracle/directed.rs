@@ -4,6 +4,12 @@
 const REPLACED: &str = "timeout n1; at 300ms isolate n3; put c1 a 1 to n1; when answered c1 1 crash n1; crash n2; \
     wipe n2; restart n2; heal; at 2s expect violation leader-completeness";
 
+/// Entry 1 of term 1 gets to a majority, and a leader with an entry of term 2 overwrites it all the same.
+const FIGURE_8: &str = "timeout n1; at 100ms partition n1 n2 | n3 n4 n5; put c1 k v to n1; at 150ms crash n1; \
+    cut c1--n2; cut c1--n3; cut c1--n4; cut c1--n5; timeout n5; when leader n5 isolate n5; put c2 j w to n5; \
+    when last n5 = 1 crash n5; heal n2--n3; heal n2--n4; timeout n2; when leader n2 expect leader n2; \
+    when last n3 = 1 crash n2; cut c2--n3; cut c2--n4; heal n5--n1; heal n5--n3; heal n5--n4; restart n5; at 3s";
+
 /// The settings and the script. In a script, `;` separates the lines.
 pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ("num_nodes=3", "timeout n2; at 100ms cut n2->n1; cut n3->n1; at 2s"),
@@ -95,6 +101,39 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ("num_nodes=4", "timeout n1; timeout n2; deliver n1->n3; deliver n2->n4; settle"),
     ("num_nodes=3 election=1s..2s", "timeout n1; at 1s crash n3; tell n1 transfer n3; put c1 k v to n1; at 4s"),
     ("num_nodes=3", REPLACED),
+    ("num_nodes=5", "timeout n1; at 200ms crash n1; timeout n2; timeout n3; deliver n2->n4; deliver n3->n5; at 1s"),
+    ("num_nodes=3", "timeout n1; at 200ms crash n1; crash n2; crash n3; resume; at 1s"),
+    (
+        "num_nodes=3 noop=false",
+        "timeout n1; at 100ms put c1 k v to n1; at 200ms crash n1; crash n2; crash n3; resume; at 1s",
+    ),
+    (
+        "num_nodes=5",
+        "timeout n1; at 200ms put c1 k v to n1; when last n1 = 2 drop n1->n2; drop n1->n3; drop n1->n4; crash n1; at 230ms",
+    ),
+    ("num_nodes=3 noop=false", "timeout n1; at 200ms isolate n1; put c1 k v to n1; timeout n2; at 1s heal; at 1200ms"),
+    (
+        "num_nodes=5 noop=false",
+        "timeout n1; at 200ms put c1 k v to n1; when last n1 = 1 drop n1->n2; drop n1->n3; drop n1->n4; \
+         crash n1; at 250ms timeout n5; at 2s",
+    ),
+    ("num_nodes=3", "timeout n1; at 200ms put c1 k v to n1; when committed 2 drop n1->c1; at 1s"),
+    (
+        "num_nodes=3",
+        "timeout n1; at 200ms put c1 k v to n1; when last n1 = 2 duplicate n1->n2; delay n1->n2 200ms; \
+         put c2 j w to n1; at 500ms",
+    ),
+    ("num_nodes=3", "timeout n1; at 200ms crash n3; put c1 k v to n1; at 500ms restart n3; at 800ms"),
+    ("num_nodes=3 pre_vote=true", "timeout n1; at 200ms isolate n3; at 800ms heal; at 1s"),
+    (
+        "num_nodes=3 reads=local",
+        "timeout n1; at 200ms isolate n1; timeout n2; at 300ms put c1 k v to n2; at 400ms get c2 k to n1; \
+         at 450ms expect violation fresh-reads",
+    ),
+    ("num_nodes=5", "timeout n1; at 200ms tell n1 remove n1; at 600ms"),
+    ("num_nodes=3", "timeout n1; at 200ms put c1 k v to n1; duplicate c1->n1; at 300ms"),
+    ("num_nodes=5", "timeout n2; at 400ms latency n2->n5 130ms..140ms; at 700ms put c1 k v to n2; at 800ms"),
+    ("num_nodes=5 noop=false", FIGURE_8),
     // More steps than an answer examines.
     ("num_nodes=3 heartbeat=1ms", "timeout n2; at 100ms put c1 k v to n2; at 5s"),
     ("protocol=multi_paxos", "at 800ms cut n2->n4; cut n3->n4; cut n4->n1; put c1 k v to n4; at 900ms"),
@@ -112,6 +151,7 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ("protocol=multi_paxos", "isolate n4; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "put c1 k v to n1; when last n2 = 1 crash n1; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "cut n3->n1; put c1 k v to n1; at 50ms put c2 j w to n1; at 150ms"),
+    ("protocol=single_server", "crash n1; put c1 k v to n1; at 1s restart n1; at 2s"),
     ("protocol=two_phase_commit num_nodes=3", "crash n3; put c1 k v to n1; at 280ms"),
     (
         "protocol=viewstamped num_nodes=3",

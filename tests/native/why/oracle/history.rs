@@ -1,6 +1,7 @@
 //! A run, and all that has happened in it. It is observed step by step, without the code that explains.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Claim;
@@ -9,6 +10,8 @@ use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Protocol;
 use raft_playground::protocol::view::{Landmark, Slot};
 use raft_playground::types::{MessageId, NodeId, NodeSet, Process, Spread, Time};
+
+use super::frames::{Frame, NodeState};
 
 /// A claim about the rest of the run.
 #[derive(Debug, PartialEq)]
@@ -19,16 +22,6 @@ pub(super) enum Promise {
     NeverCommitted(u64, String),
     /// If a process learns a command for this slot, it is the one with this digest.
     Chosen(u64, String),
-}
-
-/// What is compared after each step. The default stands for a node that is down.
-#[derive(Clone, Copy, Default)]
-struct NodeState {
-    committed: u64,
-    last_slot: u64,
-    epoch: u64,
-    leads: bool,
-    voters: NodeSet,
 }
 
 /// A node has started or won an attempt to lead.
@@ -59,11 +52,10 @@ pub(super) struct Start {
     pub steps: u64,
     pub node: NodeId,
     pub view: View,
-    /// The latest epoch that has had a leader.
-    pub latest_led: u64,
-    /// For each node, all that it has known as voters.
-    pub known_voters: Vec<NodeSet>,
 }
+
+/// Whether the candidate won, the events, and the cluster afterwards.
+pub(super) type Election = (bool, Vec<LoggedEvent>, View);
 
 pub(super) struct History {
     pub run: Playground,
@@ -81,8 +73,9 @@ pub(super) struct History {
     nodes: Vec<NodeState>,
     latest_led: u64,
     latest_leader: Option<NodeId>,
-    /// The time of each step, and whether a node led after it.
-    pub led: Vec<(Time, bool)>,
+    pub frames: Vec<Rc<Frame>>,
+    /// By their steps and their first slot. Each has taken a replay.
+    pub past_views: BTreeMap<(u64, Option<u64>), Rc<View>>,
     /// When a log first reached each slot.
     pub first_stored: BTreeMap<u64, Time>,
     /// When a commit index first reached each slot.
@@ -90,8 +83,6 @@ pub(super) struct History {
     pub known_voters: Vec<NodeSet>,
     pub starts: Vec<Start>,
     pub attempts: Vec<Attempt>,
-    /// The steps in which a leader went down, with their times.
-    pub leader_crashes: Vec<(u64, Time)>,
     pub applications: Vec<Application>,
     pub sent: BTreeMap<MessageId, Time>,
     pub arrived: BTreeMap<MessageId, Time>,
@@ -100,6 +91,8 @@ pub(super) struct History {
     pub promises: Vec<Promise>,
     /// The claims that were checked at this moment.
     pub judged: Vec<Claim>,
+    /// The elections that were held for them, by the candidate.
+    pub elections: BTreeMap<NodeId, Option<Election>>,
     read_nodes: fn(&Playground) -> Vec<NodeState>,
 }
 
@@ -114,6 +107,7 @@ pub(super) fn text_of(event: &LoggedEvent, name: &str) -> String {
 
 fn read_nodes<P: Protocol>(run: &Playground) -> Vec<NodeState> {
     let state = |node: &P| NodeState {
+        up: true,
         committed: node.committed(),
         last_slot: node.last_slot(),
         epoch: node.epoch(),
@@ -138,13 +132,13 @@ impl History {
             nodes: Vec::new(),
             latest_led: 0,
             latest_leader: None,
-            led: Vec::new(),
+            frames: Vec::new(),
+            past_views: BTreeMap::new(),
             first_stored: BTreeMap::new(),
             first_committed: BTreeMap::new(),
             known_voters: Vec::new(),
             starts: Vec::new(),
             attempts: Vec::new(),
-            leader_crashes: Vec::new(),
             applications: Vec::new(),
             sent: BTreeMap::new(),
             arrived: BTreeMap::new(),
@@ -152,6 +146,7 @@ impl History {
             last_arrival: None,
             promises: Vec::new(),
             judged: Vec::new(),
+            elections: BTreeMap::new(),
             read_nodes: read_nodes::<P>,
         };
         history.observe();
@@ -189,8 +184,8 @@ impl History {
         self.lost.extend(transition.lost.iter().map(|lost| (lost.id, now)));
         self.last_arrival = transition.delivered.iter().map(|message| message.id).next().or(self.last_arrival);
         let mut new: Vec<(usize, u64)> = Vec::new();
-        let before = std::mem::replace(&mut self.nodes, (self.read_nodes)(&self.run));
-        let before = |node: usize| before.get(node).copied().unwrap_or_default();
+        let nodes_before = std::mem::replace(&mut self.nodes, (self.read_nodes)(&self.run));
+        let before = |node: usize| nodes_before.get(node).copied().unwrap_or_default();
         self.known_voters.resize(self.nodes.len(), NodeSet::EMPTY);
         for (node, state) in self.nodes.iter().enumerate() {
             // After a wipe, a node can count entries as committed that it does not have.
@@ -206,13 +201,12 @@ impl History {
                 self.first_committed.entry(slot).or_insert(now);
             }
         }
-        self.led.push((now, self.nodes.iter().any(|node| node.leads)));
         let events = self.run.logged_events(self.events.last().map_or(0, |(_, event)| event.line.number));
         let is_boot = steps == 0 || events.iter().any(|event| event.kind == "restarted");
         let protocol = self.run.settings().protocol.clone();
         let infers_attempts = !["raft", "multi_paxos"].contains(&&protocol[..]);
         let is_imposed = events.iter().any(|event| text_of(event, "command").starts_with("force-new-cluster"));
-        for event in events {
+        for event in events.iter().cloned() {
             // With its disk, a single server has lost all that was ever known about its log.
             if event.kind == "disk-wiped" && protocol == "single_server" {
                 self.committed.clear();
@@ -236,11 +230,7 @@ impl History {
                     self.attempts.push(Attempt { steps, at: now, node, is_won, is_imposed, predecessor });
                 }
                 if starts {
-                    let (view, known_voters) = (self.run.view_without_messages(None), self.known_voters.clone());
-                    self.starts.push(Start { steps, node, view, latest_led: self.latest_led, known_voters });
-                }
-                if was.leads && ["crashed", "write-torn"].contains(&event.kind) {
-                    self.leader_crashes.push((steps, now));
+                    self.starts.push(Start { steps, node, view: self.run.view_without_messages(None) });
                 }
                 if event.kind == "slot-chosen" {
                     new.push((node.index(), text_of(&event, "slot").parse().expect("a slot")));
@@ -249,6 +239,8 @@ impl History {
             }
             self.events.push((steps, event));
         }
+        let nodes_after = self.nodes.clone();
+        self.frames.push(Rc::new(Frame { steps, at: now, transition, events, nodes_before, nodes_after }));
         let leaders =
             (1..).map(NodeId).zip(&self.nodes).filter(|(_, node)| node.leads && node.epoch >= self.latest_led);
         self.latest_leader = leaders.max_by_key(|(_, node)| node.epoch).map(|(id, _)| id).or(self.latest_leader);
@@ -276,13 +268,15 @@ impl History {
         }
     }
 
-    /// How long a write of a node takes, if a step has set that.
+    /// How long a write of a node takes, if a step or a setting has set that.
     pub(super) fn write_time(&self, node: NodeId) -> Option<Spread> {
         let is_about = |event: &&LoggedEvent| {
             event.kind == "disk-latency-set" && ["all".to_string(), node.to_string()].contains(&text_of(event, "nodes"))
         };
         let last = self.events.iter().rev().map(|(_, event)| event).find(is_about);
-        last.map(|event| text_of(event, "value").parse().expect("a time"))
+        let environment = &self.run.settings().environment;
+        let initial = environment.disks.iter().find(|(id, _)| *id == node).map(|(_, time)| *time).or(environment.disk);
+        last.map(|event| text_of(event, "value").parse().expect("a time")).or(initial)
     }
 
     /// Tries something on a branch, and returns to this moment.
@@ -301,6 +295,7 @@ impl History {
     /// Checks what earlier answers said about the rest of the run.
     pub(super) fn check_promises(&mut self) {
         self.judged.clear();
+        self.elections.clear();
         let holds = self.assumptions_hold();
         self.promises.retain(|_| holds);
         for promise in &self.promises {

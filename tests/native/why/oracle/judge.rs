@@ -12,7 +12,7 @@ use raft_playground::protocol::view::Shape;
 use raft_playground::sim::Links;
 use raft_playground::types::{NodeId, NodeSet};
 
-use super::history::{History, Promise, slot_of, text_of};
+use super::history::{Election, History, Promise, slot_of, text_of};
 use super::states::epoch_text;
 
 /// One of these must be in the answer about a request that waits.
@@ -36,6 +36,7 @@ const CAUSES: &[&str] = &[
     "read-behind",
     "read-index-missing",
     "copies-missing",
+    "held-by-minority",
     "entry-of-earlier-term",
     "accepts-missing",
     "slot-taken",
@@ -43,7 +44,21 @@ const CAUSES: &[&str] = &[
 ];
 
 /// The claims that can be true in one answer and false in another.
-const DEPEND_ON_ANSWER: [&str; 4] = ["committed", "mechanism", "in-flight", "waited-for-commit"];
+const DEPEND_ON_ANSWER: &[&str] = &[
+    "committed",
+    "mechanism",
+    "in-flight",
+    "waited-for-commit",
+    "leader-unheard",
+    "tie-broken",
+    "won-regarding-entry",
+    "appended",
+    "copy-outdated",
+];
+
+pub(super) fn value_of<T: FromStr>(claim: &Claim, name: &str) -> Option<T> {
+    claim.values.get(name)?.to_string().parse().ok()
+}
 
 pub(super) struct Judge<'a> {
     pub history: &'a mut History,
@@ -52,23 +67,12 @@ pub(super) struct Judge<'a> {
     pub claim: &'a Claim,
     /// The cluster, with the slot of the claim.
     pub view: View,
-    /// The last election that was held for a claim.
-    election: Option<(NodeId, Option<Election>)>,
 }
-
-/// Whether the candidate won, the events, and the cluster afterwards.
-type Election = (bool, Vec<LoggedEvent>, View);
 
 impl<'a> Judge<'a> {
     pub(super) fn new(history: &'a mut History, answer: &'a Explained) -> Self {
         let view = history.run.view(None);
-        Judge {
-            history,
-            answer,
-            claim: answer.claims.first().unwrap_or_else(|| panic!("no claim: {answer:?}")),
-            view,
-            election: None,
-        }
+        Judge { history, answer, claim: answer.claims.first().unwrap_or_else(|| panic!("no claim: {answer:?}")), view }
     }
 
     /// What is wrong with the answer, each with the kind of its claim.
@@ -84,11 +88,7 @@ impl<'a> Judge<'a> {
             if claim.values.get("slot").is_some() && claim.kind != "event" {
                 self.view = self.history.run.view(Some(self.get("slot")));
             }
-            let verdict = self.judge_entry().or_else(|| self.judge_future()).or_else(|| self.judge_state());
-            let verdict =
-                verdict.or_else(|| self.judge_rule()).or_else(|| self.judge_past()).or_else(|| self.judge_stretch());
-            let verdict =
-                verdict.or_else(|| self.judge_link()).or_else(|| self.judge_note()).or_else(|| self.judge_opening());
+            let verdict = self.verdict();
             if verdict != Some(true) {
                 faults.push((claim.kind, format!("this is false ({verdict:?}): {claim:?}")));
             }
@@ -98,8 +98,42 @@ impl<'a> Judge<'a> {
         if has(&["waiting"]) && !has(CAUSES) {
             faults.push(("waiting", "the request waits without a cause".to_string()));
         }
-        faults.extend(self.opening_fault().map(|why| ("opening", why.to_string())));
+        faults.extend(self.layout_fault().map(|why| (why, why.to_string())));
         faults
+    }
+
+    /// Whether the claim is true. `None` if it has no judge, or the history lacks what it refers to.
+    fn verdict(&mut self) -> Option<bool> {
+        self.judge_entry()
+            .or_else(|| self.judge_future())
+            .or_else(|| self.judge_state())
+            .or_else(|| self.judge_rule())
+            .or_else(|| self.judge_past())
+            .or_else(|| self.judge_stretch())
+            .or_else(|| self.judge_link())
+            .or_else(|| self.judge_note())
+            .or_else(|| self.judge_mechanism())
+            .or_else(|| self.judge_reach())
+            .or_else(|| self.judge_succession())
+            .or_else(|| self.judge_term())
+            .or_else(|| self.judge_replicas())
+            .or_else(|| self.judge_lag())
+            .or_else(|| self.judge_request())
+            .or_else(|| self.judge_retry())
+    }
+
+    /// The first claim of the answer that has one of these kinds.
+    pub(super) fn other_claim(&self, kinds: &[&str]) -> Option<&'a Claim> {
+        self.answer.claims.iter().find(|claim| kinds.contains(&claim.kind))
+    }
+
+    pub(super) fn has_event(&self, matches: impl Fn(&LoggedEvent) -> bool) -> bool {
+        self.history.events.iter().any(|(_, event)| matches(event))
+    }
+
+    /// A value that only some claims of a kind have.
+    pub(super) fn optional<T: FromStr<Err: Debug>>(&self, name: &str) -> Option<T> {
+        self.claim.values.get(name).map(|_| self.get(name))
     }
 
     pub(super) fn get<T: FromStr<Err: Debug>>(&self, name: &str) -> T {
@@ -108,7 +142,10 @@ impl<'a> Judge<'a> {
     }
 
     pub(super) fn number(&self, name: &str) -> u64 {
-        self.get(name)
+        match self.claim.values.get(name) {
+            Some(Value::Number(number)) => *number,
+            _ => self.get(name),
+        }
     }
 
     pub(super) fn text(&self, name: &str) -> String {
@@ -141,12 +178,20 @@ impl<'a> Judge<'a> {
         let differs =
             || committed.as_ref().is_some_and(|digest| own().is_some_and(|own| Some(&own.digest) != digest.as_ref()));
         Some(match self.claim.kind {
+            "committed" if self.optional("replacement") == Some(true) => {
+                let discarded = self.other_claim(&["discarded"])?;
+                let node: NodeId = value_of(discarded, "node")?;
+                let own = slot_of(&self.view.nodes[node.index()], slot);
+                committed.is_some()
+                    && self.has_committed_entry(node, slot) != Some(false)
+                    && own.is_none_or(|own| Some(own.epoch.number) != value_of(discarded, "term"))
+            }
             "committed" => {
                 // Asked about a node, this must also be true of that node's entry.
                 let asked = self.answer.answer.question.split(' ').nth(1).and_then(|word| word.parse::<NodeId>().ok());
                 let asked = asked.and_then(|id| slot_of(&self.view.nodes[id.index()], slot));
-                // After a violation, a slot can have several committed entries.
-                let asked = asked.filter(|_| self.view.violation.is_none());
+                // After a violation, a slot can have several committed entries. A lost one is in no log.
+                let asked = asked.filter(|_| self.view.violation.is_none() && self.other_claim(&["lost"]).is_none());
                 committed.is_some_and(|digest| digest.zip(asked).is_none_or(|(digest, asked)| asked.digest == digest))
             }
             "not-committed" => {
@@ -210,6 +255,23 @@ impl<'a> Judge<'a> {
             "lacks-entry" => !has(self.card("node")),
             _ => return None,
         })
+    }
+
+    /// How an election ends that a node starts now. None if it has no timer that starts one.
+    fn election_of(&mut self, node: NodeId) -> Option<Election> {
+        // The return from a branch takes a replay, which is most of what this test costs.
+        if self.view.nodes[node.index()].timers.is_empty() {
+            return None;
+        }
+        if !self.history.elections.contains_key(&node) {
+            let since = self.view.event_count;
+            let hold = |run: &mut Playground| {
+                hold_election(run, node, since).map(|(wins, events)| (wins, events, run.view(None)))
+            };
+            let election = self.history.on_branch(hold);
+            self.history.elections.insert(node, election);
+        }
+        self.history.elections[&node].clone()
     }
 
     /// Replays the schedule of a claim, or holds the election that it predicts.
@@ -278,14 +340,8 @@ impl<'a> Judge<'a> {
             }
             "would-win" | "would-lose" | "would-support" | "would-refuse" | "would-be-beaten"
             | "starts-no-election" => {
-                let (node, since) = (self.get("node"), self.view.event_count);
-                if self.election.as_ref().is_none_or(|(of, _)| *of != node) {
-                    let hold = |run: &mut Playground| {
-                        hold_election(run, node, since).map(|(wins, events)| (wins, events, run.view(None)))
-                    };
-                    self.election = Some((node, self.history.on_branch(hold)));
-                }
-                let outcome = self.election.clone()?.1;
+                let node: NodeId = self.get("node");
+                let outcome = self.election_of(node);
                 match (claim.kind, outcome) {
                     ("would-lose" | "starts-no-election", None) => true,
                     ("would-win", Some((wins, ..))) => {

@@ -1,24 +1,35 @@
 //! Judges the claims about links.
 
+use raft_playground::playground::view::View;
 use raft_playground::types::{NodeId, Process};
 
 use super::judge::Judge;
 
+fn is_cut(view: &View, from: Process, to: Process) -> bool {
+    view.links.iter().any(|link| link.cut && (link.from, link.to) == (from, to))
+}
+
+fn loss(view: &View, from: Process, to: Process) -> &str {
+    let link = view.links.iter().find(|link| (link.from, link.to) == (from, to));
+    &link.map_or(&view.network, |link| &link.words).loss
+}
+
+/// Whether no message gets through.
+pub(super) fn is_dead(view: &View, from: NodeId, to: NodeId) -> bool {
+    from != to && (is_cut(view, from.into(), to.into()) || loss(view, from.into(), to.into()) == "100%")
+}
+
 impl Judge<'_> {
-    pub(super) fn is_cut(&self, from: impl Into<Process>, to: impl Into<Process>) -> bool {
-        let ends = (from.into(), to.into());
-        self.view.links.iter().any(|link| link.cut && (link.from, link.to) == ends)
+    fn is_cut(&self, from: impl Into<Process>, to: impl Into<Process>) -> bool {
+        is_cut(&self.view, from.into(), to.into())
     }
 
     fn loss(&self, from: impl Into<Process>, to: impl Into<Process>) -> &str {
-        let ends = (from.into(), to.into());
-        let link = self.view.links.iter().find(|link| (link.from, link.to) == ends);
-        &link.map_or(&self.view.network, |link| &link.words).loss
+        loss(&self.view, from.into(), to.into())
     }
 
-    /// Whether no message gets through.
     pub(super) fn is_dead(&self, from: NodeId, to: NodeId) -> bool {
-        from != to && (self.is_cut(from, to) || self.loss(from, to) == "100%")
+        is_dead(&self.view, from, to)
     }
 
     fn node_links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
@@ -38,8 +49,6 @@ impl Judge<'_> {
             "cut-off" => self.all(|card| self.is_dead(card.id, node()) && self.is_dead(node(), card.id)),
             "cannot-hear" => self.all(|card| self.is_cut(card.id, node()) && !self.is_dead(node(), card.id)),
             "cannot-send" => self.all(|card| self.is_cut(node(), card.id) && !self.is_dead(card.id, node())),
-            "links-cut" => self.all(|card| self.is_cut(node(), card.id)),
-            "incoming-links-cut" => self.all(|card| self.is_cut(card.id, node())),
             "link-cut" => self.is_cut(ends().0, ends().1),
             "link-lossy" => is_loss(self.loss(ends().0, ends().1)),
             "links-lossy" => self.all(|card| is_loss(self.loss(node(), card.id))),

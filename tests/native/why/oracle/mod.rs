@@ -5,13 +5,22 @@
 //! for each other protocol, and `FIRST_SEED=7` begins with that seed.
 
 mod directed;
+mod frames;
 mod history;
 mod judge;
+mod lag;
+mod layout;
 mod links;
+mod mechanisms;
 mod notes;
-mod openings;
+mod reach;
+mod replicas;
+mod requests;
+mod retries;
 mod states;
 mod stretches;
+mod succession;
+mod terms;
 mod words;
 
 use std::collections::BTreeMap;

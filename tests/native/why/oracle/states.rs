@@ -8,12 +8,13 @@ use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Time};
 
 use super::history::{slot_of, text_of};
 use super::judge::Judge;
+use super::reach::{nodes_where, reached_by};
 
 pub(super) fn epoch_text(card: &NodeCard) -> String {
     card.node.epoch.as_ref().map_or(String::new(), |epoch| epoch.text.clone())
 }
 
-fn term(card: &NodeCard) -> u64 {
+pub(super) fn term(card: &NodeCard) -> u64 {
     card.node.epoch.as_ref().map_or(0, |epoch| epoch.number)
 }
 
@@ -26,14 +27,14 @@ fn fact(card: &NodeCard, name: &str) -> String {
 }
 
 /// The term and the index of the last entry, from the fact `5 (term 2)`.
-fn log_end(card: &NodeCard) -> (u64, u64) {
+pub(super) fn log_end(card: &NodeCard) -> (u64, u64) {
     let numbers: Vec<u64> = fact(card, "last entry").split([' ', ')']).filter_map(|word| word.parse().ok()).collect();
     (numbers[1], numbers[0])
 }
 
 impl Judge<'_> {
     fn those(&self, matches: impl Fn(&NodeCard) -> bool) -> NodeSet {
-        self.view.nodes.iter().filter(|card| matches(card)).map(|card| card.id).collect()
+        nodes_where(&self.view, matches)
     }
 
     /// Whether the value `nodes` has some nodes, and all of them match.
@@ -42,10 +43,7 @@ impl Judge<'_> {
     }
 
     pub(super) fn reached_by(&self, node: &NodeCard) -> NodeSet {
-        let responds = |card: &NodeCard| card.up && !card.paused;
-        self.those(|card| {
-            responds(node) && responds(card) && !self.is_dead(node.id, card.id) && !self.is_dead(card.id, node.id)
-        })
+        reached_by(&self.view, node.id)
     }
 
     fn running(&self) -> Option<&RunningRequest> {
@@ -63,17 +61,17 @@ impl Judge<'_> {
         match message.shape {
             _ if self.answer.answer.question.starts_with("message") => true,
             Shape::Tag => has(&["waiting"]),
-            Shape::Triangle => has(&["campaigning", "preparing"]),
-            Shape::Square | Shape::Block => has(&["copies-missing", "lacks-entry"]),
+            Shape::Triangle => has(&["campaigning", "preparing", "votes-split"]),
+            Shape::Square | Shape::Block => has(&["copies-missing", "held-by-minority", "lacks-entry", "behind"]),
             _ => message.kind.starts_with("ReadIndex") && has(&["read-index-missing"]),
         }
     }
 
-    fn leads(&self, name: &str, epoch: &str) -> bool {
+    pub(super) fn leads(&self, name: &str, epoch: &str) -> bool {
         self.card(name).is_leader() && epoch_text(self.card(name)) == self.text(epoch)
     }
 
-    fn has_no_leader(&self) -> bool {
+    pub(super) fn has_no_leader(&self) -> bool {
         self.those(NodeCard::is_leader).is_empty()
     }
 
@@ -119,13 +117,12 @@ impl Judge<'_> {
                 facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect::<Vec<_>>().join(", ")
                     == self.text("content")
             }
-            "leads" => self.leads("node", "epoch"),
             "other-leader" => {
                 self.leads("node", "epoch")
                     && self.leads("leader", "latest")
                     && term(node()) <= term(self.card("leader"))
             }
-            "no-leader" | "only-leaders-commit" => self.has_no_leader(),
+            "only-leaders-commit" => self.has_no_leader(),
             "role" => node().up && node().node.role == self.text("role") && epoch_text(node()) == self.text("epoch"),
             "follows" => node().node.leader == Some(self.get("leader")),
             "snapshot-in-transit" => {
@@ -157,6 +154,15 @@ impl Judge<'_> {
                 .violation
                 .as_ref()
                 .is_some_and(|it| it.invariant == self.text("invariant") && it.at == self.get::<Time>("at")),
+            "guarantee" => self.view.violation.as_ref().is_some_and(|broken| {
+                broken.invariant == self.text("invariant") && self.claim.text.ends_with(broken.sentence)
+            }),
+            "commit-stalled" => {
+                let is_writing = |id: NodeId| self.view.nodes[id.index()].unflushed > 0;
+                self.card("node").is_leader()
+                    && self.card("node").node.committed + 1 == self.number("slot")
+                    && self.nodes("writing").iter().all(is_writing)
+            }
             "no-request" => {
                 self.running().is_none() && self.view.clients[self.get::<ClientId>("client").index()].answered == 0
             }
@@ -194,8 +200,15 @@ impl Judge<'_> {
     pub(super) fn judge_rule(&self) -> Option<bool> {
         let node = || self.card("node");
         let entry_term = || slot_of(node(), self.number("slot")).map(|slot| slot.epoch.number);
-        let none_wins =
-            || self.has_no_leader() && self.history.run.candidacies().iter().all(|candidacy| !candidacy.wins);
+        // A paused leader counts as a winner, but does not keep the others from trying.
+        let none_wins = || {
+            let is_paused_leader = |card: &NodeCard| card.is_leader() && card.paused;
+            self.history
+                .run
+                .candidacies()
+                .iter()
+                .all(|it| !it.wins || is_paused_leader(&self.view.nodes[it.node.index()]))
+        };
         let newest = || self.view.nodes.iter().filter(|card| !voters(card).is_empty()).max_by_key(|card| log_end(card));
         let last_own = |kind: &str| {
             self.history
@@ -249,14 +262,6 @@ impl Judge<'_> {
                 entry_term() == Some(self.number("entry_term"))
                     && entry_term() < Some(term(node()))
                     && majority == self.get::<bool>("majority")
-            }
-            "leader-without-majority" => {
-                let (group, reached) = (self.nodes("voters"), self.nodes("reached"));
-                node().is_leader()
-                    && node().node.quorums.contains(&group)
-                    && reached == self.reached_by(node()).and(group)
-                    && reached.len() <= group.len() / 2
-                    && self.claim.text.contains("joint") == (node().node.quorums.len() == 2)
             }
             "leader-not-flushed" => node().is_leader() && node().node.durable < Some(self.number("slot")),
             "later-epoch" => {

@@ -1,12 +1,11 @@
 //! Judges the claims about earlier events and about stretches of time.
 
 use raft_playground::playground::timeline::LoggedEvent;
-use raft_playground::protocol::view::Landmark;
 use raft_playground::types::{ClientId, MessageId, NodeId, Process, Span, Spread, Time};
 
-use super::history::{Application, Attempt, Start, text_of};
+use super::frames::Frame;
+use super::history::{Application, text_of};
 use super::judge::Judge;
-use super::states::{epoch_text, voters};
 
 const REFUSALS: &[&str] = &[
     "vote-refused",
@@ -33,6 +32,11 @@ impl Judge<'_> {
             && event.values.iter().all(|(name, value)| is_own(name) || self.claim.values.get(name) == Some(value))
     }
 
+    /// Whether the claim has the values of an event in this step, as programs that read the JSON expect.
+    pub(super) fn stands_for_event(&self, frame: &Frame) -> bool {
+        frame.steps == self.number("steps") && frame.events.iter().any(|event| self.quotes(event))
+    }
+
     fn events<'e>(&'e self, kinds: &'e [&str]) -> impl DoubleEndedIterator<Item = &'e LoggedEvent> {
         self.history.events.iter().map(|(_, event)| event).filter(|event| kinds.contains(&event.kind))
     }
@@ -47,15 +51,10 @@ impl Judge<'_> {
         self.events(kinds).filter(move |event| event.line.who == Some(who))
     }
 
-    fn count(&self, kinds: &[&str], matches: impl Fn(&LoggedEvent) -> bool) -> u64 {
+    /// How many attempts to lead were started and won between `since` and `until`.
+    fn count_attempts(&self) -> (u64, u64) {
         let span = self.get::<Time>("since")..=self.get("until");
-        self.events(kinds).filter(|event| span.contains(&event.line.at) && matches(event)).count() as u64
-    }
-
-    /// How many attempts to lead that match were started and won between `since` and `until`.
-    fn count_attempts(&self, matches: impl Fn(&Attempt) -> bool) -> (u64, u64) {
-        let span = self.get::<Time>("since")..=self.get("until");
-        let all = || self.history.attempts.iter().filter(|it| span.contains(&it.at) && !it.is_imposed && matches(it));
+        let all = || self.history.attempts.iter().filter(|it| span.contains(&it.at) && !it.is_imposed);
         (all().filter(|it| !it.is_won).count() as u64, all().filter(|it| it.is_won).count() as u64)
     }
 
@@ -80,17 +79,13 @@ impl Judge<'_> {
             (1..self.number("before")).rev().find(|slot| self.application(*slot).is_some_and(changes))
         };
         Some(match self.claim.kind {
-            "event" => self
-                .history
-                .events
-                .iter()
-                .any(|(steps, event)| *steps == self.number("steps") && event.line.at == at() && self.quotes(event)),
+            "event" => {
+                let steps = self.number("steps");
+                let frames = self.history.frames_between(steps.checked_sub(1)?, steps + 1);
+                frames.iter().any(|frame| frame.at == at() && frame.events.iter().any(|event| self.quotes(event)))
+            }
             "unexamined" => self.view.steps > 20_000,
             "no-refusal" => self.events_of("node", REFUSALS).next().is_none() || self.view.steps > 20_000,
-            "last-elected" => {
-                let last = self.history.events.iter().rfind(|(_, it)| it.line.event.landmark == Some(Landmark::Leader));
-                last.is_some_and(|(_, event)| event.line.who == Some(self.get("node")))
-            }
             "message-sent" => id().copy > 0 || self.history.sent.get(&id()) == Some(&at()),
             "message-arrived" => self.history.arrived.get(&id()) == Some(&at()),
             "message-lost" => {
@@ -188,46 +183,12 @@ impl Judge<'_> {
         })
     }
 
-    /// How a node came to start an election, if it was told to or the latest leader still led.
-    pub(super) fn challenge(
-        &self,
-        Start { steps, node, view, latest_led, known_voters }: &Start,
-    ) -> Option<&'static str> {
-        let events = || self.history.events.iter().filter(|(own, _)| own == steps).map(|(_, event)| event);
-        // The only voter of a cluster has won its election already.
-        let leaders = view.nodes.iter().filter(|card| card.is_leader() && card.id != *node);
-        if events().any(|event| event.kind == "timer-triggered") {
-            let opens_script = self.history.attempts[0].steps == *steps && leaders.clone().next().is_none();
-            return (!opens_script).then_some("told");
-        }
-        if events().any(|event| ["transfer", "operator"].contains(&&text_of(event, "why")[..])) {
-            return Some("told");
-        }
-        let leader = leaders.max_by_key(|card| card.node.epoch.as_ref().map(|epoch| epoch.number))?;
-        let is_cut =
-            view.links.iter().any(|link| link.cut && (link.from, link.to) == (leader.id.into(), (*node).into()));
-        let earlier =
-            self.history.events.iter().rev().filter(|(own, it)| own < steps && it.line.who == Some((*node).into()));
-        let mut since_last_election =
-            earlier.map(|(_, event)| event).take_while(|event| event.kind != "election-started");
-        let refusal = since_last_election.find(|event| event.kind == "stale-append");
-        let has_refused = refusal.is_some_and(|event| text_of(event, "term") == epoch_text(leader));
-        Some(match () {
-            () if leader.node.epoch.as_ref()?.number < *latest_led => return None,
-            () if !voters(leader).is_empty()
-                && known_voters[leader.id.index()].minus(voters(leader)).contains(*node) =>
-            {
-                "removed"
-            }
-            () if is_cut => "cut-off",
-            () if leader.paused => "leader-paused",
-            () if has_refused => "refused",
-            () => "unheard",
-        })
+    fn latency(&self, from: &str, to: &str) -> Spread {
+        self.latency_of(self.get(from), self.get(to))
     }
 
-    fn latency(&self, from: &str, to: &str) -> Spread {
-        let link = self.view.links.iter().find(|link| (link.from, link.to) == (self.get(from), self.get(to)));
+    fn latency_of(&self, from: Process, to: Process) -> Spread {
+        let link = self.view.links.iter().find(|link| (link.from, link.to) == (from, to));
         link.map_or(&self.view.network, |link| &link.words).latency.parse().expect("a time")
     }
 
@@ -239,40 +200,19 @@ impl Judge<'_> {
                 let last = self.history.attempts.last().map(|attempt| attempt.at);
                 last == self.claim.values.get("since").map(|_| self.get("since")) || self.view.steps > 20_000
             }
-            "elections-counted" => self.count_attempts(|_| true) == (self.number("started"), self.number("won")),
-            "most-elections" => {
-                self.count_attempts(|it| it.node == self.get("node")) == (self.number("count"), 0)
-                    && self.count_attempts(|_| true).0 == self.number("started")
-            }
-            "leaders-gone" if self.get("crashed") => {
-                let (since, last) = (self.get::<Time>("since"), self.history.attempts.last()?.steps);
-                let crashes = self.history.leader_crashes.iter().filter(|(steps, at)| *at >= since && *steps < last);
-                crashes.count() as u64 == self.number("count")
-            }
-            "leaders-gone" => self.count(&["quorum-lost", "ballot-abandoned"], |_| true) == self.number("count"),
-            "messages-lost" => {
-                self.count(&["message-lost"], |event| text_of(event, "why") == "random") == self.number("count")
-            }
-            "challenges" => {
-                let own = self
-                    .history
-                    .starts
-                    .iter()
-                    .filter(|it| it.node == self.get("node") && it.view.now >= self.get("since"));
-                own.filter(|start| self.challenge(start) == Some(&self.text("why"))).count() as u64
-                    == self.number("count")
-            }
+            "elections-counted" => self.count_attempts() == (self.number("started"), self.number("won")),
+            "link-slow" => self.latency("from", "to") == spread("latency"),
             "timeout-too-short" => spread("total").min > timeout()?.max,
             "timeout-tight" => spread("total").max >= timeout()?.min,
-            "timeout-sufficient" => spread("total").max < timeout()?.min,
             "votes-too-late" => self.answer.claims.iter().any(|claim| claim.kind == "timeout-too-short"),
             "timeouts-too-similar" => {
-                let totals = self
-                    .answer
-                    .claims
-                    .iter()
-                    .filter_map(|claim| claim.values.get("total")?.to_string().parse::<Spread>().ok());
-                timeout()?.max.0 - timeout()?.min.0 < totals.map(|total| total.min.0).max()?
+                let width = timeout()?.max.0 - timeout()?.min.0;
+                let ids = || self.view.nodes.iter().map(|card| card.id);
+                let request_time = |from: NodeId, to: NodeId| {
+                    let write = self.history.write_time(from).map_or(0, |write| write.min.0);
+                    write + self.latency_of(from.into(), to.into()).min.0
+                };
+                ids().any(|from| ids().any(|to| from != to && width < request_time(from, to)))
             }
             "heartbeat-too-rare" => {
                 self.text("heartbeat") == self.option("heartbeat") && {

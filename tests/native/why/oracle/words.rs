@@ -44,6 +44,7 @@ impl Judge<'_> {
                 "`none` stands for a name",
             ),
             (protocol != "raft" && RAFT_WORDS.split(' ').any(says), "it has a word of Raft"),
+            (protocol != "multi_paxos" && says("acceptor"), "it has a word of Multi-Paxos"),
             (!has_epochs && says("epoch"), "the protocol has no epochs"),
             (has_other_role && says("leader") && !is_quote, "the protocol has its own word for a leader"),
         ]

@@ -1,0 +1,218 @@
+//! Judges the claims about how one leader was lost and another took over.
+
+use std::rc::Rc;
+
+use raft_playground::playground::view::{LostMessage, View};
+use raft_playground::sim::LossReason;
+use raft_playground::types::{NodeId, Span, Time};
+
+use super::frames::Frame;
+use super::history::{Attempt, text_of};
+use super::judge::{Judge, value_of};
+use super::links::is_dead;
+use super::reach::reached_by;
+use super::states::voters;
+
+/// The events that can put two nodes back in touch.
+const REPAIRS: [&str; 6] = ["links-healed", "partitioned", "link-rule-set", "restarted", "resumed", "started"];
+
+impl Judge<'_> {
+    pub(super) fn judge_succession(&mut self) -> Option<bool> {
+        Some(match self.claim.kind {
+            "leads" => {
+                let names_last_win = |before: NodeId| {
+                    let won = self.history.attempts.iter().rfind(|it| it.is_won && it.node == self.get("node"));
+                    won.is_some_and(|won| (won.at, won.predecessor) == (self.get("at"), Some(before)))
+                };
+                self.leads("node", "epoch") && self.optional("before").is_none_or(names_last_win)
+            }
+            "no-leader" => {
+                let last_loss = self.history.last_frame(|frame| frame.nodes_before.iter().any(|node| node.leads));
+                let is_last_loss = |since: Time| last_loss.is_some_and(|frame| frame.at == since);
+                self.has_no_leader() && self.optional("since").is_none_or(is_last_loss)
+            }
+            "leader-paused" => self.card("node").is_leader() && self.card("node").paused,
+            "takeovers" => {
+                let wins = self.history.attempts.iter().filter(|it| it.predecessor.is_some());
+                let counted: Vec<_> = wins.filter(|it| it.at >= self.get("since")).collect();
+                let last = counted.last()?;
+                counted.len() as u64 == self.number("count")
+                    && counted[0].at == self.get("since")
+                    && (last.at, last.node) == (self.get("at"), self.get("node"))
+                    && last.predecessor == Some(self.get("before"))
+            }
+            "challenger" => {
+                let attempts = self.attempts_since();
+                self.card("leader").is_leader()
+                    && attempts.iter().all(|attempt| !attempt.is_won)
+                    && self.is_series(attempts.iter().map(|attempt| attempt.at))
+            }
+            "pre-votes-only" => {
+                let node: NodeId = self.get("node");
+                let pre_votes = self.history.frames_where(|frame| frame.event(node, "pre-vote-started").is_some());
+                self.attempts_since().is_empty() && self.is_series(pre_votes.iter().map(|frame| frame.at))
+            }
+            "timed-out" => self.has_timed_out(),
+            "leader-unheard" => self.was_unheard()?,
+            "deposed" => self.was_deposed()?,
+            _ => return None,
+        })
+    }
+
+    /// The elections that `node` has started or won from the time `since` on.
+    fn attempts_since(&self) -> Vec<&Attempt> {
+        self.history.attempts.iter().filter(|it| it.node == self.get("node") && it.at >= self.get("since")).collect()
+    }
+
+    /// Whether one of these times is `since`, and there are `count` of them from then on.
+    fn is_series(&self, times: impl Iterator<Item = Time>) -> bool {
+        let since: Time = self.get("since");
+        let times: Vec<Time> = times.filter(|at| *at >= since).collect();
+        times.first() == Some(&since) && times.len() as u64 == self.number("count")
+    }
+
+    /// Whether a timer makes a node start an election or a pre-vote in this step.
+    fn is_timeout(&self, frame: &Frame, node: NodeId) -> bool {
+        let has_fired = ["timer-fired", "timer-triggered"].iter().any(|kind| frame.event(node, kind).is_some());
+        let starts = || self.history.starts.iter().any(|start| (start.steps, start.node) == (frame.steps, node));
+        has_fired && (frame.event(node, "pre-vote-started").is_some() || starts())
+    }
+
+    fn timeouts_at(&self, node: NodeId, at: Time) -> Vec<Rc<Frame>> {
+        self.history.frames_where(|frame| frame.at == at && self.is_timeout(frame, node))
+    }
+
+    fn has_timed_out(&self) -> bool {
+        let is_first = |timeout: &Frame| {
+            let last_win = self.history.attempts.iter().rfind(|it| it.is_won && it.steps < timeout.steps);
+            let earlier = self.history.frames_between(last_win.map_or(0, |won| won.steps), timeout.steps);
+            !earlier.iter().any(|frame| self.view.nodes.iter().any(|card| self.is_timeout(frame, card.id)))
+        };
+        self.timeouts_at(self.get("node"), self.get("at")).iter().any(|timeout| {
+            timeout.has("timer-triggered") == self.get::<bool>("forced")
+                && (!self.get::<bool>("first") || is_first(timeout))
+        })
+    }
+
+    /// The sentence has no time of its own. It tells what came before the timeout or the win in the next sentence.
+    fn was_unheard(&mut self) -> Option<bool> {
+        let leader: NodeId = self.get("leader");
+        let next = self.answer.claims.iter().skip_while(|claim| !std::ptr::eq(*claim, self.claim)).nth(1);
+        let timeout = next.filter(|claim| claim.kind == "timed-out").and_then(|claim| {
+            let node: NodeId = value_of(claim, "node")?;
+            Some((node, self.timeouts_at(node, value_of(claim, "at")?).pop()?))
+        });
+        let before = next.and_then(|claim| value_of(claim, "steps")).unwrap_or(u64::MAX);
+
+        let endings: &[&str] = match &self.text("how")[..] {
+            "crashed" => &["crashed", "write-torn", "panicked"],
+            "lost-quorum" => &["quorum-lost", "ballot-abandoned"],
+            "retired" => &["leader-retired"],
+            _ => {
+                let timeouts = timeout.map_or_else(|| self.timeouts_under(leader, before), |named| vec![named]);
+                return Some(timeouts.iter().any(|(node, timeout)| self.was_unheard_in_office(*node, timeout)));
+            }
+        };
+
+        let is_end = |frame: &Frame| frame.before(leader).leads && !frame.after(leader).leads;
+        let is_named = |frame: &Frame| endings.iter().any(|kind| frame.event(leader, kind).is_some());
+        Some(match timeout {
+            Some((_, timeout)) => {
+                let end = self.history.last_frame(|frame| frame.steps < timeout.steps && is_end(frame));
+                end.is_some_and(|end| is_named(&end)) && !timeout.before(leader).leads
+            }
+            None => self.history.any_frame(|frame| frame.steps <= before && is_end(frame) && is_named(frame)),
+        })
+    }
+
+    /// The timeouts of `nodes` from a leader's last win up to the step `last`.
+    fn timeouts_under(&self, leader: NodeId, last: u64) -> Vec<(NodeId, Rc<Frame>)> {
+        let elected = self.history.start_of_lead(leader, last).unwrap_or(0);
+        let nodes = self.nodes("nodes");
+        let frames = self.history.frames_between(elected, last.saturating_add(1)).iter();
+        frames.filter_map(|frame| Some((nodes.iter().find(|id| self.is_timeout(frame, *id))?, frame.clone()))).collect()
+    }
+
+    /// Whether the value `how` says why a node heard nothing before its timeout, although `leader` still led.
+    fn was_unheard_in_office(&mut self, node: NodeId, timeout: &Frame) -> bool {
+        let leader: NodeId = self.get("leader");
+        let nodes = self.nodes("nodes");
+        let Some(elected) = self.history.start_of_lead(leader, timeout.steps) else { return false };
+        if !timeout.before(leader).leads || !nodes.contains(node) {
+            return false;
+        }
+
+        let view = self.history.view_after(timeout.steps, None);
+        let is_heard = |frame: &Frame| frame.steps < timeout.steps && frame.arrival(leader, node).is_some();
+        let last_heard = self.history.last_frame(is_heard);
+        // A leader sends its first heartbeats in the step in which it wins.
+        let silent_after = last_heard.as_ref().map_or(0, |frame| frame.steps).max(elected.saturating_sub(1));
+        let silence = self.history.frames_between(silent_after, timeout.steps).to_vec();
+        let losses_to = |frame: &Frame, to: NodeId| -> Vec<LostMessage> {
+            let on_link = |lost: &&LostMessage| (lost.id.from, lost.id.to) == (leader.into(), to.into());
+            frame.transition.lost.iter().filter(on_link).cloned().collect()
+        };
+
+        match &self.text("how")[..] {
+            "paused" => {
+                view.nodes[leader.index()].paused || silence.iter().any(|it| it.event(leader, "resumed").is_some())
+            }
+            "cut-off" => nodes.iter().all(|to| {
+                let mut with_losses = silence.iter().filter(|frame| !losses_to(frame, to).is_empty());
+                is_dead(&view, leader, to)
+                    || with_losses.any(|frame| {
+                        losses_to(frame, to).iter().any(|lost| lost.why == LossReason::Cut)
+                            || is_dead(&self.history.view_after(frame.steps, None), leader, to)
+                    })
+            }),
+            "removed" => {
+                let card = &view.nodes[leader.index()];
+                let was_voter =
+                    |frame: &Frame| frame.steps < timeout.steps && frame.after(leader).voters.contains(node);
+                !voters(card).or(card.node.learners).contains(node) && self.history.any_frame(was_voter)
+            }
+            "refused" => {
+                let refusal = last_heard.as_ref().and_then(|frame| frame.event(node, "stale-append"));
+                refusal.is_some_and(|event| text_of(event, "from") == leader.to_string())
+            }
+            "lost" => {
+                let says_heartbeat = self.claim.text.contains("heartbeat");
+                let is_counted =
+                    |lost: &LostMessage| !says_heartbeat || ["AppendEntries", "InstallSnapshot"].contains(&lost.kind);
+                let count = silence.iter().flat_map(|frame| losses_to(frame, node)).filter(is_counted).count();
+                count as u64 == self.number("count")
+            }
+            "not-yet" => last_heard.is_none_or(|frame| frame.steps < elected),
+            "gap" => {
+                let gap: Span = self.get("gap");
+                last_heard.is_some_and(|frame| timeout.at.since(frame.at) == gap)
+            }
+            _ => false,
+        }
+    }
+
+    fn was_deposed(&mut self) -> Option<bool> {
+        let leader: NodeId = self.get("leader");
+        let from: NodeId = self.get("from");
+        let at: Time = self.get("at");
+        let deposal =
+            self.history.last_frame(|it| it.at == at && it.before(leader).leads && !it.after(leader).leads)?;
+        let term = deposal.after(leader).epoch;
+        let epoch_of_message = deposal.arrival(from, leader)?.message.epoch.as_ref()?.number;
+        if term != self.number("term") || term != epoch_of_message || term <= deposal.before(leader).epoch {
+            return Some(false);
+        }
+        if !self.get::<bool>("reconnected") {
+            return Some(true);
+        }
+
+        let elected = self.history.start_of_lead(leader, deposal.steps)?;
+        let mut repairs = self.history.frames_between(elected, deposal.steps).to_vec();
+        repairs.retain(|frame| REPAIRS.iter().any(|kind| frame.has(kind)));
+        let are_in_touch = |view: Rc<View>| reached_by(&view, leader).contains(from);
+        Some(repairs.iter().rev().any(|repair| {
+            !are_in_touch(self.history.view_after(repair.steps - 1, None))
+                && are_in_touch(self.history.view_after(repair.steps, None))
+        }))
+    }
+}
