@@ -188,9 +188,11 @@ impl Record {
             let is_imposed = is_win && event.forces_cluster;
             let is_takeover = is_win && !is_imposed && epoch >= self.latest_led;
 
-            // The deciding vote is that of the message which has just arrived, or else the node's own.
+            // The deciding vote is that of the message which has just arrived, unless the node needs only its own.
             let counted = self.nodes.get(node.index()).map_or(NodeSet::EMPTY, NodeSummary::votes);
-            let deciding = event.arrived.first().and_then(|id| id.from.node()).unwrap_or(node);
+            let wins_at_once = event.attempts.contains(&(node, LeadAttempt::Started));
+            let sender = event.arrived.first().and_then(|id| id.from.node());
+            let deciding = sender.filter(|_| !wins_at_once).unwrap_or(node);
             self.attempts.push(Attempt {
                 event: self.events.len(),
                 at: event.at,

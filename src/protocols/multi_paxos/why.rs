@@ -223,7 +223,12 @@ fn no_majority(state: &ClusterState<'_, MultiPaxos>, acceptors: NodeSet, electab
         let only = if running.is_empty() { "" } else { "only " };
         let verb = if running.len() > 1 { "are" } else { "is" };
         let claim = claim!(
-            "voters-down"(needed, voters = Listed(acceptors), running = Listed(running)),
+            "voters-down"(
+                needed,
+                voters = Listed(acceptors),
+                running = Listed(running),
+                nodes = Listed(acceptors.minus(running))
+            ),
             "A leader needs the promises of a majority, {needed} of the acceptors, but of these {}{running} {} running.",
             only,
             verb

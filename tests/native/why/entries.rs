@@ -127,7 +127,7 @@ fn an_entry_stays_committed_when_all_who_knew_it_are_down() {
     assert_says(&ask(&run, "entry 2"), &expected);
     assert_says(
         &ask(&run, "entry n1 2"),
-        &["n1 has all committed entries on disk, but its commitIndex is only 1, instead of 2."],
+        &["n1 has all committed entries, but its commitIndex is only 1, instead of 2."],
     );
 }
 

@@ -87,7 +87,7 @@ impl Explainer<'_> {
         let count = committed - known;
         let up = card.up;
         let what = if stored >= committed {
-            format!("has all committed entries on disk, but its commitIndex is only {known}, instead of {committed}")
+            format!("has all committed entries, but its commitIndex is only {known}, instead of {committed}")
         } else if self.has_votes() {
             let state = if up { "is behind: it" } else { "is down, and" };
             format!("{state} lacks the committed {}", entries(stored + 1, committed))

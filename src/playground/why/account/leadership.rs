@@ -14,7 +14,7 @@ use crate::types::NodeId;
 /// Fewer takeovers than this can be a coincidence.
 const MIN_SERIES: usize = 3;
 /// A longer series is not told one by one.
-const MAX_TOLD: usize = 4;
+const MAX_TOLD: usize = 3;
 
 impl<'a> Explainer<'a> {
     pub(super) fn leader_account(&self) -> Option<Account> {

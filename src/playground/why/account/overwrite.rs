@@ -53,14 +53,14 @@ impl Explainer<'_> {
         let situation = Situation::Overwritten(EntryName::of(entry));
         let mut account = Account::new(situation, self.record.stamp(Some(index)), self.write("Raft §5.3", &sentence));
         account.cite([index]);
-        self.tell_overwrite(&mut account, node, entry, index);
         if self.has_fact(&["committed"]) {
             let sentence = claim!(
                 "committed"(slot = entry.index, replacement = true),
-                "The entry that has replaced it is committed."
+                "Another entry {slot} is committed in its place."
             );
-            account.tell([self.write("", &sentence)]);
+            account.opening.push(self.write("", &sentence));
         }
+        self.tell_overwrite(&mut account, node, entry, index);
         Some(account)
     }
 

@@ -125,11 +125,12 @@ impl<'a> Explainer<'a> {
         account.cite(start.into_iter().flat_map(|start| self.votes_for(start, won.supporters)));
     }
 
-    /// Tells only what set an election off, and who voted.
+    /// Tells only what set an election off, what it did to the leader, and who voted.
     pub(super) fn tell_succession_briefly(&self, account: &mut Account, won: &Attempt) {
         let mut whole = Account::new(account.situation, account.began, account.opening[0].clone());
         self.tell_succession(&mut whole, won);
-        account.tell(whole.mechanism.into_iter().next());
+        let deposal = whole.mechanism.iter().find(|claim| claim.kind == "deposed");
+        account.tell(whole.mechanism.first().into_iter().chain(deposal).cloned());
         account.tell(self.votes_claim(won));
         account.cite([won.event]);
     }
@@ -315,7 +316,11 @@ impl<'a> Explainer<'a> {
         if silent.iter().any(|event| event.line_of(leader, "resumed").is_some()) {
             return Some(Silence::Paused);
         }
-        let lost = || silent.iter().flat_map(|event| &event.lost).filter(|(id, _)| is_from_leader(id));
+        // The leader's requests for votes can have been lost, too.
+        let is_heartbeat = |id: &MessageId| {
+            is_from_leader(id) && self.record.sent_in(*id, during.end).is_none_or(|sent| sent + 1 >= during.start)
+        };
+        let lost = || silent.iter().flat_map(|event| &event.lost).filter(|(id, _)| is_heartbeat(id));
         if lost().any(|(_, why)| *why == LossReason::Cut) {
             return Some(Silence::CutOff(NodeSet::EMPTY.with(node)));
         }

@@ -180,7 +180,14 @@ impl Explainer<'_> {
             _ => format!("Terms {first} to {last}"),
         };
         let refusers = Listed(if failure == Failure::OldLog { newer_logs } else { NodeSet::EMPTY });
-        let sentence = claim!("terms-lost"(first, last, how, nodes, refusers), "{} had no winner: {}.", which, reason);
+        let open = self.view.nodes.iter().all(|card| card.epoch_number() <= last);
+        let verb = match (open, first == last) {
+            (true, true) => "has",
+            (true, false) => "have",
+            (false, _) => "had",
+        };
+        let sentence =
+            claim!("terms-lost"(first, last, how, nodes, refusers, open), "{} {} no winner: {}.", which, verb, reason);
         self.write(section, &sentence)
     }
 

@@ -9,7 +9,7 @@ use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::Situation;
 use crate::protocol::view::RoleMark;
-use crate::protocol::{Listed, Mechanism, claim};
+use crate::protocol::{Listed, Mechanism, Value, claim};
 use crate::types::{MAX_NODES, NodeSet};
 
 /// The claims that say why no node is able to win, the most basic one first. Each includes its rule.
@@ -103,7 +103,8 @@ impl Explainer<'_> {
         let claims = self.no_leader_claims();
         if self.view.running().any(|card| card.node.mark == RoleMark::Seeking) {
             account.tell(self.pick(&claims, &["votes-unheard"]));
-            account.tell(self.pick(&claims, &["campaigning", "preparing"]));
+            let is_decided = account.mechanism.iter().any(|claim| claim.values.get("open") == Some(&Value::Bool(true)));
+            account.tell(self.pick(&claims, &["campaigning", "preparing"]).filter(|_| !is_decided));
             account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));
         } else {
             account.tell(self.fact(&["next-timeout"]));

@@ -106,14 +106,15 @@ fn add_voters_down(state: &State<'_>, members: &Members, out: &mut Claims) -> No
         if voters_up.len() >= needed {
             continue;
         }
+        let nodes = Listed(voters.minus(up));
         let claim = if voters.len() == 1 {
             claim!(
-                "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up)),
+                "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up), nodes),
                 "A leader needs the vote of {voters}, which is not running."
             )
         } else {
             claim!(
-                "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up)),
+                "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up), nodes),
                 "A leader needs the votes of a majority, {needed} of {}{voters}, but {}{}{running} {} running.",
                 prefix,
                 // Learners and other nodes may be running, too.

@@ -172,8 +172,9 @@ function whyTermsLost({ how, nodes, refusers }) {
 
 /** @param {Values} values */
 function termsLost(values) {
-  const { first, last } = values;
-  const terms = first === last ? 'Amtszeit {first} hatte' : `Die Amtszeiten ${range(first, last)} hatten`;
+  const { first, last, open } = values;
+  const [singular, plural] = open ? ['hat', 'haben'] : ['hatte', 'hatten'];
+  const terms = first === last ? `Amtszeit {first} ${singular}` : `Die Amtszeiten ${range(first, last)} ${plural}`;
   return `${terms} keinen Sieger: ${whyTermsLost(values)}.`;
 }
 
@@ -214,7 +215,7 @@ function committedBy({ slot, last, nodes, inherited, at }) {
 function behind(values) {
   const { count, stored, committed, up } = values;
   if (Number(stored) >= Number(committed))
-    return '{node} hat alle bestätigten Einträge auf der Platte, aber sein commitIndex ist erst {known} statt {committed}.';
+    return '{node} hat alle bestätigten Einträge, aber sein commitIndex ist erst {known} statt {committed}.';
   if (isRaft(values)) {
     const first = Number(stored) + 1;
     const lacking = first === committed ? 'fehlt der bestätigte Eintrag' : 'fehlen die bestätigten Einträge';

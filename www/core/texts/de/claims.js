@@ -302,7 +302,7 @@ export const claims = {
 
   // Entries.
   committed: ({ replacement }) =>
-    replacement ? 'Der Eintrag, der ihn ersetzt hat, ist bestätigt.' : 'Eintrag {slot} ist bestätigt.',
+    replacement ? 'An seiner Stelle ist ein anderer Eintrag {slot} bestätigt.' : 'Eintrag {slot} ist bestätigt.',
   'not-committed': 'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt.',
   superseded:
     'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt: An seiner Stelle ist ein anderer bestätigt.',
