@@ -75,7 +75,8 @@ impl Trace {
         for pair in self.looks.windows(2) {
             let Some(leader) = pair[1].latest_claimant().map(|it| it.leader) else { continue };
             let is_new = pair[0].claimants.iter().all(|it| it.leader != leader);
-            if is_new && latest.is_some_and(|latest| latest <= leader) {
+            // A primary that restarts in its own view replaces nobody. Without epochs, a restart is all there is.
+            if is_new && latest.is_some_and(|latest| latest < leader || leader.epoch == 0) {
                 takeovers.push(&pair[1]);
             }
             latest = latest.max(Some(leader));

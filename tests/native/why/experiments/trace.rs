@@ -11,7 +11,7 @@ use raft_playground::types::{NodeId, NodeSet, Span, Time};
 /// A node leads in an epoch. The order is that of the epochs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Leader {
-    epoch: u64,
+    pub(super) epoch: u64,
     pub(super) node: NodeId,
 }
 

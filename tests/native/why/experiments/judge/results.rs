@@ -162,7 +162,8 @@ impl Evidence<'_> {
                 Check::StatedResult.require(stated <= end, format!("the script ends at {end}"))?;
                 let led_before_replay = tenure.first_step <= experiment.shared_steps;
                 if !led_before_replay {
-                    lasts_from(stated)?;
+                    // A leader from before the replay is told with the end of the script, even if it was paused since.
+                    lasts_from(if stated == end { tenure.since } else { stated })?;
                 }
             }
         }
