@@ -121,5 +121,5 @@ fn a_leader_that_keeps_its_followers_but_has_no_majority_is_named() {
     advance(&mut run, 100);
     apply_all(&mut run, &["cut n2->n1", "cut n3->n1"]);
     advance(&mut run, 3_000);
-    assert_says(&ask(&run, "leader"), &["n1 reaches no other voter, and 1 of 3 is no majority."]);
+    assert_says(&ask(&run, "leader"), &["n1 exchanges messages with no other voter"]);
 }

@@ -38,7 +38,10 @@ fn lost_messages_are_no_split_vote() {
 fn a_link_that_loses_every_message_is_no_connection() {
     let script = "timeout n2\nat 100ms loss n1->n2 100%\nloss n3->n2 100%\nloss n2->c1 40%\nput c1 k v to n2\nat 200ms";
     let run = run_script("num_nodes=3", script);
-    assert_says(&ask(&run, "leader"), &["n2 reaches no other voter", "the 100% message loss from n3 to n2"]);
+    assert_says(
+        &ask(&run, "leader"),
+        &["n2 exchanges messages with no other voter", "the 100% message loss from n3 to n2"],
+    );
     assert_led_here(&ask(&run, "client c1"), &["Message loss from n1 to n2", "Message loss from n3 to n2"]);
 }
 

@@ -52,7 +52,7 @@ fn without_a_leader_the_answer_says_so_and_names_the_obstacle() {
 #[test]
 fn a_change_of_the_leader_is_told_with_the_rule_that_brought_it_about() {
     for (settings, script, happened, rule) in [
-        (THREE, "crash n1; at 1s", " took over from n1 at ", "When n1 crashed, its heartbeats stopped."),
+        (THREE, "crash n1; at 1s", " took over from n1 at ", "When the leader n1 crashed, its heartbeats stopped."),
         (THREE, "isolate n3; at 800ms heal; at 1500ms", " at ", "from n3, and stepped down."),
         (PRACTICE, "tell n1 transfer n3; at 1s", "n3 took over from n1", "To hand over leadership"),
         (PRACTICE, "tell n1 remove n1; at 1s", " took over from n1", "no longer a voter steps down"),

@@ -3,6 +3,7 @@
 use super::Account;
 use super::lag::entries;
 use super::reach::Minority;
+use super::succession::Tenure;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{DetailedView, NodeCard};
@@ -25,13 +26,16 @@ struct Commit {
 
 impl Explainer<'_> {
     pub(super) fn entry_account(&self, of: Option<&NodeCard>, slot: u64) -> Option<Account> {
-        if let Some(account) = of.and_then(|card| self.discard_account(card, Some(slot))) {
-            return Some(account);
-        }
         if let Some(replaced) = self.fact(&["replaced", "lost"]) {
             let mut account = self.plain_account("replaced");
             account.opening.push(replaced);
             account.mechanism = self.fact(&["data-lost", "unsafe-option", "cluster-forced"]).into_iter().collect();
+            return Some(account);
+        }
+        // What a node has discarded long ago is no news while its present entry is in doubt.
+        let is_in_doubt = self.has_fact(&["superseded", "not-committed"]);
+        let discarded = of.and_then(|card| self.discard_account(card, Some(slot)));
+        if let Some(account) = discarded.filter(|account| !is_in_doubt || self.is_latest_news(account.events[0])) {
             return Some(account);
         }
         match self.claims.first()?.kind {
@@ -110,6 +114,9 @@ impl Explainer<'_> {
         let commit = Commit { event: index, leader, last, replicas: self.counted_replicas(card, last, index)? };
         account.tell([self.retelling(self.commit_claim(commit, slot, is_inherited), index, line)]);
         account.cite(commit.replicas.without(leader).iter().filter_map(|id| self.last_arrival(id, last, index)));
+        if !is_inherited {
+            self.tell_other_followers(&mut account, commit, slot);
+        }
         if line.number("first") == 1 {
             account.tell(self.recommit_claim(commit, &view));
         }
@@ -130,6 +137,17 @@ impl Explainer<'_> {
         Some(account)
     }
 
+    /// Tells which followers could not help with a commit, and which of the others were slow to.
+    fn tell_other_followers(&self, account: &mut Account, commit: Commit, slot: u64) {
+        for card in self.view.nodes.iter().filter(|card| card.id != commit.leader) {
+            if !commit.replicas.contains(card.id) {
+                self.tell_absence(account, card.id, slot);
+            } else if self.latest_leader().is_some_and(|leader| leader.id == commit.leader) {
+                account.tell(self.slow_link_claim(card.id));
+            }
+        }
+    }
+
     /// The last event before the event `before` in which a node got a slot.
     fn last_arrival(&self, node: NodeId, slot: u64, before: usize) -> Option<usize> {
         let mut changes = self.record.last_slots.iter().filter(|change| change.event < before);
@@ -141,8 +159,15 @@ impl Explainer<'_> {
         let Some(won) = self.record.last_win(committed) else { return };
         account.cite([won.event]);
         if let Some(proposal) = self.proposal_of(EntryName::of(entry)) {
-            account.cite(self.end_of(&self.tenure(proposal.leader, won.event)));
-            self.tell_lost_copies(account, proposal, entry.index);
+            self.tell_failed_replication(account, EntryName::of(entry), won.event);
+            let view = self.view_after(won.event, Some(entry.index));
+            account.tell(view.map(|view| {
+                let minority = self.minority_holders_claim(&view, won.node, entry, Some(view.now));
+                minority.unwrap_or_else(|| self.majority_holders_claim(entry, holders_of(&view, entry)))
+            }));
+            let tenure = Tenure { leader: proposal.leader, events: proposal.event..won.event };
+            self.tell_crash(account, &tenure);
+            self.tell_resignation(account, &tenure);
         }
         account.tell(self.win_with_entry_claim(won, entry));
     }

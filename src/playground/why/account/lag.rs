@@ -141,7 +141,7 @@ impl Explainer<'_> {
     }
 
     /// Says if the messages of the leader take notably longer to reach a node than to reach another one.
-    fn slow_link_claim(&self, node: NodeId) -> Option<Claim> {
+    pub(super) fn slow_link_claim(&self, node: NodeId) -> Option<Claim> {
         let leader = self.latest_leader()?.id;
         let latency_to = |id: NodeId| self.run.delays(leader, id).0;
         let latency = latency_to(node);
@@ -162,7 +162,7 @@ impl Explainer<'_> {
     }
 
     /// Tells if a node was down, paused or cut off from the leader when that committed a slot.
-    fn tell_absence(&self, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
+    pub(super) fn tell_absence(&self, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
         let index = self.commit_event(slot)?;
         let leader = self.record.commits.iter().find(|commit| commit.event == index)?.node;
         let view = self.view_after(index, None)?;
@@ -172,18 +172,19 @@ impl Explainer<'_> {
         } else if card.paused {
             ("paused", "paused")
         } else if view.blocks(leader, node) {
-            ("cut-off", "cut off from it")
+            ("cut-off", "cut off from the leader")
         } else {
             return None;
         };
         let at = self.record.events[index].at;
-        let sentence = claim!(
-            "missed-commit"(node, leader, slot, how, at),
-            "When {leader} committed {} {slot} at {}, {node} was {}.",
-            self.noun(),
-            rounded_time(at),
-            state
-        );
+        let is_commit_told = account.mechanism.iter().any(|claim| claim.kind == "committed-by");
+        let when = match is_commit_told {
+            true => "At that time".to_string(),
+            false => {
+                format!("When {} committed {} {slot} at {}", self.name(leader.into()), self.noun(), rounded_time(at))
+            }
+        };
+        let sentence = claim!("missed-commit"(node, leader, slot, how, at), "{}, {node} was {}.", when, state);
         account.tell([self.write("", &sentence)]);
         account.cite([index]);
         account.cite(
@@ -224,6 +225,9 @@ impl Explainer<'_> {
         account.cite([index]);
         account.cite([since].into_iter().filter(|it| self.record.events[*it].is_intervention));
         self.tell_absence(&mut account, node, first);
+        if let Some(won) = self.lost_election(node).filter(|won| self.commit_event(first) < Some(won.event)) {
+            self.tell_succession_briefly(&mut account, won);
+        }
 
         let Some((rejected, line)) = own_lines("log-mismatch").next() else {
             account.tell(self.rule_for(Mechanism::Resend));

@@ -13,7 +13,7 @@ use crate::playground::why::subject::Situation;
 use crate::protocol::{Mechanism, Value, claim};
 use crate::types::{MessageId, NodeId, Process, Span};
 
-/// A wait is named only if it makes up at least one in so many parts of the whole time.
+/// A wait is notable if it makes up one in so many parts of the time that the request took, or of an election timeout.
 const NOTABLE_PART: u64 = 3;
 
 /// A way in which an attempt fails.
@@ -59,27 +59,39 @@ struct Wait {
 }
 
 impl Explainer<'_> {
-    /// None if the request was committed and answered in time, got no result, or began before the record.
+    /// None if the request was answered in time and without a notable wait, got no result, or began before the record.
     pub(super) fn late_account(&self, request: &LoggedRequest) -> Option<Account> {
         let (_, answered) = request.result()?;
         let events =
             self.record.event_after_steps(request.sent.steps)?..=self.record.event_after_steps(answered.steps)?;
-        let wait_for_commit = self.wait_for_commit(request, &events);
-        let has_slow_commit = wait_for_commit.as_ref().is_some_and(|wait| 2 * wait.length.0 > self.longest_timeout().0);
-        if !request.is_late(self.longest_timeout()) && !has_slow_commit {
+        let waits = [
+            self.wait_for_commit(request, &events),
+            self.wait_for_transfer(request, &events),
+            self.wait_for_leader(request, &events),
+        ];
+        let longest = waits.into_iter().flatten().max_by_key(|wait| wait.length);
+        let has_waited = longest.as_ref().is_some_and(|wait| wait.length.0 * NOTABLE_PART > self.longest_timeout().0);
+        if !request.is_late(self.longest_timeout()) && !has_waited {
             return None;
         }
 
         let took = request.duration()?;
-        let retries = request.retries;
-        let late = claim!(
-            "answered-late"(
-                client = request.client,
-                seq = request.seq,
-                command = request.request.command,
-                took,
-                retries
-            ),
+        let headline = self.late_claim(request, took);
+        let mut account = Account::new(Situation::Late(request.name()), self.late_since(request), headline);
+        account.cite(self.ends_of(request));
+        let longest = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
+        self.tell_delay(&mut account, request, &events, longest);
+        if let Some(retry) = self.skipped_retry_of(request) {
+            account.tell(self.skipped_retry_claim(&retry));
+            account.cite([retry.event]);
+        }
+        Some(account)
+    }
+
+    fn late_claim(&self, request: &LoggedRequest, took: Span) -> Claim {
+        let LoggedRequest { client, seq, retries, .. } = *request;
+        let sentence = claim!(
+            "answered-late"(client, seq, command = request.request.command, took, retries),
             "{client} got the answer to `{command}` only after {}{}.",
             rounded(took),
             match retries {
@@ -88,42 +100,35 @@ impl Explainer<'_> {
                 _ => format!(" and {retries} retries"),
             }
         );
+        self.write("", &sentence)
+    }
 
-        let waits = [wait_for_commit, self.wait_for_transfer(request, &events), self.wait_for_leader(request, &events)];
-        let longest = waits.into_iter().flatten().max_by_key(|wait| wait.length);
-        let longest = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
-
-        let situation = Situation::Late(request.name());
-        let mut account = Account::new(situation, self.late_since(request), self.write("", &late));
-        account.cite(self.ends_of(request));
-        let has_vain_attempts = self.tell_vain_attempts(&mut account, request);
+    /// Tells what held a request up in these events. `longest` is its longest wait, if that is notable.
+    fn tell_delay(
+        &self,
+        account: &mut Account,
+        request: &LoggedRequest,
+        during: &RangeInclusive<usize>,
+        longest: Option<Wait>,
+    ) {
+        let has_vain_attempts = self.tell_vain_attempts(account, request);
         if !has_vain_attempts {
-            self.tell_weak_leader(&mut account, &events);
+            self.tell_weak_leader(account, during);
         }
-        let mut rule = longest.as_ref().map(|wait| wait.mechanism);
-        match longest {
-            Some(wait) => account.tell([wait.claim]),
-            None if has_vain_attempts => rule = Some(Mechanism::Retry),
-            None if self.tell_setback(&mut account, request) => {}
+        let rule = match &longest {
+            Some(wait) => Some(wait.mechanism),
+            None if has_vain_attempts => Some(Mechanism::Retry),
+            None if self.tell_setback(account, request) => None,
             None => {
-                rule = self
-                    .read_mechanism(request)
-                    .filter(|it| matches!(it, Mechanism::ReadIndex | Mechanism::FollowerRead))
+                self.read_mechanism(request).filter(|it| matches!(it, Mechanism::ReadIndex | Mechanism::FollowerRead))
             }
-        }
+        };
 
-        // A new leader is what ends most waits.
-        let won = self.record.last_win(*events.end()).filter(|won| won.event > *events.start());
-        if let Some(won) = won.filter(|_| self.has_votes()) {
-            account.tell(self.votes_claim(won));
-            account.cite([won.event]);
-        }
-        if let Some(retry) = self.skipped_retry_of(request) {
-            account.tell(self.skipped_retry_claim(&retry));
-            account.cite([retry.event]);
-        }
+        // A new leader is what ends most waits. Then it is not for lack of replicas that a commit had to wait.
+        let has_new_leader = self.tell_takeovers(account, *during.start()..*during.end());
+        account.tell(longest.map(|wait| wait.claim));
+        let rule = rule.filter(|rule| !has_new_leader || *rule != Mechanism::Commit);
         account.tell(rule.and_then(|mechanism| self.rule_for(mechanism)));
-        Some(account)
     }
 
     /// Tells if the leader at the start of these events was without a majority in them, and what became of it.

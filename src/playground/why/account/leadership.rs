@@ -137,7 +137,7 @@ impl<'a> Explainer<'a> {
 
         // The first takeover shows what set a series off, and the last one why the present leader leads.
         self.tell_succession(&mut account, first);
-        account.tell(self.votes_claim(last));
+        self.tell_succession_briefly(&mut account, last);
         Some(account)
     }
 

@@ -11,7 +11,7 @@
 //! | `entry.rs`, `overwrite.rs` | the subjects of `entry` |
 //! | `request.rs`, `late.rs` | the subjects of `client` and `request` |
 //! | `violation.rs` | the subjects of a broken guarantee and of a lost write |
-//! | `succession.rs`, `terms.rs`, `reach.rs`, `replicas.rs` | mechanisms that several subjects share |
+//! | `succession.rs`, `silence.rs`, `terms.rs`, `reach.rs`, `replicas.rs` | mechanisms that several subjects share |
 
 mod entry;
 mod lag;
@@ -22,6 +22,7 @@ mod overwrite;
 mod reach;
 mod replicas;
 mod request;
+mod silence;
 mod succession;
 mod terms;
 mod vacancy;
@@ -56,7 +57,7 @@ impl Account {
     /// Adds to the mechanism. An `Option` adds nothing if it is `None`, such as a rule that the protocol lacks.
     fn tell(&mut self, claims: impl IntoIterator<Item = Claim>) {
         for claim in claims {
-            if !self.opening.contains(&claim) && !self.mechanism.contains(&claim) {
+            if self.opening.iter().chain(&self.mechanism).all(|told| told.text != claim.text) {
                 self.mechanism.push(claim);
             }
         }

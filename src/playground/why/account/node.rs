@@ -8,6 +8,7 @@ use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time, times};
 use crate::playground::why::elections::LOG_REFUSALS;
 use crate::playground::why::event::Event;
+use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::Situation;
 use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, claim};
@@ -34,7 +35,7 @@ impl Explainer<'_> {
                 let news = [self.catch_up_account(card), late_copy.and_then(|index| self.late_copy_account(index))];
                 news.into_iter().flatten().max_by_key(|account| account.began.steps)
             })
-            .or_else(|| self.ex_leader_account(card))
+            .or_else(|| self.loser_account(card))
             .or_else(|| self.pre_vote_account(card))
     }
 
@@ -145,20 +146,27 @@ impl Explainer<'_> {
         Some(account)
     }
 
-    /// `None` unless a node is a follower because the last takeover has deposed it.
-    fn ex_leader_account(&self, card: &NodeCard) -> Option<Account> {
+    /// `None` unless a node is a follower because the last takeover has deposed it, or another candidate has won that.
+    fn loser_account(&self, card: &NodeCard) -> Option<Account> {
         let takeovers = self.last_takeovers();
-        let last = takeovers.last().filter(|last| last.predecessor == Some(card.id))?;
-        let end = self.last_event_of(card.id.into(), |event| event.ex_leader == Some(card.id))?;
-        if !card.up || self.last_restart(card.id) > Some(end) {
+        let last = takeovers.last().filter(|_| card.up)?;
+        let end = self.last_event_of(card.id.into(), |event| event.ex_leader == Some(card.id));
+        let is_deposed = last.predecessor == Some(card.id) && self.last_restart(card.id) < end;
+        if !is_deposed && self.lost_election(card.id).is_none() {
             return None;
         }
         let mut account = self.takeover_account(&takeovers)?;
+        account.opening.extend(self.fact(&["role"]));
         // A leader that was cut off learns of its successor only later.
-        if end > last.event {
-            self.tell_deposal(&mut account, Some(end));
-        }
+        self.tell_deposal(&mut account, end.filter(|end| *end > last.event));
         Some(account)
+    }
+
+    /// The last takeover, if a node has tried in vain to be the successor.
+    pub(super) fn lost_election(&self, node: NodeId) -> Option<&Attempt> {
+        let won = self.record.last_win(usize::MAX).filter(|won| won.node != node)?;
+        let tenure = self.tenure(won.predecessor?, won.event);
+        self.starts(NodeSet::EMPTY.with(node), tenure.events).next().map(|_| won)
     }
 
     pub(super) fn last_restart(&self, node: NodeId) -> Option<usize> {

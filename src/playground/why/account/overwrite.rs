@@ -3,6 +3,7 @@
 use super::Account;
 use super::succession::Tenure;
 use crate::playground::outcomes::Outcome;
+use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::NodeCard;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::answer::Explainer;
@@ -25,11 +26,15 @@ impl Explainer<'_> {
         Some(account)
     }
 
-    /// `None` unless a node has just discarded an entry: the one in this slot, or else any.
+    /// `None` unless a node has discarded its entry in this slot or, without a slot, has just discarded any.
     pub(super) fn discard_account(&self, card: &NodeCard, slot: Option<u64>) -> Option<Account> {
         let node = card.id;
-        let index = self.last_event_of(node.into(), |event| event.line_of(node, "entries-removed").is_some())?;
-        if !self.is_latest_news(index) {
+        let covers_slot = |removal: &LoggedEvent| {
+            slot.is_none_or(|slot| (removal.number("first")..=removal.number("last")).contains(&slot))
+        };
+        let index =
+            self.last_event_of(node.into(), |event| event.line_of(node, "entries-removed").is_some_and(covers_slot))?;
+        if slot.is_none() && !self.is_latest_news(index) {
             return None;
         }
         let removal = self.record.events[index].line_of(node, "entries-removed")?;
@@ -112,7 +117,7 @@ impl Explainer<'_> {
         Some(())
     }
 
-    fn majority_holders_claim(&self, entry: &Slot, holders: NodeSet) -> Claim {
+    pub(super) fn majority_holders_claim(&self, entry: &Slot, holders: NodeSet) -> Claim {
         let sentence = claim!(
             "held-by-majority"(slot = entry.index, nodes = Listed(holders), term = entry.epoch.number),
             "{nodes} had entry {slot} from term {term}, which is a majority."

@@ -2,9 +2,12 @@
 
 use std::ops::Range;
 
+use super::Account;
 use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
-use crate::playground::why::claim::Claim;
+use crate::playground::why::claim::{Claim, rounded_time};
+use crate::playground::why::event::Event;
+use crate::playground::why::record::Attempt;
 use crate::protocol::view::Quorum;
 use crate::protocol::{Listed, claim};
 use crate::types::{NodeId, NodeSet, Time};
@@ -21,6 +24,8 @@ pub(super) struct Minority {
     pub quorum: Quorum,
     /// Whether the node has a second quorum, because the members are changing.
     pub is_joint: bool,
+    /// Whether messages get through to or from a further voter, but only in one direction.
+    pub has_one_way_link: bool,
     /// When this was so; `None` for the present.
     pub at: Option<Time>,
 }
@@ -34,13 +39,16 @@ impl Minority {
         }
         let quorum = view.unmet_quorum(node, partners).filter(|quorum| !quorum.voters.is_empty())?;
         let is_joint = view.details[node.index()].quorums.len() > 1;
-        Some(Minority { node, reached: partners.and(quorum.voters), quorum, is_joint, at: None })
+        let is_one_way = |other: NodeId| view.blocks(node, other) != view.blocks(other, node);
+        let has_one_way_link = view.running().any(|card| quorum.voters.contains(card.id) && is_one_way(card.id));
+        Some(Minority { node, reached: partners.and(quorum.voters), quorum, is_joint, has_one_way_link, at: None })
     }
 }
 
 impl Explainer<'_> {
     pub(super) fn reach_claim(&self, minority: Minority) -> Claim {
-        let Minority { node, reached, quorum: Quorum { voters, needed }, is_joint, at } = minority;
+        let Minority { node, reached, quorum: Quorum { voters, needed }, is_joint, has_one_way_link: one_way, at } =
+            minority;
         let others = reached.without(node);
         let group = if self.has_votes() { "voter" } else { "acceptor" };
         let whom = match (others.is_empty(), reached.contains(node)) {
@@ -49,9 +57,21 @@ impl Explainer<'_> {
             (false, _) => format!("only {}", self.names(others)),
         };
         let sentence = claim!(
-            "reaches-minority"(node, reached = Listed(reached), voters = Listed(voters), needed, joint = is_joint),
+            "reaches-minority"(
+                node,
+                reached = Listed(reached),
+                voters = Listed(voters),
+                needed,
+                joint = is_joint,
+                one_way
+            ),
             "{node} {} {}{}, and {} of {} is no {}.",
-            if at.is_some() { "reached" } else { "reaches" },
+            match (one_way, at) {
+                (false, None) => "reaches",
+                (false, Some(_)) => "reached",
+                (true, None) => "exchanges messages with",
+                (true, Some(_)) => "exchanged messages with",
+            },
             whom,
             if is_joint { " in one half of its joint configuration" } else { "" },
             reached.len(),
@@ -75,12 +95,33 @@ impl Explainer<'_> {
         }
         let sentence = claim!(
             "reaches-majority"(node = leader, reached = Listed(reached), unreached, voters = Listed(voters)),
-            "{node} is cut off from {unreached}, but still reaches {}, and {} of {} is a majority.",
+            "{node} has lost touch with {unreached}, but still reaches {}, and {} of {} is a majority.",
             self.names(reached.without(leader)),
             reached.len(),
             voters.len()
         );
         Some(self.write("", &sentence))
+    }
+
+    /// Tells if the winner of an election had no majority until a repair, which came after the event `since`.
+    pub(super) fn tell_regained_majority(&self, account: &mut Account, won: &Attempt, since: usize) -> Option<()> {
+        let events = &self.record.events;
+        let index = (since..won.event).rfind(|index| events[*index].may_repair())?;
+        let has_held_up_election = events[since..index].iter().any(Event::is_election_timeout);
+        let before = Minority::of(&*self.view_before(index, None)?, won.node)?;
+        let is_told = account.events.contains(&index);
+        if is_told || !has_held_up_election || Minority::of(&*self.view_after(index, None)?, won.node).is_some() {
+            return None;
+        }
+        let Event { at, ref step, .. } = events[index];
+        let sentence = claim!(
+            "majority-regained"(node = won.node, absent = Listed(before.quorum.voters.minus(before.reached)), step, at),
+            "{node} was out of touch with {absent}, and so had no majority until `{step}` at {}.",
+            rounded_time(at)
+        );
+        account.tell([self.write("", &sentence)]);
+        account.cite([index]);
+        Some(())
     }
 
     /// The first moment in these events at which a node led without a majority.

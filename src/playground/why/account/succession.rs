@@ -1,19 +1,19 @@
-//! Tells how a leader was lost and how the next one won: why its heartbeats stopped, whose timer ran out, who voted.
+//! Tells how a leader was lost and how the next one won: whose timer ran out, who stepped down, and who voted.
 
 use std::ops::Range;
 use std::rc::Rc;
 
 use super::Account;
+use super::silence::Silence;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
-use crate::playground::why::claim::{Claim, rounded, rounded_time};
+use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::event::Event;
 use crate::playground::why::record::Attempt;
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Listed, Mechanism, claim};
-use crate::sim::LossReason;
-use crate::types::{MessageId, NodeId, NodeSet, Span};
+use crate::types::{NodeId, NodeSet};
 
 /// The time from one leader's election up to the next one's, or up to the present.
 pub(super) struct Tenure {
@@ -21,64 +21,22 @@ pub(super) struct Tenure {
     pub events: Range<usize>,
 }
 
-/// Why a node heard nothing from its leader.
-#[derive(Clone, Copy, PartialEq)]
-enum Silence {
-    Crashed,
-    /// The leader stepped down because it heard from no majority.
-    LostQuorum,
-    /// The leader stepped down because it had removed itself.
-    Retired,
-    Paused,
-    /// The links to these nodes were cut.
-    CutOff(NodeSet),
-    /// The node was no member any more.
-    Removed,
-    /// The node was in a later epoch, and refused the leader's messages.
-    Refused,
-    /// So many messages were lost in a row.
-    Lost(u64),
-    /// Nothing was lost, but nothing had arrived since the leader's election.
-    NotYet,
-    /// The same since its last message, which was this long ago.
-    Gap(Span),
-}
-
-impl Silence {
-    /// The value `how` of its claim.
-    fn name(self) -> &'static str {
-        match self {
-            Silence::Crashed => "crashed",
-            Silence::LostQuorum => "lost-quorum",
-            Silence::Retired => "retired",
-            Silence::Paused => "paused",
-            Silence::CutOff(_) => "cut-off",
-            Silence::Removed => "removed",
-            Silence::Refused => "refused",
-            Silence::Lost(_) => "lost",
-            Silence::NotYet => "not-yet",
-            Silence::Gap(_) => "gap",
-        }
-    }
-
-    /// The rule that a reader needs beyond "a follower that hears nothing starts an election".
-    fn rule(self) -> Option<Mechanism> {
-        match self {
-            Silence::LostQuorum => Some(Mechanism::CheckQuorum),
-            Silence::Retired => Some(Mechanism::RemovedLeader),
-            Silence::Removed => Some(Mechanism::RemovedNode),
-            Silence::Refused => Some(Mechanism::StaleHeartbeats),
-            Silence::NotYet | Silence::Gap(_) => Some(Mechanism::HeartbeatInterval),
-            Silence::Crashed | Silence::Paused | Silence::CutOff(_) | Silence::Lost(_) => None,
-        }
-    }
-}
-
 /// These nodes, and all whose messages reach one of them. Others have no part in their elections, however many they
 /// start.
 pub(super) fn heard_by(view: &DetailedView, listeners: NodeSet) -> NodeSet {
     let is_heard = |id: &NodeId| listeners.iter().any(|listener| !view.blocks(*id, listener));
     view.running().map(|card| card.id).filter(is_heard).collect::<NodeSet>().or(listeners)
+}
+
+impl Event {
+    /// Whether it is an action of the user that can put nodes back in touch.
+    pub(super) fn may_repair(&self) -> bool {
+        self.is_intervention && !self.is_forced && !self.stops_a_node
+    }
+
+    pub(super) fn is_election_timeout(&self) -> bool {
+        self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()))
+    }
 }
 
 impl<'a> Explainer<'a> {
@@ -114,9 +72,10 @@ impl<'a> Explainer<'a> {
         let nodes = self.view_after(won.event, None).map_or(winner, |view| heard_by(&view, winner));
         let tenure = won.predecessor.map(|leader| self.tenure(leader, won.event));
         // A node that needs no other vote starts and wins in one step.
-        let during = tenure.as_ref().map_or(0, |tenure| tenure.events.start)..won.event + 1;
+        let since = tenure.as_ref().map_or(0, |tenure| tenure.events.start);
 
-        let rule = self.tell_elections(account, tenure.as_ref(), nodes, during, Some(won));
+        let rule = self.tell_elections(account, tenure.as_ref(), nodes, since..won.event + 1, Some(won));
+        self.tell_regained_majority(account, won, since);
         account.tell(self.votes_claim(won));
         account.tell(rule);
 
@@ -125,14 +84,23 @@ impl<'a> Explainer<'a> {
         account.cite(start.into_iter().flat_map(|start| self.votes_for(start, won.supporters)));
     }
 
-    /// Tells only what set an election off, what it did to the leader, and who voted.
+    /// The same without timers and general rules, for an election that is only one part of the story.
     pub(super) fn tell_succession_briefly(&self, account: &mut Account, won: &Attempt) {
         let mut whole = Account::new(account.situation, account.began, account.opening[0].clone());
         self.tell_succession(&mut whole, won);
-        let deposal = whole.mechanism.iter().find(|claim| claim.kind == "deposed");
-        account.tell(whole.mechanism.first().into_iter().chain(deposal).cloned());
-        account.tell(self.votes_claim(won));
+        whole.mechanism.retain(|claim| !["timed-out", "tie-broken", "mechanism"].contains(&claim.kind));
+        account.tell(whole.mechanism);
         account.cite([won.event]);
+    }
+
+    /// Tells briefly of the first and the last takeover in these events. Returns whether there was one.
+    pub(super) fn tell_takeovers(&self, account: &mut Account, during: Range<usize>) -> bool {
+        let is_among = |won: &&Attempt| won.predecessor.is_some() && during.contains(&won.event);
+        let takeovers: Vec<&Attempt> = self.record.attempts.iter().filter(is_among).collect();
+        for won in [takeovers.first(), takeovers.last()].into_iter().flatten() {
+            self.tell_succession_briefly(account, won);
+        }
+        !takeovers.is_empty()
     }
 
     /// The events in which some voters vote in the election that began with `start`.
@@ -220,9 +188,8 @@ impl<'a> Explainer<'a> {
     /// Says that the timer of a node ran out in an event, and whether it was the first since the last election.
     fn timer_claim(&self, node: NodeId, index: usize) -> Claim {
         let Event { at, is_forced: forced, .. } = self.record.events[index];
-        let is_timeout = |event: &Event| event.timer_fired.is_some_and(|id| event.changes_election_of(id.into()));
         let since = self.record.last_win(index).map_or(0, |won| won.event + 1);
-        let first = !forced && !self.record.events[since..index].iter().any(is_timeout);
+        let first = !forced && !self.record.events[since..index].iter().any(Event::is_election_timeout);
         let sentence = claim!(
             "timed-out"(node, at, forced, first),
             "{node}'s {} {} at {}.",
@@ -235,132 +202,6 @@ impl<'a> Explainer<'a> {
             rounded_time(at)
         );
         self.write(if self.has_votes() { "Raft §5.2" } else { "" }, &sentence)
-    }
-
-    /// Tells if a tenure has ended with the crash of its leader.
-    pub(super) fn tell_crash(&self, account: &mut Account, tenure: &Tenure) {
-        if self.end_of(tenure).is_some_and(|end| self.record.events[end].stops_a_node) {
-            self.tell_silence(account, tenure, None);
-        }
-    }
-
-    /// Tells if a tenure has ended although its leader kept running.
-    pub(super) fn tell_resignation(&self, account: &mut Account, tenure: &Tenure) {
-        let end = self.end_of(tenure).filter(|end| !self.record.events[*end].stops_a_node);
-        if end.is_some() && self.tell_silence(account, tenure, None).is_none() {
-            self.tell_deposal(account, end);
-        }
-    }
-
-    /// `trigger` is the node that started the first election, and the event that set it off.
-    fn tell_silence(
-        &self,
-        account: &mut Account,
-        tenure: &Tenure,
-        trigger: Option<(NodeId, usize)>,
-    ) -> Option<Silence> {
-        let events = &self.record.events;
-        let leader = tenure.leader;
-
-        // An election that began while the leader was still in office is not due to its end.
-        let is_over_at =
-            |start: usize| self.view_after(start, None).is_some_and(|view| !view.nodes[leader.index()].is_leader());
-        let end = self.end_of(tenure).filter(|end| trigger.is_none_or(|(_, start)| *end < start && is_over_at(start)));
-        let silence = match end.map(|end| &events[end]) {
-            Some(event) if event.stops_a_node || event.has_panic => Silence::Crashed,
-            Some(event) if event.has("quorum-lost") || event.has("ballot-abandoned") => Silence::LostQuorum,
-            Some(event) if event.has("leader-retired") => Silence::Retired,
-            Some(_) => return None,
-            None => {
-                // A pre-vote that is answered late can be older than the leader.
-                let (node, index) = trigger.filter(|(_, index)| tenure.events.start <= *index)?;
-                self.silence_before(leader, node, tenure.events.start..index)?
-            }
-        };
-        account.cite(end);
-        account.tell([self.silence_claim(leader, trigger.map(|(node, _)| node), silence)]);
-        Some(silence)
-    }
-
-    /// Why a node had not heard from a leader in office when its timer ran out, right after these events. `None` if the
-    /// election needed no silence, because someone asked for it.
-    fn silence_before(&self, leader: NodeId, node: NodeId, during: Range<usize>) -> Option<Silence> {
-        let events = &self.record.events;
-        let timeout = &events[during.end];
-        if timeout.timer_fired != Some(node) || node == leader {
-            return None;
-        }
-        let view = self.view_after(during.end, None)?;
-        let unreached = |other: &NodeId| *other != leader && view.blocks(leader, *other);
-        let cut_off: NodeSet = view.running().map(|card| card.id).filter(unreached).collect();
-        if view.nodes[leader.index()].paused {
-            return Some(Silence::Paused);
-        }
-        if cut_off.contains(node) {
-            return Some(Silence::CutOff(cut_off));
-        }
-        if timeout.is_forced {
-            return None;
-        }
-        if !self.is_member(&view, leader, node) {
-            return Some(Silence::Removed);
-        }
-
-        // Whatever kept the node from hearing the leader may have been repaired just before.
-        let is_from_leader = |id: &MessageId| id.from == leader.into() && id.to == node.into();
-        let last_heard = during.clone().rfind(|index| events[*index].arrived.iter().any(is_from_leader));
-        if last_heard.is_some_and(|index| events[index].line_of(node, "stale-append").is_some()) {
-            return Some(Silence::Refused);
-        }
-        let silent = &events[last_heard.unwrap_or(during.start)..during.end];
-        if silent.iter().any(|event| event.line_of(leader, "resumed").is_some()) {
-            return Some(Silence::Paused);
-        }
-        // The leader's requests for votes can have been lost, too.
-        let is_heartbeat = |id: &MessageId| {
-            is_from_leader(id) && self.record.sent_in(*id, during.end).is_none_or(|sent| sent + 1 >= during.start)
-        };
-        let lost = || silent.iter().flat_map(|event| &event.lost).filter(|(id, _)| is_heartbeat(id));
-        if lost().any(|(_, why)| *why == LossReason::Cut) {
-            return Some(Silence::CutOff(NodeSet::EMPTY.with(node)));
-        }
-        Some(match lost().count() {
-            0 => last_heard.map_or(Silence::NotYet, |index| Silence::Gap(timeout.at.since(events[index].at))),
-            count => Silence::Lost(count as u64),
-        })
-    }
-
-    fn is_member(&self, view: &DetailedView, leader: NodeId, node: NodeId) -> bool {
-        let state = &view.nodes[leader.index()].node;
-        let members = state.quorums.iter().copied().fold(state.learners, NodeSet::or);
-        !self.words.can_add_nodes || members.contains(node)
-    }
-
-    fn silence_claim(&self, leader: NodeId, node: Option<NodeId>, silence: Silence) -> Claim {
-        let heartbeat = if self.has_votes() { "heartbeat" } else { "message" };
-        let nodes = match silence {
-            Silence::CutOff(nodes) => nodes,
-            _ => node.into_iter().collect(),
-        };
-        let name = self.name(leader.into());
-        let others = self.names(nodes);
-        let text = match silence {
-            Silence::Crashed => format!("When {name} crashed, its {heartbeat}s stopped"),
-            Silence::LostQuorum => format!("{name} heard from no majority, and stepped down"),
-            Silence::Retired => format!("{name} committed its own removal from the voters, and stepped down"),
-            Silence::Paused => format!("While {name} was paused, it sent no {heartbeat}s"),
-            Silence::CutOff(_) => format!("{name}'s {heartbeat}s did not reach {others}"),
-            Silence::Removed => format!("{name} had removed {others}, and sent it no more {heartbeat}s"),
-            Silence::Refused => format!("{others} rejected {name}'s {heartbeat}s, because it was in a later term"),
-            Silence::Lost(1) => format!("A {heartbeat} from {name} to {others} was lost"),
-            Silence::Lost(count) => format!("{count} {heartbeat}s from {name} to {others} were lost"),
-            Silence::NotYet => format!("{name}'s first {heartbeat} had not reached {others} yet"),
-            Silence::Gap(span) => format!("{others} got no {heartbeat} from {name} for {}", rounded(span)),
-        };
-        let count = if let Silence::Lost(count) = silence { count } else { 0 };
-        let gap = if let Silence::Gap(span) = silence { span } else { Span::ZERO };
-        let how = silence.name();
-        self.write("", &claim!("leader-unheard"(leader, nodes = Listed(nodes), how, count, gap), "{}.", text))
     }
 
     /// Tells if a leader steps down in this event because it learns of a later term.
@@ -384,8 +225,7 @@ impl<'a> Explainer<'a> {
 
     /// The last intervention before an event, if it has put two nodes back in touch.
     fn reunion(&self, one: NodeId, other: NodeId, before: usize) -> Option<usize> {
-        let is_repair = |event: &Event| event.is_intervention && !event.is_forced && !event.stops_a_node;
-        let index = self.record.events[..before].iter().rposition(is_repair)?;
+        let index = self.record.events[..before].iter().rposition(Event::may_repair)?;
         let is_recent = self.record.events[before].at.since(self.record.events[index].at) <= self.longest_timeout();
         let are_in_touch =
             |view: Rc<DetailedView>| view.partners_of(one).contains(other) && view.partners_of(other).contains(one);

@@ -604,7 +604,7 @@ const LESSONS: &[Lesson] = &[
         script: "timeout n2; at 200ms put c1 k 1; at 400ms put c1 m 2; at 800ms crash n1; at 900ms restart n1",
         question: "node n1",
         subject: "behind",
-        says: &["n1 has all committed entries on disk", "The cause is the crash of n1", "but not its commitIndex"],
+        says: &["n1 has all committed entries", "The cause is the crash of n1", "but not its commitIndex"],
         omits: &["lacks"],
     },
     Lesson {

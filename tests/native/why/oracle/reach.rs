@@ -48,6 +48,18 @@ impl Judge<'_> {
                     && is_majority(reached, voters)
                     && running.and(voters).minus(reached) == self.nodes("unreached")
             }
+            "majority-regained" => {
+                let node = self.get("node");
+                let absent = self.nodes("absent");
+                let frames = self.history.frames_where(|frame| frame.at == self.get("at"));
+                frames.iter().any(|frame| {
+                    let before = self.history.view_after(frame.steps - 1, None);
+                    let after = self.history.view_after(frame.steps, None);
+                    reached_by(&before, node).and(absent).is_empty()
+                        && !suffices_for(&before, node, reached_by(&before, node))
+                        && suffices_for(&after, node, reached_by(&after, node))
+                })
+            }
             "leader-without-majority" => {
                 let leader = self.card("node");
                 let is_pending = |command: String| {

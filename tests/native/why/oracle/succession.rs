@@ -8,7 +8,7 @@ use raft_playground::types::{NodeId, Span, Time};
 
 use super::frames::Frame;
 use super::history::{Attempt, text_of};
-use super::judge::{Judge, value_of};
+use super::judge::Judge;
 use super::links::is_dead;
 use super::reach::reached_by;
 use super::states::voters;
@@ -94,24 +94,19 @@ impl Judge<'_> {
         })
     }
 
-    /// The sentence has no time of its own. It tells what came before the timeout or the win in the next sentence.
+    /// The sentence tells what came before the election that began in the step `steps`, or how the leader ended there.
     fn was_unheard(&mut self) -> Option<bool> {
         let leader: NodeId = self.get("leader");
-        let next = self.answer.claims.iter().skip_while(|claim| !std::ptr::eq(*claim, self.claim)).nth(1);
-        let timeout = next.filter(|claim| claim.kind == "timed-out").and_then(|claim| {
-            let node: NodeId = value_of(claim, "node")?;
-            Some((node, self.timeouts_at(node, value_of(claim, "at")?).pop()?))
-        });
-        let before = next.and_then(|claim| value_of(claim, "steps")).unwrap_or(u64::MAX);
+        let before = self.number("steps");
+        let frame = self.history.last_frame(|frame| frame.steps == before)?;
+        let node = self.view.nodes.iter().map(|card| card.id).find(|id| self.is_timeout(&frame, *id));
+        let timeout = node.map(|node| (node, frame));
 
         let endings: &[&str] = match &self.text("how")[..] {
             "crashed" => &["crashed", "write-torn", "panicked"],
             "lost-quorum" => &["quorum-lost", "ballot-abandoned"],
             "retired" => &["leader-retired"],
-            _ => {
-                let timeouts = timeout.map_or_else(|| self.timeouts_under(leader, before), |named| vec![named]);
-                return Some(timeouts.iter().any(|(node, timeout)| self.was_unheard_in_office(*node, timeout)));
-            }
+            _ => return timeout.map(|(node, timeout)| self.was_unheard_in_office(node, &timeout)),
         };
 
         let is_end = |frame: &Frame| frame.before(leader).leads && !frame.after(leader).leads;
@@ -123,14 +118,6 @@ impl Judge<'_> {
             }
             None => self.history.any_frame(|frame| frame.steps <= before && is_end(frame) && is_named(frame)),
         })
-    }
-
-    /// The timeouts of `nodes` from a leader's last win up to the step `last`.
-    fn timeouts_under(&self, leader: NodeId, last: u64) -> Vec<(NodeId, Rc<Frame>)> {
-        let elected = self.history.start_of_lead(leader, last).unwrap_or(0);
-        let nodes = self.nodes("nodes");
-        let frames = self.history.frames_between(elected, last.saturating_add(1)).iter();
-        frames.filter_map(|frame| Some((nodes.iter().find(|id| self.is_timeout(frame, *id))?, frame.clone()))).collect()
     }
 
     /// Whether the value `how` says why a node heard nothing before its timeout, although `leader` still led.
@@ -165,6 +152,11 @@ impl Judge<'_> {
                             || is_dead(&self.history.view_after(frame.steps, None), leader, to)
                     })
             }),
+            "writing" => {
+                let moments = last_heard.iter().chain(&silence).map(|frame| frame.steps);
+                let views: Vec<Rc<View>> = moments.map(|steps| self.history.view_after(steps, None)).collect();
+                views.iter().any(|view| view.nodes[leader.index()].unflushed > 0)
+            }
             "removed" => {
                 let card = &view.nodes[leader.index()];
                 let was_voter =

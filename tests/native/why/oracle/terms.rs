@@ -155,12 +155,13 @@ impl Judge<'_> {
         all_have_stood && all_were_lost && is_reason
     }
 
-    /// The tie is the last split vote that the answer tells of.
+    /// The tie is the last split vote that the answer has told of.
     fn has_broken_tie(&self) -> Option<bool> {
         let node: NodeId = self.get("node");
         let epoch = self.number("term");
         let at: Time = self.get("at");
-        let split = self.answer.claims.iter().rfind(|claim| claim.kind == "terms-lost")?;
+        let earlier = self.answer.claims.iter().take_while(|claim| !std::ptr::eq(*claim, self.claim));
+        let split = earlier.filter(|claim| claim.kind == "terms-lost").last()?;
         let tied: u64 = value_of(split, "last")?;
 
         let start = self.starts_in(epoch..=epoch).next()?;

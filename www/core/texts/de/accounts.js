@@ -100,12 +100,13 @@ function commitStalled(values) {
 }
 
 /** @param {Values} values */
-function reachesMinority({ node, reached, voters, joint, at, protocol }) {
+function reachesMinority({ node, reached, voters, joint, at, one_way: isOneWay, protocol }) {
   const isPast = at !== undefined;
   const others = listOthers(reached, node);
   const voter = protocol === 'multi_paxos' ? 'Acceptor' : 'Server mit Stimmrecht';
   const nobody = `keinen ${nodesIn(reached).length > 0 ? 'anderen ' : ''}${voter}`;
-  const where = joint ? 'in einer Hälfte seiner gemeinsamen Konfiguration ' : '';
+  const half = joint ? 'in einer Hälfte seiner gemeinsamen Konfiguration ' : '';
+  const where = isOneWay ? `${half}in beiden Richtungen ` : half;
   const reach = `{node} ${isPast ? 'erreichte' : 'erreicht'} ${where}${others ? `nur ${others}` : nobody}`;
 
   const count = nodesIn(reached).length;
@@ -138,6 +139,8 @@ function leaderUnheard(values) {
     case 'lost':
       if (count !== 1) return `{count} ${several} von {leader} an {nodes} gingen verloren.`;
       return `${isRaft(values) ? 'Ein Heartbeat' : 'Eine Nachricht'} von {leader} an {nodes} ging verloren.`;
+    case 'writing':
+      return `Während {leader} auf die Platte schrieb, blieben seine ${isRaft(values) ? 'Heartbeats' : 'Nachrichten'} an {nodes} liegen.`;
     case 'not-yet':
       return `${isRaft(values) ? 'Der erste Heartbeat' : 'Die erste Nachricht'} von {leader} hatte {nodes} noch nicht erreicht.`;
     case 'gap':
@@ -264,8 +267,10 @@ export const accountClaims = {
   'commits-forgotten':
     '{node} ist Leader und hat die bestätigten Einträge bis {committed} noch, aber seit seinem Neustart ist sein commitIndex {index}.',
   'reaches-minority': reachesMinority,
+  'majority-regained': ({ at }) =>
+    `{node} hatte keinen Kontakt zu {absent} und daher bis \`{step}\` bei ${rounded(at)} keine Mehrheit.`,
   'reaches-majority': ({ node, reached, voters }) =>
-    `{node} ist von {unreached} abgeschnitten, erreicht aber noch ${listOthers(reached, node)}, und ${nodesIn(reached).length} von ${nodesIn(voters).length} sind eine Mehrheit.`,
+    `{node} hat den Kontakt zu {unreached} verloren, erreicht aber noch ${listOthers(reached, node)}, und ${nodesIn(reached).length} von ${nodesIn(voters).length} sind eine Mehrheit.`,
 
   // Elections.
   'leader-unheard': leaderUnheard,

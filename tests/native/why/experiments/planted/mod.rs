@@ -24,6 +24,7 @@ mod repairs;
 mod symptoms;
 
 use raft_playground::playground::explain::{Claim, Explained};
+use raft_playground::protocol::Value;
 use rayon::prelude::*;
 
 use self::cases::{Case, Extensions, FaultStep};
@@ -50,12 +51,19 @@ impl Grade {
     }
 }
 
-/// Whether a cause among these claims names one of these steps.
-fn names_any(claims: &[Claim], steps: &[FaultStep]) -> bool {
+/// The faults that the causes among these claims name.
+fn named_faults(claims: &[Claim]) -> Vec<&Claim> {
     let causes = claims.iter().filter(|claim| claim.kind.starts_with("cause-"));
     let experiments = causes.filter_map(|cause| cause.experiment.as_ref());
-    let mut faults = experiments.flat_map(|experiment| experiment.faults.iter().chain(&experiment.other_faults));
-    faults.any(|fault| steps.iter().any(|step| step.is_named_by(fault)))
+    experiments.flat_map(|experiment| experiment.faults.iter().chain(&experiment.other_faults)).collect()
+}
+
+fn names_any(faults: &[&Claim], steps: &[FaultStep]) -> bool {
+    faults.iter().any(|fault| steps.iter().any(|step| step.is_named_by(fault)))
+}
+
+fn is_set(claim: &Claim, name: &str) -> bool {
+    claim.values.get(name) == Some(&Value::Bool(true))
 }
 
 /// The sentences of an answer as comments of a scenario file.
@@ -68,10 +76,16 @@ fn as_comments(explained: &Explained) -> String {
 fn grade(kind: &FaultKind, seed: u64) -> Grade {
     let case = Case::generate(kind, seed);
     let explained = case.run.explain(&case.question).expect("an answer");
-    let above_details = &explained.claims[..explained.details_from];
+    let above_details = &named_faults(&explained.claims[..explained.details_from]);
     let planted = case.planted.concat();
     let finds_cause = names_any(above_details, &planted);
-    let blames_noise = names_any(&explained.claims, &case.noise);
+
+    // A later fault is not blamed if it is only said to keep a problem going that is still there.
+    let lasts = explained.claims.iter().any(|claim| is_set(claim, "lasts"));
+    let mut blamed = named_faults(&explained.claims);
+    blamed.retain(|fault| !(lasts && is_set(fault, "later")));
+    let blames_noise = names_any(&blamed, &case.noise);
+
     let listed = |steps: &[FaultStep]| steps.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
     let report = [
         format!("# {}, seed {seed}: finds the cause: {finds_cause}, blames noise: {blames_noise}\n", kind.name),
