@@ -24,6 +24,7 @@ const RESTATED: &[(&str, &[&str])] = &[
     ("leader-paused", &["leads", "role", "paused", "event"]),
     ("leads", &["leads", "role"]),
     ("reaches-majority", &["cut-off"]),
+    ("superseded", &["commit-index"]),
     ("discarded", &["committed", "rule", "never-overwritten", "commit-index"]),
     ("votes-split", &["rival-candidates", "campaigning", "no-candidate", "tally"]),
     ("next-timeout", &["no-candidate"]),

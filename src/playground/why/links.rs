@@ -135,8 +135,8 @@ impl Explainer<'_> {
         if !unheard.0.is_empty() {
             self.say(claim!(
                 "cannot-hear"(node, nodes = unheard),
-                "{node} can send to {nodes} but hears nothing from {} to {node} {} cut.",
-                unheard.verb("it, because its link", "them, because their links"),
+                "{node} can send to {nodes} but hears nothing from {} in that direction {} cut.",
+                unheard.verb("it, because the link", "them, because the links"),
                 unheard.verb("is", "are")
             ));
         }

@@ -133,7 +133,7 @@ fn a_read_that_waits_names_the_message_that_was_lost() {
 fn a_late_answer_says_what_the_request_waited_for() {
     for (fault, waited, rule) in [
         ("crash n2; crash n3; put c1 a 1 to n1; at 2s restart n2", "to be committed as entry 2.", "a majority"),
-        ("crash n1; put c1 a 1 to n2", "There was no leader for ", "need a leader"),
+        ("crash n1; put c1 a 1 to n2", "There was no leader for ", "waits for its timeout"),
         ("put c1 a 1 to n1; drop c1->n1", "The request from c1 to n1 was lost at 200ms.", "waits for its timeout"),
     ] {
         let script = format!("timeout n1; at 200ms {fault}; when answered c1 1 expect answer c1 = OK");

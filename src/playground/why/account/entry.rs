@@ -2,6 +2,7 @@
 
 use super::Account;
 use super::lag::entries;
+use super::late::NOTABLE_PART;
 use super::reach::Minority;
 use super::succession::Tenure;
 use crate::playground::timeline::LoggedEvent;
@@ -44,7 +45,7 @@ impl Explainer<'_> {
             "committed" => {
                 let lag = of.and_then(|card| self.lag_account(card, slot));
                 let Some(mut lag) = lag else { return self.committed_account(slot) };
-                lag.opening.extend(self.fact(&["committed"]));
+                lag.mechanism.splice(..0, self.fact(&["committed"]));
                 Some(lag)
             }
             _ => None,
@@ -62,7 +63,6 @@ impl Explainer<'_> {
         let appended = proposal.map(|proposal| proposal.event);
 
         let mut account = Account::new(Situation::Ordinary("uncommitted"), self.record.stamp(appended), headline);
-        account.opening.extend(self.fact(&["can-be-overwritten"]));
         account.cite(appended);
         // The leader that could commit it may be another node than the one in question.
         let holders = holders_of(self.view, entry);
@@ -72,7 +72,6 @@ impl Explainer<'_> {
         if leader.is_none() {
             account.tell(self.fact(&["only-leaders-commit", "leader-lacks-entry", "leader-has-other-entry"]));
         }
-        account.tell(self.fact(&["no-overwrite-found"]));
         let elected = leader.and_then(|leader| self.election_of(leader.id)).map(|won| won.event);
         account.cite(elected.filter(|_| elected > appended));
         account.cite(holders.iter().filter_map(|id| self.arrival_of_slot(id, slot)));
@@ -81,10 +80,14 @@ impl Explainer<'_> {
         let is_cut_off = leader.is_none_or(|leader| Minority::of(self.view, leader.id).is_some());
         let has_lost_copies = account.mechanism.iter().any(|claim| claim.kind == "copies-lost");
         let overdue = self.overdue_since(appended);
-        let is_held_up = is_cut_off || has_lost_copies || overdue.at < self.view.now;
-        if is_held_up && !is_on_majority {
+        let is_slow = self.view.now.since(account.began.at).0 * NOTABLE_PART > self.longest_timeout().0;
+        let safety = self.fact(&["can-be-overwritten", "no-overwrite-found"]);
+        if (is_cut_off || has_lost_copies || is_slow) && !is_on_majority {
             account.situation = Situation::Uncommitted(EntryName::of(entry));
             account.began = overdue;
+            account.tell(safety);
+        } else {
+            account.opening.extend(safety);
         }
         Some(account)
     }

@@ -2,13 +2,15 @@
 
 use super::Account;
 use crate::playground::outcomes::Outcome;
+use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{NodeCard, WINDOW};
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::event::Event;
 use crate::playground::why::subject::Situation;
 use crate::protocol::{Listed, Mechanism, claim};
-use crate::types::NodeId;
+use crate::sim::LossReason;
+use crate::types::{MessageId, NodeId};
 
 /// The facts that keep a node behind although its links work.
 const HINDRANCES: [&str; 4] = ["not-member", "later-epoch", "not-refilled", "snapshot-in-transit"];
@@ -30,15 +32,17 @@ impl Explainer<'_> {
         }
         let is_overdue = self.overdue_since(self.commit_event(known + 1)).at < self.view.now;
         let is_unreachable = leader.is_none_or(|leader| self.is_unreachable(leader.id, node));
-        let is_slow = self.slow_link_claim(node).is_some() && stored < self.view.committed;
+        let held_back = self.held_back_message(node).filter(|_| stored < self.view.committed);
+        let is_slow = held_back.is_some() || (self.slow_link_claim(node).is_some() && stored < self.view.committed);
         if !is_overdue && !is_unreachable && !is_slow && !self.has_fact(&HINDRANCES) {
             return None;
         }
 
-        // A node can also fall behind by losing what it had: its commit index in a crash, or its disk.
+        // A node can also fall behind by losing what it had: its commit index in a crash, or its disk. A new node is behind
+        // from its start.
         let has_all_entries = stored >= self.view.committed;
         let missed = self.commit_event(if has_all_entries { known } else { stored } + 1);
-        let loses_disk = |event: &Event| event.has("disk-wiped") || event.has("disk-restored");
+        let loses_disk = |event: &Event| ["disk-wiped", "disk-restored", "started"].iter().any(|kind| event.has(kind));
         let setback =
             if has_all_entries { self.last_restart(node) } else { self.last_event_of(node.into(), loses_disk) };
         let began = self.overdue_since(missed.max(setback));
@@ -51,6 +55,10 @@ impl Explainer<'_> {
         }
         if !has_all_entries && setback.is_none() {
             self.tell_absence(&mut account, node, stored + 1);
+        }
+        if let Some(index) = held_back {
+            account.tell(self.record.events[index].main_lines(None).map(|line| self.quote(index, line.into())));
+            account.cite([index]);
         }
         self.tell_hindrance(&mut account, card);
         Some(account)
@@ -140,6 +148,17 @@ impl Explainer<'_> {
         account.tell(self.rule_for(mechanism).or_else(|| self.rule_for(Mechanism::Replication)));
     }
 
+    /// The event in which the user has delayed or dropped a message to a node, since its log last grew.
+    fn held_back_message(&self, node: NodeId) -> Option<usize> {
+        let last_change = self.record.last_slots.iter().rfind(|change| change.node == node).map(|change| change.event);
+        let holds_back = |event: &Event| {
+            let is_delayed = |line: &LoggedEvent| line.kind == "message-delayed" && line.node_named("to") == Some(node);
+            let is_dropped = |(id, why): &(MessageId, LossReason)| id.to == node.into() && *why == LossReason::Manual;
+            event.is_intervention && (event.lines.iter().any(is_delayed) || event.lost.iter().any(is_dropped))
+        };
+        self.last_event(holds_back).filter(|index| Some(*index) > last_change)
+    }
+
     /// Says if the messages of the leader take notably longer to reach a node than to reach another one.
     pub(super) fn slow_link_claim(&self, node: NodeId) -> Option<Claim> {
         let leader = self.latest_leader()?.id;
@@ -168,11 +187,11 @@ impl Explainer<'_> {
         let view = self.view_after(index, None)?;
         let card = view.nodes.get(node.index())?;
         let (how, state) = if !card.up {
-            ("down", "down")
+            ("down", "down".to_string())
         } else if card.paused {
-            ("paused", "paused")
+            ("paused", "paused".to_string())
         } else if view.blocks(leader, node) {
-            ("cut-off", "cut off from the leader")
+            ("cut-off", format!("cut off from the {}", self.leader_role()))
         } else {
             return None;
         };

@@ -3,7 +3,9 @@
 use std::ops::{Range, RangeInclusive};
 
 use super::Account;
+use super::replicas::Proposal;
 use super::succession::Tenure;
+use super::waits::Wait;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded, rounded_time, times};
@@ -14,7 +16,7 @@ use crate::protocol::{Mechanism, Value, claim};
 use crate::types::{MessageId, NodeId, Process, Span};
 
 /// A wait is notable if it makes up one in so many parts of the time that the request took, or of an election timeout.
-const NOTABLE_PART: u64 = 3;
+pub(super) const NOTABLE_PART: u64 = 3;
 
 /// A way in which an attempt fails.
 struct AttemptFailure {
@@ -51,13 +53,6 @@ const ATTEMPT_FAILURES: [AttemptFailure; 3] = [
     },
 ];
 
-/// A part of the time that a request took.
-struct Wait {
-    length: Span,
-    claim: Claim,
-    mechanism: Mechanism,
-}
-
 impl Explainer<'_> {
     /// None if the request was answered in time and without a notable wait, got no result, or began before the record.
     pub(super) fn late_account(&self, request: &LoggedRequest) -> Option<Account> {
@@ -71,7 +66,7 @@ impl Explainer<'_> {
         ];
         let longest = waits.into_iter().flatten().max_by_key(|wait| wait.length);
         let has_waited = longest.as_ref().is_some_and(|wait| wait.length.0 * NOTABLE_PART > self.longest_timeout().0);
-        if !request.is_late(self.longest_timeout()) && !has_waited {
+        if !request.is_late(self.longest_timeout()) && !has_waited && self.resent_entry(request).is_none() {
             return None;
         }
 
@@ -112,23 +107,78 @@ impl Explainer<'_> {
         longest: Option<Wait>,
     ) {
         let has_vain_attempts = self.tell_vain_attempts(account, request);
-        if !has_vain_attempts {
-            self.tell_weak_leader(account, during);
-        }
+        let had_weak_leader = self.tell_weak_leader(account, during).is_some();
+        let confirmation =
+            self.read_mechanism(request).filter(|it| matches!(it, Mechanism::ReadIndex | Mechanism::FollowerRead));
+        let has_timed_out = self.record.events[during.clone()].iter().any(|event| {
+            event.lines.iter().any(|line| line.kind == TIMED_OUT && line.line.who == Some(request.client.into()))
+        });
         let rule = match &longest {
+            // While there is no leader, a client can also be waiting for one that will never answer.
+            Some(wait) if wait.mechanism == Mechanism::NeedsLeader && has_timed_out => {
+                self.tell_setback(account, request);
+                None
+            }
             Some(wait) => Some(wait.mechanism),
             None if has_vain_attempts => Some(Mechanism::Retry),
+            None if had_weak_leader && confirmation.is_some() => confirmation,
             None if self.tell_setback(account, request) => None,
-            None => {
-                self.read_mechanism(request).filter(|it| matches!(it, Mechanism::ReadIndex | Mechanism::FollowerRead))
-            }
+            None => confirmation,
         };
 
         // A new leader is what ends most waits. Then it is not for lack of replicas that a commit had to wait.
         let has_new_leader = self.tell_takeovers(account, *during.start()..*during.end());
+        let is_replication_told = !has_new_leader && self.tell_slow_replication(account, request).is_some();
         account.tell(longest.map(|wait| wait.claim));
-        let rule = rule.filter(|rule| !has_new_leader || *rule != Mechanism::Commit);
+        let rule = rule.filter(|rule| *rule != Mechanism::Commit || !(has_new_leader || is_replication_told));
         account.tell(rule.and_then(|mechanism| self.rule_for(mechanism)));
+    }
+
+    /// Where the request's entry was proposed and its slot, if one leader both appended and committed it.
+    fn own_entry(&self, request: &LoggedRequest) -> Option<(Proposal, u64)> {
+        let mut executions = self.record.first_applied.iter();
+        let (&slot, _) = executions.find(|(_, (_, applied))| applied.request.origin == request.request.origin)?;
+        let leader = self.record.commits.iter().find(|commit| commit.reaches(slot))?.node;
+        let proposes_slot = |event: &usize| self.record.events[*event].proposed_slot() == Some(slot);
+        let event = self.appends(request, leader).into_iter().rfind(proposes_slot)?;
+        Some((Proposal { leader, event }, slot))
+    }
+
+    /// The same, if the commit had to wait for a follower whose first copy of the entry was lost.
+    fn resent_entry(&self, request: &LoggedRequest) -> Option<(Proposal, u64)> {
+        let (proposal, slot) = self.own_entry(request)?;
+        let follower = self.record.events[self.commit_event(slot)?].arrived.first()?.from.node()?;
+        self.lost_copies(proposal).iter().any(|lost| lost.to == follower).then_some((proposal, slot))
+    }
+
+    /// Tells if the entry of a request had to be sent again, or was sent only after a long write.
+    fn tell_slow_replication(&self, account: &mut Account, request: &LoggedRequest) -> Option<()> {
+        if let Some((proposal, slot)) = self.resent_entry(request) {
+            self.tell_lost_copies(account, proposal, slot);
+            for card in &self.view.nodes {
+                self.tell_absence(account, card.id, slot);
+            }
+            account.tell(self.rule_for(Mechanism::Resend));
+            return Some(());
+        }
+
+        let (Proposal { leader, event }, slot) = self.own_entry(request)?;
+        let events = &self.record.events;
+        let is_append = |(id, kind): &(MessageId, &str)| id.from == leader.into() && *kind == "AppendEntries";
+        let sent = (event..events.len()).find(|index| events[*index].sent.iter().any(is_append))?;
+        let waited = events[sent].at.since(events[event].at);
+        let was_writing = self.view_before(sent, None)?.nodes[leader.index()].unflushed > 0;
+        if !was_writing || waited.0 * NOTABLE_PART < request.duration()?.0 {
+            return None;
+        }
+        let sentence = claim!(
+            "sent-after-write"(leader, slot, waited, at = events[sent].at),
+            "{leader} wrote entry {slot} to its own disk first, and sent it only {} later.",
+            rounded(waited)
+        );
+        account.tell([self.write("dissertation §10.2.1", &sentence)]);
+        account.cite([event, sent]);
+        Some(())
     }
 
     /// Tells if the leader at the start of these events was without a majority in them, and what became of it.
@@ -138,6 +188,9 @@ impl Explainer<'_> {
         let minority = self.past_minority(leader, tenure.events.clone())?;
         account.tell([self.reach_claim(minority)]);
         self.tell_resignation(account, &tenure);
+        if self.end_of(&tenure).is_none() {
+            self.tell_regained_majority(account, leader, tenure.events);
+        }
         Some(())
     }
 
@@ -204,117 +257,6 @@ impl Explainer<'_> {
             return true;
         }
         false
-    }
-
-    /// The time from the request's entry into a log until its commit.
-    fn wait_for_commit(&self, request: &LoggedRequest, during: &RangeInclusive<usize>) -> Option<Wait> {
-        let origin = Some((request.client, request.seq));
-        let (&slot, _) = self.record.first_applied.iter().find(|(_, (_, applied))| applied.request.origin == origin)?;
-        let committed = self.commit_event(slot).filter(|event| during.contains(event))?;
-
-        let events = &self.record.events;
-        let before_commit = *during.start()..committed;
-        let appended = if self.words.has_elections() {
-            self.committed_proposal(request, slot, before_commit)?
-        } else {
-            // These protocols report no proposals. While the leader stays, the slot holds only this one request.
-            let has_election = self.record.attempts.iter().any(|attempt| before_commit.contains(&attempt.event));
-            let first = self.record.last_slots.iter().find(|change| change.reaches(slot))?;
-            (!has_election && before_commit.contains(&first.event)).then_some(first.event)?
-        };
-
-        let since = events[appended].at;
-        let until = events[committed].at;
-        let waited = until.since(since);
-        let sentence = claim!(
-            "waited-for-commit"(slot, waited, since, until),
-            "The request waited {} to be committed as {} {slot}.",
-            rounded(waited),
-            self.noun()
-        );
-        Some(Wait { length: waited, claim: self.write("", &sentence), mechanism: Mechanism::Commit })
-    }
-
-    /// The event that proposed the entry which was committed at the end of these events, if that is certain. Several
-    /// leaders can have proposed the same request for the same slot.
-    fn committed_proposal(&self, request: &LoggedRequest, slot: u64, before_commit: Range<usize>) -> Option<usize> {
-        let events = &self.record.events;
-        let committed = before_commit.end;
-        let proposals: Vec<usize> =
-            before_commit.filter(|index| events[*index].proposes(&request.request.command, slot)).collect();
-        if let [only] = proposals[..] {
-            return Some(only);
-        }
-        // A leader keeps its own entries for as long as it leads.
-        let leader = self.record.commits.iter().find(|commit| commit.event == committed)?.node.into();
-        let own = proposals.into_iter().rfind(|index| events[*index].who.contains(&leader))?;
-        let has_led_since = !events[own + 1..committed].iter().any(|event| event.changes_election_of(leader));
-        has_led_since.then_some(own)
-    }
-
-    /// The time from when a leader first held the request back until its transfer ended.
-    fn wait_for_transfer(&self, request: &LoggedRequest, during: &RangeInclusive<usize>) -> Option<Wait> {
-        let events = &self.record.events[during.clone()];
-        let command = Value::text(&request.request.command);
-        let (held_in, held) = events.iter().enumerate().find_map(|(index, event)| {
-            let is_from_client = event.arrived.iter().any(|id| id.from == request.client.into());
-            let line = event.lines.iter().find(|line| line.kind == "request-held")?;
-            let is_same_command = line.values.get("command") == Some(&command);
-            (is_from_client && is_same_command).then_some((index, line))
-        })?;
-
-        // The transfer ends when the leader gives it up or stops leading.
-        let node = held.line.who?;
-        let gives_up = |event: &Event| event.has("transfer-aborted") && event.who.contains(&node);
-        let end = events[held_in..].iter().find(|event| gives_up(event) || event.changes_election_of(node))?;
-
-        let since = events[held_in].at;
-        let until = end.at;
-        let waited = until.since(since);
-        let sentence = claim!(
-            "waited-for-transfer"(node, waited, since, until),
-            "{node} held the request back for {}.",
-            rounded(waited)
-        );
-        Some(Wait { length: waited, claim: self.write("", &sentence), mechanism: Mechanism::TransferHold })
-    }
-
-    /// The time between these events during which no node led, if the request needs a leader.
-    fn wait_for_leader(&self, request: &LoggedRequest, during: &RangeInclusive<usize>) -> Option<Wait> {
-        if !self.has_leaders() || self.is_local_read(request) {
-            return None;
-        }
-        let events = &self.record.events[during.clone()];
-        let leaderless = events.windows(2).filter(|pair| !pair[0].has_leader);
-        let waited = Span(leaderless.map(|pair| pair[1].at.since(pair[0].at).0).sum());
-        if waited == Span::ZERO {
-            return None;
-        }
-        let since = events.first()?.at;
-        let until = events.last()?.at;
-        let sentence = match self.sole_leader() {
-            Some(node) => {
-                claim!(
-                    "waited-for-node"(node, waited, since, until),
-                    "{node} was down for {} of that time.",
-                    rounded(waited)
-                )
-            }
-            None => claim!(
-                "waited-for-leader"(waited, since, until),
-                "There was no {} for {} of that time.",
-                self.leader_role(),
-                rounded(waited)
-            ),
-        };
-        Some(Wait { length: waited, claim: self.write("", &sentence), mechanism: Mechanism::NeedsLeader })
-    }
-
-    /// The node that has crashed as the leader, in a protocol in which no other one can take its place.
-    fn sole_leader(&self) -> Option<NodeId> {
-        let has_epochs = self.words.has_elections() || self.view.nodes.iter().any(|card| card.node.epoch.is_some());
-        let crash = self.record.events.iter().rfind(|event| event.ex_leader.is_some() && event.stops_a_node)?;
-        crash.ex_leader.filter(|_| !has_epochs && self.record.attempts.is_empty())
     }
 
     /// Tells the last loss of a message after which the client timed out, or else the last attempt that failed. Returns

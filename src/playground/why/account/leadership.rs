@@ -8,8 +8,9 @@ use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time, times};
 use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::Situation;
+use crate::protocol::view::RoleMark;
 use crate::protocol::{Listed, Mechanism, Topic, claim};
-use crate::types::NodeId;
+use crate::types::{NodeId, NodeSet};
 
 /// Fewer takeovers than this can be a coincidence.
 const MIN_SERIES: usize = 3;
@@ -179,7 +180,7 @@ impl<'a> Explainer<'a> {
         let mut account = Account::new(Situation::TwoLeaders, began, self.other_leader_claim(stale, leader));
         match won {
             Some(won) if won.predecessor == Some(stale.id) && !won.is_imposed => {
-                self.tell_succession(&mut account, won)
+                self.tell_succession(&mut account, won);
             }
             _ => {
                 account.cite(won.map(|won| won.event));
@@ -202,6 +203,7 @@ impl<'a> Explainer<'a> {
             account.cite(since);
             account.tell(self.fact(&["cannot-hear"]));
             account.tell([self.reach_claim(minority)]);
+            self.tell_lack_of_successor(&mut account, minority);
             account.tell(self.rule_for(Mechanism::KeepsLead).or_else(|| self.rule_for(Mechanism::Commit)));
             return Some(account);
         }
@@ -217,6 +219,21 @@ impl<'a> Explainer<'a> {
         account.cite(appended);
         self.tell_commit_wait(&mut account, leader.id, slot);
         Some(account)
+    }
+
+    /// Tells if the nodes that have lost touch with a leader are too few to elect another one.
+    fn tell_lack_of_successor(&self, account: &mut Account, leader: Minority) -> Option<()> {
+        let is_rival = |card: &&NodeCard| card.node.mark == RoleMark::Seeking && !leader.reached.contains(card.id);
+        let rivals: Option<Vec<Minority>> =
+            self.view.running().filter(is_rival).map(|card| Minority::of(self.view, card.id)).collect();
+        let strongest = rivals?.into_iter().max_by_key(|rival| rival.reached.len())?;
+        account.tell(self.fact(&["down"]).into_iter().chain(self.fact(&["paused"])));
+        if let Some(start) = self.starts(NodeSet::EMPTY.with(strongest.node), 0..usize::MAX).next_back() {
+            let line = self.record.events[start.event].main_lines(Some(start.node.into())).last();
+            account.tell(line.map(|line| self.quote(start.event, line.into())));
+        }
+        account.tell([self.reach_claim(strongest)]);
+        Some(())
     }
 
     fn cannot_commit_claim(&self, minority: Minority) -> Claim {

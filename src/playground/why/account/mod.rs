@@ -9,7 +9,7 @@
 //! | `leadership.rs`, `vacancy.rs` | the subjects of `leader` and `changes`, with and without a leader |
 //! | `node.rs`, `lag.rs` | the subjects of `node` and `refusal` |
 //! | `entry.rs`, `overwrite.rs` | the subjects of `entry` |
-//! | `request.rs`, `late.rs` | the subjects of `client` and `request` |
+//! | `request.rs`, `late.rs`, `waits.rs` | the subjects of `client` and `request` |
 //! | `violation.rs` | the subjects of a broken guarantee and of a lost write |
 //! | `succession.rs`, `silence.rs`, `terms.rs`, `reach.rs`, `replicas.rs` | mechanisms that several subjects share |
 
@@ -27,6 +27,7 @@ mod succession;
 mod terms;
 mod vacancy;
 mod violation;
+mod waits;
 
 use super::answer::Explainer;
 use super::claim::Claim;

@@ -40,7 +40,7 @@ impl Explainer<'_> {
     }
 
     /// The events since a node last began to follow a leader, or restarted.
-    fn since_following(&self, node: NodeId, before: usize) -> usize {
+    pub(super) fn since_following(&self, node: NodeId, before: usize) -> usize {
         let follows = |event: &Event| {
             let is_reset = ["leader-recognized", "restarted"].iter().any(|kind| event.line_of(node, kind).is_some());
             is_reset || event.ex_leader == Some(node)

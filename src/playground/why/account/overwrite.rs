@@ -21,6 +21,7 @@ impl Explainer<'_> {
         let committed = self.commit_event(slot)?;
         let situation = Situation::Overwritten(EntryName::of(entry));
         let mut account = Account::new(situation, self.record.stamp(Some(committed)), self.fact(&["superseded"])?);
+        account.opening.extend(self.fact(&["never-committed"]));
         account.cite([committed]);
         self.tell_overwrite(&mut account, card.id, entry, committed);
         Some(account)
@@ -63,7 +64,7 @@ impl Explainer<'_> {
                 "committed"(slot = entry.index, replacement = true),
                 "Another entry {slot} is committed in its place."
             );
-            account.opening.push(self.write("", &sentence));
+            account.tell([self.write("", &sentence)]);
         }
         self.tell_overwrite(&mut account, node, entry, index);
         Some(account)

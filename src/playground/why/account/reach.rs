@@ -7,7 +7,6 @@ use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::event::Event;
-use crate::playground::why::record::Attempt;
 use crate::protocol::view::Quorum;
 use crate::protocol::{Listed, claim};
 use crate::types::{NodeId, NodeSet, Time};
@@ -103,19 +102,24 @@ impl Explainer<'_> {
         Some(self.write("", &sentence))
     }
 
-    /// Tells if the winner of an election had no majority until a repair, which came after the event `since`.
-    pub(super) fn tell_regained_majority(&self, account: &mut Account, won: &Attempt, since: usize) -> Option<()> {
+    /// Tells if a node had no majority until the last repair in these events.
+    pub(super) fn tell_regained_majority(
+        &self,
+        account: &mut Account,
+        node: NodeId,
+        during: Range<usize>,
+    ) -> Option<()> {
         let events = &self.record.events;
-        let index = (since..won.event).rfind(|index| events[*index].may_repair())?;
-        let has_held_up_election = events[since..index].iter().any(Event::is_election_timeout);
-        let before = Minority::of(&*self.view_before(index, None)?, won.node)?;
+        let index = during.rev().find(|index| events[*index].may_repair())?;
+        let before = Minority::of(&*self.view_before(index, None)?, node)?;
+        let after = self.view_after(index, None)?;
         let is_told = account.events.contains(&index);
-        if is_told || !has_held_up_election || Minority::of(&*self.view_after(index, None)?, won.node).is_some() {
+        if is_told || Minority::of(&after, node).is_some() {
             return None;
         }
         let Event { at, ref step, .. } = events[index];
         let sentence = claim!(
-            "majority-regained"(node = won.node, absent = Listed(before.quorum.voters.minus(before.reached)), step, at),
+            "majority-regained"(node, absent = Listed(before.quorum.voters.minus(before.reached)), step, at),
             "{node} was out of touch with {absent}, and so had no majority until `{step}` at {}.",
             rounded_time(at)
         );

@@ -8,6 +8,7 @@ use crate::playground::view::DetailedView;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::Claim;
+use crate::playground::why::event::Event;
 use crate::playground::why::subject::EntryName;
 use crate::protocol::view::{LeadAttempt, Slot};
 use crate::protocol::{Listed, Mechanism, Topic, claim};
@@ -19,6 +20,14 @@ use crate::types::{NodeId, NodeSet, Time};
 pub(super) struct Proposal {
     pub leader: NodeId,
     pub event: usize,
+}
+
+/// An AppendEntries that has not arrived.
+pub(super) struct LostCopy {
+    pub to: NodeId,
+    event: usize,
+    /// Whether that was by hand.
+    is_dropped: bool,
 }
 
 impl Explainer<'_> {
@@ -60,8 +69,8 @@ impl Explainer<'_> {
         if account.opening[0].kind != "commit-stalled" {
             account.tell(self.fact(&["writing"]));
         }
+        account.tell(self.fact(&["down", "paused", "cut-off", "cannot-hear", "cannot-send"]));
         if account.mechanism.iter().all(|claim| claim.section.is_empty()) {
-            account.tell(self.fact(&["down", "paused", "cut-off", "cannot-hear", "cannot-send"]));
             account.tell(self.rule_for(Mechanism::Commit));
         }
     }
@@ -99,27 +108,34 @@ impl Explainer<'_> {
         Some(claim)
     }
 
-    /// Tells which of the messages that a leader sent when it appended an entry were dropped or lost at random. Returns
-    /// whether any were.
-    pub(super) fn tell_lost_copies(&self, account: &mut Account, proposal: Proposal, slot: u64) -> bool {
-        let events = &self.record.events;
-        let sent = &events[proposal.event].sent;
-        let mut nodes = NodeSet::EMPTY;
-        let mut dropped = true;
-        for (index, event) in events.iter().enumerate().skip(proposal.event) {
-            for (id, why) in &event.lost {
+    /// Which of the messages that a leader sent when it appended an entry were dropped or lost at random.
+    pub(super) fn lost_copies(&self, proposal: Proposal) -> Vec<LostCopy> {
+        let sent = &self.record.events[proposal.event].sent;
+        let mut copies = Vec::new();
+        for (event, Event { lost, .. }) in self.record.events.iter().enumerate().skip(proposal.event) {
+            for (id, why) in lost {
                 let is_copy = sent.contains(&(*id, "AppendEntries"));
                 if is_copy && matches!(why, LossReason::Manual | LossReason::Random) {
-                    nodes = nodes.or(id.to.node().into_iter().collect());
-                    dropped &= *why == LossReason::Manual;
-                    account.cite([index]);
+                    copies.extend(id.to.node().map(|to| LostCopy {
+                        to,
+                        event,
+                        is_dropped: *why == LossReason::Manual,
+                    }));
                 }
             }
         }
-        if nodes.is_empty() {
+        copies
+    }
+
+    /// Returns whether any copies were lost.
+    pub(super) fn tell_lost_copies(&self, account: &mut Account, proposal: Proposal, slot: u64) -> bool {
+        let copies = self.lost_copies(proposal);
+        if copies.is_empty() {
             return false;
         }
-
+        account.cite(copies.iter().map(|copy| copy.event));
+        let dropped = copies.iter().all(|copy| copy.is_dropped);
+        let nodes: NodeSet = copies.iter().map(|copy| copy.to).collect();
         let nodes = Listed(nodes);
         let sentence = claim!(
             "copies-lost"(leader = proposal.leader, slot, nodes, dropped),

@@ -75,7 +75,9 @@ impl<'a> Explainer<'a> {
         let since = tenure.as_ref().map_or(0, |tenure| tenure.events.start);
 
         let rule = self.tell_elections(account, tenure.as_ref(), nodes, since..won.event + 1, Some(won));
-        self.tell_regained_majority(account, won, since);
+        if let Some(timeout) = (since..won.event).find(|index| self.record.events[*index].is_election_timeout()) {
+            self.tell_regained_majority(account, won.node, timeout..won.event);
+        }
         account.tell(self.votes_claim(won));
         account.tell(rule);
 
@@ -89,6 +91,11 @@ impl<'a> Explainer<'a> {
         let mut whole = Account::new(account.situation, account.began, account.opening[0].clone());
         self.tell_succession(&mut whole, won);
         whole.mechanism.retain(|claim| !["timed-out", "tie-broken", "mechanism"].contains(&claim.kind));
+        // A leader that hands over steps down as a matter of course.
+        let start = self.starts(NodeSet::EMPTY.with(won.node), 0..won.event).next_back();
+        if start.is_some_and(|start| self.record.events[start.event].is_election_for("transfer")) {
+            whole.mechanism.retain(|claim| claim.kind != "deposed");
+        }
         account.tell(whole.mechanism);
         account.cite([won.event]);
     }
@@ -188,7 +195,9 @@ impl<'a> Explainer<'a> {
     /// Says that the timer of a node ran out in an event, and whether it was the first since the last election.
     fn timer_claim(&self, node: NodeId, index: usize) -> Claim {
         let Event { at, is_forced: forced, .. } = self.record.events[index];
-        let since = self.record.last_win(index).map_or(0, |won| won.event + 1);
+        // A node that is cut off can have missed that election.
+        let last_election = self.record.last_win(index).map_or(0, |won| won.event + 1);
+        let since = last_election.min(self.since_following(node, index));
         let first = !forced && !self.record.events[since..index].iter().any(Event::is_election_timeout);
         let sentence = claim!(
             "timed-out"(node, at, forced, first),

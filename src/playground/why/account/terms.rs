@@ -1,9 +1,11 @@
 //! Tells why terms had no winner, from the votes that were granted and refused in them.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use super::Account;
 use super::reach::Minority;
+use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::elections::LOG_REFUSALS;
@@ -139,13 +141,17 @@ impl Explainer<'_> {
     fn lost_term(&self, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
         let event = campaigns.iter().map(|campaign| campaign.start.event).max().unwrap_or(0);
         let is_hopeless = |campaign: &&Campaign| self.lacked_majority(campaign.start.node, campaign.start.event);
+        let was_chosen = |campaign: &&Campaign| self.had_enough_votes(&campaign.start);
         let newer_logs = campaigns.iter().fold(NodeSet::EMPTY, |all, campaign| all.or(campaign.newer_logs));
         let failure = if campaigns.iter().all(is_hopeless) {
             Failure::NoMajority
         } else if !newer_logs.is_empty() {
             campaigns.retain(|campaign| !campaign.newer_logs.is_empty());
             Failure::OldLog
-        } else if campaigns.len() > 1 && campaigns.iter().any(|campaign| campaign.has_rival) {
+        } else if campaigns.len() > 1
+            && campaigns.iter().any(|campaign| campaign.has_rival)
+            && !campaigns.iter().any(was_chosen)
+        {
             Failure::Split
         } else {
             Failure::Unanswered
@@ -154,10 +160,23 @@ impl Explainer<'_> {
         LostTerms { first: term, last: term, failure, candidates, newer_logs, event }
     }
 
+    /// Whether enough voters voted for a candidate, although their replies may not have reached it.
+    fn had_enough_votes(&self, start: &Attempt) -> bool {
+        let has_voted = |voter: &NodeId| !self.votes_for(start, NodeSet::EMPTY.with(*voter)).is_empty();
+        let voters: NodeSet = self.view.nodes.iter().map(|card| card.id).filter(has_voted).collect();
+        let is_quorum = |view: Rc<DetailedView>| view.unmet_quorum(start.node, voters.with(start.node)).is_none();
+        !voters.is_empty() && self.conditions_at(start.event).is_some_and(is_quorum)
+    }
+
     fn lacked_majority(&self, node: NodeId, event: usize) -> bool {
-        // Links and machines change only by interventions, so many elections can share one look at the past.
+        self.conditions_at(event).is_some_and(|view| Minority::of(&view, node).is_some())
+    }
+
+    /// A view with the links and machines as they were in an event. They change only by interventions, so many elections
+    /// can share one look at the past.
+    fn conditions_at(&self, event: usize) -> Option<Rc<DetailedView>> {
         let moment = self.record.events[..=event].iter().rposition(|it| it.is_intervention && !it.is_forced);
-        self.view_after(moment.unwrap_or(event), None).is_some_and(|view| Minority::of(&view, node).is_some())
+        self.view_after(moment.unwrap_or(event), None)
     }
 
     fn lost_terms_claim(&self, terms: &LostTerms) -> Claim {
@@ -165,8 +184,8 @@ impl Explainer<'_> {
         let nodes = Listed(candidates);
         let names = self.names(candidates);
         let (how, section, reason) = match failure {
-            Failure::NoMajority => ("no-majority", "Raft §5.2", format!("{names} reached no majority")),
-            Failure::Split => ("split", "Raft §5.2", format!("{names} split the votes, and each node has only one")),
+            Failure::NoMajority => ("no-majority", "Raft §5.2", format!("{names} heard from no majority")),
+            Failure::Split => ("split", "Raft §5.2", format!("{names} split the votes, so nobody had a majority")),
             Failure::Unanswered => ("unanswered", "Raft §5.2", format!("{names} got too few votes in time")),
             Failure::OldLog => {
                 let logs = nodes.verb("log was", "logs were");

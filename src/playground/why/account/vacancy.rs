@@ -51,6 +51,7 @@ impl Explainer<'_> {
             return account;
         }
         if let Some(tenure) = self.last_tenure() {
+            self.tell_crash(&mut account, &tenure);
             self.tell_resignation(&mut account, &tenure);
         }
         self.tell_election_obstacle(&mut account);
@@ -80,7 +81,7 @@ impl Explainer<'_> {
         let claims = self.no_leader_claims();
         if let Some(obstacle) = self.pick(&claims, &OBSTACLES) {
             account.tell([obstacle]);
-            account.tell(self.pick(&claims, &["learners-running", "votes-unheard"]));
+            account.tell(self.pick(&claims, &["learners-running"]));
             return true;
         }
         let Some(fault) = self.timing_fault() else { return false };
@@ -99,10 +100,18 @@ impl Explainer<'_> {
 
     /// Tells how the last leader was lost, and how far the nodes have come in replacing it.
     fn tell_election_so_far(&self, account: &mut Account) {
-        let rule = self.tell_vacancy(account);
         let claims = self.no_leader_claims();
-        if self.view.running().any(|card| card.node.mark == RoleMark::Seeking) {
-            account.tell(self.pick(&claims, &["votes-unheard"]));
+        let has_candidate = self.view.running().any(|card| card.node.mark == RoleMark::Seeking);
+        // A candidate that hears nothing keeps everyone else from starting an election, so the rest matters less.
+        if let Some(deaf) = self.fact(&["cannot-hear"])
+            && let Some(unheard) = self.pick(&claims, &["votes-unheard"]).filter(|_| has_candidate)
+        {
+            account.tell([deaf]);
+            self.tell_deposal(account, self.loss_of_leader());
+            account.tell([unheard]);
+        }
+        let rule = self.tell_vacancy(account);
+        if has_candidate {
             let is_decided = account.mechanism.iter().any(|claim| claim.values.get("open") == Some(&Value::Bool(true)));
             account.tell(self.pick(&claims, &["campaigning", "preparing"]).filter(|_| !is_decided));
             account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));

@@ -55,7 +55,7 @@ impl Remedy {
     pub(super) fn test(self, runner: &mut Runner<'_>, from: Option<u64>) -> Option<Advice> {
         let finding = runner.compare(&Change { from, steps: self.steps(), ..Change::default() })?;
         // Any change shifts the timing, so it would pass for a cure of what happens only now and then.
-        let is_usually_bad = 2 * finding.failing > SCHEDULES;
+        let is_usually_bad = finding.failing + 1 >= SCHEDULES;
         (finding.is_clear() && is_usually_bad).then_some(Advice { remedy: self, finding })
     }
 }

@@ -208,7 +208,7 @@ pub(super) fn advice_sentence(Advice { remedy, finding }: &Advice, place: Place)
         Remedy::Option { name, value } if place == Place::Further => claim!(
             "option-helps"(option = name, value, replayed, agreed, failing, schedules, place = place.word()),
             "`set {option} {value}` {}.",
-            if replayed { "would have prevented it" } else { "helps, too" }
+            if replayed { "would have helped" } else { "helps, too" }
         ),
         Remedy::Option { name, value } => claim!(
             "option-helps"(option = name, value, replayed, agreed, failing, schedules, place = place.word()),

@@ -141,7 +141,7 @@ impl<'a> Designer<'a> {
             Situation::Takeover { last, .. } => self.facts.record.stamp(Some(last)),
             _ => self.began,
         };
-        let leading = |goal: Leadership| frozen(decided, Goal::Leadership(goal), decided.at);
+        let leading = |goal: Leadership| frozen(self.last_cause_before(decided), Goal::Leadership(goal), decided.at);
         match self.situation {
             Situation::NoLeader | Situation::Takeover { .. } | Situation::TwoLeaders | Situation::Stalled { .. } => {
                 self.steady_leadership().into_iter().map(leading).collect()
@@ -173,6 +173,44 @@ impl<'a> Designer<'a> {
                 vec![Design { goal: Goal::Safe, deadline, replay: Some(replay), requests: Vec::new() }]
             }
             _ => self.better_answer(start).unwrap_or_default(),
+        }
+    }
+
+    /// Where the replay of a takeover at the moment `end` stops. A timeout that was forced after the leader's crash has
+    /// only chosen the successor, but in a replay without the crash it would depose that leader.
+    fn last_cause_before(&self, end: Stamp) -> Stamp {
+        let record = self.facts.record;
+        let Situation::Takeover { last, .. } = self.situation else { return end };
+        let elected = record.last_win(last).map_or(0, |won| won.event);
+        let crash = (elected..last).find(|index| self.is_crash_of_leader(*index));
+        let has_forced_timeout = |crash: &usize| record.events[*crash..last].iter().any(|event| event.is_forced);
+        crash.filter(has_forced_timeout).map_or(end, |crash| record.stamp(Some(crash)))
+    }
+
+    fn is_crash_of_leader(&self, index: usize) -> bool {
+        let record = self.facts.record;
+        let event = &record.events[index];
+        event.stops_a_node && record.last_win(index).is_some_and(|won| event.ex_leader == Some(won.node))
+    }
+
+    /// Whether a step has ended a leader's term of office within the subject. That makes it a cause, although in a
+    /// replay without the other causes it may hit a follower, or a leader that is already useless.
+    pub(super) fn has_removed_leader(&self, recorded: &RecordedStep) -> bool {
+        let record = self.facts.record;
+        let Some(index) = record.event_after_steps(recorded.before + 1) else { return false };
+        let elected_before = |end: usize| record.last_win(end).map_or(0, |won| won.event);
+        match self.situation {
+            Situation::NoLeader => elected_before(usize::MAX) < index && self.is_crash_of_leader(index),
+            Situation::Takeover { first, last, .. } if (elected_before(first)..last).contains(&index) => {
+                let Step::AdminCommand(_, AdminCommand::Transfer(successor)) = recorded.step else {
+                    return self.is_crash_of_leader(index);
+                };
+                let next = record.attempts.iter().find(|attempt| attempt.event > index);
+                first != last
+                    && next
+                        .is_some_and(|it| it.node == successor && record.events[it.event].is_election_for("transfer"))
+            }
+            _ => false,
         }
     }
 

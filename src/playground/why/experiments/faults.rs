@@ -29,6 +29,18 @@ pub(super) struct Fault {
 }
 
 impl Fault {
+    /// For a step that is only named, and so needs no class of its own.
+    pub(super) fn of_step(recorded: &RecordedStep) -> Fault {
+        Fault {
+            step: recorded.step.clone(),
+            when: Some(Stamp { at: recorded.when.at, steps: recorded.before + 1 }),
+            message: None,
+            is_partial: false,
+            class: Class::Failure,
+            undo: Change::omitting(recorded.before),
+        }
+    }
+
     /// Whether it is in force where the copies start. Then they repair it, instead of leaving out its step.
     pub(super) fn is_repaired(&self) -> bool {
         !self.undo.steps.is_empty()

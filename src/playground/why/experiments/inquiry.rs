@@ -46,7 +46,7 @@ pub(super) enum Course {
     /// The trouble passes by itself in so many schedules, such as in this one.
     Passes {
         agreed: u64,
-        example: Trial,
+        example: Box<Trial>,
     },
     Lasts,
 }
@@ -65,8 +65,19 @@ struct BadReplay<'a> {
 }
 
 impl<'a> Inquiry<'a> {
-    /// Finds what keeps the subject going, if it is a present problem, and then what began it.
     pub(super) fn diagnose(&self) -> Diagnosis {
+        let mut diagnosis = self.run_experiments();
+        if let Some(first) = diagnosis.causes.first_mut() {
+            let script = self.designer.original.script.iter();
+            first
+                .stand_ins
+                .extend(script.filter(|recorded| self.designer.has_removed_leader(recorded)).map(Fault::of_step));
+        }
+        diagnosis
+    }
+
+    /// Finds what keeps the subject going, if it is a present problem, and then what began it.
+    fn run_experiments(&self) -> Diagnosis {
         let mut diagnosis = self.diagnose_present().unwrap_or_default();
         let began = self.designer.began;
         let has_later_fault = named_faults(&diagnosis.causes).iter().any(|fault| fault.is_after(began));
@@ -111,7 +122,7 @@ impl<'a> Inquiry<'a> {
         // It passes by itself, so no repair is needed, and what has prolonged it is in the past.
         let example = ahead.into_controls().into_iter().find(|control| control.success().is_some())?;
         let diagnosis = self.diagnose_past(&|start| self.designer.earlier_end(example.success(), start));
-        let course = Some(Course::Passes { agreed: SCHEDULES - failing, example });
+        let course = Some(Course::Passes { agreed: SCHEDULES - failing, example: Box::new(example) });
         Some(Diagnosis { course, ..diagnosis.unwrap_or_default() })
     }
 

@@ -17,7 +17,8 @@ pub(super) struct Cause {
     pub finding: Finding,
     /// Whether it is among the fewest faults that make the run go wrong when all others are left out.
     pub is_essential: bool,
-    /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
+    /// Faults that are named with it: one that could be undone in place of one of `faults`, like the fourth of four
+    /// crashed nodes, or a step that has removed a leader.
     pub stand_ins: Vec<Fault>,
 }
 

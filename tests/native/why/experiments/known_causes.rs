@@ -39,7 +39,7 @@ const NO_LEADER: &[Case] = &[
         settings: "network.duplication=20% clocks.n1=+5%",
         script: "at 1s crash n2; pause n3; crash n1; restart n1; at 2s",
         question: "elections",
-        verdict: &["The causes are the crash of n2 and the pause of n3 at 1s. It is enough to run `restart n2`:"],
+        verdict: &["The causes are the crash of n2, the pause of n3 and the crash of n1 at 1s. It is enough to run"],
     },
     // Without its crash n1 would keep the title, but a leader without a majority is no cure.
     Case {
@@ -98,7 +98,7 @@ const NO_LEADER: &[Case] = &[
         settings: "num_nodes=5",
         script: "timeout n1; at 300ms partition n1 n2 | n3 n4 | n5; crash n1; at 3s",
         question: "leader",
-        verdict: &["The cause is the network partition at 300ms. After `heal`, n4 becomes a stable leader"],
+        verdict: &["The causes are the network partition and the crash of n1 at 300ms. It is enough to run `heal`:"],
     },
     // Without the pause, `crash leader` hits n1.
     Case {
@@ -166,7 +166,7 @@ const CHANGES: &[Case] = &[
         settings: "",
         script: "timeout n1; at 3s isolate n3; at 4s heal; at 5s",
         question: "changes",
-        verdict: &["The cause is the isolation of n3 at 3s.", "`set pre_vote true` would have prevented it."],
+        verdict: &["The cause is the isolation of n3 at 3s.", "`set pre_vote true` would have helped."],
     },
     Case {
         settings: "",
@@ -210,7 +210,7 @@ const CHANGES: &[Case] = &[
         verdict: &[
             "The cause is the isolation of n3 at 500ms. It went on because of the isolation of n1 at 1.5s, the \
              isolation of n2 at 2.5s and the isolation of n1 at 3.5s.",
-            "`set pre_vote true` would have prevented it.",
+            "`set pre_vote true` would have helped.",
         ],
     },
     // The isolation comes after the takeover.

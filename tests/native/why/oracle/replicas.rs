@@ -28,6 +28,7 @@ impl Judge<'_> {
             "held-by-minority" => self.is_held_by_minority(),
             "held-by-majority" => self.was_held_by_majority(),
             "copies-lost" => self.were_copies_lost(),
+            "sent-after-write" => self.was_sent_after_write()?,
             "discarded" => self.was_discarded()?,
             "won-regarding-entry" => self.has_won_regarding_entry()?,
             "committed-by" => self.was_committed_by()?,
@@ -99,6 +100,26 @@ impl Judge<'_> {
                     .any_frame(|frame| frame.transition.lost.iter().any(|it| is_copy_to(it, to) && was_sent(it, frame)))
             })
         })
+    }
+
+    fn was_sent_after_write(&mut self) -> Option<bool> {
+        let leader: NodeId = self.get("leader");
+        let slot = self.number("slot");
+        let at: Time = self.get("at");
+        let append = self.history.last_frame(|frame| {
+            frame.at <= at && frame.before(leader).last_slot < slot && slot <= frame.after(leader).last_slot
+        })?;
+        let sends_entries = |frame: &Frame| {
+            frame
+                .transition
+                .sent
+                .iter()
+                .any(|sent| sent.id.from == leader.into() && sent.message.kind == "AppendEntries")
+        };
+        let first_sending =
+            self.history.frames_where(|frame| frame.steps >= append.steps && sends_entries(frame)).remove(0);
+        let was_writing = self.history.view_after(first_sending.steps - 1, None).nodes[leader.index()].unflushed > 0;
+        Some(was_writing && first_sending.at == at && at.since(append.at) == self.get("waited"))
     }
 
     fn was_discarded(&mut self) -> Option<bool> {

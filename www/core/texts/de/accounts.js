@@ -161,9 +161,9 @@ function timedOut(values) {
 function whyTermsLost({ how, nodes, refusers }) {
   switch (how) {
     case 'no-majority':
-      return `{nodes} ${isOne(nodes) ? 'erreichte' : 'erreichten'} keine Mehrheit`;
+      return `{nodes} ${isOne(nodes) ? 'hörte' : 'hörten'} von keiner Mehrheit`;
     case 'split':
-      return 'Die Stimmen verteilten sich auf {nodes}, und jeder Server hat nur eine';
+      return 'Die Stimmen verteilten sich auf {nodes}, sodass keiner eine Mehrheit hatte';
     case 'old-log': {
       const logs = isOne(nodes) ? 'dessen Log veraltet war' : 'deren Logs veraltet waren';
       return `{refusers} ${isOne(refusers) ? 'stimmte' : 'stimmten'} nicht für {nodes}, ${logs}`;
@@ -291,6 +291,8 @@ export const accountClaims = {
 
   // Entries.
   'held-by-minority': heldByMinority,
+  'sent-after-write': ({ waited }) =>
+    `{leader} schrieb Eintrag {slot} erst auf die eigene Platte und schickte ihn ${rounded(waited)} später weiter.`,
   'held-by-majority': ({ nodes }) =>
     `{nodes} ${isOne(nodes) ? 'hatte' : 'hatten'} Eintrag {slot} aus Amtszeit {term}, also eine Mehrheit.`,
   'copies-lost': ({ nodes }) =>

@@ -171,7 +171,7 @@ function undoneCause(values) {
 /** @param {Values} values */
 function helpfulOption({ place, replayed }) {
   if (place === 'further')
-    return replayed ? '`set {option} {value}` hätte das verhindert.' : 'Auch `set {option} {value}` hilft.';
+    return replayed ? '`set {option} {value}` hätte geholfen.' : 'Auch `set {option} {value}` hilft.';
   return `Eine Option hilft: ${replayed ? 'In einer Wiederholung mit' : 'Nach'} \`set {option} {value}\` {why}.`;
 }
 

@@ -53,14 +53,20 @@ impl Extent {
             return Extent { required: u64::MAX, allowed: u64::MAX };
         }
         let allowed = if is_frozen { decided } else { u64::MAX };
-        if !matches!(answer.subject.kind, "behind" | "caught-up") {
-            return Extent { required: decided, allowed };
-        }
-
-        // The replay of a lag stops at the first commit that the node missed, which comes after its causes.
         let faults = claim.experiment.iter().flat_map(|experiment| &experiment.faults);
         let steps = faults.filter_map(|fault| baseline.own.steps.iter().find(|step| step.is_named_by(fault)));
-        Extent { required: steps.map(|step| step.before).max().unwrap_or(0), allowed }
+        let last_cause = steps.map(|step| step.before).max().unwrap_or(0);
+
+        // The replay of a lag stops at the first commit that the node missed, which comes after its causes. That of a
+        // takeover stops at its causes if a timeout was forced after them.
+        let is_later_timeout =
+            |step: &PlayedStep| last_cause < step.before && step.before < decided && step.text.starts_with("timeout");
+        let stops_early = match answer.subject.kind {
+            "behind" | "caught-up" => true,
+            "takeover" => baseline.own.steps.iter().any(is_later_timeout),
+            _ => false,
+        };
+        Extent { required: if stops_early { last_cause } else { decided }, allowed }
     }
 }
 
