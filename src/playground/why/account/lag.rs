@@ -1,6 +1,7 @@
 //! The subjects about a node that lags behind the commits of the cluster, or has just caught up.
 
 use super::Account;
+use super::late::NOTABLE_PART;
 use crate::playground::outcomes::Outcome;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{NodeCard, WINDOW};
@@ -34,7 +35,8 @@ impl Explainer<'_> {
         let is_unreachable = leader.is_none_or(|leader| self.is_unreachable(leader.id, node));
         let held_back = self.held_back_message(node).filter(|_| stored < self.view.committed);
         let is_slow = held_back.is_some() || (self.slow_link_claim(node).is_some() && stored < self.view.committed);
-        if !is_overdue && !is_unreachable && !is_slow && !self.has_fact(&HINDRANCES) {
+        let waits_for_disk = card.unflushed > 0 && self.slow_disk_claim(node).is_some();
+        if !is_overdue && !is_unreachable && !is_slow && !waits_for_disk && !self.has_fact(&HINDRANCES) {
             return None;
         }
 
@@ -137,6 +139,7 @@ impl Explainer<'_> {
         } else if let Some(snapshot) = self.fact(&["snapshot-in-transit"]) {
             return account.tell([snapshot]);
         } else if card.unflushed > 0 {
+            account.tell(self.slow_disk_claim(node));
             (self.fact(&["writing"]), Mechanism::WriteBeforeReply)
         } else {
             (
@@ -157,6 +160,13 @@ impl Explainer<'_> {
             event.is_intervention && (event.lines.iter().any(is_delayed) || event.lost.iter().any(is_dropped))
         };
         self.last_event(holds_back).filter(|index| Some(*index) > last_change)
+    }
+
+    pub(super) fn slow_disk_claim(&self, node: NodeId) -> Option<Claim> {
+        let (_, write) = self.run.delays(node, node);
+        let sentence =
+            claim!("disk-slow"(node, write = write.to_string()), "A write to the disk of {node} takes {write}.");
+        (write.min.0 * NOTABLE_PART > self.longest_timeout().0).then(|| self.write("", &sentence))
     }
 
     /// Says if the messages of the leader take notably longer to reach a node than to reach another one.

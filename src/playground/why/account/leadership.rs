@@ -30,7 +30,8 @@ impl<'a> Explainer<'a> {
     pub(super) fn changes_account(&self) -> Option<Account> {
         // The question is about a series, so takeovers in quick succession belong together whatever their causes.
         let series: Vec<&Attempt> = self.last_stretch().iter().filter(|it| it.predecessor.is_some()).collect();
-        let takeovers = if series.len() >= MIN_SERIES { series } else { self.last_takeovers() };
+        let last = self.last_takeovers();
+        let takeovers = if last.len() < MIN_SERIES && series.len() >= MIN_SERIES { series } else { last };
         let is_recent = |last: &&Attempt| self.last_stretch().first().is_some_and(|first| first.event <= last.event);
         let has_changed_recently = takeovers.last().is_some_and(is_recent);
         let Some(leader) = self.latest_leader() else {

@@ -163,7 +163,7 @@ impl Explainer<'_> {
                 changes.rfind(|change| change.event < during.end).map_or(since, |change| change.event.max(since));
             self.view_after(appended, None).is_some_and(|view| view.nodes[leader.index()].unflushed > 0)
         };
-        let is_disk_slow = 3 * self.run.delays(leader, node).1.min.0 > self.longest_timeout().0;
+        let is_disk_slow = self.slow_disk_claim(leader).is_some();
         Some(match lost().count() {
             0 if is_disk_slow && has_written() => Silence::Writing,
             0 => last_heard.map_or(Silence::NotYet, |index| Silence::Gap(timeout.at.since(events[index].at))),

@@ -69,15 +69,17 @@ impl Explainer<'_> {
             }
         };
 
-        // The first series shows how the trouble began, and the last one how it ended.
-        let ends = [series.first(), series.last()];
-        account.tell(ends.iter().flatten().map(|terms| self.lost_terms_claim(terms)));
-        if let Some(terms) = series.last().filter(|terms| terms.failure == Failure::OldLog)
-            && let Some(candidate) = terms.candidates.iter().next()
-        {
-            self.tell_first_gap(account, candidate, terms.event);
+        // The first series shows how the trouble began, and the last one how it ended. One that was lost for an old log
+        // shows who could not have won.
+        let old_log = series.iter().rposition(|terms| terms.failure == Failure::OldLog);
+        for (index, terms) in series.iter().enumerate() {
+            if index == 0 || index + 1 == series.len() || Some(index) == old_log {
+                self.tell_series(account, terms, won);
+            }
         }
-        let Some(last) = series.last().filter(|terms| terms.failure == Failure::Split) else { return };
+        let Some(last) = series.last().filter(|terms| terms.failure == Failure::Split && old_log.is_none()) else {
+            return;
+        };
         account.cite([last.event]);
         match won.and_then(|won| self.tie_breaker(won, during)) {
             Some(start) => {
@@ -85,6 +87,18 @@ impl Explainer<'_> {
                 account.cite([start.event]);
             }
             None => account.tell(self.rule_for(Mechanism::SplitVote)),
+        }
+    }
+
+    fn tell_series(&self, account: &mut Account, terms: &LostTerms, won: Option<&Attempt>) {
+        account.tell([self.lost_terms_claim(terms)]);
+        match (terms.failure, terms.candidates.iter().next(), won) {
+            (Failure::OldLog, Some(candidate), _) => _ = self.tell_first_gap(account, candidate, terms.event),
+            // If the old leader is still there, its deposal tells of the repair.
+            (Failure::NoMajority, _, Some(won)) if !self.record.events[terms.event].has_leader => {
+                self.tell_regained_majority(account, won.node, terms.event..won.event);
+            }
+            _ => {}
         }
     }
 

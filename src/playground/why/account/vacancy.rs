@@ -1,6 +1,7 @@
 //! The subjects of a cluster without a working leader: none leads, the votes are split, or the leader is paused.
 
 use super::Account;
+use super::reach::Minority;
 use super::succession::{Tenure, heard_by};
 use crate::playground::outcomes::{Candidate, Outcome};
 use crate::playground::view::NodeCard;
@@ -20,7 +21,7 @@ const TIMING_FAULTS: [&str; 4] = ["timeout-too-short", "timeout-tight", "timeout
 impl Explainer<'_> {
     /// An election that is only a matter of time is left to the verdicts on the nodes.
     pub(super) fn elections_account(&self) -> Option<Account> {
-        let is_hopeless = !self.has_fact(&["would-win"]) || self.has_fact(&["timeout-too-short"]);
+        let is_hopeless = !self.has_fact(&["would-win"]) || self.timing_fault().is_some();
         let account = self.lacks_leader().then(|| self.no_leader_account())?;
         let is_overdue =
             self.view.now.since(self.record.stamp(self.loss_of_leader()).at).0 > 2 * self.longest_timeout().0;
@@ -111,7 +112,14 @@ impl Explainer<'_> {
             account.tell([unheard]);
         }
         let rule = self.tell_vacancy(account);
-        if has_candidate {
+        let candidates = self.view.running().filter(|card| card.node.mark == RoleMark::Seeking);
+        let latest = candidates.max_by_key(|card| card.epoch_number());
+        if let Some(minority) = latest.and_then(|card| Minority::of(self.view, card.id)).filter(|_| self.has_votes()) {
+            for kind in ["down", "paused", "cut-off"] {
+                account.tell(self.fact(&[kind]));
+            }
+            account.tell([self.reach_claim(minority)]);
+        } else if has_candidate {
             let is_decided = account.mechanism.iter().any(|claim| claim.values.get("open") == Some(&Value::Bool(true)));
             account.tell(self.pick(&claims, &["campaigning", "preparing"]).filter(|_| !is_decided));
             account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));

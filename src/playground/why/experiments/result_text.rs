@@ -34,21 +34,27 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<
                 how_soon(at, now)
             )
         }
-        (&Success::Holds { leader, at }, Goal::Holds { state: GoodState::Follows(node), .. }) => reason!(
-            "follows-from"(node, leader, at),
-            "{node} {} from {} on",
-            if node == leader { "leads" } else { "follows the leader" },
-            rounded_time(at)
-        ),
-        (&Success::Holds { leader: node, at }, _) => {
-            reason!("leads-alone"(node, at), "only {node} leads from {} on", rounded_time(at))
-        }
+        (&Success::Holds { leader, at }, Goal::Holds { state, .. }) => tell_good_state(state, leader, at, is_replay),
         (&Success::Committed { slot, at }, Goal::Commits(entry)) => {
             reason!("committed-at"(slot, term = entry.epoch, at), "the entry is committed at {}", rounded_time(at))
         }
         (Success::Answered(request), Goal::Request { demand, .. }) => tell_answer(request, demand, is_replay, now)?,
         _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee is broken up to {at}"),
     })
+}
+
+/// In a replay, the state can have held long before the time `at` from which it is watched.
+fn tell_good_state(state: GoodState, leader: NodeId, at: Time, replayed: bool) -> Sentence {
+    let when = if replayed { format!("at {}", rounded_time(at)) } else { format!("from {} on", rounded_time(at)) };
+    match state {
+        GoodState::Follows(node) => reason!(
+            "follows-from"(node, leader, at, replayed),
+            "{node} {} {}",
+            if node == leader { "leads" } else { "follows the leader" },
+            when
+        ),
+        GoodState::OneLeader => reason!("leads-alone"(node = leader, at, replayed), "only {node} leads {}", when),
+    }
 }
 
 fn how_soon(at: Time, now: Time) -> String {

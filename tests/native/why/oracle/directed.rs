@@ -18,6 +18,7 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ("num_nodes=3", "disk all 250ms; at 2s"),
     ("num_nodes=3 election=150ms", "at 1s"),
     ("num_nodes=6", "crash n5; crash n6; timeout n1; timeout n3"),
+    ("num_nodes=3", "timeout n1; at 100ms disk n3 400ms; put c1 k v to n1; at 160ms"),
     ("num_nodes=3", "timeout n1; at 100ms disk n1 110ms; put c1 k v to n1; at 300ms"),
     ("num_nodes=3", "timeout n1; at 100ms crash n1; crash n2; at 800ms restart n2; at 1500ms"),
     ("num_nodes=4", "timeout n1; timeout n2; deliver n1->n3; deliver n3->n1"),

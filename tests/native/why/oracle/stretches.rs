@@ -201,6 +201,7 @@ impl Judge<'_> {
                 last == self.claim.values.get("since").map(|_| self.get("since")) || self.view.steps > 20_000
             }
             "elections-counted" => self.count_attempts() == (self.number("started"), self.number("won")),
+            "disk-slow" => self.history.write_time(self.get("node"))? == spread("write"),
             "link-slow" => self.latency("from", "to") == spread("latency"),
             "timeout-too-short" => spread("total").min > timeout()?.max,
             "timeout-tight" => spread("total").max >= timeout()?.min,

@@ -211,6 +211,7 @@ export const claims = {
     `${links(values)} von {node} nach {nodes} ${count(values.nodes) > 1 ? 'verlieren' : 'verliert'} ${share(values)}.`,
   'network-lossy': (values) => `Alle Verbindungen zwischen den Servern verlieren ${share(values)}.`,
   'link-slow': 'Eine Nachricht von {from} an {to} braucht {latency}.',
+  'disk-slow': 'Ein Schreibvorgang auf der Platte von {node} dauert {write}.',
   'link-cut': 'Die Verbindung von {from} nach {to} ist getrennt.',
   writing: ({ nodes }) => `{nodes} ${count(nodes) > 1 ? 'schreiben' : 'schreibt'} noch auf die Platte.`,
   role: ({ role, epoch }) =>

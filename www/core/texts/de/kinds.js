@@ -101,9 +101,11 @@ export const kinds = {
   'keeps-lead': 'ist {node} {after} später noch Leader',
   'leads-throughout': ({ since, at }) => `ist {node} von ${rounded(since)} bis ${rounded(at)} Leader`,
   'leads-at': ({ at }) => `ist {node} bei ${rounded(at)} Leader`,
-  'leads-alone': ({ at }) => `ist ab ${rounded(at)} nur {node} Leader`,
-  'follows-from': ({ node, leader, at }) =>
-    node === leader ? `ist {node} ab ${rounded(at)} Leader` : `folgt {node} ab ${rounded(at)} dem Leader`,
+  'leads-alone': ({ at, replayed }) => `ist ${replayed ? 'bei' : 'ab'} ${rounded(at)} nur {node} Leader`,
+  'follows-from': ({ node, leader, at, replayed }) => {
+    const when = `${replayed ? 'bei' : 'ab'} ${rounded(at)}`;
+    return node === leader ? `ist {node} ${when} Leader` : `folgt {node} ${when} dem Leader`;
+  },
   'committed-at': ({ at }) => `wird der Eintrag bei ${rounded(at)} bestätigt`,
   'nothing-broken': 'wird bis {at} keine Garantie verletzt',
 
