@@ -83,8 +83,10 @@ impl Explainer<'_> {
         };
         let rule = self.tell_timeout(&mut account, tenure.as_ref(), Some((node, first)));
         account.tell(Minority::of(self.view, node).map(|minority| self.reach_claim(minority)));
+        account.tell(self.last_refusal_of(node, first));
         if card.node.last_slot < self.view.committed && self.has_votes() {
             account.tell([self.behind_claim(card, card.node.committed, self.stored_commits(card))]);
+            self.tell_first_gap(&mut account, node, first);
         }
         if starts.is_empty() {
             account.tell(rule.or_else(|| self.rule_for(Mechanism::PreVote)));
@@ -93,6 +95,14 @@ impl Explainer<'_> {
         account.tell(self.later_epoch_claim(card, leader));
         account.tell(rule.or_else(|| self.rule_for(Mechanism::LaterEpoch)));
         Some(account)
+    }
+
+    /// Quotes how a voter has last refused a candidate, since the event `since`.
+    fn last_refusal_of(&self, candidate: NodeId, since: usize) -> Option<Claim> {
+        (since..self.record.events.len()).rev().find_map(|index| {
+            let mut refusals = self.record.events[index].lines.iter().filter(|line| line.kind == "vote-refused");
+            Some(self.quote(index, refusals.find(|line| line.node_named("candidate") == Some(candidate))?.into()))
+        })
     }
 
     /// `first` is the event in which the first of its `count` elections began.

@@ -17,6 +17,8 @@ use crate::types::{NodeId, NodeSet};
 /// One node's election, with the answers that it got.
 struct Campaign {
     start: Attempt,
+    /// The event in which the node started its next election, or else the last one that is examined.
+    end: usize,
     /// Whether a voter refused it because it had voted for another node.
     has_rival: bool,
     /// The voters that refused it because of its log.
@@ -43,6 +45,16 @@ struct LostTerms {
     newer_logs: NodeSet,
     /// The start of the last election in them.
     event: usize,
+}
+
+impl LostTerms {
+    /// Refusals and splits name who took part, so they form a series only with the same candidates.
+    fn is_continued_by(&self, next: &LostTerms) -> bool {
+        let names_parties = matches!(self.failure, Failure::OldLog | Failure::Split);
+        self.failure == next.failure
+            && self.last + 1 == next.first
+            && (!names_parties || self.candidates == next.candidates)
+    }
 }
 
 impl Explainer<'_> {
@@ -109,7 +121,11 @@ impl Explainer<'_> {
     }
 
     fn campaigns(&self, nodes: NodeSet, during: Range<usize>) -> Vec<Campaign> {
-        let new = |start: &Attempt| Campaign { start: *start, has_rival: false, newer_logs: NodeSet::EMPTY };
+        let new = |start: &Attempt| {
+            let next = self.starts(NodeSet::EMPTY.with(start.node), start.event + 1..during.end).next();
+            let end = next.map_or(during.end - 1, |next| next.event);
+            Campaign { start: *start, end, has_rival: false, newer_logs: NodeSet::EMPTY }
+        };
         let mut campaigns: Vec<Campaign> = self.starts(nodes, during.clone()).map(new).collect();
         for index in during {
             let event = &self.record.events[index];
@@ -140,7 +156,7 @@ impl Explainer<'_> {
         for term in terms.into_iter().filter(|term| *term < end && !has_winner(*term)) {
             let lost = self.lost_term(term, campaigns.iter().filter(|campaign| campaign.start.epoch == term).collect());
             match series.last_mut() {
-                Some(earlier) if earlier.failure == lost.failure && earlier.last + 1 == term => {
+                Some(earlier) if earlier.is_continued_by(&lost) => {
                     earlier.last = term;
                     earlier.candidates = earlier.candidates.or(lost.candidates);
                     earlier.newer_logs = earlier.newer_logs.or(lost.newer_logs);
@@ -154,13 +170,17 @@ impl Explainer<'_> {
 
     fn lost_term(&self, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
         let event = campaigns.iter().map(|campaign| campaign.start.event).max().unwrap_or(0);
-        let is_hopeless = |campaign: &&Campaign| self.lacked_majority(campaign.start.node, campaign.start.event);
+        // A repair can come in the middle of an election.
+        let is_hopeless = |Campaign { start, end, .. }: &&Campaign| {
+            self.lacked_majority(start.node, start.event) && self.lacked_majority(start.node, *end)
+        };
+        let is_refused = |campaign: &&Campaign| !campaign.newer_logs.is_empty();
         let was_chosen = |campaign: &&Campaign| self.had_enough_votes(&campaign.start);
         let newer_logs = campaigns.iter().fold(NodeSet::EMPTY, |all, campaign| all.or(campaign.newer_logs));
         let failure = if campaigns.iter().all(is_hopeless) {
             Failure::NoMajority
-        } else if !newer_logs.is_empty() {
-            campaigns.retain(|campaign| !campaign.newer_logs.is_empty());
+        } else if campaigns.iter().all(|campaign| is_refused(campaign) || is_hopeless(campaign)) {
+            campaigns.retain(is_refused);
             Failure::OldLog
         } else if campaigns.len() > 1
             && campaigns.iter().any(|campaign| campaign.has_rival)
