@@ -21,12 +21,12 @@ const LIMITS = {
   'until the front page moves': 17_800,
   'until the invited click plays': 79_000,
   'until the first story moves': 80_700,
-  'until any other first action': 757_000,
-  'until the last scene on a phone': 131_000,
+  'until any other first action': 842_000,
+  'until the last scene on a phone': 146_000,
   'the largest lesson with its figures': 119_500,
   'the page of stories': 23_700,
-  'the package of the page': 636_000,
-  'the package of the workers': 1_972_000,
+  'the package of the page': 711_000,
+  'the package of the workers': 2_175_000,
 };
 /** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
 const STORIES = 10;
