@@ -97,3 +97,7 @@ pub(super) fn times(count: u64) -> String {
         _ => format!("{count} times"),
     }
 }
+
+pub(super) fn words_in(claims: &[Claim]) -> usize {
+    claims.iter().map(Claim::length_in_words).sum()
+}

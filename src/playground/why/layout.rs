@@ -5,15 +5,12 @@
 
 use super::account::Account;
 use super::causes::CausalPast;
-use super::claim::Claim;
+use super::claim::{Claim, words_in};
 use crate::protocol::Value;
 use crate::types::Time;
 
 /// The main part takes a further claim of the mechanism only if it then has no more words than this.
 const MAX_WORDS: usize = 120;
-/// An answer that consists only of facts shows them up to this length, and no more of them than [`MAX_FACTS`].
-const MAX_WORDS_OF_FACTS: usize = 75;
-const MAX_FACTS: usize = 5;
 
 /// If the main part has a claim of the first kind, facts of the other kinds add nothing to it.
 const RESTATED: &[(&str, &[&str])] = &[
@@ -64,13 +61,6 @@ impl Findings {
     }
 }
 
-/// The first facts, as many as make a short answer. There is at least one.
-pub(super) fn leading_facts(facts: &[Claim]) -> &[Claim] {
-    let fits = |count: &usize| words_in(&facts[..*count]) <= MAX_WORDS_OF_FACTS;
-    let count = (2..=facts.len().min(MAX_FACTS)).take_while(fits).last();
-    &facts[..count.unwrap_or(1)]
-}
-
 /// Returns all claims in order, and the index of the first detail.
 pub(super) fn arrange(
     account: Account,
@@ -112,8 +102,4 @@ fn quotes(claim: &Claim, steps: u64) -> bool {
     claim.kind == Claim::EVENT
         && claim.values.get("invariant").is_none()
         && claim.values.get("steps") == Some(&Value::Number(steps))
-}
-
-fn words_in(claims: &[Claim]) -> usize {
-    claims.iter().map(Claim::length_in_words).sum()
 }

@@ -1,10 +1,9 @@
 //! The subjects about an entry: it is committed, or waits for its commit.
 
-use super::Account;
 use super::lag::entries;
 use super::late::NOTABLE_PART;
 use super::reach::Minority;
-use super::succession::Tenure;
+use super::{Account, Tenure};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{DetailedView, NodeCard};

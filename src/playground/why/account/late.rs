@@ -2,10 +2,9 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use super::Account;
 use super::replicas::Proposal;
-use super::succession::Tenure;
 use super::waits::Wait;
+use super::{Account, Tenure};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded, rounded_time, times};

@@ -29,14 +29,20 @@ mod vacancy;
 mod violation;
 mod waits;
 
+use std::ops::Range;
+
 use super::answer::Explainer;
-use super::claim::Claim;
-use super::layout;
+use super::claim::{Claim, words_in};
 use super::question::{Asked, Question};
 use super::request_log::Stamp;
 use super::subject::Situation;
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::Claims;
+use crate::types::NodeId;
+
+/// An answer that consists only of facts shows them up to this length, and no more of them than [`MAX_FACTS`].
+const MAX_WORDS_OF_FACTS: usize = 75;
+const MAX_FACTS: usize = 5;
 
 /// The subject of an answer, and how it came about.
 pub(super) struct Account {
@@ -69,6 +75,19 @@ impl Account {
     }
 }
 
+/// The time from one leader's election up to the next one's, or up to the present.
+struct Tenure {
+    leader: NodeId,
+    events: Range<usize>,
+}
+
+/// The first facts, as many as make a short answer. There is at least one.
+fn leading_facts(facts: &[Claim]) -> &[Claim] {
+    let fits = |count: &usize| words_in(&facts[..*count]) <= MAX_WORDS_OF_FACTS;
+    let count = (2..=facts.len().min(MAX_FACTS)).take_while(fits).last();
+    &facts[..count.unwrap_or(1)]
+}
+
 impl Explainer<'_> {
     /// Call it after all facts have been added.
     pub(super) fn account(&self, asked: Asked) -> Account {
@@ -93,7 +112,7 @@ impl Explainer<'_> {
     /// other.
     fn plain_account(&self, kind: &'static str) -> Account {
         let began = self.record.stamp(self.events.iter().copied().max());
-        let mut opening = layout::leading_facts(&self.claims).to_vec();
+        let mut opening = leading_facts(&self.claims).to_vec();
         let mechanism = opening.split_off(1);
         let events = self.record.with_triggers(&self.events);
         Account { situation: Situation::Ordinary(kind), began, opening, mechanism, events }

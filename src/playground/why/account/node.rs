@@ -1,8 +1,7 @@
 //! The subjects about one node: its role, its last refusal, and what a message has done to it.
 
-use super::Account;
 use super::reach::Minority;
-use super::succession::Tenure;
+use super::{Account, Tenure};
 use crate::playground::view::NodeCard;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time, times};

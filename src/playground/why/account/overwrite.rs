@@ -1,7 +1,6 @@
 //! The subject about an entry that has lost its place to another one.
 
-use super::Account;
-use super::succession::Tenure;
+use super::{Account, Tenure};
 use crate::playground::outcomes::Outcome;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::NodeCard;

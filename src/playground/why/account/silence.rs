@@ -2,8 +2,7 @@
 
 use std::ops::Range;
 
-use super::Account;
-use super::succession::Tenure;
+use super::{Account, Tenure};
 use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded};

@@ -3,8 +3,8 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::Account;
 use super::silence::Silence;
+use super::{Account, Tenure};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
@@ -14,12 +14,6 @@ use crate::playground::why::record::Attempt;
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Listed, Mechanism, claim};
 use crate::types::{NodeId, NodeSet};
-
-/// The time from one leader's election up to the next one's, or up to the present.
-pub(super) struct Tenure {
-    pub leader: NodeId,
-    pub events: Range<usize>,
-}
 
 /// These nodes, and all whose messages reach one of them. Others have no part in their elections, however many they
 /// start.

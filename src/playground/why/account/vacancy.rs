@@ -1,8 +1,8 @@
 //! The subjects of a cluster without a working leader: none leads, the votes are split, or the leader is paused.
 
-use super::Account;
 use super::reach::Minority;
-use super::succession::{Tenure, heard_by};
+use super::succession::heard_by;
+use super::{Account, Tenure};
 use crate::playground::outcomes::{Candidate, Outcome};
 use crate::playground::view::NodeCard;
 use crate::playground::why::answer::Explainer;
