@@ -24,6 +24,8 @@ mod explanations;
 mod explore;
 mod fault_runs;
 mod impossible_states;
+// Without the web app and the room, only "Why?" uses it, and that needs only a part.
+#[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
 pub(crate) mod outcomes;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod past_steps;

@@ -8,6 +8,8 @@
 //! only a window of each log.
 
 mod build;
+// Without the web app and the room, only "Why?" uses it, and that needs only a part.
+#[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
 mod details;
 pub(crate) mod lookup;
 mod serialize;
