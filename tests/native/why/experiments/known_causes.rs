@@ -644,7 +644,7 @@ const LESSONS: &[Lesson] = &[
         script: "timeout n1; at 800ms crash n1; timeout n2; timeout n3; timeout n4; at 2s",
         question: "changes",
         subject: "takeover",
-        says: &["Terms 2 and 3 had no winner", "split the votes"],
+        says: &["Term 3 had no winner: n2 and n4", "split the votes"],
         omits: &["more faults"],
     },
     Lesson {
