@@ -91,6 +91,10 @@ pub enum Mechanism {
     Conflict,
     /// How a leader finds out which entries a follower needs.
     LogRepair,
+    /// What a member without a vote does.
+    Learner,
+    /// Why a node that hears its leader refuses a candidate.
+    WithheldVotes,
 }
 
 impl Mechanism {
@@ -139,6 +143,8 @@ impl Mechanism {
             Mechanism::Resend => "resend",
             Mechanism::Conflict => "conflict",
             Mechanism::LogRepair => "log-repair",
+            Mechanism::Learner => "learner",
+            Mechanism::WithheldVotes => "withheld-votes",
         }
     }
 }

@@ -18,7 +18,7 @@ use crate::protocol::{Claims, Sentence, Topic, Values, claim, listed};
 use crate::types::{NodeId, NodeSet, Process, Span};
 
 /// Stands in for the election timeout of a protocol that has no such option.
-const USUAL_TIMEOUT: Span = Span::millis(300);
+pub(super) const USUAL_TIMEOUT: Span = Span::millis(300);
 
 /// Gives the cluster after so many steps, with its logs from a slot on.
 pub(crate) type ViewAfter<'a> = &'a dyn Fn(u64, Option<u64>) -> Option<Rc<DetailedView>>;

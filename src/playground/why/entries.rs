@@ -4,6 +4,7 @@
 
 use super::answer::Explainer;
 use super::futures::{EntryFate, Future, Search};
+use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{Landmark, Slot};
 use crate::protocol::{Awaited, Listed, Sentence, Topic, Value, claim, listed};
@@ -409,7 +410,10 @@ impl<'a> Explainer<'a> {
 
     /// Says when and why an entry was committed.
     pub(super) fn add_commit(&mut self, slot: u64) {
-        let Some(index) = self.commit_event(slot) else { return self.add_unrecorded() };
+        // Multi-Paxos can choose a later slot first.
+        let chooses_it = |line: &LoggedEvent| line.kind == "slot-chosen" && line.number("slot") == slot;
+        let chosen = self.record.events.iter().position(|event| event.lines.iter().any(chooses_it));
+        let Some(index) = self.commit_event(slot).map(|it| chosen.unwrap_or(it)) else { return self.add_unrecorded() };
         let event = &self.record.events[index];
         if let Some(commit) = event.marks(Landmark::Commit) {
             self.add_line(index, commit.into());

@@ -135,6 +135,13 @@ impl Event {
         self.lost.iter().any(|(lost, _)| *lost == message)
     }
 
+    /// Whether the user has delayed or dropped a message to a node.
+    pub(super) fn holds_back_message_to(&self, node: NodeId) -> bool {
+        let is_delayed = |line: &LoggedEvent| line.kind == "message-delayed" && line.node_named("to") == Some(node);
+        let is_dropped = |(id, why): &(MessageId, LossReason)| id.to == node.into() && *why == LossReason::Manual;
+        self.is_intervention && (self.lines.iter().any(is_delayed) || self.lost.iter().any(is_dropped))
+    }
+
     /// Whether the step changed the role, epoch, vote or leader of a process, or crashed or restarted it.
     pub(super) fn changes_election_of(&self, process: Process) -> bool {
         self.changed.iter().any(|(of, changed)| *of == process && changed.election)

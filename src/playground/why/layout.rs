@@ -48,8 +48,8 @@ pub(super) struct Findings {
     pub details: Vec<Claim>,
     /// The kinds of the claims that only describe a fault which the verdict names, each with the time of that fault.
     pub restated: Vec<(&'static str, Option<Time>)>,
-    /// The recorded events of these faults.
-    pub events: Vec<usize>,
+    /// The numbers of the steps that brought these faults about.
+    pub steps: Vec<u64>,
 }
 
 impl Findings {
@@ -57,7 +57,9 @@ impl Findings {
     fn restates(&self, claim: &Claim) -> bool {
         let is_at =
             |at: Option<Time>| claim.values.get("at").is_none_or(|own| at.is_some_and(|at| *own == Value::text(&at)));
-        self.restated.iter().any(|(kind, at)| *kind == claim.kind && is_at(*at))
+        // A line with a reference tells how the protocol has reacted to the fault.
+        let quotes_fault = claim.section.is_empty() && self.steps.iter().any(|steps| quotes(claim, *steps));
+        quotes_fault || self.restated.iter().any(|(kind, at)| *kind == claim.kind && is_at(*at))
     }
 }
 

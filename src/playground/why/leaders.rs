@@ -177,15 +177,20 @@ impl Explainer<'_> {
         }
     }
 
-    /// Says which of these nodes is the next to start an election. A paused node starts none.
-    pub(super) fn next_timeout_claim(&self, electable: NodeSet) -> Option<Claim> {
+    /// When the next of these nodes starts an election, and which one that is. A paused node starts none.
+    pub(super) fn next_timeout(&self, electable: NodeSet) -> Option<(Time, NodeId)> {
         let timer = self.words.main_timer?;
         let timeout_of = |card: &NodeCard| -> Option<(Time, NodeId)> {
             let running = card.timers.iter().find(|running| running.name == timer)?;
             Some((running.due, card.id))
         };
         let candidates = self.view.nodes.iter().filter(|card| !card.paused && electable.contains(card.id));
-        let (due, node) = candidates.filter_map(timeout_of).min()?;
+        candidates.filter_map(timeout_of).min()
+    }
+
+    pub(super) fn next_timeout_claim(&self, electable: NodeSet) -> Option<Claim> {
+        let timer = self.words.main_timer?;
+        let (due, node) = self.next_timeout(electable)?;
         let sentence = claim!(
             "next-timeout"(node, timer, due),
             "{node}'s {} is the next one to run out, at {}.",

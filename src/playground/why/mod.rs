@@ -201,7 +201,8 @@ pub(crate) fn explain(
 
     // The event that the subject is about comes first, and the user's own actions next.
     let (own_event, others) = account.events.split_at(account.events.len().min(1));
-    let events = [own_event, &findings.events, others].concat();
+    let faults: Vec<usize> = findings.steps.iter().filter_map(|steps| record.event_after_steps(*steps)).collect();
+    let events = [own_event, &faults, others].concat();
     let past = record.causal_past(&events, &|process| explainer.name(process));
 
     let subject = account.situation.subject(account.began);

@@ -43,7 +43,11 @@ impl Explainer<'_> {
         if self.lacks_leader() {
             self.add_no_leader();
         }
-        self.say(claim!("retry"(client, due = retry), "The next attempt is due at {due}."));
+        self.say(claim!(
+            "retry"(client, due = retry),
+            "Unless a reply arrives first, {client} tries again at {}.",
+            rounded_time(retry)
+        ));
     }
 
     fn add_throttled(&mut self, client: ClientId, node: NodeId) {

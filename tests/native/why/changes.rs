@@ -97,7 +97,10 @@ fn crashes_of_leaders_are_named() {
     advance(&mut run, 800);
     assert_says(
         &ask(&run, "changes"),
-        &["elected again 3 times", "The cause is the crash of n1 at 800ms. It went on because of the crashes of "],
+        &[
+            "elected again 3 times",
+            "The cause is the crash of n1 at 800ms. It happened again because of the crashes of ",
+        ],
     );
 }
 

@@ -6,6 +6,7 @@ mod entries;
 mod experiments;
 mod leaders;
 mod links;
+mod mechanisms;
 mod members;
 mod openings;
 mod oracle;

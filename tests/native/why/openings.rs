@@ -132,7 +132,11 @@ fn a_read_that_waits_names_the_message_that_was_lost() {
 #[test]
 fn a_late_answer_says_what_the_request_waited_for() {
     for (fault, waited, rule) in [
-        ("crash n2; crash n3; put c1 a 1 to n1; at 2s restart n2", "to be committed as entry 2.", "a majority"),
+        (
+            "crash n2; crash n3; put c1 a 1 to n1; at 2s restart n2",
+            "no majority until `restart n2`",
+            "had to wait for n2",
+        ),
         ("crash n1; put c1 a 1 to n2", "There was no leader for ", "waits for its timeout"),
         ("put c1 a 1 to n1; drop c1->n1", "The request from c1 to n1 was lost at 200ms.", "waits for its timeout"),
     ] {
@@ -144,7 +148,7 @@ fn a_late_answer_says_what_the_request_waited_for() {
 #[test]
 fn a_retry_that_a_script_forces_counts_but_following_a_redirect_does_not() {
     let forced = "timeout n1; at 200ms put c1 a 1 to n1; drop c1->n1; wake c1; at 400ms";
-    assert_tells(THREE, forced, "client c1", &[" and 1 retry."]);
+    assert_tells(THREE, forced, "client c1", &[" attempts."]);
     assert_tells(THREE, "timeout n1; at 200ms put c1 a 1 to n2; at 400ms", "client c1", &["c1 is answered"]);
 }
 

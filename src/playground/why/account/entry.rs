@@ -3,6 +3,7 @@
 use super::lag::entries;
 use super::late::NOTABLE_PART;
 use super::reach::Minority;
+use super::replicas::Proposal;
 use super::{Account, Tenure};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::holders_of;
@@ -11,7 +12,7 @@ use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::subject::{EntryName, Situation};
 use crate::protocol::view::Slot;
-use crate::protocol::{Listed, Value, claim};
+use crate::protocol::{Listed, Mechanism, Value, claim};
 use crate::types::{NodeId, NodeSet};
 
 /// The event in which a leader commits the entries up to `last`.
@@ -47,11 +48,25 @@ impl Explainer<'_> {
                 lag.mechanism.splice(..0, self.fact(&["committed"]));
                 Some(lag)
             }
+            "lacks-entry" | "no-entry" => self.missing_entry_account(slot),
             _ => None,
         }
     }
 
     // ------------------------------------------------------------------------------------------------ uncommitted
+
+    /// The slot is uncommitted, and the node in question has no entry in it, or no node has.
+    fn missing_entry_account(&self, slot: u64) -> Option<Account> {
+        if let Some(mut account) = self.uncommitted_account(slot) {
+            account.opening.splice(1..1, self.fact(&["lacks-entry"]));
+            return Some(account);
+        }
+        let mut account = self.plain_account("state");
+        if self.has_fact(&["no-entry"]) {
+            self.tell_failed_entry(&mut account, slot, None, self.record.events.len());
+        }
+        Some(account)
+    }
 
     fn uncommitted_account(&self, slot: u64) -> Option<Account> {
         let headline = self.fact(&["not-committed"])?;
@@ -67,6 +82,9 @@ impl Explainer<'_> {
         let holders = holders_of(self.view, entry);
         let leader = self.leaders().into_iter().find(|leader| holders.contains(leader.id));
         let is_on_majority = self.view.unmet_quorum(card.id, holders).is_none() && !self.has_fact(&["copies-missing"]);
+        if let Some(proposal) = proposal {
+            self.tell_loss_of_proposer(&mut account, proposal, entry);
+        }
         self.tell_commit_wait(&mut account, leader.map_or(card.id, |leader| leader.id), slot);
         if leader.is_none() {
             account.tell(self.fact(&["only-leaders-commit", "leader-lacks-entry", "leader-has-other-entry"]));
@@ -77,7 +95,7 @@ impl Explainer<'_> {
 
         // An entry on its usual way needs no cause, and one on a majority waits for a rule and not for a fault.
         let is_cut_off = leader.is_none_or(|leader| Minority::of(self.view, leader.id).is_some());
-        let has_lost_copies = account.mechanism.iter().any(|claim| claim.kind == "copies-lost");
+        let has_lost_copies = proposal.is_some_and(|proposal| !self.lost_copies(proposal).is_empty());
         let overdue = self.overdue_since(appended);
         let is_slow = self.view.now.since(account.began.at).0 * NOTABLE_PART > self.longest_timeout().0;
         let safety = self.fact(&["can-be-overwritten", "no-overwrite-found"]);
@@ -89,6 +107,18 @@ impl Explainer<'_> {
             account.opening.extend(safety);
         }
         Some(account)
+    }
+
+    /// Tells if the leader that appended an uncommitted entry has lost its office, and who has taken over.
+    fn tell_loss_of_proposer(&self, account: &mut Account, proposal: Proposal, entry: &Slot) -> Option<()> {
+        let tenure = Tenure { leader: proposal.leader, events: proposal.event..self.record.events.len() };
+        let end = self.end_of(&tenure)?;
+        self.tell_failed_replication(account, EntryName::of(entry), end);
+        self.tell_crash(account, &tenure);
+        self.tell_resignation(account, &tenure);
+        let won = self.record.last_win(usize::MAX).filter(|won| won.epoch > entry.epoch.number)?;
+        account.tell(self.votes_claim(won));
+        Some(())
     }
 
     // ------------------------------------------------------------------------------------------------ committed
@@ -117,7 +147,8 @@ impl Explainer<'_> {
         account.tell([self.retelling(self.commit_claim(commit, slot, is_inherited), index, line)]);
         account.cite(commit.replicas.without(leader).iter().filter_map(|id| self.last_arrival(id, last, index)));
         if !is_inherited {
-            self.tell_other_followers(&mut account, commit, slot);
+            account.tell(self.members_claim(&view, leader));
+            self.tell_other_followers(&mut account, commit, entry);
         }
         if line.number("first") == 1 {
             account.tell(self.recommit_claim(commit, &view));
@@ -135,23 +166,48 @@ impl Explainer<'_> {
                 account.tell(claim);
             }
         }
+        self.tell_aftermath(&mut account, entry, commit);
+        if let Some(own) = self.proposal_of(EntryName::of(entry)) {
+            self.tell_failed_entry(&mut account, slot, Some(own.event), index);
+        }
         account.tell(self.fact(&["never-overwritten", "can-be-overwritten"]));
         Some(account)
     }
 
     /// Tells which followers could not help with a commit, and which of the others were slow to.
-    fn tell_other_followers(&self, account: &mut Account, commit: Commit, slot: u64) {
-        for card in self.view.nodes.iter().filter(|card| card.id != commit.leader) {
-            if !commit.replicas.contains(card.id) {
-                self.tell_absence(account, card.id, slot);
-            } else if self.latest_leader().is_some_and(|leader| leader.id == commit.leader) {
-                account.tell(self.slow_link_claim(card.id));
+    fn tell_other_followers(&self, account: &mut Account, commit: Commit, entry: &Slot) {
+        if let Some(proposal) = self.proposal_of(EntryName::of(entry)) {
+            self.tell_lost_copies(account, proposal, entry.index);
+            self.tell_slow_commit(account, proposal, entry.index);
+        }
+        for card in self.view.nodes.iter().filter(|card| !commit.replicas.contains(card.id)) {
+            self.tell_absence(account, card.id, entry.index);
+        }
+    }
+
+    /// Tells how a committed entry has outlasted its leader, and if all nodes have forgotten the commit.
+    fn tell_aftermath(&self, account: &mut Account, entry: &Slot, commit: Commit) {
+        let mut later = self.record.attempts.iter().filter(|won| won.event > commit.event);
+        let successor = later.find(|won| won.predecessor == Some(commit.leader));
+        let end = successor.map_or(self.record.events.len(), |won| won.event);
+        self.tell_crash(account, &Tenure { leader: commit.leader, events: commit.event..end });
+        if let Some(won) = successor {
+            self.tell_choice_of_winner(account, won);
+            account.tell(self.win_with_entry_claim(won, entry));
+            account.cite([won.event]);
+        }
+        if let Some(unknown) = self.fact(&["commit-unknown"]) {
+            account.tell([unknown]);
+            account.tell(self.rule_for(Mechanism::Persistence));
+            if let Some(no_own_entry) = self.no_own_entry_claim() {
+                account.tell([no_own_entry]);
+                account.tell(self.rule_for(Mechanism::OwnEpoch));
             }
         }
     }
 
     /// The last event before the event `before` in which a node got a slot.
-    fn last_arrival(&self, node: NodeId, slot: u64, before: usize) -> Option<usize> {
+    pub(super) fn last_arrival(&self, node: NodeId, slot: u64, before: usize) -> Option<usize> {
         let mut changes = self.record.last_slots.iter().filter(|change| change.event < before);
         changes.rfind(|change| change.node == node && change.reaches(slot)).map(|change| change.event)
     }
@@ -171,6 +227,7 @@ impl Explainer<'_> {
             self.tell_crash(account, &tenure);
             self.tell_resignation(account, &tenure);
         }
+        self.tell_choice_of_winner(account, won);
         account.tell(self.win_with_entry_claim(won, entry));
     }
 

@@ -3,15 +3,13 @@
 use super::Account;
 use super::late::NOTABLE_PART;
 use crate::playground::outcomes::Outcome;
-use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{NodeCard, WINDOW};
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::event::Event;
 use crate::playground::why::subject::Situation;
 use crate::protocol::{Listed, Mechanism, claim};
-use crate::sim::LossReason;
-use crate::types::{MessageId, NodeId};
+use crate::types::NodeId;
 
 /// The facts that keep a node behind although its links work.
 const HINDRANCES: [&str; 4] = ["not-member", "later-epoch", "not-refilled", "snapshot-in-transit"];
@@ -119,6 +117,7 @@ impl Explainer<'_> {
         let is_unheard = leader.is_some_and(|leader| self.view.blocks(node, leader.id));
         let is_unreached = leader.is_some_and(|leader| self.view.blocks(leader.id, node));
         let (fact, mechanism) = if let Some(not_member) = self.fact(&["not-member"]) {
+            self.tell_change_of_membership(account, node);
             (Some(not_member), Mechanism::Members)
         } else if leader.is_none() {
             (Some(self.no_leader_claim(None)), Mechanism::Replication)
@@ -133,14 +132,21 @@ impl Explainer<'_> {
             account.tell(self.fact(&["data-lost"]));
             return account.tell([fact]);
         } else if is_unheard {
-            (self.fact(&LINK_FAULTS), Mechanism::Replies)
+            account.tell(self.fact(&LINK_FAULTS));
+            (self.withheld_commit_claim(card), Mechanism::Replies)
         } else if let Some(snapshots) = self.fact(&["snapshots-only"]) {
             (Some(snapshots), Mechanism::SnapshotLoop)
         } else if let Some(snapshot) = self.fact(&["snapshot-in-transit"]) {
-            return account.tell([snapshot]);
+            account.tell([snapshot]);
+            return account.tell(self.slow_link_claim(node));
+        } else if leader.is_some_and(|leader| leader.node.committed <= card.node.committed)
+            && let Some(no_own_entry) = self.no_own_entry_claim()
+        {
+            (Some(no_own_entry), Mechanism::OwnEpoch)
         } else if card.unflushed > 0 {
             account.tell(self.slow_disk_claim(node));
-            (self.fact(&["writing"]), Mechanism::WriteBeforeReply)
+            account.tell(self.fact(&["writing"]));
+            (self.withheld_commit_claim(card), Mechanism::WriteBeforeReply)
         } else {
             (
                 self.fact(&["network-lossy", "links-lossy"]).or_else(|| self.slow_link_claim(node)),
@@ -151,22 +157,33 @@ impl Explainer<'_> {
         account.tell(self.rule_for(mechanism).or_else(|| self.rule_for(Mechanism::Replication)));
     }
 
+    /// Says if a follower has entries whose commit the leader's heartbeats do not tell it.
+    fn withheld_commit_claim(&self, card: &NodeCard) -> Option<Claim> {
+        let leader = self.latest_leader().filter(|_| self.has_votes() && self.assumptions_hold())?;
+        let matched = leader.node.peers.iter().find(|peer| peer.node == card.id)?.matched;
+        let sentence = claim!(
+            "commit-withheld"(leader = leader.id, node = card.id, matched),
+            "{leader} has no acknowledgment of entry {} from {node}, so its heartbeats do not raise {node}'s \
+             commitIndex.",
+            matched + 1
+        );
+        (matched..self.stored_commits(card)).contains(&card.node.committed).then(|| self.write("", &sentence))
+    }
+
     /// The event in which the user has delayed or dropped a message to a node, since its log last grew.
     fn held_back_message(&self, node: NodeId) -> Option<usize> {
         let last_change = self.record.last_slots.iter().rfind(|change| change.node == node).map(|change| change.event);
-        let holds_back = |event: &Event| {
-            let is_delayed = |line: &LoggedEvent| line.kind == "message-delayed" && line.node_named("to") == Some(node);
-            let is_dropped = |(id, why): &(MessageId, LossReason)| id.to == node.into() && *why == LossReason::Manual;
-            event.is_intervention && (event.lines.iter().any(is_delayed) || event.lost.iter().any(is_dropped))
-        };
-        self.last_event(holds_back).filter(|index| Some(*index) > last_change)
+        self.last_event(|event| event.holds_back_message_to(node)).filter(|index| Some(*index) > last_change)
+    }
+
+    pub(super) fn disk_claim(&self, node: NodeId) -> Claim {
+        let write = self.run.delays(node, node).1.to_string();
+        self.write("", &claim!("disk-slow"(node, write), "A write to the disk of {node} takes {write}."))
     }
 
     pub(super) fn slow_disk_claim(&self, node: NodeId) -> Option<Claim> {
         let (_, write) = self.run.delays(node, node);
-        let sentence =
-            claim!("disk-slow"(node, write = write.to_string()), "A write to the disk of {node} takes {write}.");
-        (write.min.0 * NOTABLE_PART > self.longest_timeout().0).then(|| self.write("", &sentence))
+        (write.min.0 * NOTABLE_PART >= self.longest_timeout().0).then(|| self.disk_claim(node))
     }
 
     /// Says if the messages of the leader take notably longer to reach a node than to reach another one.
@@ -183,45 +200,6 @@ impl Explainer<'_> {
         (latency.min.0 > 2 * fastest.0).then(|| self.write("", &sentence))
     }
 
-    /// Tells why a node lacked committed entries right before an event, if it did.
-    pub(super) fn tell_first_gap(&self, account: &mut Account, node: NodeId, event: usize) -> Option<()> {
-        let view = self.view_before(event, None)?;
-        let missing = view.nodes.get(node.index())?.node.last_slot + 1;
-        self.tell_absence(account, node, Some(missing).filter(|missing| *missing <= view.committed)?)
-    }
-
-    /// Tells if a node was down, paused or cut off from the leader when that committed a slot.
-    pub(super) fn tell_absence(&self, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
-        let index = self.commit_event(slot)?;
-        let leader = self.record.commits.iter().find(|commit| commit.event == index)?.node;
-        let view = self.view_after(index, None)?;
-        let card = view.nodes.get(node.index())?;
-        let (how, state) = if !card.up {
-            ("down", "down".to_string())
-        } else if card.paused {
-            ("paused", "paused".to_string())
-        } else if view.blocks(leader, node) {
-            ("cut-off", format!("cut off from the {}", self.leader_role()))
-        } else {
-            return None;
-        };
-        let at = self.record.events[index].at;
-        let is_commit_told = account.mechanism.iter().any(|claim| claim.kind == "committed-by");
-        let when = match is_commit_told {
-            true => "At that time".to_string(),
-            false => {
-                format!("When {} committed {} {slot} at {}", self.name(leader.into()), self.noun(), rounded_time(at))
-            }
-        };
-        let sentence = claim!("missed-commit"(node, leader, slot, how, at), "{}, {node} was {}.", when, state);
-        account.tell([self.write("", &sentence)]);
-        account.cite([index]);
-        account.cite(
-            self.record.last_event_of(node.into(), index, |event| event.stops_a_node).filter(|_| how != "cut-off"),
-        );
-        Some(())
-    }
-
     /// `None` unless a node has just stored the last of the entries that it had missed.
     pub(super) fn catch_up_account(&self, card: &NodeCard) -> Option<Account> {
         let node = card.id;
@@ -235,12 +213,14 @@ impl Explainer<'_> {
             return None;
         };
 
-        // The entries can have come in several messages.
+        // The entries can have come in several messages, or in a snapshot.
         let since = self.record.events[..index].iter().rposition(|event| event.is_intervention).unwrap_or(0);
         let own_lines = |kind: &'static str| {
             (since..=index).filter_map(move |it| Some((it, self.record.events[it].line_of(node, kind)?)))
         };
         let first = own_lines("entries-stored").map(|(_, line)| line.number("first")).fold(first, u64::min);
+        let before_snapshot = own_lines("snapshot-installed").next().and_then(|(it, _)| self.view_before(it, None));
+        let first = before_snapshot.map_or(first, |view| first.min(view.nodes[node.index()].node.last_slot + 1));
         let at = self.record.events[index].at;
         let sentence = claim!(
             "caught-up"(node, leader, first, last, at),
@@ -253,7 +233,10 @@ impl Explainer<'_> {
         let mut account = Account::new(situation, self.record.stamp(Some(index)), self.write("", &sentence));
         account.cite([index]);
         account.cite([since].into_iter().filter(|it| self.record.events[*it].is_intervention));
-        self.tell_absence(&mut account, node, first);
+        if self.tell_snapshot(&mut account, node, since).is_some() {
+            return Some(account);
+        }
+        self.tell_gap(&mut account, node, first);
         if let Some(won) = self.lost_election(node).filter(|won| self.commit_event(first) < Some(won.event)) {
             self.tell_succession_briefly(&mut account, won);
         }

@@ -2,13 +2,13 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use super::replicas::Proposal;
 use super::waits::Wait;
 use super::{Account, Tenure};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded, rounded_time, times};
 use crate::playground::why::event::Event;
+use crate::playground::why::record::Attempt;
 use crate::playground::why::request_log::LoggedRequest;
 use crate::playground::why::subject::Situation;
 use crate::protocol::{Mechanism, Value, claim};
@@ -55,7 +55,7 @@ const ATTEMPT_FAILURES: [AttemptFailure; 3] = [
 impl Explainer<'_> {
     /// None if the request was answered in time and without a notable wait, got no result, or began before the record.
     pub(super) fn late_account(&self, request: &LoggedRequest) -> Option<Account> {
-        let (_, answered) = request.result()?;
+        let (outcome, answered) = request.result()?;
         let events =
             self.record.event_after_steps(request.sent.steps)?..=self.record.event_after_steps(answered.steps)?;
         let waits = [
@@ -65,11 +65,14 @@ impl Explainer<'_> {
         ];
         let longest = waits.into_iter().flatten().max_by_key(|wait| wait.length);
         let has_waited = longest.as_ref().is_some_and(|wait| wait.length.0 * NOTABLE_PART > self.longest_timeout().0);
-        if !request.is_late(self.longest_timeout()) && !has_waited && self.resent_entry(request).is_none() {
+        let loss = self.own_entry(request).and_then(|(proposal, slot)| self.loss_before_commit(proposal, slot));
+        let took = request.duration()?;
+        let has_slow_message = !self.slow_message_claims(*events.start()..*events.end()).is_empty();
+        let was_slowed = loss.is_some() || (has_slow_message && took.0 * NOTABLE_PART > self.longest_timeout().0);
+        if !request.is_late(self.longest_timeout()) && !has_waited && !was_slowed {
             return None;
         }
 
-        let took = request.duration()?;
         let headline = self.late_claim(request, took);
         let mut account = Account::new(Situation::Late(request.name()), self.late_since(request), headline);
         account.cite(self.ends_of(request));
@@ -79,20 +82,25 @@ impl Explainer<'_> {
             account.tell(self.skipped_retry_claim(&retry));
             account.cite([retry.event]);
         }
+        // The delay can have let another request go first.
+        if outcome.is_err() {
+            self.tell_last_line(&mut account, "request-answered", *events.end()..*events.end() + 1);
+            account.tell(self.fact(&["last-change"]));
+        }
         Some(account)
     }
 
     fn late_claim(&self, request: &LoggedRequest, took: Span) -> Claim {
         let LoggedRequest { client, seq, retries, .. } = *request;
+        // Unlike `retries`, this includes the attempts that follow a redirect, as the event list does.
+        let lines = self.record.events[self.events_of(request)].iter().flat_map(|event| &event.lines);
+        let sendings = lines.filter(|line| line.kind == "request-sent" && line.line.who == Some(client.into()));
+        let attempts = sendings.map(|line| line.number("attempt")).max().unwrap_or(1);
         let sentence = claim!(
-            "answered-late"(client, seq, command = request.request.command, took, retries),
+            "answered-late"(client, seq, command = request.request.command, took, retries, attempts),
             "{client} got the answer to `{command}` only after {}{}.",
             rounded(took),
-            match retries {
-                0 => String::new(),
-                1 => " and 1 retry".to_string(),
-                _ => format!(" and {retries} retries"),
-            }
+            if attempts > 1 { format!(" and {attempts} attempts") } else { String::new() }
         );
         self.write("", &sentence)
     }
@@ -106,7 +114,7 @@ impl Explainer<'_> {
         longest: Option<Wait>,
     ) {
         let has_vain_attempts = self.tell_vain_attempts(account, request);
-        let had_weak_leader = self.tell_weak_leader(account, during).is_some();
+        self.tell_weak_leader(account, during);
         let confirmation =
             self.read_mechanism(request).filter(|it| matches!(it, Mechanism::ReadIndex | Mechanism::FollowerRead));
         let has_timed_out = self.record.events[during.clone()].iter().any(|event| {
@@ -118,66 +126,54 @@ impl Explainer<'_> {
                 self.tell_setback(account, request);
                 None
             }
+            Some(wait) if wait.mechanism == Mechanism::NeedsLeader && request.retries == 0 => None,
             Some(wait) => Some(wait.mechanism),
             None if has_vain_attempts => Some(Mechanism::Retry),
-            None if had_weak_leader && confirmation.is_some() => confirmation,
-            None if self.tell_setback(account, request) => None,
-            None => confirmation,
+            None => {
+                self.tell_setback(account, request);
+                None
+            }
         };
 
         // A new leader is what ends most waits. Then it is not for lack of replicas that a commit had to wait.
-        let has_new_leader = self.tell_takeovers(account, *during.start()..*during.end());
-        let is_replication_told = !has_new_leader && self.tell_slow_replication(account, request).is_some();
+        let has_new_leader = self.tell_new_leader(account, request);
+        let is_replication_told = !has_new_leader && self.tell_replication(account, request).is_some();
+        let longest = longest.filter(|wait| wait.mechanism != Mechanism::Commit || !is_replication_told);
         account.tell(longest.map(|wait| wait.claim));
+        self.tell_failed_transfer(account, *during.start()..*during.end());
+        account.tell(self.slow_message_claims(*during.start()..*during.end()));
+        account.tell(confirmation.and_then(|mechanism| self.rule_for(mechanism)));
         let rule = rule.filter(|rule| *rule != Mechanism::Commit || !(has_new_leader || is_replication_told));
         account.tell(rule.and_then(|mechanism| self.rule_for(mechanism)));
     }
 
-    /// Where the request's entry was proposed and its slot, if one leader both appended and committed it.
-    fn own_entry(&self, request: &LoggedRequest) -> Option<(Proposal, u64)> {
-        let mut executions = self.record.first_applied.iter();
-        let (&slot, _) = executions.find(|(_, (_, applied))| applied.request.origin == request.request.origin)?;
-        let leader = self.record.commits.iter().find(|commit| commit.reaches(slot))?.node;
-        let proposes_slot = |event: &usize| self.record.events[*event].proposed_slot() == Some(slot);
-        let event = self.appends(request, leader).into_iter().rfind(proposes_slot)?;
-        Some((Proposal { leader, event }, slot))
+    /// Tells if the leader changed while a request ran, and how the new one came to answer it. Returns whether it did.
+    fn tell_new_leader(&self, account: &mut Account, request: &LoggedRequest) -> bool {
+        let during = self.events_of(request);
+        let is_among = |won: &&Attempt| won.predecessor.is_some() && during.contains(&won.event);
+        let mut takeovers = self.record.attempts.iter().filter(is_among);
+        let Some(first) = takeovers.next() else { return false };
+
+        // Without a retry, the new leader must have inherited the entry.
+        let appended = first.predecessor.and_then(|leader| self.appends(request, leader).first().copied());
+        let inherited = appended.filter(|_| request.retries == 0);
+        if let Some(appended) = inherited {
+            self.tell_last_line(account, "entry-proposed", appended..appended + 1);
+        }
+        for won in [first].into_iter().chain(takeovers.next_back()) {
+            self.tell_succession_briefly(account, won);
+        }
+        if inherited.is_some() {
+            self.tell_last_line(account, "entries-committed", during);
+        }
+        account.tell(self.fact(&["applied", "read-from-store"]));
+        true
     }
 
-    /// The same, if the commit had to wait for a follower whose first copy of the entry was lost.
-    fn resent_entry(&self, request: &LoggedRequest) -> Option<(Proposal, u64)> {
+    /// Tells why the commit of a request was slow, if it was.
+    pub(super) fn tell_replication(&self, account: &mut Account, request: &LoggedRequest) -> Option<()> {
         let (proposal, slot) = self.own_entry(request)?;
-        let follower = self.record.events[self.commit_event(slot)?].arrived.first()?.from.node()?;
-        self.lost_copies(proposal).iter().any(|lost| lost.to == follower).then_some((proposal, slot))
-    }
-
-    /// Tells if the entry of a request had to be sent again, or was sent only after a long write.
-    fn tell_slow_replication(&self, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-        if let Some((proposal, slot)) = self.resent_entry(request) {
-            self.tell_lost_copies(account, proposal, slot);
-            for card in &self.view.nodes {
-                self.tell_absence(account, card.id, slot);
-            }
-            account.tell(self.rule_for(Mechanism::Resend));
-            return Some(());
-        }
-
-        let (Proposal { leader, event }, slot) = self.own_entry(request)?;
-        let events = &self.record.events;
-        let is_append = |(id, kind): &(MessageId, &str)| id.from == leader.into() && *kind == "AppendEntries";
-        let sent = (event..events.len()).find(|index| events[*index].sent.iter().any(is_append))?;
-        let waited = events[sent].at.since(events[event].at);
-        let was_writing = self.view_before(sent, None)?.nodes[leader.index()].unflushed > 0;
-        if !was_writing || waited.0 * NOTABLE_PART < request.duration()?.0 {
-            return None;
-        }
-        let sentence = claim!(
-            "sent-after-write"(leader, slot, waited, at = events[sent].at),
-            "{leader} wrote entry {slot} to its own disk first, and sent it only {} later.",
-            rounded(waited)
-        );
-        account.tell([self.write("dissertation §10.2.1", &sentence)]);
-        account.cite([event, sent]);
-        Some(())
+        self.tell_slow_commit(account, proposal, slot)
     }
 
     /// Tells if the leader at the start of these events was without a majority in them, and what became of it.
@@ -216,7 +212,7 @@ impl Explainer<'_> {
     }
 
     /// The recorded events from the first attempt of a request up to its answer, or up to the present.
-    fn events_of(&self, request: &LoggedRequest) -> Range<usize> {
+    pub(super) fn events_of(&self, request: &LoggedRequest) -> Range<usize> {
         let first = self.record.event_after_steps(request.sent.steps).unwrap_or(0);
         let answered = request.answer.as_ref().and_then(|(_, answered)| self.record.event_after_steps(answered.steps));
         first..answered.map_or(self.record.events.len(), |index| index + 1)
@@ -272,6 +268,7 @@ impl Explainer<'_> {
             && let Some((index, id)) = self.last_lost_message(request, during.start..=timed_out)
         {
             account.cite([index, timed_out]);
+            self.tell_detour(account, request, index);
             account.tell([self.loss_of(id, index)]);
             account.tell(self.rule_for(Mechanism::Retry));
             return true;
@@ -293,6 +290,21 @@ impl Explainer<'_> {
         true
     }
 
+    /// Tells how a request was last redirected or forwarded, up to an event.
+    pub(super) fn tell_detour(&self, account: &mut Account, request: &LoggedRequest, end: usize) -> Option<()> {
+        let client = Some(request.client.into());
+        let detour_in = |index: usize| {
+            self.record.events[index].lines.iter().find(|line| match line.kind {
+                "request-redirected" => line.line.who == client,
+                "request-forwarded" => self.requester(index) == client,
+                _ => false,
+            })
+        };
+        let (index, line) = (self.events_of(request).start..=end).rev().find_map(|it| Some((it, detour_in(it)?)))?;
+        account.tell([self.quote(index, line.into())]);
+        Some(())
+    }
+
     /// The last attempt of a request, or result of it, that was lost in these events, with the event of its loss.
     fn last_lost_message(&self, request: &LoggedRequest, during: RangeInclusive<usize>) -> Option<(usize, MessageId)> {
         let events = &self.record.events;
@@ -303,15 +315,16 @@ impl Explainer<'_> {
         // An earlier request of the client can still have had a message on its way.
         let is_own = |id: MessageId, lost_in: usize| {
             let Some(sent_in) = self.record.sent_in(id, lost_in) else { return false };
-            let is_attempt = id.from == client && during.contains(&sent_in);
+            let passes_it_on = ["request-forwarded", "read-index-requested"].iter().any(|it| events[sent_in].has(it))
+                && self.requester(sent_in) == Some(client);
+            let is_attempt = (id.from == client || passes_it_on) && during.contains(&sent_in);
             let is_result = id.to == client && executes_request(&events[sent_in]);
             is_attempt || is_result
         };
 
         for index in during.clone().rev() {
             for &(id, _) in &events[index].lost {
-                let involves_client = id.from == client || id.to == client;
-                if involves_client && is_own(id, index) {
+                if is_own(id, index) {
                     return Some((index, id));
                 }
             }

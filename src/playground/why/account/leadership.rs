@@ -1,7 +1,7 @@
 //! The subjects of a cluster that has a leader: how it got there, a second leader, or that it commits nothing.
 
-use super::Account;
 use super::reach::Minority;
+use super::{Account, Tenure};
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::NodeCard;
 use crate::playground::why::answer::Explainer;
@@ -43,13 +43,37 @@ impl<'a> Explainer<'a> {
             return Some(account);
         }
         if has_changed_recently {
-            return self.takeover_account(&takeovers);
+            return self.history_account(&takeovers);
         }
         let challenger = self.view.nodes.iter().find_map(|card| self.campaign_account(card));
         challenger
-            .or_else(|| self.takeover_account(&takeovers))
+            .or_else(|| self.history_account(&takeovers))
             .or_else(|| self.two_leaders_account(self.leaders().get(1)?))
             .or_else(|| self.stall_account(leader))
+            .or_else(|| {
+                let mut account = self.plain_account("state");
+                self.tell_incumbency(&mut account, self.election_of(leader.id)?);
+                Some(account)
+            })
+    }
+
+    /// The account of the last takeovers, followed by a few earlier ones. These have other causes, and so are no part
+    /// of its subject.
+    fn history_account(&self, takeovers: &[&Attempt]) -> Option<Account> {
+        let mut account = self.takeover_account(takeovers)?;
+        let earlier = self.record.attempts.iter().rev().filter(|won| won.event < takeovers[0].event);
+        let earlier = earlier.filter_map(|won| Some((won, won.predecessor?)));
+        for (won, before) in earlier.take(MAX_TOLD.saturating_sub(takeovers.len())) {
+            let sentence = claim!(
+                "earlier-takeover"(node = won.node, before, at = won.at),
+                "Before that, {node} {} at {}.",
+                self.takeover_phrase(won.node, before),
+                rounded_time(won.at)
+            );
+            account.tell([self.write("", &sentence)]);
+            self.tell_succession_briefly(&mut account, won);
+        }
+        Some(account)
     }
 
     /// Why this node leads: it has taken over, or it has won the first election.
@@ -66,7 +90,7 @@ impl<'a> Explainer<'a> {
         } else {
             self.first_leader_account(leader, won)
         };
-        account.tell(self.majority_claim(leader.id));
+        self.tell_incumbency(&mut account, won);
         Some(account)
     }
 
@@ -75,7 +99,10 @@ impl<'a> Explainer<'a> {
         let mut account = Account::new(Situation::Ordinary("leader"), began, self.leads_claim(leader));
         if won.is_imposed {
             account.tell(self.votes_claim(won));
+            account.tell(self.rule_for(Mechanism::ForcedCluster));
             account.cite([won.event]);
+        } else if self.record.events[won.event..].iter().any(|event| event.is_intervention) {
+            self.tell_succession_briefly(&mut account, won);
         } else {
             self.tell_succession(&mut account, won);
         }
@@ -129,9 +156,15 @@ impl<'a> Explainer<'a> {
             Account::new(situation, self.record.stamp(Some(first.event)), self.takeover_claim(takeovers)?);
 
         account.cite([last.event]);
+        for won in takeovers {
+            account.ousters.extend(self.tenure_before(won).and_then(|tenure| self.crash_in(&tenure)));
+            account.ousters.extend(self.transfer_behind(won));
+        }
+
         let has_several_causes = self.record.events[first.event..last.event].iter().any(|event| event.is_intervention);
         if has_several_causes && takeovers.len() <= MAX_TOLD {
             for won in takeovers {
+                account.ousters.extend(self.disturbance_behind(won));
                 self.tell_succession_briefly(&mut account, won);
             }
             return Some(account);
@@ -139,8 +172,21 @@ impl<'a> Explainer<'a> {
 
         // The first takeover shows what set a series off, and the last one why the present leader leads.
         self.tell_succession(&mut account, first);
-        self.tell_succession_briefly(&mut account, last);
+        match takeovers.len() {
+            1 => _ = self.tell_late_deposal(&mut account, last),
+            count if count <= MAX_TOLD || has_several_causes => self.tell_succession_briefly(&mut account, last),
+            _ => account.tell(self.votes_claim(last)),
+        }
+        if takeovers.len() > 1 && self.view.nodes[last.node.index()].is_leader() {
+            account.tell(self.heartbeats_claim(last.node));
+        }
         Some(account)
+    }
+
+    /// Tells if the old leader has learned of its successor only after that had `won`.
+    pub(super) fn tell_late_deposal(&self, account: &mut Account, won: &Attempt) -> Option<()> {
+        let leader = won.predecessor.filter(|leader| *leader != won.node)?;
+        self.tell_deposal(account, self.end_of(&Tenure { leader, events: won.event..self.record.events.len() }))
     }
 
     fn takeover_claim(&self, takeovers: &[&Attempt]) -> Option<Claim> {
@@ -197,16 +243,8 @@ impl<'a> Explainer<'a> {
 
     /// `None` unless a leader cannot commit, or an entry of it waits unusually long for its replicas.
     pub(super) fn stall_account(&self, leader: &NodeCard) -> Option<Account> {
-        let situation = Situation::Stalled { leader: leader.id };
         if let Some(minority) = Minority::of(self.view, leader.id) {
-            let since = self.loss_of_majority(leader.id);
-            let mut account = Account::new(situation, self.record.stamp(since), self.cannot_commit_claim(minority));
-            account.cite(since);
-            account.tell(self.fact(&["cannot-hear"]));
-            account.tell([self.reach_claim(minority)]);
-            self.tell_lack_of_successor(&mut account, minority);
-            account.tell(self.rule_for(Mechanism::KeepsLead).or_else(|| self.rule_for(Mechanism::Commit)));
-            return Some(account);
+            return Some(self.minority_leader_account(minority));
         }
         // An inherited entry that waits only for a new one is no trouble of the leader.
         if !self.is_stalled(leader) || self.lacks_own_entry() {
@@ -216,10 +254,34 @@ impl<'a> Explainer<'a> {
         let slot = leader.node.committed + 1;
         let appended = self.arrival_of_slot(leader.id, slot);
         let since = appended.max(self.election_of(leader.id).map(|won| won.event));
+        let situation = Situation::Stalled { leader: leader.id };
         let mut account = Account::new(situation, self.overdue_since(since), self.commit_stalled_claim(leader, slot));
         account.cite(appended);
         self.tell_commit_wait(&mut account, leader.id, slot);
         Some(account)
+    }
+
+    fn minority_leader_account(&self, minority: Minority) -> Account {
+        let leader = minority.node;
+        let since = self.loss_of_majority(leader);
+        let mut account =
+            Account::new(Situation::Stalled { leader }, self.record.stamp(since), self.cannot_commit_claim(minority));
+        account.cite(since);
+        if let Some(won) = self.election_of(leader).filter(|won| won.predecessor.is_some()) {
+            account.tell(self.votes_claim(won));
+        }
+        self.tell_lack_of_majority(&mut account, minority);
+
+        // The leader does not know what the others have done without it.
+        if let Some(successor) = self.record.last_win(usize::MAX).filter(|won| won.node != leader) {
+            account.tell(self.votes_claim(successor));
+            self.tell_crash(&mut account, &self.tenure(successor.node, self.record.events.len()));
+        }
+        if self.tell_lack_of_successor(&mut account, minority).is_none() {
+            self.tell_last_challenge(&mut account, leader, self.tenure(leader, self.record.events.len()).events);
+        }
+        account.tell(self.rule_for(Mechanism::KeepsLead).or_else(|| self.rule_for(Mechanism::Commit)));
+        account
     }
 
     /// Tells if the nodes that have lost touch with a leader are too few to elect another one.
@@ -303,6 +365,7 @@ impl<'a> Explainer<'a> {
             account.cite([won.event]);
             account.tell(self.votes_claim(won));
         }
+        account.tell(self.no_own_entry_claim());
         account.tell(self.rule_for(Mechanism::OwnEpoch));
         Some(account)
     }

@@ -7,22 +7,30 @@
 //! | files | job |
 //! | --- | --- |
 //! | `leadership.rs`, `vacancy.rs` | the subjects of `leader` and `changes`, with and without a leader |
-//! | `node.rs`, `lag.rs` | the subjects of `node` and `refusal` |
+//! | `incumbency.rs`, `ousters.rs` | why a leader has stayed in office, and the steps that have removed one |
+//! | `candidacies.rs` | the subjects of `elections` |
+//! | `node.rs`, `lag.rs`, `refusal.rs` | the subjects of `node` and `refusal` |
 //! | `entry.rs`, `overwrite.rs` | the subjects of `entry` |
-//! | `request.rs`, `late.rs`, `waits.rs` | the subjects of `client` and `request` |
+//! | `request.rs`, `late.rs`, `waits.rs`, `slowness.rs` | the subjects of `client` and `request` |
 //! | `violation.rs` | the subjects of a broken guarantee and of a lost write |
-//! | `succession.rs`, `silence.rs`, `terms.rs`, `reach.rs`, `replicas.rs` | mechanisms that several subjects share |
+//! | `succession.rs`, `silence.rs`, `terms.rs`, `reach.rs`, `replicas.rs`, `gaps.rs` | mechanisms that several subjects share |
 
+mod candidacies;
 mod entry;
+mod gaps;
+mod incumbency;
 mod lag;
 mod late;
 mod leadership;
 mod node;
+mod ousters;
 mod overwrite;
 mod reach;
+mod refusal;
 mod replicas;
 mod request;
 mod silence;
+mod slowness;
 mod succession;
 mod terms;
 mod vacancy;
@@ -54,11 +62,20 @@ pub(super) struct Account {
     pub mechanism: Vec<Claim>,
     /// The events that matter, as indexes into the record. If there are too many, the first ones are listed.
     pub events: Vec<usize>,
+    /// The events in which the user has removed a leader, within the subject. See `ousters.rs`.
+    pub ousters: Vec<usize>,
 }
 
 impl Account {
     fn new(situation: Situation, began: Stamp, headline: Claim) -> Account {
-        Account { situation, began, opening: vec![headline], mechanism: Vec::new(), events: Vec::new() }
+        Account {
+            situation,
+            began,
+            opening: vec![headline],
+            mechanism: Vec::new(),
+            events: Vec::new(),
+            ousters: Vec::new(),
+        }
     }
 
     /// Adds to the mechanism. An `Option` adds nothing if it is `None`, such as a rule that the protocol lacks.
@@ -115,7 +132,7 @@ impl Explainer<'_> {
         let mut opening = leading_facts(&self.claims).to_vec();
         let mechanism = opening.split_off(1);
         let events = self.record.with_triggers(&self.events);
-        Account { situation: Situation::Ordinary(kind), began, opening, mechanism, events }
+        Account { situation: Situation::Ordinary(kind), began, opening, mechanism, events, ousters: Vec::new() }
     }
 
     /// A fact of the first of these kinds that the answer has.
@@ -127,6 +144,21 @@ impl Explainer<'_> {
     fn pick(&self, claims: &Claims, kinds: &[&str]) -> Option<Claim> {
         let of_kind = |kind: &&str| claims.list.iter().find(|(_, sentence)| sentence.kind() == *kind);
         kinds.iter().find_map(of_kind).map(|(section, sentence)| self.write(section, sentence))
+    }
+
+    /// Quotes the last line of a kind in these events, and cites its event.
+    fn tell_last_line(&self, account: &mut Account, kind: &str, during: Range<usize>) -> Option<()> {
+        let line_in = |index: usize| self.record.events[index].lines.iter().find(|line| line.kind == kind);
+        let (index, line) = during.rev().find_map(|index| Some((index, line_in(index)?)))?;
+        account.tell([self.quote(index, line.into())]);
+        account.cite([index]);
+        Some(())
+    }
+
+    /// Quotes the most important line of an event, and cites it.
+    fn tell_event(&self, account: &mut Account, index: usize) {
+        account.tell(self.record.events[index].main_lines(None).next().map(|line| self.quote(index, line.into())));
+        account.cite([index]);
     }
 
     /// Gives a claim that stands for a line of the event list the values of its quote, for programs that look for these.

@@ -1,17 +1,24 @@
-//! The subjects about one node: its role, its last refusal, and what a message has done to it.
+//! The subjects about one node: its role, and what a message has done to it.
 
-use super::reach::Minority;
+use super::reach::{MAX_LOOKS, Minority};
 use super::{Account, Tenure};
-use crate::playground::view::NodeCard;
+use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time, times};
-use crate::playground::why::elections::LOG_REFUSALS;
 use crate::playground::why::event::Event;
 use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::Situation;
 use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, claim};
 use crate::types::{MessageId, NodeId, NodeSet};
+
+/// The elections or pre-votes that a node has started although there is a leader.
+pub(super) struct Challenge {
+    /// The event in which the first one began.
+    pub first: usize,
+    pub is_pre_vote_only: bool,
+    pub claim: Claim,
+}
 
 impl Explainer<'_> {
     pub(super) fn node_account(&self, card: &NodeCard) -> Option<Account> {
@@ -36,6 +43,37 @@ impl Explainer<'_> {
             })
             .or_else(|| self.loser_account(card))
             .or_else(|| self.pre_vote_account(card))
+            .or_else(|| self.role_account(card))
+    }
+
+    /// `None` unless a node owes its role to a membership change, or its state to a snapshot.
+    fn role_account(&self, card: &NodeCard) -> Option<Account> {
+        let mut account = self.plain_account("state");
+        account.mechanism.clear();
+        self.tell_change_of_membership(&mut account, card.id);
+        account.tell(self.fact(&["not-member"]));
+        if card.node.learners.contains(card.id) {
+            account.tell(self.rule_for(Mechanism::Learner));
+        }
+        self.tell_snapshot(&mut account, card.id, 0);
+        (!account.mechanism.is_empty()).then_some(account)
+    }
+
+    /// Quotes the command and the entry of the last membership change that has added, promoted or removed a node.
+    pub(super) fn tell_change_of_membership(&self, account: &mut Account, node: NodeId) -> Option<()> {
+        let events = &self.record.events;
+        let concerns_node = |index: usize| {
+            let leader = events[index].lines.iter().find(|line| line.kind == "members-changed")?.node()?;
+            let status_in = |view: &DetailedView| {
+                let state = &view.nodes[leader.index()].node;
+                (state.quorums.iter().any(|voters| voters.contains(node)), state.learners.contains(node))
+            };
+            (status_in(&*self.view_before(index, None)?) != status_in(&*self.view_after(index, None)?)).then_some(index)
+        };
+        let changes = (0..events.len()).rev().filter(|index| events[*index].has("members-changed"));
+        let index = changes.take(MAX_LOOKS).find_map(concerns_node)?;
+        self.tell_last_line(account, "admin-command-received", index..index + 1);
+        self.tell_last_line(account, "members-changed", index..index + 1)
     }
 
     /// The events since a node last began to follow a leader, or restarted.
@@ -52,27 +90,37 @@ impl Explainer<'_> {
         (since..before).filter(|index| self.record.events[*index].line_of(node, "pre-vote-started").is_some()).collect()
     }
 
+    /// `None` unless a node has tried to lead since the event `since`.
+    pub(super) fn challenge_of(&self, node: NodeId, leader: NodeId, since: usize) -> Option<Challenge> {
+        let end = self.record.events.len();
+        let starts = || self.starts(NodeSet::EMPTY.with(node), since..end);
+        if let Some(first) = starts().next().map(|start| start.event) {
+            let claim = self.challenger_claim(node, leader, starts().count() as u64, first);
+            return Some(Challenge { first, is_pre_vote_only: false, claim });
+        }
+        let pre_votes = self.pre_votes(node, since, end);
+        let first = *pre_votes.first()?;
+        Some(Challenge { first, is_pre_vote_only: true, claim: self.pre_votes_claim(node, &pre_votes) })
+    }
+
     /// `None` unless a node tries to lead although another one does.
     pub(super) fn campaign_account(&self, card: &NodeCard) -> Option<Account> {
         let leader = self.latest_leader().filter(|leader| leader.id != card.id)?;
-        let is_trying = card.node.mark == RoleMark::Seeking || card.epoch_number() > leader.epoch_number();
-        if !card.up || card.paused || !is_trying {
-            return None;
-        }
         let node = card.id;
         let end = self.record.events.len();
         let since = self.since_following(node, end);
-        let starts: Vec<_> = self.starts(NodeSet::EMPTY.with(node), since..end).collect();
-        let pre_votes = self.pre_votes(node, since, end);
-        let first = starts.first().map(|start| start.event).or(pre_votes.first().copied())?;
+        let Challenge { first, is_pre_vote_only, claim } = self.challenge_of(node, leader.id, since)?;
 
-        let headline = match starts.len() {
-            0 => self.pre_votes_claim(node, &pre_votes),
-            count => self.challenger_claim(node, leader.id, count as u64, first),
-        };
-        let mut account = Account::new(Situation::Campaigning { node }, self.record.stamp(Some(first)), headline);
+        // A node whose pre-vote was refused is a follower until its next timeout.
+        let is_between_pre_votes = is_pre_vote_only && card.node.leader.is_none();
+        let is_ahead = card.epoch_number() > leader.epoch_number();
+        let is_trying = card.node.mark == RoleMark::Seeking || is_ahead || is_between_pre_votes;
+        if !card.up || card.paused || !is_trying {
+            return None;
+        }
+        let mut account = Account::new(Situation::Campaigning { node }, self.record.stamp(Some(first)), claim);
         account.cite([first]);
-        account.cite(starts.last().map(|start| start.event));
+        account.cite(self.starts(NodeSet::EMPTY.with(node), since..end).next_back().map(|start| start.event));
 
         // The node may have begun under an earlier leader, or have been that leader.
         let resigned = since.checked_sub(1).filter(|last| self.record.events[*last].has("quorum-lost"));
@@ -82,26 +130,23 @@ impl Explainer<'_> {
         };
         let rule = self.tell_timeout(&mut account, tenure.as_ref(), Some((node, first)));
         account.tell(Minority::of(self.view, node).map(|minority| self.reach_claim(minority)));
-        account.tell(self.last_refusal_of(node, first));
+        self.tell_refusals_of(&mut account, node, first);
+        if self.has_fact(&["not-member"]) {
+            self.tell_change_of_membership(&mut account, node);
+            account.tell(self.fact(&["not-member"]));
+        }
         if card.node.last_slot < self.view.committed && self.has_votes() {
             account.tell([self.behind_claim(card, card.node.committed, self.stored_commits(card))]);
             self.tell_first_gap(&mut account, node, first);
         }
-        if starts.is_empty() {
+        if is_pre_vote_only {
             account.tell(rule.or_else(|| self.rule_for(Mechanism::PreVote)));
             return Some(account);
         }
         account.tell(self.later_epoch_claim(card, leader));
-        account.tell(rule.or_else(|| self.rule_for(Mechanism::LaterEpoch)));
+        let is_requested = self.record.events[first].is_intervention;
+        account.tell(rule.or_else(|| self.rule_for(Mechanism::LaterEpoch).filter(|_| !is_requested)));
         Some(account)
-    }
-
-    /// Quotes how a voter has last refused a candidate, since the event `since`.
-    fn last_refusal_of(&self, candidate: NodeId, since: usize) -> Option<Claim> {
-        (since..self.record.events.len()).rev().find_map(|index| {
-            let mut refusals = self.record.events[index].lines.iter().filter(|line| line.kind == "vote-refused");
-            Some(self.quote(index, refusals.find(|line| line.node_named("candidate") == Some(candidate))?.into()))
-        })
     }
 
     /// `first` is the event in which the first of its `count` elections began.
@@ -148,8 +193,8 @@ impl Explainer<'_> {
         let mut account = Account::new(Situation::Ordinary("pre-vote"), began, self.pre_votes_claim(node, &pre_votes));
         account.cite([returned, first]);
         account.cite(self.last_event(|event| event.is_intervention));
-        let tenure = self.record.last_win(first).map(|won| self.tenure(won.node, first + 1));
-        self.tell_timeout(&mut account, tenure.as_ref(), Some((node, first)));
+        self.tell_timeout_under_leader(&mut account, node, first);
+        self.tell_refusals_of(&mut account, node, first);
         account.tell(self.fact(&["follows"]));
         account.tell(self.rule_for(Mechanism::PreVote));
         Some(account)
@@ -166,46 +211,19 @@ impl Explainer<'_> {
         }
         let mut account = self.takeover_account(&takeovers)?;
         account.opening.extend(self.fact(&["role"]));
-        // A leader that was cut off learns of its successor only later.
-        self.tell_deposal(&mut account, end.filter(|end| *end > last.event));
+        self.tell_late_deposal(&mut account, last);
         Some(account)
     }
 
     /// The last takeover, if a node has tried in vain to be the successor.
     pub(super) fn lost_election(&self, node: NodeId) -> Option<&Attempt> {
         let won = self.record.last_win(usize::MAX).filter(|won| won.node != node)?;
-        let tenure = self.tenure(won.predecessor?, won.event);
+        let tenure = self.tenure_before(won)?;
         self.starts(NodeSet::EMPTY.with(node), tenure.events).next().map(|_| won)
     }
 
     pub(super) fn last_restart(&self, node: NodeId) -> Option<usize> {
         self.last_event_of(node.into(), |event| event.line_of(node, "restarted").is_some())
-    }
-
-    /// `None` unless a node's last refusal was that of a vote, because of the candidate's log.
-    pub(super) fn refusal_account(&self, node: NodeId) -> Option<Account> {
-        let index = self.last_event_of(node.into(), |event| event.refusals.iter().any(|it| it.node == node))?;
-        let refusal = self.record.events[index].line_of(node, "vote-refused")?;
-        if !LOG_REFUSALS.contains(&refusal.word("why")) {
-            return None;
-        }
-        let candidate = refusal.node_named("candidate")?;
-        let mut account = self.plain_account("vote-refused");
-        account.mechanism.clear();
-        self.tell_first_gap(&mut account, candidate, index);
-        account.tell(self.fact(&["rule"]));
-
-        // The candidate cannot win, but its term does its harm all the same.
-        let start = self.starts(NodeSet::EMPTY.with(candidate), 0..index).next_back();
-        if let Some(start) = start.filter(|_| !refusal.flag("pre")) {
-            let is_deposal = |event: &Event| {
-                let line = event.ex_leader.and_then(|leader| event.line_of(leader, "stepped-down"));
-                line.is_some_and(|line| line.number("new") == start.epoch)
-            };
-            let deposal = (start.event..self.record.events.len()).find(|index| is_deposal(&self.record.events[*index]));
-            self.tell_deposal(&mut account, deposal);
-        }
-        Some(account)
     }
 
     pub(super) fn message_account(&self, id: MessageId) -> Option<Account> {

@@ -1,5 +1,6 @@
 //! The subject about an entry that has lost its place to another one.
 
+use super::replicas::Proposal;
 use super::{Account, Tenure};
 use crate::playground::outcomes::Outcome;
 use crate::playground::timeline::LoggedEvent;
@@ -69,6 +70,47 @@ impl Explainer<'_> {
         Some(account)
     }
 
+    /// Tells if a leader has appended a request in a slot in vain. `winner` is the event that appended the committed
+    /// entry, if there is one, and `end` is the event of that commit, or else the end of the record.
+    pub(super) fn tell_failed_entry(
+        &self,
+        account: &mut Account,
+        slot: u64,
+        winner: Option<usize>,
+        end: usize,
+    ) -> Option<()> {
+        let events = &self.record.events;
+        let event = (0..events.len()).find(|it| Some(*it) != winner && events[*it].proposed_slot() == Some(slot))?;
+        let node = events[event].lines.iter().find(|line| line.kind == "entry-proposed")?.node()?;
+        let view = self.view_after(event, Some(slot)).filter(|_| self.assumptions_hold())?;
+        let entry = view.nodes[node.index()].slot(slot)?;
+
+        let sentence = claim!(
+            "failed-entry"(node, slot, command = entry.text, term = entry.epoch.number),
+            "In term {term}, {node} appended `{command}` at index {slot}, but that entry was not committed."
+        );
+        account.tell([self.write("", &sentence)]);
+        account.cite([event]);
+
+        // No experiment looks for the cause, since that entry is not the subject.
+        self.tell_lost_write(account, Proposal { leader: node, event }, slot);
+        let successor = self.record.last_win(end).filter(|won| won.epoch > entry.epoch.number)?;
+        if let Some(disturbance) = self.disturbance_behind(successor) {
+            self.tell_event(account, disturbance);
+        }
+        self.tell_overwrite(account, node, entry, end)
+    }
+
+    /// Tells if a leader crashed before its entry was on its own disk.
+    fn tell_lost_write(&self, account: &mut Account, Proposal { leader, event }: Proposal, slot: u64) -> Option<()> {
+        let crash = self.crash_in(&Tenure { leader, events: event..self.record.events.len() })?;
+        if self.view_after(crash, None)?.nodes[leader.index()].node.last_slot < slot {
+            account.tell([self.disk_claim(leader)]);
+            self.tell_event(account, crash);
+        }
+        Some(())
+    }
+
     /// Tells why the entry of a node was not safe, and how a leader without it came to power before the event `end`.
     fn tell_overwrite(&self, account: &mut Account, node: NodeId, entry: &Slot, end: usize) -> Option<()> {
         let won = self.record.last_win(end)?;
@@ -94,6 +136,8 @@ impl Explainer<'_> {
         let holders = self.minority_holders_claim(&view, node, entry, Some(view.now));
         let was_on_majority = holders.is_none();
         match holders {
+            // No node has discarded the entry, so a crash or a snapshot has taken it.
+            Some(_) if holders_of(&view, entry).is_empty() => {}
             Some(holders) => {
                 self.tell_failed_replication(
                     account,
@@ -108,6 +152,7 @@ impl Explainer<'_> {
             if let Some(proposal) = proposal {
                 self.tell_crash(account, &Tenure { leader: proposal.leader, events: proposal.event..won.event });
             }
+            self.tell_choice_of_winner(account, won);
             account.tell(self.win_with_entry_claim(won, entry));
         }
         account.tell(self.committed_retry_claim(entry));

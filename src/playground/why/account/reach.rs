@@ -7,12 +7,13 @@ use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::event::Event;
+use crate::playground::why::record::Attempt;
 use crate::protocol::view::Quorum;
 use crate::protocol::{Listed, claim};
 use crate::types::{NodeId, NodeSet, Time};
 
 /// Looking at a past moment takes a replay, so a search through the interventions of a run stops after so many.
-const MAX_LOOKS: usize = 24;
+pub(super) const MAX_LOOKS: usize = 24;
 
 /// A node that cannot exchange messages with enough voters of one of its quorums.
 #[derive(Clone, Copy)]
@@ -84,12 +85,15 @@ impl Explainer<'_> {
         claim
     }
 
-    /// Says why a leader goes on, if it is cut off from some running voters.
-    pub(super) fn majority_claim(&self, leader: NodeId) -> Option<Claim> {
+    /// Says why a leader goes on, if it has lost touch with some voters. Those that stopped before its election are old
+    /// news, and count only together with others.
+    pub(super) fn majority_claim(&self, won: &Attempt) -> Option<Claim> {
+        let leader = won.node;
         let [Quorum { voters, .. }] = self.view.details[leader.index()].quorums[..] else { return None };
         let reached = self.view.partners_of(leader).and(voters);
-        let unreached = self.nodes_where(voters.minus(reached), &|card| card.up && !card.paused);
-        if unreached.0.is_empty() || 2 * reached.len() <= voters.len() || Minority::of(self.view, leader).is_some() {
+        let unreached = Listed(voters.minus(reached));
+        let is_news = unreached.0.iter().any(|id| self.stop_event(id).is_none_or(|stop| stop > won.event));
+        if !is_news || 2 * reached.len() <= voters.len() || Minority::of(self.view, leader).is_some() {
             return None;
         }
         let sentence = claim!(
@@ -100,6 +104,33 @@ impl Explainer<'_> {
             voters.len()
         );
         Some(self.write("", &sentence))
+    }
+
+    /// Says which voters a leader counted in a view, if a membership change in the record had chosen them.
+    pub(super) fn members_claim(&self, view: &DetailedView, leader: NodeId) -> Option<Claim> {
+        let [Quorum { voters, needed }] = view.details[leader.index()].quorums[..] else { return None };
+        let index = self.last_event(|event| event.steps <= view.steps && event.has("members-changed"))?;
+        let slot = self.record.events[index].line_of(leader, "members-changed")?.number("index");
+        let quorums_in = |view: &DetailedView| view.nodes[leader.index()].node.quorums.clone();
+        // The entry may only have added a learner, or been overwritten.
+        let has_chosen_them = quorums_in(&*self.view_before(index, None)?) != [voters]
+            && quorums_in(&*self.view_after(index, None)?) == [voters];
+        let sentence = claim!(
+            "members-in-force"(leader, slot, voters = Listed(voters), needed),
+            "Entry {slot} made {voters} the {} as soon as {leader} appended it, so a majority is {needed}.",
+            Listed(voters).verb("only voter", "voters")
+        );
+        (has_chosen_them && self.assumptions_hold()).then(|| self.write("dissertation §4.1", &sentence))
+    }
+
+    /// Tells why a leader has no majority now and, if it is only deaf, why nobody replaces it.
+    pub(super) fn tell_lack_of_majority(&self, account: &mut Account, minority: Minority) {
+        account.tell(self.members_claim(self.view, minority.node).or_else(|| self.fact(&["members-changing"])));
+        let deafness = self.fact(&["cannot-hear"]);
+        let heartbeats = deafness.as_ref().and_then(|_| self.heartbeats_claim(minority.node));
+        account.tell(deafness);
+        account.tell([self.reach_claim(minority)]);
+        account.tell(heartbeats);
     }
 
     /// Tells if a node had no majority until the last repair in these events.

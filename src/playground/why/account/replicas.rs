@@ -54,11 +54,11 @@ impl Explainer<'_> {
         };
         account.tell(holders.or_else(unacknowledged));
         if self.lacks_own_entry() {
-            return account.tell(self.fact(&["entry-of-earlier-term"]));
+            account.tell(self.fact(&["entry-of-earlier-term"]));
+            return account.tell(self.no_own_entry_claim());
         }
         if let Some(minority) = minority {
-            account.tell(self.fact(&["cannot-hear"]));
-            return account.tell([self.reach_claim(minority)]);
+            return self.tell_lack_of_majority(account, minority);
         }
 
         let proposal = entry.and_then(|entry| self.proposal_of(EntryName::of(entry)));
@@ -70,6 +70,7 @@ impl Explainer<'_> {
             account.tell(self.fact(&["writing"]));
         }
         account.tell(self.fact(&["down", "paused", "cut-off", "cannot-hear", "cannot-send"]));
+        account.tell(self.fact(&["in-flight", "message-lost"]));
         if account.mechanism.iter().all(|claim| claim.section.is_empty()) {
             account.tell(self.rule_for(Mechanism::Commit));
         }
@@ -78,6 +79,17 @@ impl Explainer<'_> {
     /// Whether the facts show that a commit waits only for an entry of the leader's own epoch.
     pub(super) fn lacks_own_entry(&self) -> bool {
         self.has_fact(&["entry-of-earlier-term"]) && !self.has_fact(&["copies-missing"])
+    }
+
+    /// Says if the leader has appended nothing in its own term.
+    pub(super) fn no_own_entry_claim(&self) -> Option<Claim> {
+        let won = self.election_of(self.latest_leader()?.id).filter(|_| self.has_votes())?;
+        let has_appended = self.record.last_slots.iter().any(|it| it.node == won.node && it.event >= won.event);
+        let sentence = claim!(
+            "no-own-entry"(node = won.node, term = won.epoch),
+            "With `noop = false`, {node} appended no entry when it won term {term}, and it has appended no request since."
+        );
+        (!has_appended).then(|| self.write("Raft §8", &sentence))
     }
 
     /// Names the nodes that have an entry, if they are too few for a quorum of `node`. `at` is the time of the view,

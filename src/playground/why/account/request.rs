@@ -1,6 +1,7 @@
 //! The subjects about a request that waits, ran twice, got a stale result or was missed by a later one.
 
 use super::Account;
+use super::reach::Minority;
 use crate::kv::Command;
 use crate::playground::view::RunningRequest;
 use crate::playground::why::answer::Explainer;
@@ -91,6 +92,17 @@ impl<'a> Explainer<'a> {
         let mut account = self.plain_account("answered");
         account.began = request.answer.as_ref()?.1;
         account.cite(self.ends_of(request));
+
+        let during = self.events_of(request);
+        let answered = during.end.checked_sub(1)?;
+        self.tell_detour(&mut account, request, answered);
+        account.tell(self.slow_message_claims(during.start..answered));
+        self.tell_replication(&mut account, request);
+        account.tell(self.skipped_retry_of(request).and_then(|retry| self.skipped_retry_claim(&retry)));
+        if let Some(won) = self.record.last_win(answered).filter(|_| self.unchecked_read(request).is_some()) {
+            account.tell(self.past_minority(won.node, during).map(|minority| self.reach_claim(minority)));
+        }
+        account.tell(self.read_mechanism(request).and_then(|mechanism| self.rule_for(mechanism)));
         Some(account)
     }
 
@@ -110,7 +122,11 @@ impl<'a> Explainer<'a> {
             return account.tell(self.rule_for(Mechanism::FollowerRead));
         }
         if let Some(hold) = self.fact(&HOLDS) {
-            return account.tell([hold]);
+            account.tell([hold]);
+            if let Some(minority) = self.latest_leader().and_then(|leader| Minority::of(self.view, leader.id)) {
+                self.tell_lack_of_majority(account, minority);
+            }
+            return;
         }
 
         // The lack of a leader does not hold up a local read, or a first attempt that is still in flight.
@@ -132,6 +148,7 @@ impl<'a> Explainer<'a> {
             && let Some(cut) = self.cut_link(request.client.into(), leader.id.into())
         {
             account.tell(self.fact(&["entry-of-earlier-term"]));
+            account.tell(self.no_own_entry_claim());
             return account.tell([cut]);
         }
         if let Some(superseded) = self.fact(&["superseded"]) {
@@ -147,7 +164,9 @@ impl<'a> Explainer<'a> {
         let setback = self.fact(&["turned-away"]).or(lost).or_else(|| self.fact(&["message-held", "unanswered"]));
         if setback.is_some() || self.has_fact(&["abandoned"]) {
             let mechanism = if self.has_fact(&["turned-away"]) { Mechanism::NeedsLeader } else { Mechanism::Retry };
-            account.tell(self.fact(&["committed"]));
+            let skipped = self.skipped_retry_of(request).and_then(|retry| self.skipped_retry_claim(&retry));
+            account.tell(skipped.or_else(|| self.fact(&["committed"])));
+            self.tell_detour(account, request, self.record.events.len() - 1);
             account.tell(setback);
             account.tell(self.fact(&["link-cut", "link-lossy", "down", "paused"]));
             return account.tell(self.rule_for(mechanism));
@@ -199,6 +218,9 @@ impl<'a> Explainer<'a> {
         let own = executions.filter(|(_, applied)| applied.request.origin == request.request.origin);
         account.cite(own.map(|(event, _)| *event));
         account.tell(self.fact(&["message-lost"]));
+        if request.retries > 0 {
+            account.tell(self.rule_for(Mechanism::Retry));
+        }
         account.tell(self.fact(&["no-sessions"]).or_else(|| self.rule_for(Mechanism::Repetition)));
         account
     }
@@ -247,20 +269,21 @@ impl<'a> Explainer<'a> {
         if let Some(index) = self.last_event(|event| event.steps < answered.steps && event.applied.iter().any(is_read))
         {
             account.cite([index]);
-            account.tell(self.outdated_copy_claim(index, read, write));
+            self.tell_outdated_copy(&mut account, index, read, write);
         }
         let mechanism = self.unchecked_read(read).or_else(|| self.loss_of_write(write, answered.at));
         account.tell(self.rule_for(mechanism.unwrap_or(Mechanism::OwnCopies)));
         Some(account)
     }
 
-    /// Says if the node that answered a read in the event `index` had not applied the entry of a write yet.
-    pub(super) fn outdated_copy_claim(
+    /// Tells if the node that answered a read in the event `index` had not applied the entry of a write yet.
+    pub(super) fn tell_outdated_copy(
         &self,
+        account: &mut Account,
         index: usize,
         read: &LoggedRequest,
         write: &LoggedRequest,
-    ) -> Option<Claim> {
+    ) -> Option<()> {
         let mut executions = self.record.events[index].applied.iter();
         let (node, applied) = executions.find(|(_, applied)| applied.request.origin == read.request.origin)?;
         let mut writes = self.record.first_applied.iter();
@@ -279,7 +302,9 @@ impl<'a> Explainer<'a> {
             "{node}{} answered from its own copy, which ended at entry {applied}, but the write is entry {slot}.",
             if replaced { " had been replaced as leader without knowing it, and" } else { "" }
         );
-        Some(self.write("", &sentence))
+        self.tell_gap(account, *node, *slot);
+        account.tell([self.write("", &sentence)]);
+        Some(())
     }
 
     fn stale_read_claim(&self, read: &LoggedRequest, write: &LoggedRequest) -> Option<Claim> {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::slowness::is_slow;
 use super::{Account, Tenure};
 use crate::playground::view::DetailedView;
 use crate::playground::why::answer::Explainer;
@@ -29,6 +30,8 @@ pub(super) enum Silence {
     Refused,
     /// So many messages were lost in a row.
     Lost(u64),
+    /// A message had been on its way for unusually long.
+    Delayed,
     /// Nothing was lost, but nothing had arrived since the leader's election.
     NotYet,
     /// The same since its last message, which was this long ago.
@@ -48,6 +51,7 @@ impl Silence {
             Silence::Removed => "removed",
             Silence::Refused => "refused",
             Silence::Lost(_) => "lost",
+            Silence::Delayed => "delayed",
             Silence::NotYet => "not-yet",
             Silence::Gap(_) => "gap",
         }
@@ -61,7 +65,12 @@ impl Silence {
             Silence::Removed => Some(Mechanism::RemovedNode),
             Silence::Refused => Some(Mechanism::StaleHeartbeats),
             Silence::NotYet | Silence::Gap(_) => Some(Mechanism::HeartbeatInterval),
-            Silence::Crashed | Silence::Paused | Silence::Writing | Silence::CutOff(_) | Silence::Lost(_) => None,
+            Silence::Crashed
+            | Silence::Paused
+            | Silence::Writing
+            | Silence::CutOff(_)
+            | Silence::Lost(_)
+            | Silence::Delayed => None,
         }
     }
 }
@@ -69,16 +78,17 @@ impl Silence {
 impl Explainer<'_> {
     /// Tells if a tenure has ended with the crash of its leader.
     pub(super) fn tell_crash(&self, account: &mut Account, tenure: &Tenure) {
-        if self.end_of(tenure).is_some_and(|end| self.record.events[end].stops_a_node) {
+        if self.crash_in(tenure).is_some() {
             self.tell_silence(account, tenure, None);
         }
     }
 
     /// Tells if a tenure has ended although its leader kept running.
     pub(super) fn tell_resignation(&self, account: &mut Account, tenure: &Tenure) {
-        let end = self.end_of(tenure).filter(|end| !self.record.events[*end].stops_a_node);
-        if end.is_some() && self.tell_silence(account, tenure, None).is_none() {
-            self.tell_deposal(account, end);
+        let Some(end) = self.end_of(tenure).filter(|end| !self.record.events[*end].stops_a_node) else { return };
+        match self.tell_silence(account, tenure, None) {
+            Some(silence) => account.tell(silence.rule().and_then(|mechanism| self.rule_for(mechanism))),
+            None => _ = self.tell_deposal(account, Some(end)),
         }
     }
 
@@ -107,6 +117,11 @@ impl Explainer<'_> {
                 self.silence_before(leader, node, tenure.events.start..index)?
             }
         };
+        if let Some(end) = end.filter(|end| silence == Silence::LostQuorum && *end > 0) {
+            // A leader that reached nobody needs no count.
+            let minority = self.past_minority(leader, end - 1..end).filter(|minority| minority.reached.len() > 1);
+            account.tell(minority.map(|minority| self.reach_claim(minority)));
+        }
         account.cite(end);
         let steps = events[trigger.map(|(_, index)| index).or(end)?].steps;
         account.tell([self.silence_claim(leader, trigger.map(|(node, _)| node), silence, steps)]);
@@ -115,9 +130,8 @@ impl Explainer<'_> {
 
     /// Why a node had not heard from a leader in office when its timer ran out, right after these events. `None` if the
     /// election needed no silence, because someone asked for it.
-    fn silence_before(&self, leader: NodeId, node: NodeId, during: Range<usize>) -> Option<Silence> {
-        let events = &self.record.events;
-        let timeout = &events[during.end];
+    pub(super) fn silence_before(&self, leader: NodeId, node: NodeId, during: Range<usize>) -> Option<Silence> {
+        let timeout = &self.record.events[during.end];
         if timeout.timer_fired != Some(node) || node == leader {
             return None;
         }
@@ -136,38 +150,64 @@ impl Explainer<'_> {
         if !self.is_member(&view, leader, node) {
             return Some(Silence::Removed);
         }
+        Some(self.silence_in_events(leader, node, during))
+    }
 
-        // Whatever kept the node from hearing the leader may have been repaired just before.
+    /// The same if the state at the timeout shows no reason, because a fault was brief or has just been repaired.
+    fn silence_in_events(&self, leader: NodeId, node: NodeId, during: Range<usize>) -> Silence {
+        let events = &self.record.events;
         let is_from_leader = |id: &MessageId| id.from == leader.into() && id.to == node.into();
         let last_heard = during.clone().rfind(|index| events[*index].arrived.iter().any(is_from_leader));
         if last_heard.is_some_and(|index| events[index].line_of(node, "stale-append").is_some()) {
-            return Some(Silence::Refused);
+            return Silence::Refused;
         }
-        let silent = &events[last_heard.unwrap_or(during.start)..during.end];
-        if silent.iter().any(|event| event.line_of(leader, "resumed").is_some()) {
-            return Some(Silence::Paused);
+        let silent = last_heard.unwrap_or(during.start)..during.end;
+        if events[silent.clone()].iter().any(|event| event.line_of(leader, "resumed").is_some()) {
+            return Silence::Paused;
         }
+
         // The leader's requests for votes can have been lost, too.
         let is_heartbeat = |id: &MessageId| {
             is_from_leader(id) && self.record.sent_in(*id, during.end).is_none_or(|sent| sent + 1 >= during.start)
         };
-        let lost = || silent.iter().flat_map(|event| &event.lost).filter(|(id, _)| is_heartbeat(id));
+        let lost = || events[silent.clone()].iter().flat_map(|event| &event.lost).filter(|(id, _)| is_heartbeat(id));
         if lost().any(|(_, why)| *why == LossReason::Cut) {
-            return Some(Silence::CutOff(NodeSet::EMPTY.with(node)));
+            return Silence::CutOff(NodeSet::EMPTY.with(node));
         }
-        let has_written = || {
-            let since = last_heard.unwrap_or(during.start);
-            let mut changes = self.record.last_slots.iter().filter(|change| change.node == leader);
-            let appended =
-                changes.rfind(|change| change.event < during.end).map_or(since, |change| change.event.max(since));
-            self.view_after(appended, None).is_some_and(|view| view.nodes[leader.index()].unflushed > 0)
+        // What a node missed while it was down does not matter, since a restart also restarts its timer.
+        match (lost().filter(|(_, why)| *why != LossReason::Down).count(), last_heard) {
+            (0, _) if self.has_waited_for_disk(leader, silent) => Silence::Writing,
+            (0, _) if self.has_overdue_message(leader, node, during.clone()) => Silence::Delayed,
+            (0, None) => Silence::NotYet,
+            (0, Some(index)) => Silence::Gap(events[during.end].at.since(events[index].at)),
+            (count, _) => Silence::Lost(count as u64),
+        }
+    }
+
+    /// Whether a message that a leader sent to a node in these events had been in flight for long at their end.
+    fn has_overdue_message(&self, leader: NodeId, node: NodeId, during: Range<usize>) -> bool {
+        let events = &self.record.events;
+        let mut early = during.clone().filter(|index| is_slow(events[during.end].at.since(events[*index].at)));
+        let message_in = |index: usize| {
+            events[index].sent.iter().map(|(id, _)| *id).find(|id| id.from == leader.into() && id.to == node.into())
         };
-        let is_disk_slow = self.slow_disk_claim(leader).is_some();
-        Some(match lost().count() {
-            0 if is_disk_slow && has_written() => Silence::Writing,
-            0 => last_heard.map_or(Silence::NotYet, |index| Silence::Gap(timeout.at.since(events[index].at))),
-            count => Silence::Lost(count as u64),
-        })
+        let Some(sent) = early.rfind(|index| message_in(*index).is_some()) else { return false };
+        let since = &events[sent..during.end];
+        // A paused node lets messages wait that have arrived in time.
+        let has_ended = |id| {
+            since.iter().any(|it| it.arrived.contains(&id) || it.has_lost(id) || it.line_of(node, "resumed").is_some())
+        };
+        message_in(sent).is_some_and(|id| !has_ended(id))
+    }
+
+    /// Whether a leader has a slow disk, and was writing its last entry to it in these events.
+    fn has_waited_for_disk(&self, leader: NodeId, during: Range<usize>) -> bool {
+        if self.slow_disk_claim(leader).is_none() {
+            return false;
+        }
+        let mut changes = self.record.last_slots.iter().filter(|change| change.node == leader);
+        let appended = changes.rfind(|change| change.event < during.end).map_or(0, |change| change.event);
+        self.view_after(appended.max(during.start), None).is_some_and(|view| view.nodes[leader.index()].unflushed > 0)
     }
 
     fn is_member(&self, view: &DetailedView, leader: NodeId, node: NodeId) -> bool {
@@ -197,6 +237,7 @@ impl Explainer<'_> {
             Silence::Refused => format!("{others} rejected {name}'s {heartbeat}s, because it was in a later term"),
             Silence::Lost(1) => format!("A {heartbeat} from {name} to {others} was lost"),
             Silence::Lost(count) => format!("{count} {heartbeat}s from {name} to {others} were lost"),
+            Silence::Delayed => format!("{name}'s {heartbeat}s to {others} took too long to arrive"),
             Silence::NotYet => format!("{name}'s first {heartbeat} had not reached {others} yet"),
             Silence::Gap(span) => format!("{others} got no {heartbeat} from {name} for {}", rounded(span)),
         };

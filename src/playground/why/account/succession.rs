@@ -47,6 +47,11 @@ impl<'a> Explainer<'a> {
         Tenure { leader, events: start..end }
     }
 
+    /// The tenure that a takeover has ended.
+    pub(super) fn tenure_before(&self, won: &Attempt) -> Option<Tenure> {
+        Some(self.tenure(won.predecessor?, won.event))
+    }
+
     /// The event in which the leader of a tenure stopped leading. It may not have noticed yet.
     pub(super) fn end_of(&self, tenure: &Tenure) -> Option<usize> {
         tenure.events.clone().find(|index| self.record.events[*index].ex_leader == Some(tenure.leader))
@@ -58,50 +63,62 @@ impl<'a> Explainer<'a> {
         starts.filter(move |start| nodes.contains(start.node) && during.contains(&start.event))
     }
 
+    /// The start of the election that a node has won.
+    pub(super) fn start_of(&self, won: &Attempt) -> Option<&'a Attempt> {
+        self.starts(NodeSet::EMPTY.with(won.node), 0..won.event + 1).next_back()
+    }
+
+    /// The nodes whose elections can have had a bearing on the one that was `won`.
+    pub(super) fn parties_to(&self, won: &Attempt) -> NodeSet {
+        let winner = NodeSet::EMPTY.with(won.node);
+        self.view_after(won.event, None).map_or(winner, |view| heard_by(&view, winner))
+    }
+
+    /// The node that started the first election of a takeover, and the event that set it off.
+    pub(super) fn first_trigger(&self, won: &Attempt) -> Option<(NodeId, usize)> {
+        let first = self.starts(self.parties_to(won), self.tenure_before(won)?.events).next()?;
+        Some((first.node, self.trigger_of(first)))
+    }
+
     /// Tells all from the end of the leader before up to the votes with which a node has `won`.
     pub(super) fn tell_succession(&self, account: &mut Account, won: &Attempt) {
         account.cite([won.event]);
 
-        let winner = NodeSet::EMPTY.with(won.node);
-        let nodes = self.view_after(won.event, None).map_or(winner, |view| heard_by(&view, winner));
-        let tenure = won.predecessor.map(|leader| self.tenure(leader, won.event));
+        let nodes = self.parties_to(won);
+        let tenure = self.tenure_before(won);
         // A node that needs no other vote starts and wins in one step.
         let since = tenure.as_ref().map_or(0, |tenure| tenure.events.start);
 
+        self.tell_failed_transfer(account, since..won.event);
         let rule = self.tell_elections(account, tenure.as_ref(), nodes, since..won.event + 1, Some(won));
         if let Some(timeout) = (since..won.event).find(|index| self.record.events[*index].is_election_timeout()) {
             self.tell_regained_majority(account, won.node, timeout..won.event);
         }
+        account.tell(self.start_of(won).and_then(|start| self.forced_timer_claim(self.trigger_of(start))));
         account.tell(self.votes_claim(won));
         account.tell(rule);
 
-        let start = self.starts(winner, 0..won.event).next_back();
+        let start = self.start_of(won);
         account.cite(start.map(|start| start.event));
         account.cite(start.into_iter().flat_map(|start| self.votes_for(start, won.supporters)));
     }
 
-    /// The same without timers and general rules, for an election that is only one part of the story.
+    /// The same without ordinary timeouts and general rules, for an election that is only one part of the story.
     pub(super) fn tell_succession_briefly(&self, account: &mut Account, won: &Attempt) {
         let mut whole = Account::new(account.situation, account.began, account.opening[0].clone());
         self.tell_succession(&mut whole, won);
-        whole.mechanism.retain(|claim| !["timed-out", "tie-broken", "mechanism"].contains(&claim.kind));
+
+        let is_forced = self.first_trigger(won).is_some_and(|(_, index)| self.record.events[index].is_forced);
         // A leader that hands over steps down as a matter of course.
-        let start = self.starts(NodeSet::EMPTY.with(won.node), 0..won.event).next_back();
-        if start.is_some_and(|start| self.record.events[start.event].is_election_for("transfer")) {
-            whole.mechanism.retain(|claim| claim.kind != "deposed");
-        }
+        let is_transfer = self.transfer_behind(won).is_some();
+        whole.mechanism.retain(|claim| match claim.kind {
+            "tie-broken" | "mechanism" => false,
+            "timed-out" => is_forced,
+            "deposed" => !is_transfer,
+            _ => true,
+        });
         account.tell(whole.mechanism);
         account.cite([won.event]);
-    }
-
-    /// Tells briefly of the first and the last takeover in these events. Returns whether there was one.
-    pub(super) fn tell_takeovers(&self, account: &mut Account, during: Range<usize>) -> bool {
-        let is_among = |won: &&Attempt| won.predecessor.is_some() && during.contains(&won.event);
-        let takeovers: Vec<&Attempt> = self.record.attempts.iter().filter(is_among).collect();
-        for won in [takeovers.first(), takeovers.last()].into_iter().flatten() {
-            self.tell_succession_briefly(account, won);
-        }
-        !takeovers.is_empty()
     }
 
     /// The events in which some voters vote in the election that began with `start`.
@@ -167,8 +184,14 @@ impl<'a> Explainer<'a> {
         rule.or_else(|| self.rule_for(transfer?))
     }
 
+    /// The same for the leader that was the latest one at the event `trigger`, and without the rule.
+    pub(super) fn tell_timeout_under_leader(&self, account: &mut Account, node: NodeId, trigger: usize) {
+        let tenure = self.record.last_win(trigger).map(|won| self.tenure(won.node, trigger + 1));
+        self.tell_timeout(account, tenure.as_ref(), Some((node, trigger)));
+    }
+
     /// The event that set off an election. With pre-vote, that is the start of the pre-vote.
-    fn trigger_of(&self, start: &Attempt) -> usize {
+    pub(super) fn trigger_of(&self, start: &Attempt) -> usize {
         if !self.record.events[start.event].is_election_for("pre-vote-won") {
             return start.event;
         }
@@ -184,6 +207,12 @@ impl<'a> Explainer<'a> {
         let end = tenure.map_or(events.len(), |tenure| tenure.events.end);
         let was_aborted = events[sent..end.max(sent)].iter().any(|event| event.has("transfer-aborted"));
         if was_aborted { Mechanism::TransferTimeout } else { Mechanism::Transfer }
+    }
+
+    /// Says if the user has made a timer run out in this event.
+    pub(super) fn forced_timer_claim(&self, index: usize) -> Option<Claim> {
+        let event = &self.record.events[index];
+        Some(self.timer_claim(event.timer_fired.filter(|_| event.is_forced)?, index))
     }
 
     /// Says that the timer of a node ran out in an event, and whether it was the first since the last election.
@@ -226,13 +255,15 @@ impl<'a> Explainer<'a> {
         Some(())
     }
 
-    /// The last intervention before an event, if it has put two nodes back in touch.
+    /// The last intervention before an event, if it has put the leader `one` back in touch with another node.
     fn reunion(&self, one: NodeId, other: NodeId, before: usize) -> Option<usize> {
         let index = self.record.events[..before].iter().rposition(Event::may_repair)?;
+        let is_in_tenure =
+            !self.record.attempts.iter().any(|it| it.is_win() && it.node == one && (index..before).contains(&it.event));
         let is_recent = self.record.events[before].at.since(self.record.events[index].at) <= self.longest_timeout();
         let are_in_touch =
             |view: Rc<DetailedView>| view.partners_of(one).contains(other) && view.partners_of(other).contains(one);
-        let was_apart = is_recent && !are_in_touch(self.view_before(index, None)?);
+        let was_apart = is_in_tenure && is_recent && !are_in_touch(self.view_before(index, None)?);
         (was_apart && are_in_touch(self.view_after(index, None)?)).then_some(index)
     }
 

@@ -10,7 +10,7 @@ use crate::playground::why::answer::Explainer;
 use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::elections::LOG_REFUSALS;
 use crate::playground::why::record::Attempt;
-use crate::protocol::view::LeadAttempt;
+use crate::protocol::view::{LeadAttempt, RoleMark};
 use crate::protocol::{Listed, Mechanism, claim};
 use crate::types::{NodeId, NodeSet};
 
@@ -23,6 +23,14 @@ struct Campaign {
     has_rival: bool,
     /// The voters that refused it because of its log.
     newer_logs: NodeSet,
+}
+
+impl Campaign {
+    /// Whether so many voters have refused it for its log that the others whom it reaches in this view are too few.
+    fn is_turned_down(&self, view: &DetailedView) -> bool {
+        let others = view.partners_of(self.start.node).minus(self.newer_logs);
+        view.unmet_quorum(self.start.node, others).is_some() && !self.newer_logs.is_empty()
+    }
 }
 
 /// Why a term had no winner.
@@ -42,6 +50,7 @@ struct LostTerms {
     failure: Failure,
     /// For [`Failure::OldLog`], only those that were refused.
     candidates: NodeSet,
+    /// For [`Failure::OldLog`], the voters that refused each of the candidates in each of the terms.
     newer_logs: NodeSet,
     /// The start of the last election in them.
     event: usize,
@@ -51,7 +60,9 @@ impl LostTerms {
     /// Refusals and splits name who took part, so they form a series only with the same candidates.
     fn is_continued_by(&self, next: &LostTerms) -> bool {
         let names_parties = matches!(self.failure, Failure::OldLog | Failure::Split);
+        let has_common_refuser = !self.newer_logs.and(next.newer_logs).is_empty();
         self.failure == next.failure
+            && (self.failure != Failure::OldLog || has_common_refuser)
             && self.last + 1 == next.first
             && (!names_parties || self.candidates == next.candidates)
     }
@@ -76,10 +87,16 @@ impl Explainer<'_> {
                 // The latest election may only need more time, unless voters have turned its candidates down.
                 let latest = campaigns.iter().map(|campaign| campaign.start.epoch).max().unwrap_or(0);
                 let mut open = campaigns.iter().filter(|campaign| campaign.start.epoch == latest);
-                let is_lost = open.all(|campaign| self.is_turned_down(campaign));
+                let is_lost = open.all(|campaign| campaign.is_turned_down(self.view));
                 self.lost_terms(&campaigns, if is_lost { latest + 1 } else { latest })
             }
         };
+
+        if let Some(split) = series.iter().find(|terms| terms.failure == Failure::Split) {
+            self.tell_last_line(account, "timers-aligned", during.start..split.event);
+            let starts = self.starts(split.candidates, during.clone()).filter(|start| start.epoch == split.first);
+            account.tell(starts.filter_map(|start| self.forced_timer_claim(start.event)));
+        }
 
         // The first series shows how the trouble began, and the last one how it ended. One that was lost for an old log
         // shows who could not have won.
@@ -93,6 +110,9 @@ impl Explainer<'_> {
             return;
         };
         account.cite([last.event]);
+        if let Some(timing) = self.timing_behind_tie() {
+            return account.tell([timing]);
+        }
         match won.and_then(|won| self.tie_breaker(won, during)) {
             Some(start) => {
                 account.tell([self.tie_broken_claim(start)]);
@@ -105,7 +125,12 @@ impl Explainer<'_> {
     fn tell_series(&self, account: &mut Account, terms: &LostTerms, won: Option<&Attempt>) {
         account.tell([self.lost_terms_claim(terms)]);
         match (terms.failure, terms.candidates.iter().next(), won) {
-            (Failure::OldLog, Some(candidate), _) => _ = self.tell_first_gap(account, candidate, terms.event),
+            (Failure::OldLog, Some(candidate), _) => {
+                self.tell_first_gap(account, candidate, terms.event);
+                if won.is_none() {
+                    account.tell(self.awaited_timer_claim(terms.newer_logs));
+                }
+            }
             // If the old leader is still there, its deposal tells of the repair.
             (Failure::NoMajority, _, Some(won)) if !self.record.events[terms.event].has_leader => {
                 self.tell_regained_majority(account, won.node, terms.event..won.event);
@@ -114,10 +139,31 @@ impl Explainer<'_> {
         }
     }
 
-    /// Whether so many voters have refused a candidate for its log that the others whom it reaches are too few.
-    fn is_turned_down(&self, campaign: &Campaign) -> bool {
-        let others = self.view.partners_of(campaign.start.node).minus(campaign.newer_logs);
-        self.view.unmet_quorum(campaign.start.node, others).is_some() && !campaign.newer_logs.is_empty()
+    /// Whether voters have made a node's latest election hopeless, by refusing it for its log.
+    pub(super) fn is_turned_down(&self, node: NodeId) -> bool {
+        let campaigns = self.campaigns(NodeSet::EMPTY.with(node), self.tenure(node, self.record.events.len()).events);
+        campaigns.last().is_some_and(|campaign| campaign.is_turned_down(self.view))
+    }
+
+    /// Says when the first of these nodes times out, unless one of them is a candidate already.
+    fn awaited_timer_claim(&self, nodes: NodeSet) -> Option<Claim> {
+        let (due, node) = self.next_timeout(nodes)?;
+        let has_candidate = nodes.iter().any(|id| self.view.nodes[id.index()].node.mark == RoleMark::Seeking);
+        let sentence = claim!(
+            "timer-running"(node, due),
+            "{node}'s own election timer is still running, until {}.",
+            rounded_time(due)
+        );
+        (!has_candidate).then(|| self.write("", &sentence))
+    }
+
+    /// Tells what besides chance chose the winner of a takeover: a forced timeout, or the old logs of its rivals.
+    pub(super) fn tell_choice_of_winner(&self, account: &mut Account, won: &Attempt) -> Option<()> {
+        account.tell(self.forced_timer_claim(self.first_trigger(won)?.1));
+        let campaigns = self.campaigns(self.parties_to(won), self.tenure_before(won)?.events);
+        let series = self.lost_terms(&campaigns, won.epoch);
+        self.tell_series(account, series.iter().rfind(|terms| terms.failure == Failure::OldLog)?, Some(won));
+        Some(())
     }
 
     fn campaigns(&self, nodes: NodeSet, during: Range<usize>) -> Vec<Campaign> {
@@ -159,7 +205,7 @@ impl Explainer<'_> {
                 Some(earlier) if earlier.is_continued_by(&lost) => {
                     earlier.last = term;
                     earlier.candidates = earlier.candidates.or(lost.candidates);
-                    earlier.newer_logs = earlier.newer_logs.or(lost.newer_logs);
+                    earlier.newer_logs = earlier.newer_logs.and(lost.newer_logs);
                     earlier.event = lost.event;
                 }
                 _ => series.push(lost),
@@ -175,17 +221,28 @@ impl Explainer<'_> {
             self.lacked_majority(start.node, start.event) && self.lacked_majority(start.node, *end)
         };
         let is_refused = |campaign: &&Campaign| !campaign.newer_logs.is_empty();
-        let was_chosen = |campaign: &&Campaign| self.had_enough_votes(&campaign.start);
-        let newer_logs = campaigns.iter().fold(NodeSet::EMPTY, |all, campaign| all.or(campaign.newer_logs));
+        let is_split = campaigns.len() > 1
+            && campaigns.iter().any(|campaign| campaign.has_rival)
+            && !campaigns.iter().any(|campaign| self.had_enough_votes(campaign));
+        // With rivals, refusals are to blame only if a candidate would have lost even without those rivals.
+        let has_lost_for_log = |campaign: &&Campaign| match is_split {
+            true => self.conditions_at(campaign.start.event).is_some_and(|view| campaign.is_turned_down(&view)),
+            false => is_refused(campaign),
+        };
+
+        let mut newer_logs = NodeSet::EMPTY;
         let failure = if campaigns.iter().all(is_hopeless) {
             Failure::NoMajority
-        } else if campaigns.iter().all(|campaign| is_refused(campaign) || is_hopeless(campaign)) {
+        } else if campaigns.iter().all(|campaign| has_lost_for_log(campaign) || is_hopeless(campaign)) {
+            // The sentence must hold for each of its voters and each of its candidates.
             campaigns.retain(is_refused);
+            newer_logs = campaigns.iter().fold(campaigns[0].newer_logs, |common, it| common.and(it.newer_logs));
+            if newer_logs.is_empty() {
+                campaigns.truncate(1);
+                newer_logs = campaigns[0].newer_logs;
+            }
             Failure::OldLog
-        } else if campaigns.len() > 1
-            && campaigns.iter().any(|campaign| campaign.has_rival)
-            && !campaigns.iter().any(was_chosen)
-        {
+        } else if is_split {
             Failure::Split
         } else {
             Failure::Unanswered
@@ -194,9 +251,9 @@ impl Explainer<'_> {
         LostTerms { first: term, last: term, failure, candidates, newer_logs, event }
     }
 
-    /// Whether enough voters voted for a candidate, although their replies may not have reached it.
-    fn had_enough_votes(&self, start: &Attempt) -> bool {
-        let has_voted = |voter: &NodeId| !self.votes_for(start, NodeSet::EMPTY.with(*voter)).is_empty();
+    /// Whether enough voters voted for a candidate in time, although their replies may not have reached it.
+    fn had_enough_votes(&self, Campaign { start, end, .. }: &Campaign) -> bool {
+        let has_voted = |voter: &NodeId| self.votes_for(start, NodeSet::EMPTY.with(*voter)).iter().any(|it| it <= end);
         let voters: NodeSet = self.view.nodes.iter().map(|card| card.id).filter(has_voted).collect();
         let is_quorum = |view: Rc<DetailedView>| view.unmet_quorum(start.node, voters.with(start.node)).is_none();
         !voters.is_empty() && self.conditions_at(start.event).is_some_and(is_quorum)
@@ -232,7 +289,7 @@ impl Explainer<'_> {
             1 => format!("Terms {first} and {last}"),
             _ => format!("Terms {first} to {last}"),
         };
-        let refusers = Listed(if failure == Failure::OldLog { newer_logs } else { NodeSet::EMPTY });
+        let refusers = Listed(newer_logs);
         let open = self.view.nodes.iter().all(|card| card.epoch_number() <= last);
         let verb = match (open, first == last) {
             (true, true) => "has",

@@ -10,7 +10,7 @@ use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::Situation;
 use crate::protocol::view::RoleMark;
-use crate::protocol::{Listed, Mechanism, Value, claim};
+use crate::protocol::{Listed, Mechanism, claim};
 use crate::types::{MAX_NODES, NodeSet};
 
 /// The claims that say why no node is able to win, the most basic one first. Each includes its rule.
@@ -19,15 +19,6 @@ const OBSTACLES: [&str; 4] = ["voters-down", "no-voter-runs", "no-majority-reach
 const TIMING_FAULTS: [&str; 4] = ["timeout-too-short", "timeout-tight", "timeouts-too-similar", "heartbeat-too-rare"];
 
 impl Explainer<'_> {
-    /// An election that is only a matter of time is left to the verdicts on the nodes.
-    pub(super) fn elections_account(&self) -> Option<Account> {
-        let is_hopeless = !self.has_fact(&["would-win"]) || self.timing_fault().is_some();
-        let account = self.lacks_leader().then(|| self.no_leader_account())?;
-        let is_overdue =
-            self.view.now.since(self.record.stamp(self.loss_of_leader()).at).0 > 2 * self.longest_timeout().0;
-        (is_hopeless || is_overdue).then_some(account)
-    }
-
     /// The event in which the last leader was lost.
     pub(super) fn loss_of_leader(&self) -> Option<usize> {
         self.last_event(|event| event.ex_leader.is_some())
@@ -47,16 +38,29 @@ impl Explainer<'_> {
         };
         let mut account = Account::new(situation, began, self.no_leader_claim(since));
         account.cite(since);
+        account.ousters.extend(self.last_tenure().and_then(|tenure| self.crash_in(&tenure)));
         if !self.has_election_obstacle() {
             self.tell_election_so_far(&mut account);
             return account;
         }
         if let Some(tenure) = self.last_tenure() {
             self.tell_crash(&mut account, &tenure);
+            self.tell_challenge_to(&mut account, &tenure);
             self.tell_resignation(&mut account, &tenure);
         }
         self.tell_election_obstacle(&mut account);
         account
+    }
+
+    /// Tells what set off the election that has deposed the leader of a tenure, if one has.
+    fn tell_challenge_to(&self, account: &mut Account, tenure: &Tenure) -> Option<()> {
+        let end = self.end_of(tenure)?;
+        let term = self.record.events[end].line_of(tenure.leader, "stepped-down")?.number("new");
+        let elections = |nodes: NodeSet| self.starts(nodes, tenure.events.start..end);
+        let challenger = elections(NodeSet::first(MAX_NODES)).find(|start| start.epoch == term)?.node;
+        let first = elections(NodeSet::EMPTY.with(challenger)).next()?;
+        self.tell_timeout(account, Some(tenure), Some((challenger, self.trigger_of(first))));
+        Some(())
     }
 
     /// `since` is the event in which the last leader was lost.
@@ -73,7 +77,7 @@ impl Explainer<'_> {
         }
     }
 
-    fn has_election_obstacle(&self) -> bool {
+    pub(super) fn has_election_obstacle(&self) -> bool {
         self.pick(&self.no_leader_claims(), &OBSTACLES).is_some() || self.timing_fault().is_some()
     }
 
@@ -82,6 +86,7 @@ impl Explainer<'_> {
         let claims = self.no_leader_claims();
         if let Some(obstacle) = self.pick(&claims, &OBSTACLES) {
             account.tell([obstacle]);
+            account.tell(self.fact(&["members-changing"]));
             account.tell(self.pick(&claims, &["learners-running"]));
             return true;
         }
@@ -99,35 +104,41 @@ impl Explainer<'_> {
         self.pick(&self.bad_timing(None), &TIMING_FAULTS)
     }
 
+    /// The same, if it keeps random timeouts from breaking a tie.
+    pub(super) fn timing_behind_tie(&self) -> Option<Claim> {
+        self.pick(&self.bad_timing(None), &["timeouts-too-similar"])
+            .or_else(|| self.timing_fault().filter(|fault| fault.kind != "heartbeat-too-rare"))
+    }
+
     /// Tells how the last leader was lost, and how far the nodes have come in replacing it.
     fn tell_election_so_far(&self, account: &mut Account) {
-        let claims = self.no_leader_claims();
-        let has_candidate = self.view.running().any(|card| card.node.mark == RoleMark::Seeking);
-        // A candidate that hears nothing keeps everyone else from starting an election, so the rest matters less.
-        if let Some(deaf) = self.fact(&["cannot-hear"])
-            && let Some(unheard) = self.pick(&claims, &["votes-unheard"]).filter(|_| has_candidate)
-        {
-            account.tell([deaf]);
-            self.tell_deposal(account, self.loss_of_leader());
-            account.tell([unheard]);
-        }
-        let rule = self.tell_vacancy(account);
         let candidates = self.view.running().filter(|card| card.node.mark == RoleMark::Seeking);
-        let latest = candidates.max_by_key(|card| card.epoch_number());
-        if let Some(minority) = latest.and_then(|card| Minority::of(self.view, card.id)).filter(|_| self.has_votes()) {
-            for kind in ["down", "paused", "cut-off"] {
-                account.tell(self.fact(&[kind]));
-            }
-            account.tell([self.reach_claim(minority)]);
-        } else if has_candidate {
-            let is_decided = account.mechanism.iter().any(|claim| claim.values.get("open") == Some(&Value::Bool(true)));
-            account.tell(self.pick(&claims, &["campaigning", "preparing"]).filter(|_| !is_decided));
-            account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));
-        } else {
+        let Some(candidate) = candidates.max_by_key(|card| card.epoch_number()) else {
+            let rule = self.tell_vacancy(account);
             account.tell(self.fact(&["next-timeout"]));
             let awaited = if self.words.has_elections() { Mechanism::Timeout } else { Mechanism::Election };
-            account.tell(rule.or_else(|| self.rule_for(awaited)));
+            return account.tell(rule.or_else(|| self.rule_for(awaited)));
+        };
+
+        self.tell_deaf_candidate(account);
+        let rule = self.tell_vacancy(account);
+        if let Some(minority) = Minority::of(self.view, candidate.id).filter(|_| self.has_votes()) {
+            account.tell(["down", "paused", "cut-off"].into_iter().filter_map(|kind| self.fact(&[kind])));
+            return account.tell([self.reach_claim(minority)]);
         }
+        if !self.is_turned_down(candidate.id) {
+            account.tell(self.pick(&self.no_leader_claims(), &["campaigning", "preparing"]));
+        }
+        account.tell(rule.or_else(|| self.rule_for(Mechanism::Election)));
+    }
+
+    /// A candidate that hears nothing keeps everyone else from starting an election, so this is told before the rest.
+    fn tell_deaf_candidate(&self, account: &mut Account) -> Option<()> {
+        let unheard = self.pick(&self.no_leader_claims(), &["votes-unheard"])?;
+        account.tell([self.fact(&["cannot-hear"])?]);
+        self.tell_deposal(account, self.loss_of_leader());
+        account.tell([unheard]);
+        Some(())
     }
 
     /// Tells all from the end of the last leader up to the latest term. Returns the rule that this needs.
@@ -153,8 +164,7 @@ impl Explainer<'_> {
             _ => None,
         })?;
         // If no election can succeed, it does not matter how the votes of this one fell.
-        let timing = self.timing_fault();
-        let is_too_slow = timing.as_ref().is_some_and(|fault| fault.kind == "timeout-too-short");
+        let is_too_slow = self.timing_fault().is_some_and(|fault| fault.kind == "timeout-too-short");
         if is_too_slow || self.pick(&self.no_leader_claims(), &OBSTACLES).is_some() {
             return None;
         }
@@ -171,8 +181,10 @@ impl Explainer<'_> {
         account.cite(starts.iter().map(|start| start.event));
         account.cite(starts.iter().flat_map(|start| self.votes_for(start, NodeSet::first(MAX_NODES))));
         account.tell(candidates.iter().map(|candidate| self.candidate_claim(candidate, term)));
-        let explains_tie = |fault: &Claim| fault.kind != "heartbeat-too-rare";
-        account.tell(timing.filter(explains_tie).or_else(|| self.rule_for(Mechanism::SplitVote)));
+        let since = self.loss_of_leader().unwrap_or(0);
+        self.tell_last_line(&mut account, "timers-aligned", since..self.record.events.len());
+        self.tell_lost_terms(&mut account, nodes, since..self.record.events.len(), None);
+        account.tell(self.timing_behind_tie().or_else(|| self.rule_for(Mechanism::SplitVote)));
         Some(account)
     }
 

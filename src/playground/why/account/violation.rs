@@ -2,10 +2,11 @@
 
 use super::Account;
 use crate::playground::why::answer::Explainer;
-use crate::playground::why::claim::Claim;
+use crate::playground::why::claim::{Claim, rounded_time};
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::playground::why::subject::Situation;
-use crate::protocol::{Mechanism, Value};
+use crate::protocol::view::LeadAttempt;
+use crate::protocol::{Mechanism, Value, claim};
 
 impl Explainer<'_> {
     /// Whether a fact tells of the run's first violation. Experiments explain no later one.
@@ -29,6 +30,7 @@ impl Explainer<'_> {
         if let Some(event) = event {
             self.tell_winner(&mut account, event);
             self.tell_reader(&mut account, event);
+            self.tell_double_vote(&mut account, event);
         }
         if self.has_fact(&["read-by-lease"]) {
             account.tell(self.rule_for(Mechanism::Lease));
@@ -42,7 +44,42 @@ impl Explainer<'_> {
         let won = self.record.last_win(event + 1).filter(|won| won.event == event && self.has_votes())?;
         self.tell_first_gap(account, won.node, event);
         account.tell(self.fact(&["data-lost"]));
-        account.tell(self.votes_claim(won));
+        self.tell_winners(account, won.epoch);
+        if self.has_fact(&["data-lost"]) {
+            account.tell(self.rule_for(Mechanism::StableStorage));
+        }
+        Some(())
+    }
+
+    /// In a run that breaks guarantees, a term can have several winners.
+    fn tell_winners(&self, account: &mut Account, term: u64) {
+        let wins = self.record.attempts.iter().filter(|it| it.step == LeadAttempt::Won && it.epoch == term);
+        account.tell(wins.filter_map(|won| self.votes_claim(won)));
+    }
+
+    /// Tells how a node came to vote for a second candidate of a term, if it does so in this event.
+    fn tell_double_vote(&self, account: &mut Account, event: usize) -> Option<()> {
+        let second = self.record.events[event].lines.iter().find(|line| line.kind == "vote-granted")?;
+        let node = second.node()?;
+        let term = second.number("term");
+        let last_with = |kind| self.record.last_event_of(node.into(), event, |it| it.line_of(node, kind).is_some());
+        let voted = last_with("vote-granted")?;
+        let first = self.record.events[voted].line_of(node, "vote-granted")?;
+        if first.number("term") != term || first.node_named("candidate") == second.node_named("candidate") {
+            return None;
+        }
+
+        account.tell([self.quote(voted, first.into())]);
+        if let Some(restart) = last_with("restarted").filter(|restart| *restart > voted) {
+            let at = self.record.events[restart].at;
+            let sentence = claim!(
+                "vote-forgotten"(node, at),
+                "When {node} restarted at {}, it had forgotten that vote.",
+                rounded_time(at)
+            );
+            account.tell([self.write("Raft Figure 2", &sentence)]);
+        }
+        self.tell_winners(account, term);
         Some(())
     }
 
@@ -54,7 +91,7 @@ impl Explainer<'_> {
             let read = requests.find(client, seq)?;
             Some((read, requests.missed_write(read)?))
         })?;
-        account.tell(self.outdated_copy_claim(event, read, write));
+        self.tell_outdated_copy(account, event, read, write);
         account.tell(self.unchecked_read(read).and_then(|mechanism| self.rule_for(mechanism)));
         Some(())
     }

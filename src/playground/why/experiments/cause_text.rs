@@ -51,10 +51,12 @@ pub(super) struct Naming {
     /// Those that have only kept it going.
     pub sustaining: String,
     pub sustaining_count: usize,
-    /// Whether the most useful cause is among the latter.
+    /// Whether the latter are told first, because the most useful cause is among them.
     pub starts_with_sustaining: bool,
     /// Whether the subject would go on without a repair.
     pub lasts: bool,
+    /// Whether the subject is an event, which a later fault repeats instead of prolonging it.
+    pub recurs: bool,
     /// Whether another repair would do, too.
     pub has_alternative: bool,
 }
@@ -75,6 +77,7 @@ impl Naming {
             (0, ..) => None,
             (_, _, true) => Some(format!("It may have gone on because of {sustaining}.")),
             (_, true, _) => Some(format!("It continues because of {sustaining}.")),
+            _ if self.recurs => Some(format!("It happened again because of {sustaining}.")),
             (_, false, _) => Some(format!("It went on because of {sustaining}.")),
         };
         let sentences = if self.starts_with_sustaining { [prolonged, began] } else { [began, prolonged] };
@@ -88,10 +91,10 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
     let schedules = SCHEDULES;
     let doubtful = first.is_doubtful();
     let causes = naming.text(doubtful);
-    let Naming { lasts, has_alternative: suffices, .. } = *naming;
+    let Naming { lasts, recurs, has_alternative: suffices, .. } = *naming;
     if is_replay {
         return claim!(
-            "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), lasts),
+            "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), lasts, recurs),
             "{}",
             causes
         );

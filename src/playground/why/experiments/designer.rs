@@ -7,7 +7,7 @@ use super::goal::{Demand, Goal, GoodState, Leadership, MAX_LAG, RequestId, Succe
 use super::plan::{Design, PlannedStep, REPLAYED_STEPS, Replay};
 use crate::kv::Command;
 use crate::playground::timeline::RecordedStep;
-use crate::playground::why::answer::Explainer;
+use crate::playground::why::answer::{Explainer, USUAL_TIMEOUT};
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::playground::why::subject::{RequestName, Situation};
 use crate::protocol::AdminCommand;
@@ -109,9 +109,11 @@ impl<'a> Designer<'a> {
         let timeout = self.facts.longest_timeout();
         let replay = self.up_to_now(start);
         let by = |deadline, goal| Design { goal, deadline, replay: Some(replay), requests: Vec::new() };
+        // An unusually long timeout is a suspect, and so must not be the measure.
+        let ordinary_election = Span(2 * timeout.min(USUAL_TIMEOUT).0);
         let design = match (self.situation, ending) {
             // Whether an ordinary election is over at this very moment is chance.
-            (Situation::NoLeader, _) if self.began.at + timeout + timeout < now => {
+            (Situation::NoLeader, _) if self.began.at + ordinary_election < now => {
                 Some(by(now, Goal::Leadership(Leadership::Exists)))
             }
             (Situation::Campaigning { node }, _) => {
@@ -176,42 +178,31 @@ impl<'a> Designer<'a> {
         }
     }
 
-    /// Where the replay of a takeover at the moment `end` stops. A timeout that was forced after the leader's crash has
-    /// only chosen the successor, but in a replay without the crash it would depose that leader.
+    /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has not
+    /// removed it, but in a replay without the crash, a forced timeout or a healed link could.
     fn last_cause_before(&self, end: Stamp) -> Stamp {
         let record = self.facts.record;
-        let Situation::Takeover { last, .. } = self.situation else { return end };
+        let last = match self.situation {
+            Situation::Takeover { last, .. } => last,
+            Situation::NoLeader => record.events.len(),
+            _ => return end,
+        };
         let elected = record.last_win(last).map_or(0, |won| won.event);
-        let crash = (elected..last).find(|index| self.is_crash_of_leader(*index));
-        let has_forced_timeout = |crash: &usize| record.events[*crash..last].iter().any(|event| event.is_forced);
-        crash.filter(has_forced_timeout).map_or(end, |crash| record.stamp(Some(crash)))
+        let Some(crash) = (elected..last).find(|index| self.is_crash_of_leader(*index)) else { return end };
+        let mut since_crash = record.events[crash..last].iter().filter(|event| event.steps <= end.steps);
+        let Some(disturbance) = since_crash.find(|event| event.is_forced || event.has("links-healed")) else {
+            return end;
+        };
+
+        // A timeout that is forced together with the crash belongs to the same action, but a repair does not.
+        let action = record.stamp(Some(crash));
+        if disturbance.is_forced { action } else { Stamp { steps: action.steps.min(disturbance.steps - 1), ..action } }
     }
 
     fn is_crash_of_leader(&self, index: usize) -> bool {
         let record = self.facts.record;
         let event = &record.events[index];
         event.stops_a_node && record.last_win(index).is_some_and(|won| event.ex_leader == Some(won.node))
-    }
-
-    /// Whether a step has ended a leader's term of office within the subject. That makes it a cause, although in a
-    /// replay without the other causes it may hit a follower, or a leader that is already useless.
-    pub(super) fn has_removed_leader(&self, recorded: &RecordedStep) -> bool {
-        let record = self.facts.record;
-        let Some(index) = record.event_after_steps(recorded.before + 1) else { return false };
-        let elected_before = |end: usize| record.last_win(end).map_or(0, |won| won.event);
-        match self.situation {
-            Situation::NoLeader => elected_before(usize::MAX) < index && self.is_crash_of_leader(index),
-            Situation::Takeover { first, last, .. } if (elected_before(first)..last).contains(&index) => {
-                let Step::AdminCommand(_, AdminCommand::Transfer(successor)) = recorded.step else {
-                    return self.is_crash_of_leader(index);
-                };
-                let next = record.attempts.iter().find(|attempt| attempt.event > index);
-                first != last
-                    && next
-                        .is_some_and(|it| it.node == successor && record.events[it.event].is_election_for("transfer"))
-            }
-            _ => false,
-        }
     }
 
     /// Whether the protocol is known to have the goal. Not all have leaders, and not every node learns of commits.

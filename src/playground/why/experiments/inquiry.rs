@@ -9,7 +9,7 @@ use super::faults::{Class, Fault, Normal, undoing};
 use super::goal::{Goal, Verdict};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES};
-use super::search::{Cause, Suspects, find_combination, find_suspects, named_faults, worth_naming};
+use super::search::{Cause, Suspects, find_combination, find_suspects, worth_naming};
 use super::trial::Trial;
 use crate::playground::why::request_log::Stamp;
 use crate::playground::why::subject::Situation;
@@ -23,6 +23,8 @@ const MAX_FAULTS: usize = 40;
 pub(super) struct Diagnosis {
     /// The most telling one first.
     pub causes: Vec<Cause>,
+    /// The steps that have removed a leader. They are named with the causes, but have no experiment.
+    pub ousters: Vec<Fault>,
     /// If some causes came after the subject had begun: the faults without which it would not have arisen, if known.
     pub origins: Option<Vec<Fault>>,
     pub advice: Vec<Advice>,
@@ -34,10 +36,24 @@ pub(super) struct Diagnosis {
 }
 
 impl Diagnosis {
+    /// All faults that an answer names, each once, in the order in which the run got them.
+    pub(super) fn named_faults(&self) -> Vec<&Fault> {
+        let tested = self.causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins));
+        let mut faults: Vec<&Fault> = Vec::new();
+        for fault in tested.chain(&self.ousters) {
+            if !faults.iter().any(|known| known.is_same(fault)) {
+                faults.push(fault);
+            }
+        }
+        faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
+        faults
+    }
+
     /// Whether a fault among the causes only keeps the subject going, which began at the moment `began`.
     pub(super) fn only_sustains(&self, fault: &Fault, began: Stamp) -> bool {
         let is_no_origin = |origins: &Vec<Fault>| !origins.iter().any(|origin| origin.is_same(fault));
-        fault.is_after(began) || self.origins.as_ref().is_some_and(is_no_origin)
+        let is_ouster = self.ousters.iter().any(|ouster| ouster.is_same(fault));
+        fault.is_after(began) || (!is_ouster && self.origins.as_ref().is_some_and(is_no_origin))
     }
 }
 
@@ -65,29 +81,18 @@ struct BadReplay<'a> {
 }
 
 impl<'a> Inquiry<'a> {
-    pub(super) fn diagnose(&self) -> Diagnosis {
-        let mut diagnosis = self.run_experiments();
-        if let Some(first) = diagnosis.causes.first_mut() {
-            let script = self.designer.original.script.iter();
-            first
-                .stand_ins
-                .extend(script.filter(|recorded| self.designer.has_removed_leader(recorded)).map(Fault::of_step));
-        }
-        diagnosis
-    }
-
     /// Finds what keeps the subject going, if it is a present problem, and then what began it.
-    fn run_experiments(&self) -> Diagnosis {
+    pub(super) fn diagnose(&self) -> Diagnosis {
         let mut diagnosis = self.diagnose_present().unwrap_or_default();
         let began = self.designer.began;
-        let has_later_fault = named_faults(&diagnosis.causes).iter().any(|fault| fault.is_after(began));
+        let has_later_fault = diagnosis.named_faults().iter().any(|fault| fault.is_after(began));
         if !has_later_fault && diagnosis.causes.iter().any(|cause| !cause.is_doubtful()) {
             return diagnosis;
         }
 
         // If it takes a later fault to keep the subject going, the earlier ones need not be what began it.
         let origin = self.diagnose_past(&|start| self.designer.prevention(start));
-        let mut origins = named_faults(origin.as_ref().map_or(&[], |origin| &origin.causes));
+        let mut origins = origin.as_ref().map(Diagnosis::named_faults).unwrap_or_default();
         origins.retain(|fault| !fault.is_after(began));
         diagnosis.origins = (has_later_fault && !origins.is_empty()).then(|| origins.into_iter().cloned().collect());
         let Some(mut origin) = origin else { return diagnosis };

@@ -52,7 +52,7 @@ use crate::types::NodeId;
 use budget::Budget;
 use designer::Designer;
 use fault_text::FaultText;
-use faults::Normal;
+use faults::{Fault, Normal};
 use inquiry::{Course, Inquiry};
 use report::Report;
 
@@ -71,6 +71,11 @@ pub(crate) struct Original<'a> {
 }
 
 impl<'a> Original<'a> {
+    /// The step of the script after which the run had had so many steps.
+    fn fault_at(&self, steps: u64) -> Option<Fault> {
+        self.script.iter().find(|recorded| recorded.before + 1 == steps).map(Fault::of_step)
+    }
+
     /// The part of the script that a copy of the run has had.
     fn steps_before(&self, copy: &dyn ExperimentCluster) -> &'a [RecordedStep] {
         &self.script[..self.script.partition_point(|recorded| recorded.before < copy.steps())]
@@ -84,7 +89,12 @@ impl Explainer<'_> {
             return Findings::default();
         }
         self.inquire(account.situation, account.began, original, |inquiry, mut report| {
-            let diagnosis = inquiry.diagnose();
+            let ousters =
+                account.ousters.iter().filter_map(|event| original.fault_at(self.record.events[*event].steps));
+            let mut diagnosis = inquiry.diagnose();
+            if !diagnosis.causes.is_empty() {
+                diagnosis.ousters = ousters.collect();
+            }
             let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == self.view.now;
             if is_in_time && diagnosis.causes.is_empty() && matches!(diagnosis.course, Some(Course::Passes { .. })) {
                 return Findings::default();
@@ -93,9 +103,9 @@ impl Explainer<'_> {
             if inquiry.budget.has_run_out() {
                 report.add_budget_spent();
             }
-            let faults = search::named_faults(&diagnosis.causes);
-            let events = faults.iter().filter_map(|fault| self.record.event_after_steps(fault.when?.steps));
-            Findings { events: events.collect(), ..report.findings }
+            let faults = diagnosis.named_faults();
+            let steps = faults.iter().filter_map(|fault| Some(fault.when?.steps));
+            Findings { steps: steps.collect(), ..report.findings }
         })
     }
 
@@ -132,7 +142,8 @@ impl Explainer<'_> {
         let inquiry = Inquiry { designer: &designer, normal: &normal, budget: &Budget::new() };
         let name = |id: NodeId| self.name(id.into());
         let text = FaultText { normal: &normal, name: &name };
-        work(&inquiry, Report { original, text, began, findings: Findings::default() })
+        let recurs = matches!(situation, Situation::Takeover { .. });
+        work(&inquiry, Report { original, text, began, recurs, findings: Findings::default() })
     }
 
     /// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.

@@ -10,7 +10,7 @@ use super::goal::Verdict;
 use super::inquiry::{Course, Diagnosis};
 use super::result_text::tell_success;
 use super::runner::SCHEDULES;
-use super::search::{Cause, named_faults};
+use super::search::Cause;
 use super::trial::Trial;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{Claim, Experiment};
@@ -23,6 +23,8 @@ pub(super) struct Report<'a> {
     pub text: FaultText<'a>,
     /// When the subject began.
     pub began: Stamp,
+    /// See [`Naming::recurs`].
+    pub recurs: bool,
     pub findings: Findings,
 }
 
@@ -54,7 +56,7 @@ impl Report<'_> {
     fn add_causes(&mut self, diagnosis: &Diagnosis) {
         let causes = &diagnosis.causes[..];
         let [first, further @ ..] = causes else { return };
-        let named = named_faults(causes);
+        let named = diagnosis.named_faults();
         for fault in &named {
             let at = fault.when.map(|when| when.at);
             self.findings.restated.extend(restated_kinds(fault).iter().map(|kind| (*kind, at)));
@@ -63,13 +65,15 @@ impl Report<'_> {
         let began = self.began;
         let only_sustains = |fault: &Fault| diagnosis.only_sustains(fault, began);
         let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| only_sustains(fault));
+        let lasts = matches!(diagnosis.course, Some(Course::Lasts));
         let naming = Naming {
             origins: self.text.noun_phrase(&origins),
             origin_count: origins.len(),
             sustaining: self.text.noun_phrase(&sustaining),
             sustaining_count: sustaining.len(),
-            starts_with_sustaining: first.faults.iter().all(only_sustains),
-            lasts: matches!(diagnosis.course, Some(Course::Lasts)),
+            starts_with_sustaining: first.faults.iter().all(only_sustains) && (lasts || !self.recurs),
+            lasts,
+            recurs: self.recurs,
             has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.finding.is_replay),
         };
         let mut main = self.cause_claim(diagnosis, first, causes_sentence(first, &naming, Place::of(0, causes.len())));

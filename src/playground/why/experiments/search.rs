@@ -17,8 +17,7 @@ pub(super) struct Cause {
     pub finding: Finding,
     /// Whether it is among the fewest faults that make the run go wrong when all others are left out.
     pub is_essential: bool,
-    /// Faults that are named with it: one that could be undone in place of one of `faults`, like the fourth of four
-    /// crashed nodes, or a step that has removed a leader.
+    /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
     pub stand_ins: Vec<Fault>,
 }
 
@@ -78,18 +77,6 @@ impl Cause {
         let mostly_helps = self.is_essential && 2 * agreed > SCHEDULES;
         !self.finding.is_clear() && !restores_guarantee && !mostly_helps
     }
-}
-
-/// All faults of these causes, each once, in the order in which the run got them.
-pub(super) fn named_faults(causes: &[Cause]) -> Vec<&Fault> {
-    let mut faults: Vec<&Fault> = Vec::new();
-    for fault in causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins)) {
-        if !faults.iter().any(|known| known.is_same(fault)) {
-            faults.push(fault);
-        }
-    }
-    faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
-    faults
 }
 
 /// Faults that may be causes, in the order of their rank.

@@ -86,7 +86,8 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         ),
         Mechanism::Lease => (
             "dissertation §6.4.1",
-            "A leader with a lease answers reads alone, assuming that no other leader is elected before it expires.",
+            "A leader with a lease answers reads alone: a majority has recently acknowledged it, so it assumes that no \
+             other leader is elected before the lease expires.",
         ),
         Mechanism::LocalRead => {
             ("dissertation §6.4", "A local read returns the node's own copy, without checking that it is up to date.")
@@ -94,9 +95,11 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::StableStorage => {
             ("Raft Figure 2", "Raft assumes that a node keeps whatever it has written to disk.")
         }
-        Mechanism::ForcedCluster => {
-            ("", "A cluster that is forced to start anew keeps only the log of its first node.")
-        }
+        Mechanism::ForcedCluster => (
+            "",
+            "A forced cluster begins with one voter, and with only that node's log. The others can \
+                 still form a second cluster.",
+        ),
         Mechanism::KeepsLead => {
             ("dissertation §6.2", "Basic Raft has no rule that makes such a leader step down; `check_quorum` adds one.")
         }
@@ -124,6 +127,14 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::LogRepair => (
             "Raft §5.3",
             "After a rejection, a leader goes back to where the two logs match, and sends everything from there.",
+        ),
+        Mechanism::Learner => (
+            "dissertation §4.2.1",
+            "A learner gets the log, but starts no election and counts toward no majority until it is made a voter.",
+        ),
+        Mechanism::WithheldVotes => (
+            "dissertation §4.2.3",
+            "With `withhold_votes`, a node that has just heard from its leader neither votes nor adopts a candidate's term.",
         ),
         // These are not particular to Raft.
         Mechanism::Retry | Mechanism::Repetition | Mechanism::OwnCopies => return None,

@@ -98,7 +98,7 @@ const NO_LEADER: &[Case] = &[
         settings: "num_nodes=5",
         script: "timeout n1; at 300ms partition n1 n2 | n3 n4 | n5; crash n1; at 3s",
         question: "leader",
-        verdict: &["The causes are the network partition and the crash of n1 at 300ms. It is enough to run `heal`:"],
+        verdict: &["The causes are the network partition and the crash of n1 at 300ms. After `heal`,"],
     },
     // Without the pause, `crash leader` hits n1.
     Case {
@@ -208,7 +208,7 @@ const CHANGES: &[Case] = &[
                  isolate follower; at 3s heal; at 3500ms isolate follower; at 4s heal; at 4500ms",
         question: "changes",
         verdict: &[
-            "The cause is the isolation of n3 at 500ms. It went on because of the isolation of n1 at 1.5s, the \
+            "The cause is the isolation of n3 at 500ms. It happened again because of the isolation of n1 at 1.5s, the \
              isolation of n2 at 2.5s and the isolation of n1 at 3.5s.",
             "`set pre_vote true` would have helped.",
         ],

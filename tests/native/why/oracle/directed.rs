@@ -154,6 +154,17 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ("protocol=multi_paxos", "isolate n4; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "put c1 k v to n1; when last n2 = 1 crash n1; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "cut n3->n1; put c1 k v to n1; at 50ms put c2 j w to n1; at 150ms"),
+    ("num_nodes=3", "timeout n1; at 300ms tell n1 transfer n3; drop n1->n3 TimeoutNow; at 1s"),
+    ("num_nodes=3", "timeout n1; at 300ms pause n3; tell n1 transfer n3; put c1 k v to n1; at 1s"),
+    ("num_nodes=3", "timeout n1; at 300ms crash n2; start n4; crash n4; tell n1 add n4; at 1s"),
+    (
+        "num_nodes=3",
+        "timeout n1; at 300ms crash n2; put c1 k v to n1; set election 3s..4s n3; at 500ms crash n1; restart n2; at 2s",
+    ),
+    (
+        "num_nodes=3 keep_vote=false",
+        "timeout n2; timeout n3; deliver n2->n1; crash n1; restart n1; deliver n3->n1; expect violation vote-once",
+    ),
     ("protocol=single_server", "crash n1; put c1 k v to n1; at 1s restart n1; at 2s"),
     ("protocol=two_phase_commit num_nodes=3", "crash n3; put c1 k v to n1; at 280ms"),
     (

@@ -13,6 +13,17 @@ impl Judge<'_> {
             "behind" => self.is_behind(),
             "missed-commit" => self.has_missed_commit()?,
             "caught-up" => self.has_caught_up()?,
+            "commit-withheld" => {
+                let card = self.card("node");
+                let peer = self.card("leader").node.peers.iter().find(|peer| peer.node == card.id)?;
+                peer.matched == self.number("matched") && peer.matched <= card.node.committed
+            }
+            "message-slow" => {
+                let id = self.get("id");
+                let sending =
+                    self.history.last_frame(|frame| frame.transition.sent.iter().any(|sent| sent.id == id))?;
+                self.history.arrived.get(&id)?.since(sending.at) == self.get("took")
+            }
             "late-copy" => {
                 let node: NodeId = self.get("node");
                 let last = self.number("last");

@@ -54,26 +54,33 @@ impl Judge<'_> {
             "two-leaders" => says(&["other-leader"]) && self.history.assumptions_hold(),
             "back-pressure" => is_slow && happened("request-throttled"),
             "commit" => is_slow || is_stalled || says(&["outcome-unknown"]),
-            "own-epoch" => says(&["entry-of-earlier-term", "held-by-majority", "commits-forgotten"]),
-            "persistence" => says(&["behind", "commits-forgotten"]) && happened("restarted"),
+            "own-epoch" => says(&["entry-of-earlier-term", "held-by-majority", "commits-forgotten", "no-own-entry"]),
+            "persistence" => {
+                says(&["commit-unknown"]) || (says(&["behind", "commits-forgotten"]) && happened("restarted"))
+            }
             "replication" => lagging.is_some(),
-            "resend" => says(&["copies-lost", "caught-up"]),
-            "log-repair" => says(&["caught-up"]) && happened("log-mismatch"),
+            "resend" => says(&["copies-lost", "message-lost", "caught-up"]),
+            "log-repair" => happened("log-mismatch"),
             "conflict" => says(&["late-copy"]),
             "replies" => lags(&|card| leaders().any(|leader| self.is_dead(card.id, leader.id))),
-            "write-before-reply" => lags(&|card| card.unflushed > 0),
+            "write-before-reply" => lags(&|card| card.unflushed > 0) || says(&["deciding-reply"]),
+            "withheld-votes" => has_value("why", "leader-heard"),
+            "learner" => self.view.nodes.iter().any(|card| card.node.learners.contains(card.id)),
+            "snapshot" => happened("snapshot-installed"),
             "members" => lagging.is_some() && says(&["not-member"]),
             "snapshot-loop" => lagging.is_some() && says(&["snapshots-only"]),
             "needs-leader" => is_slow || is_paused,
-            "retry" => is_slow,
+            "retry" => is_slow || says(&["applied-twice"]),
             "repetition" => says(&["applied-twice"]) || is_missed,
-            "read-index" => is_slow && happened("read-round-started"),
-            "follower-read" => is_slow && (has_value("how", "follower") || happened("read-index-requested")),
+            "read-index" => happened("read-round-started"),
+            "follower-read" => has_value("how", "follower") || happened("read-index-requested"),
             "lease" => has_value("how", "lease") || self.has_option("reads", "lease"),
             "local-read" => has_value("how", "local") || self.has_option("reads", "local"),
             "own-copies" => is_missed && self.text("protocol") == "eventual",
-            "stable-storage" => is_missed && (happened("disk-wiped") || happened("disk-restored")),
-            "forced-cluster" => is_missed && self.history.is_breached,
+            "stable-storage" => {
+                (is_missed || says(&["violation"])) && (happened("disk-wiped") || happened("disk-restored"))
+            }
+            "forced-cluster" => (is_missed || says(&["cluster-forced"])) && self.history.is_breached,
             _ => return None,
         })
     }

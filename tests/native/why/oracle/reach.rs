@@ -42,11 +42,10 @@ impl Judge<'_> {
                 let node = self.get("node");
                 let voters = self.nodes("voters");
                 let reached = reached_by(&self.view, node).and(voters);
-                let running = nodes_where(&self.view, |card| card.up && !card.paused);
                 quorums_of(&self.view, node) == [voters]
                     && reached == self.nodes("reached")
                     && is_majority(reached, voters)
-                    && running.and(voters).minus(reached) == self.nodes("unreached")
+                    && voters.minus(reached) == self.nodes("unreached")
             }
             "majority-regained" => {
                 let node = self.get("node");

@@ -5,7 +5,7 @@ use raft_playground::protocol::view::Slot;
 use raft_playground::sim::LossReason;
 use raft_playground::types::{NodeId, NodeSet, Time};
 
-use super::frames::{Frame, covers, field};
+use super::frames::{Frame, covers, field, number_of};
 use super::history::{slot_of, text_of};
 use super::judge::{Judge, value_of};
 use super::reach::{nodes_where, suffices_for};
@@ -29,6 +29,37 @@ impl Judge<'_> {
             "held-by-majority" => self.was_held_by_majority(),
             "copies-lost" => self.were_copies_lost(),
             "sent-after-write" => self.was_sent_after_write()?,
+            "deciding-reply" => {
+                let (leader, node, slot) = (self.get("leader"), self.get("node"), self.number("slot"));
+                let commit = self.history.last_frame(|it| it.at == self.get("at") && it.commits(leader, slot))?;
+                let stores = |it: &Frame| it.before(node).last_slot < slot && slot <= it.after(node).last_slot;
+                commit.arrival(node, leader).is_some()
+                    && self.history.any_frame(|it| it.at == self.get("stored") && stores(it))
+            }
+            "failed-entry" => {
+                let (node, slot, epoch): (NodeId, _, _) = (self.get("node"), self.number("slot"), self.number("term"));
+                let proposes = |frame: &Frame| {
+                    let mut proposals = frame.events_of(node, "entry-proposed");
+                    proposals.any(|it| number_of(it, "index") == slot && text_of(it, "command") == self.text("command"))
+                };
+                let mut entries = self.view.nodes.iter().filter_map(|card| slot_of(card, slot));
+                self.history.any_frame(|frame| frame.after(node).epoch == epoch && proposes(frame))
+                    && !entries.any(|entry| entry.committed && entry.epoch.number == epoch)
+            }
+            "no-own-entry" => {
+                let view = self.history.run.view_without_messages(None);
+                let leader = &view.nodes[self.get::<NodeId>("node").index()];
+                leader.is_leader() && log_end(leader).0 < self.number("term")
+            }
+            "members-in-force" => {
+                let leader: NodeId = self.get("leader");
+                let voters = self.nodes("voters");
+                let appends_it = |frame: &Frame| {
+                    frame.events_of(leader, "members-changed").any(|it| number_of(it, "index") == self.number("slot"))
+                };
+                self.needs_majority_of(voters)
+                    && self.history.any_frame(|it| appends_it(it) && it.after(leader).voters == voters)
+            }
             "discarded" => self.was_discarded()?,
             "won-regarding-entry" => self.has_won_regarding_entry()?,
             "committed-by" => self.was_committed_by()?,
@@ -64,14 +95,14 @@ impl Judge<'_> {
             }
     }
 
-    /// The sentence has no time. An entry has most replicas just before one is removed, or another entry is committed.
+    /// The sentence has no time. It is about an election, or the moment before a removal or a commit.
     fn was_held_by_majority(&mut self) -> bool {
         let slot = self.number("slot");
         let nodes = self.nodes("nodes");
         let epoch = self.number("term");
         let turns = self.history.frames_where(|frame| {
             let mut changes = frame.events.iter().filter(|event| covers(event, slot));
-            changes.any(|event| ["entries-removed", "entries-committed"].contains(&event.kind))
+            frame.has("elected") || changes.any(|event| ["entries-removed", "entries-committed"].contains(&event.kind))
         });
         turns.iter().any(|turn| {
             let view = self.history.view_after(turn.steps - 1, Some(slot));
@@ -146,8 +177,12 @@ impl Judge<'_> {
         )
     }
 
-    /// The term of the entry that the first sentence of the answer is about.
+    /// The term of the entry that the answer is about at this point.
     fn term_of_subject(&mut self, slot: u64) -> Option<u64> {
+        let mut earlier = self.answer.claims.iter().take_while(|claim| !std::ptr::eq(*claim, self.claim));
+        if let Some(failed) = earlier.find(|claim| claim.kind == "failed-entry") {
+            return value_of(failed, "term");
+        }
         let headline = &self.answer.claims[0];
         match headline.kind {
             "discarded" => value_of(headline, "term"),

@@ -94,6 +94,11 @@ impl Judge<'_> {
                 let request = self.own_request()?;
                 request.answer.line.at.since(request.sent) == self.get("took")
                     && request.retries == self.number("retries")
+                    && self.has_event(|event| {
+                        event.line.who == request.answer.line.who
+                            && (request.sent..=request.answer.line.at).contains(&event.line.at)
+                            && text_of(event, "attempt") == self.text("attempts")
+                    })
             }
             "waited-for-commit" => {
                 let slot = self.number("slot");

@@ -36,8 +36,9 @@ impl Judge<'_> {
                 let wins = self.history.attempts.iter().filter(|it| it.predecessor.is_some());
                 let counted: Vec<_> = wins.filter(|it| it.at >= self.get("since")).collect();
                 let last = counted.last()?;
-                counted.len() as u64 == self.number("count")
-                    && counted[0].at == self.get("since")
+                // An earlier takeover can have happened at the same time as the first one.
+                let first = counted.iter().nth_back(self.get::<usize>("count") - 1)?;
+                first.at == self.get("since")
                     && (last.at, last.node) == (self.get("at"), self.get("node"))
                     && last.predecessor == Some(self.get("before"))
             }
@@ -52,10 +53,57 @@ impl Judge<'_> {
                 let pre_votes = self.history.frames_where(|frame| frame.event(node, "pre-vote-started").is_some());
                 self.attempts_since().is_empty() && self.is_series(pre_votes.iter().map(|frame| frame.at))
             }
+            "earlier-takeover" => self.history.attempts.iter().any(|it| {
+                (it.node, it.at, it.predecessor) == (self.get("node"), self.get("at"), Some(self.get("before")))
+            }),
+            "heartbeats-heard" => {
+                let leader = self.card("leader");
+                let tenure = self.history.frames_between(self.history.start_of_lead(leader.id, u64::MAX)?, u64::MAX);
+                let is_content = |node: NodeId| {
+                    tenure.iter().any(|frame| frame.arrival(leader.id, node).is_some())
+                        && !tenure.iter().any(|frame| self.is_timeout(frame, node))
+                };
+                leader.is_leader() && self.nodes("nodes").iter().all(is_content)
+            }
+            "timer-running" => {
+                self.card("node").timers.iter().any(|it| it.name == "election" && it.due == self.get("due"))
+            }
+            "transfer-failed" => self.has_transfer_failed()?,
+            "vote-forgotten" => {
+                let node: NodeId = self.get("node");
+                let restart =
+                    self.history.last_frame(|it| it.at == self.get("at") && it.event(node, "restarted").is_some())?;
+                self.history.view_after(restart.steps, None).nodes[node.index()].node.vote.is_none()
+            }
             "timed-out" => self.has_timed_out(),
             "leader-unheard" => self.was_unheard()?,
             "deposed" => self.was_deposed()?,
             _ => return None,
+        })
+    }
+
+    fn has_transfer_failed(&mut self) -> Option<bool> {
+        let leader: NodeId = self.get("leader");
+        let target: NodeId = self.get("target");
+        let has =
+            |frame: &Frame, kind| frame.events_of(leader, kind).any(|it| text_of(it, "target") == target.to_string());
+        let end = self.history.last_frame(|frame| frame.at == self.get("at") && has(frame, "transfer-aborted"))?;
+        let start = self.history.last_frame(|frame| frame.steps < end.steps && has(frame, "transfer-started"))?;
+        let view = self.history.view_after(end.steps, None);
+        let transfer = self.history.frames_between(start.steps - 1, end.steps);
+        let is_order =
+            |frame: &Rc<Frame>| frame.arrival(leader, target).is_some_and(|it| it.message.kind == "TimeoutNow");
+        Some(match &self.text("how")[..] {
+            "down" => !view.nodes[target.index()].up,
+            "paused" => view.nodes[target.index()].paused,
+            "cut-off" => is_dead(&view, leader, target),
+            "lost" => !transfer.iter().any(is_order),
+            "behind" => {
+                let peer = view.nodes[leader.index()].node.peers.iter().find(|peer| peer.node == target)?;
+                peer.matched < end.before(leader).last_slot
+            }
+            "late" => !end.after(target).leads,
+            _ => false,
         })
     }
 
@@ -171,8 +219,21 @@ impl Judge<'_> {
                 let says_heartbeat = self.claim.text.contains("heartbeat");
                 let is_counted =
                     |lost: &LostMessage| !says_heartbeat || ["AppendEntries", "InstallSnapshot"].contains(&lost.kind);
-                let count = silence.iter().flat_map(|frame| losses_to(frame, node)).filter(is_counted).count();
+                let count = silence
+                    .iter()
+                    .flat_map(|frame| losses_to(frame, node))
+                    .filter(|lost| lost.why != LossReason::Down)
+                    .filter(is_counted)
+                    .count();
                 count as u64 == self.number("count")
+            }
+            "delayed" => {
+                let tenure = self.history.frames_between(elected, timeout.steps).iter();
+                let early = tenure.filter(|frame| timeout.at.since(frame.at) > Span::millis(40));
+                early.flat_map(|frame| &frame.transition.sent).any(|sent| {
+                    let end = self.history.arrived.get(&sent.id).or(self.history.lost.get(&sent.id));
+                    (sent.id.from, sent.id.to) == (leader.into(), node.into()) && end.is_none_or(|at| *at >= timeout.at)
+                })
             }
             "not-yet" => last_heard.is_none_or(|frame| frame.steps < elected),
             "gap" => {

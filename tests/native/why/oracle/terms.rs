@@ -144,10 +144,14 @@ impl Judge<'_> {
                 candidates(epoch).len() > 1 && refusals.iter().any(|it| it.term == epoch && it.why == "already-voted")
             }),
             "old-log" => {
-                let for_log = || refusals.iter().filter(|it| OLD_LOG.contains(&&it.why[..]));
-                let voters: NodeSet = for_log().map(|it| it.voter).collect();
-                for_log().map(|it| it.candidate).collect::<NodeSet>() == nodes
-                    && self.nodes("refusers").minus(voters).is_empty()
+                let has_refused = |voter: NodeId, candidate: NodeId, epoch: u64| {
+                    let mut for_log = refusals.iter().filter(|it| OLD_LOG.contains(&&it.why[..]));
+                    for_log.any(|it| (it.voter, it.candidate, it.term) == (voter, candidate, epoch))
+                };
+                let refusers = self.nodes("refusers");
+                let have_all_refused =
+                    |epoch| refusers.iter().all(|voter| nodes.iter().all(|it| has_refused(voter, it, epoch)));
+                !refusers.is_empty() && terms.into_iter().all(have_all_refused)
             }
             "unanswered" => true,
             _ => false,

@@ -115,6 +115,16 @@ function reachesMinority({ node, reached, voters, joint, at, one_way: isOneWay, 
   return `${reach}, und ${count} von ${total} ${count === 1 ? 'ist' : 'sind'} ${lacking}.`;
 }
 
+/** What was wrong with the target of a transfer. @type {Record<string, string>} */
+const TRANSFER_FAILURES = {
+  down: 'abgestürzt war',
+  paused: 'angehalten war',
+  'cut-off': 'von ihm abgeschnitten war',
+  lost: 'das TimeoutNow nicht bekam, das ihn zur Wahl auffordert',
+  behind: 'nicht alle Einträge quittiert hatte',
+  late: 'nicht rechtzeitig übernahm',
+};
+
 // ---------------------------------------------------------------------------------------------------- elections
 
 /** @param {Values} values */
@@ -139,6 +149,8 @@ function leaderUnheard(values) {
     case 'lost':
       if (count !== 1) return `{count} ${several} von {leader} an {nodes} gingen verloren.`;
       return `${isRaft(values) ? 'Ein Heartbeat' : 'Eine Nachricht'} von {leader} an {nodes} ging verloren.`;
+    case 'delayed':
+      return `Die ${several} von {leader} an {nodes} waren zu lange unterwegs.`;
     case 'writing':
       return `Während {leader} auf die Platte schrieb, blieben seine ${isRaft(values) ? 'Heartbeats' : 'Nachrichten'} an {nodes} liegen.`;
     case 'not-yet':
@@ -254,6 +266,12 @@ export const accountClaims = {
   // Leaders.
   leads,
   takeovers,
+  'earlier-takeover': (values) => `Davor gab es schon einen Wechsel: {node} ${takeover(values)}.`,
+  'transfer-failed': ({ at, how }) =>
+    `{leader} sollte an {target} übergeben, gab das aber bei ${rounded(at)} auf, weil {target} ${TRANSFER_FAILURES[`${how}`]}.`,
+  'heartbeats-heard': 'Seit der Wahl von {leader} haben seine Heartbeats jeden Timeout bei {nodes} verhindert.',
+  'members-in-force':
+    'Sobald {leader} Eintrag {slot} anhängte, lag das Stimmrecht bei {voters}, und für eine Mehrheit braucht es {needed} davon.',
   'no-leader': (values) =>
     values.since === undefined
       ? `Kein Server ist ${leaderRole(values)}.`
@@ -275,6 +293,7 @@ export const accountClaims = {
   // Elections.
   'leader-unheard': leaderUnheard,
   'timed-out': timedOut,
+  'timer-running': ({ due }) => `Der eigene Wahl-Timer von {node} läuft noch bis ${rounded(due)}.`,
   'next-timeout': (values) => `Als nächster läuft der ${timer(values)} von {node} ab, bei ${rounded(values.due)}.`,
   deposed: ({ reconnected }) =>
     `${reconnected ? 'Als beide wieder verbunden waren, erfuhr {leader}' : '{leader} erfuhr'} durch {from} von der späteren Amtszeit {term} und trat zurück.`,
@@ -302,6 +321,13 @@ export const accountClaims = {
   'won-regarding-entry': (values) =>
     `{node} hatte diesen Eintrag${values.has ? '' : ' nicht'} und gewann Amtszeit {term} ${withVotes(values)}${values.later ? ', denn sein Log endete in einer späteren Amtszeit' : ''}.`,
   'committed-by': committedBy,
+  'deciding-reply': ({ stored, at }) =>
+    `Für eine Mehrheit musste {leader} auf {node} warten, der Eintrag {slot} bei ${rounded(stored)} bekam und dessen Quittung bei ${rounded(at)} ankam.`,
+  'vote-forgotten': ({ at }) => `Nach seinem Neustart bei ${rounded(at)} wusste {node} nichts mehr von dieser Stimme.`,
+  'failed-entry': 'In Amtszeit {term} hängte {node} an Index {slot} `{command}` an, aber dieser Eintrag wurde nicht bestätigt.',
+  'no-own-entry': 'Wegen `noop = false` hat {node} zu Beginn von Amtszeit {term} kein No-op angehängt. Seitdem kam auch keine Anfrage in sein Log.',
+  'commit-withheld': ({ matched }) =>
+    `{leader} hat von {node} keine Quittung für Eintrag ${Number(matched) + 1}, also erhöhen seine Heartbeats dessen commitIndex nicht.`,
   'committed-again': ({ last }) =>
     `{leader} hatte seinen commitIndex bei einem Absturz verloren und hat deshalb mit diesem Eintrag auch ${entries(1, last)} noch einmal bestätigt und ausgeführt.`,
   behind,
@@ -314,8 +340,8 @@ export const accountClaims = {
 
   // Requests.
   appended,
-  'answered-late': ({ retries, took }) => {
-    const again = ['', ' und einer Wiederholung'][Number(retries)] ?? ' und {retries} Wiederholungen';
+  'answered-late': ({ attempts, took }) => {
+    const again = Number(attempts) > 1 ? ' und {attempts} Versuchen' : '';
     return `{client} bekam die Antwort auf \`{command}\` erst nach ${rounded(took)}${again}.`;
   },
   'waited-for-commit': (values) =>

@@ -126,10 +126,10 @@ const MECHANISMS = {
     'follower-read':
       'Ein Follower beantwortet eine Leseanfrage erst, wenn er den Leseindex des Leaders kennt und erreicht hat.',
     lease:
-      'Ein Leader mit einer Lease beantwortet eine Leseanfrage allein und nimmt an, dass vor dem Ablauf der Lease kein anderer gewählt wird.',
+      'Ein Leader mit einer Lease beantwortet eine Leseanfrage allein: Eine Mehrheit hat ihm vor Kurzem geantwortet, also nimmt er an, dass vor dem Ablauf der Lease kein anderer gewählt wird.',
     'local-read': 'Eine lokale Leseanfrage liefert die eigene Kopie des Servers, ohne zu prüfen, ob sie aktuell ist.',
     'stable-storage': 'Raft nimmt an, dass ein Server behält, was er auf die Platte geschrieben hat.',
-    'forced-cluster': 'Ein Cluster, der zu einem Neubeginn gezwungen wird, behält nur das Log seines ersten Servers.',
+    'forced-cluster': 'Ein erzwungener Cluster beginnt mit einem einzigen Server und nur mit dessen Log. Die anderen können noch einen zweiten Cluster bilden.',
     'keeps-lead': 'Raft selbst hat keine Regel, nach der ein solcher Leader zurücktritt; `check_quorum` ergänzt eine.',
     'two-leaders':
       'Der alte Leader hat noch nicht von der späteren Amtszeit erfahren. Das Log ist trotzdem sicher, denn eine Mehrheit hat in dieser Amtszeit abgestimmt und lehnt seine neuen Einträge ab.',
@@ -142,6 +142,8 @@ const MECHANISMS = {
     resend: 'Ein Leader schickt Einträge so lange erneut, bis seine Follower sie quittieren.',
     conflict:
       'Ein Follower entfernt Einträge nur, wenn sie denen des Leaders widersprechen: gleicher Index, aber andere Amtszeit.',
+    learner: 'Ein Learner bekommt das Log, beginnt aber keine Wahl und zählt für keine Mehrheit, bis er ein Stimmrecht erhält.',
+    'withheld-votes': 'Mit `withhold_votes` stimmt ein Server, der gerade von seinem Leader gehört hat, nicht ab und übernimmt auch nicht die Amtszeit des Kandidaten.',
     'log-repair':
       'Nach einer Ablehnung geht ein Leader bis dorthin zurück, wo beide Logs übereinstimmen, und schickt alles ab dieser Stelle.',
   },
@@ -389,6 +391,8 @@ export const claims = {
   'answer-broke-guarantee': 'Die Antwort an {client} hat die Garantie {invariant} verletzt.',
   'in-flight': '{message} von {from} an {to} ist unterwegs und soll bei {due} ankommen.',
   'message-held': '{to} hat {message} von {from} noch nicht gelesen.',
+  'message-slow': ({ message, took }) =>
+    `${MESSAGES[`${message}`] ?? '{message}'} von {from} an {to} war ${rounded(took)} unterwegs.`,
   'message-lost': ({ message, at }) => {
     const what = MESSAGES[`${message}`];
     return `${what ?? '{message}'} von {from} an {to} ging bei ${rounded(at)} verloren.`;
@@ -397,7 +401,7 @@ export const claims = {
   'answer-ignored': '{client} hat eine Antwort von {node} ignoriert, denn sie galt nicht seinem letzten Versuch.',
   throttled: '{node} hat den letzten Versuch abgewiesen, denn er war überlastet.',
   'turned-away': 'Der Server, den {client} zuletzt gefragt hat, war nicht Leader.',
-  retry: 'Der nächste Versuch ist bei {due} fällig.',
+  retry: ({ due }) => `Wenn vorher keine Antwort kommt, versucht {client} es bei ${rounded(due)} wieder.`,
   'held-for-transfer': '{node} hält die Anfrage zurück, denn er übergibt gerade die Führung an {target}.',
   'read-behind': '{node} antwortet, sobald er Eintrag {index} ausgeführt hat, den Leseindex. Er ist bei {applied}.',
   'read-index-missing': '{node} hat einen Leader nach dem Leseindex gefragt und noch keinen bekommen.',

@@ -120,11 +120,12 @@ function nameOrigins({ origins, originCount, startsWithProlonger, doubtful }) {
 }
 
 /** @param {Values} values */
-function nameProlongers({ prolongers, prolongerCount, lasts, doubtful }) {
+function nameProlongers({ prolongers, prolongerCount, lasts, recurs, doubtful }) {
   if (prolongerCount === 0) return '';
   const isOne = prolongerCount === 1;
   const subject = capitalize(listed(prolongers));
   if (lasts && !doubtful) return `${subject} ${isOne ? 'hält' : 'halten'} diesen Zustand aufrecht.`;
+  if (recurs && !doubtful) return `${subject} ${isOne ? 'führte' : 'führten'} erneut dazu.`;
   return `${subject} ${isOne ? 'hat' : 'haben'} diesen Zustand ${doubtful ? 'vielleicht ' : ''}verlängert.`;
 }
 
@@ -134,8 +135,10 @@ function nameProlongers({ prolongers, prolongerCount, lasts, doubtful }) {
  * @param {Values} values
  */
 function nameCauses(values) {
-  const sentences = [nameOrigins(values), nameProlongers(values)];
-  if (values.startsWithProlonger) sentences.reverse();
+  // A series of events that is over is told in its order.
+  const startsWithProlonger = values.startsWithProlonger && (values.lasts || !values.recurs);
+  const sentences = [nameOrigins({ ...values, startsWithProlonger }), nameProlongers(values)];
+  if (startsWithProlonger) sentences.reverse();
   return sentences.filter(Boolean).join(' ');
 }
 

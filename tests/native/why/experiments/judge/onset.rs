@@ -16,7 +16,8 @@ use super::values::ClaimValues;
 const EXAMINED_STEPS: u64 = 20_000;
 
 const WORDS_OF_ORIGIN: [&str; 3] = ["cause is ", "causes are ", "It began with "];
-const WORDS_OF_PROLONGING: [&str; 3] = ["continues because of ", "went on because of ", "gone on because of "];
+const WORDS_OF_PROLONGING: [&str; 4] =
+    ["continues because of ", "again because of ", "went on because of ", "gone on because of "];
 
 pub(super) fn flaws(baseline: &Baseline, question: &str, answer: &Explained) -> Vec<Flaw> {
     let mut verdicts = vec![check_date(baseline, question, answer)];

@@ -58,12 +58,14 @@ impl Extent {
         let last_cause = steps.map(|step| step.before).max().unwrap_or(0);
 
         // The replay of a lag stops at the first commit that the node missed, which comes after its causes. That of a
-        // takeover stops at its causes if a timeout was forced after them.
-        let is_later_timeout =
-            |step: &PlayedStep| last_cause < step.before && step.before < decided && step.text.starts_with("timeout");
+        // leader's loss stops at its causes if a timeout was forced or a link was healed after them.
+        let is_later_disturbance = |step: &PlayedStep| {
+            let can_depose = ["timeout", "heal"].iter().any(|word| step.text.starts_with(word));
+            can_depose && last_cause < step.before && step.before < decided
+        };
         let stops_early = match answer.subject.kind {
             "behind" | "caught-up" => true,
-            "takeover" => baseline.own.steps.iter().any(is_later_timeout),
+            "takeover" | "no-leader" => baseline.own.steps.iter().any(is_later_disturbance),
             _ => false,
         };
         Extent { required: if stops_early { last_cause } else { decided }, allowed }
