@@ -82,9 +82,6 @@ impl Explainer<'_> {
         let holders = holders_of(self.view, entry);
         let leader = self.leaders().into_iter().find(|leader| holders.contains(leader.id));
         let is_on_majority = self.view.unmet_quorum(card.id, holders).is_none() && !self.has_fact(&["copies-missing"]);
-        if let Some(proposal) = proposal {
-            self.tell_loss_of_proposer(&mut account, proposal, entry);
-        }
         self.tell_commit_wait(&mut account, leader.map_or(card.id, |leader| leader.id), slot);
         if leader.is_none() {
             account.tell(self.fact(&["only-leaders-commit", "leader-lacks-entry", "leader-has-other-entry"]));
@@ -105,6 +102,11 @@ impl Explainer<'_> {
             account.tell(safety);
         } else {
             account.opening.extend(safety);
+        }
+
+        // The history comes last, since a lecture shows only the first sentences.
+        if let Some(proposal) = proposal {
+            self.tell_loss_of_proposer(&mut account, proposal, entry);
         }
         Some(account)
     }

@@ -223,7 +223,8 @@ impl<'a> Explainer<'a> {
     pub(super) fn two_leaders_account(&self, stale: &NodeCard) -> Option<Account> {
         let leader = self.latest_leader()?;
         let won = self.election_of(leader.id);
-        let began = self.record.stamp(won.map(|won| won.event));
+        // In some protocols, a node that restarts believes that it still leads.
+        let began = self.record.stamp(won.map(|won| won.event).max(self.last_restart(stale.id)));
         let mut account = Account::new(Situation::TwoLeaders, began, self.other_leader_claim(stale, leader));
         match won {
             Some(won) if won.predecessor == Some(stale.id) && !won.is_imposed => {

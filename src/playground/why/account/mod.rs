@@ -13,7 +13,8 @@
 //! | `entry.rs`, `overwrite.rs` | the subjects of `entry` |
 //! | `request.rs`, `late.rs`, `waits.rs`, `slowness.rs` | the subjects of `client` and `request` |
 //! | `violation.rs` | the subjects of a broken guarantee and of a lost write |
-//! | `succession.rs`, `silence.rs`, `terms.rs`, `reach.rs`, `replicas.rs`, `gaps.rs` | mechanisms that several subjects share |
+//! | `succession.rs`, `silence.rs`, `terms.rs` | the mechanisms of elections, which several subjects share |
+//! | `reach.rs`, `replicas.rs`, `gaps.rs` | the same for majorities and replication |
 
 mod candidacies;
 mod entry;

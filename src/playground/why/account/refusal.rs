@@ -37,14 +37,18 @@ impl Explainer<'_> {
             self.tell_first_gap(account, candidate, index);
         }
 
-        let timeout = self.record.last_event_of(candidate.into(), index, Event::is_election_timeout)?;
-        account.tell(self.forced_timer_claim(timeout));
-        if !is_for_log {
-            self.tell_timeout_under_leader(account, candidate, timeout);
+        if refusal.flag("pre") {
+            let asked = self.record.last_event_of(candidate.into(), index, |event| event.has("pre-vote-started"))?;
+            self.tell_timeout_under_leader(account, candidate, asked);
+            return Some(());
         }
 
-        let start =
-            self.starts(NodeSet::EMPTY.with(candidate), 0..index).next_back().filter(|_| !refusal.flag("pre"))?;
+        let start = self.starts(NodeSet::EMPTY.with(candidate), 0..index).next_back()?;
+        if is_for_log {
+            account.tell(self.forced_timer_claim(self.trigger_of(start)));
+        } else {
+            self.tell_timeout_under_leader(account, candidate, self.trigger_of(start));
+        }
         if let Some(rival) = refusal.node_named("other")
             && let Some(rival) = self.starts(NodeSet::EMPTY.with(rival), 0..index).next_back()
         {

@@ -87,7 +87,8 @@ impl Explainer<'_> {
         let has_appended = self.record.last_slots.iter().any(|it| it.node == won.node && it.event >= won.event);
         let sentence = claim!(
             "no-own-entry"(node = won.node, term = won.epoch),
-            "With `noop = false`, {node} appended no entry when it won term {term}, and it has appended no request since."
+            "With `noop = false`, {node} appended no entry when it won term {term}, and it has appended no \
+             request since."
         );
         (!has_appended).then(|| self.write("Raft §8", &sentence))
     }

@@ -175,7 +175,7 @@ impl<'a> Explainer<'a> {
         if event.timer_fired == Some(node) {
             account.tell([self.timer_claim(node, index)]);
             let is_timing_suspect = matches!(silence, Some(Silence::NotYet | Silence::Gap(_)));
-            return if is_timing_suspect { self.timing_fault().or(rule) } else { rule };
+            return if is_timing_suspect { self.timing_claim("heartbeat-too-rare").or(rule) } else { rule };
         }
 
         // The leader or an operator has asked for the election.

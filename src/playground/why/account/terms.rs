@@ -110,7 +110,7 @@ impl Explainer<'_> {
             return;
         };
         account.cite([last.event]);
-        if let Some(timing) = self.timing_behind_tie() {
+        if let Some(timing) = self.timing_claim("timeouts-too-similar") {
             return account.tell([timing]);
         }
         match won.and_then(|won| self.tie_breaker(won, during)) {

@@ -90,24 +90,27 @@ impl Explainer<'_> {
             account.tell(self.pick(&claims, &["learners-running"]));
             return true;
         }
+        self.tell_timing_fault(account)
+    }
+
+    /// Returns whether there is one.
+    fn tell_timing_fault(&self, account: &mut Account) -> bool {
         let Some(fault) = self.timing_fault() else { return false };
         // The other faults do not refer to the duration of an election.
         if fault.kind.starts_with("timeout-") {
-            account.tell(self.pick(&self.bad_timing(None), &["election-duration"]));
+            account.tell(self.timing_claim("election-duration"));
         }
         account.tell([fault]);
         true
     }
 
     /// Says which timeout does not suit the network and the disks as they are now.
-    pub(super) fn timing_fault(&self) -> Option<Claim> {
+    fn timing_fault(&self) -> Option<Claim> {
         self.pick(&self.bad_timing(None), &TIMING_FAULTS)
     }
 
-    /// The same, if it keeps random timeouts from breaking a tie.
-    pub(super) fn timing_behind_tie(&self) -> Option<Claim> {
-        self.pick(&self.bad_timing(None), &["timeouts-too-similar"])
-            .or_else(|| self.timing_fault().filter(|fault| fault.kind != "heartbeat-too-rare"))
+    pub(super) fn timing_claim(&self, kind: &str) -> Option<Claim> {
+        self.pick(&self.bad_timing(None), &[kind])
     }
 
     /// Tells how the last leader was lost, and how far the nodes have come in replacing it.
@@ -164,7 +167,7 @@ impl Explainer<'_> {
             _ => None,
         })?;
         // If no election can succeed, it does not matter how the votes of this one fell.
-        let is_too_slow = self.timing_fault().is_some_and(|fault| fault.kind == "timeout-too-short");
+        let is_too_slow = self.timing_claim("timeout-too-short").is_some();
         if is_too_slow || self.pick(&self.no_leader_claims(), &OBSTACLES).is_some() {
             return None;
         }
@@ -181,10 +184,13 @@ impl Explainer<'_> {
         account.cite(starts.iter().map(|start| start.event));
         account.cite(starts.iter().flat_map(|start| self.votes_for(start, NodeSet::first(MAX_NODES))));
         account.tell(candidates.iter().map(|candidate| self.candidate_claim(candidate, term)));
-        let since = self.loss_of_leader().unwrap_or(0);
+        let since = self.last_tenure().map_or(0, |tenure| tenure.events.start);
         self.tell_last_line(&mut account, "timers-aligned", since..self.record.events.len());
-        self.tell_lost_terms(&mut account, nodes, since..self.record.events.len(), None);
-        account.tell(self.timing_behind_tie().or_else(|| self.rule_for(Mechanism::SplitVote)));
+        self.tell_lost_terms(&mut account, heard_by(self.view, nodes), since..self.record.events.len(), None);
+        if self.timing_claim("timeout-tight").is_some() {
+            self.tell_timing_fault(&mut account);
+        }
+        account.tell(self.timing_claim("timeouts-too-similar").or_else(|| self.rule_for(Mechanism::SplitVote)));
         Some(account)
     }
 

@@ -95,7 +95,7 @@ impl Judge<'_> {
             }
     }
 
-    /// The sentence has no time. It is about an election, or the moment before a removal or a commit.
+    /// The sentence has no time. It is about the present, an election, or the moment before a removal or a commit.
     fn was_held_by_majority(&mut self) -> bool {
         let slot = self.number("slot");
         let nodes = self.nodes("nodes");
@@ -104,8 +104,8 @@ impl Judge<'_> {
             let mut changes = frame.events.iter().filter(|event| covers(event, slot));
             frame.has("elected") || changes.any(|event| ["entries-removed", "entries-committed"].contains(&event.kind))
         });
-        turns.iter().any(|turn| {
-            let view = self.history.view_after(turn.steps - 1, Some(slot));
+        turns.iter().map(|turn| turn.steps - 1).chain([self.view.steps]).any(|steps| {
+            let view = self.history.view_after(steps, Some(slot));
             entry_only_of(&view, nodes, slot).is_some_and(|entry| entry.epoch.number == epoch)
                 && nodes.iter().any(|holder| suffices_for(&view, holder, nodes))
         })

@@ -324,8 +324,10 @@ export const accountClaims = {
   'deciding-reply': ({ stored, at }) =>
     `Für eine Mehrheit musste {leader} auf {node} warten, der Eintrag {slot} bei ${rounded(stored)} bekam und dessen Quittung bei ${rounded(at)} ankam.`,
   'vote-forgotten': ({ at }) => `Nach seinem Neustart bei ${rounded(at)} wusste {node} nichts mehr von dieser Stimme.`,
-  'failed-entry': 'In Amtszeit {term} hängte {node} an Index {slot} `{command}` an, aber dieser Eintrag wurde nicht bestätigt.',
-  'no-own-entry': 'Wegen `noop = false` hat {node} zu Beginn von Amtszeit {term} kein No-op angehängt. Seitdem kam auch keine Anfrage in sein Log.',
+  'failed-entry':
+    'In Amtszeit {term} hängte {node} an Index {slot} `{command}` an, aber dieser Eintrag wurde nicht bestätigt.',
+  'no-own-entry':
+    'Wegen `noop = false` hat {node} zu Beginn von Amtszeit {term} kein No-op angehängt. Seitdem kam auch keine Anfrage in sein Log.',
   'commit-withheld': ({ matched }) =>
     `{leader} hat von {node} keine Quittung für Eintrag ${Number(matched) + 1}, also erhöhen seine Heartbeats dessen commitIndex nicht.`,
   'committed-again': ({ last }) =>

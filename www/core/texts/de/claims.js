@@ -129,7 +129,8 @@ const MECHANISMS = {
       'Ein Leader mit einer Lease beantwortet eine Leseanfrage allein: Eine Mehrheit hat ihm vor Kurzem geantwortet, also nimmt er an, dass vor dem Ablauf der Lease kein anderer gewählt wird.',
     'local-read': 'Eine lokale Leseanfrage liefert die eigene Kopie des Servers, ohne zu prüfen, ob sie aktuell ist.',
     'stable-storage': 'Raft nimmt an, dass ein Server behält, was er auf die Platte geschrieben hat.',
-    'forced-cluster': 'Ein erzwungener Cluster beginnt mit einem einzigen Server und nur mit dessen Log. Die anderen können noch einen zweiten Cluster bilden.',
+    'forced-cluster':
+      'Ein erzwungener Cluster beginnt mit einem einzigen Server und nur mit dessen Log. Die anderen können noch einen zweiten Cluster bilden.',
     'keeps-lead': 'Raft selbst hat keine Regel, nach der ein solcher Leader zurücktritt; `check_quorum` ergänzt eine.',
     'two-leaders':
       'Der alte Leader hat noch nicht von der späteren Amtszeit erfahren. Das Log ist trotzdem sicher, denn eine Mehrheit hat in dieser Amtszeit abgestimmt und lehnt seine neuen Einträge ab.',
@@ -142,8 +143,10 @@ const MECHANISMS = {
     resend: 'Ein Leader schickt Einträge so lange erneut, bis seine Follower sie quittieren.',
     conflict:
       'Ein Follower entfernt Einträge nur, wenn sie denen des Leaders widersprechen: gleicher Index, aber andere Amtszeit.',
-    learner: 'Ein Learner bekommt das Log, beginnt aber keine Wahl und zählt für keine Mehrheit, bis er ein Stimmrecht erhält.',
-    'withheld-votes': 'Mit `withhold_votes` stimmt ein Server, der gerade von seinem Leader gehört hat, nicht ab und übernimmt auch nicht die Amtszeit des Kandidaten.',
+    learner:
+      'Ein Learner bekommt das Log, beginnt aber keine Wahl und zählt für keine Mehrheit, bis er ein Stimmrecht erhält.',
+    'withheld-votes':
+      'Mit `withhold_votes` stimmt ein Server, der gerade von seinem Leader gehört hat, nicht ab und übernimmt auch nicht die Amtszeit des Kandidaten.',
     'log-repair':
       'Nach einer Ablehnung geht ein Leader bis dorthin zurück, wo beide Logs übereinstimmen, und schickt alles ab dieser Stelle.',
   },

@@ -54,6 +54,7 @@ impl LeaderWatch {
         match self.goal {
             Leadership::Settles if self.leader.is_none() => None,
             Leadership::Settles => Some(self.changed.unwrap_or(self.started)),
+            Leadership::Wins { .. } => self.changed.max(Some(self.deadline)),
             _ => Some(self.deadline),
         }
     }
