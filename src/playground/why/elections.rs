@@ -47,20 +47,12 @@ impl Explainer<'_> {
                 "Entries are still on their way, and this answer tries only one order in which messages arrive."
             ));
         }
-
-        let mut verdicts = Vec::new();
         for card in &self.view.nodes {
             // Each node's reasons are collected apart: they follow its outcome, which is known only afterward, and they
             // must not be dropped as repetitions of another node's reasons.
             let earlier = std::mem::take(&mut self.claims);
             let prospect = self.add_candidacy(card, Mood::Conditional);
             let reasons = std::mem::replace(&mut self.claims, earlier);
-            verdicts.push((card, prospect, reasons));
-        }
-
-        // The question is who would win, and the stopped nodes are part of why others would not.
-        verdicts.sort_by_key(|(card, prospect, _)| (*prospect == Prospect::Loses, card.up && !card.paused));
-        for (card, prospect, reasons) in verdicts {
             self.add_prospect(card.id, prospect, slow);
             self.claims.extend(reasons);
         }

@@ -108,7 +108,7 @@ fn crashes_of_leaders_are_named() {
 fn a_node_that_is_heard_but_hears_nothing_in_time_is_named() {
     for (faults, expected) in [
         (["cut n1->n3", "cut n2->n3"], "n1's heartbeats did not reach n3."),
-        (["latency n1->n3 1s", "latency n2->n3 1s"], "n1's first heartbeat had not reached n3 yet."),
+        (["latency n1->n3 1s", "latency n2->n3 1s"], "n1's heartbeats to n3 took too long to arrive."),
     ] {
         let mut run = cluster("num_nodes=3");
         apply_all(&mut run, &faults);

@@ -114,6 +114,16 @@ fn a_role_or_a_refusal_is_traced_to_the_step_behind_it() {
 }
 
 #[test]
+fn a_replay_says_where_its_script_ends() {
+    assert_explains(
+        "",
+        "crash n1; at 1s restart n1; at 2s",
+        "leader",
+        &["without `restart n1` at 1s or any later step"],
+    );
+}
+
+#[test]
 fn fixed_timeouts_are_not_called_random() {
     let run = run_script("num_nodes=3 election=200ms", "crash n1\nalign\nat 1100ms");
     assert_omits(&ask(&run, "leader"), &["random timeouts"]);

@@ -21,8 +21,9 @@ impl Explainer<'_> {
     fn verdicts_account(&self) -> Option<Account> {
         let began = self.record.stamp(self.events.iter().copied().max());
         let mut account = Account::new(Situation::Ordinary("state"), began, self.claims.first()?.clone());
-        for fact in &self.claims {
-            account.tell([fact.clone()]);
+        for fact in &self.claims[1..] {
+            // Programs assign a reason to the verdict before it, so the order stays, and so do repetitions.
+            account.mechanism.push(fact.clone());
             if fact.kind == "would-refuse"
                 && self.has_votes()
                 && let Some(Value::Process(loser)) = fact.values.get("node")

@@ -54,7 +54,7 @@ impl Explainer<'_> {
             account.tell(self.rule_for(Mechanism::Persistence));
         }
         if !has_all_entries && setback.is_none() {
-            self.tell_absence(&mut account, node, stored + 1);
+            self.tell_gap(&mut account, node, stored + 1);
         }
         if let Some(index) = held_back {
             account.tell(self.record.events[index].main_lines(None).map(|line| self.quote(index, line.into())));

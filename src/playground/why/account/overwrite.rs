@@ -24,6 +24,7 @@ impl Explainer<'_> {
         account.opening.extend(self.fact(&["never-committed"]));
         account.cite([committed]);
         self.tell_overwrite(&mut account, card.id, entry, committed);
+        account.tell(self.rule_for(Mechanism::Conflict));
         Some(account)
     }
 
@@ -149,7 +150,10 @@ impl Explainer<'_> {
             None => account.tell([self.majority_holders_claim(entry, holders_of(&view, entry))]),
         }
         if !came_too_late {
-            if let Some(proposal) = proposal {
+            // The crash of a leader that had lost its majority changes nothing.
+            if let Some(proposal) = proposal
+                && self.past_minority(proposal.leader, proposal.event..won.event).is_none()
+            {
                 self.tell_crash(account, &Tenure { leader: proposal.leader, events: proposal.event..won.event });
             }
             self.tell_choice_of_winner(account, won);
@@ -188,7 +192,7 @@ impl Explainer<'_> {
         let sentence = claim!(
             "won-regarding-entry"(node = won.node, term = won.epoch, votes, slot = entry.index, has, later),
             "{node} {} and won term {term} with the {} of {votes}{}.",
-            if has { "had that entry," } else { "lacked that entry," },
+            if has { format!("had entry {},", entry.index) } else { "lacked that entry,".to_string() },
             votes.verb("vote", "votes"),
             if later { ", because its log ended in a later term" } else { "" }
         );

@@ -218,6 +218,7 @@ impl<'a> Explainer<'a> {
         let own = executions.filter(|(_, applied)| applied.request.origin == request.request.origin);
         account.cite(own.map(|(event, _)| *event));
         account.tell(self.fact(&["message-lost"]));
+        self.tell_last_line(&mut account, "request-answered", self.events_of(request));
         if request.retries > 0 {
             account.tell(self.rule_for(Mechanism::Retry));
         }

@@ -156,8 +156,17 @@ impl Explainer<'_> {
     /// The same if the state at the timeout shows no reason, because a fault was brief or has just been repaired.
     fn silence_in_events(&self, leader: NodeId, node: NodeId, during: Range<usize>) -> Silence {
         let events = &self.record.events;
-        let is_from_leader = |id: &MessageId| id.from == leader.into() && id.to == node.into();
-        let last_heard = during.clone().rfind(|index| events[*index].arrived.iter().any(is_from_leader));
+        // Messages of the leader's election can still be under way, and it also replies to late rivals.
+        let is_heartbeat = |id: &MessageId| {
+            let is_vote = |kind: &str| ["RequestVote", "RequestVoteReply", "PreVote", "PreVoteReply"].contains(&kind);
+            let is_of_tenure = |sent: usize| {
+                sent + 1 >= during.start && !events[sent].sent.iter().any(|(other, kind)| other == id && is_vote(kind))
+            };
+            id.from == leader.into()
+                && id.to == node.into()
+                && self.record.sent_in(*id, during.end).is_none_or(is_of_tenure)
+        };
+        let last_heard = during.clone().rfind(|index| events[*index].arrived.iter().any(is_heartbeat));
         if last_heard.is_some_and(|index| events[index].line_of(node, "stale-append").is_some()) {
             return Silence::Refused;
         }
@@ -166,10 +175,6 @@ impl Explainer<'_> {
             return Silence::Paused;
         }
 
-        // The leader's requests for votes can have been lost, too.
-        let is_heartbeat = |id: &MessageId| {
-            is_from_leader(id) && self.record.sent_in(*id, during.end).is_none_or(|sent| sent + 1 >= during.start)
-        };
         let lost = || events[silent.clone()].iter().flat_map(|event| &event.lost).filter(|(id, _)| is_heartbeat(id));
         if lost().any(|(_, why)| *why == LossReason::Cut) {
             return Silence::CutOff(NodeSet::EMPTY.with(node));

@@ -63,6 +63,12 @@ impl<'a> Explainer<'a> {
         starts.filter(move |start| nodes.contains(start.node) && during.contains(&start.event))
     }
 
+    /// The first of these elections that could depose the leader. A Raft node that lags can start one in an old term.
+    fn first_challenge(&self, nodes: NodeSet, during: Range<usize>) -> Option<&'a Attempt> {
+        let led = self.record.last_win(during.start).map(|won| won.epoch);
+        self.starts(nodes, during).find(|start| !self.has_votes() || Some(start.epoch) > led)
+    }
+
     /// The start of the election that a node has won.
     pub(super) fn start_of(&self, won: &Attempt) -> Option<&'a Attempt> {
         self.starts(NodeSet::EMPTY.with(won.node), 0..won.event + 1).next_back()
@@ -76,7 +82,7 @@ impl<'a> Explainer<'a> {
 
     /// The node that started the first election of a takeover, and the event that set it off.
     pub(super) fn first_trigger(&self, won: &Attempt) -> Option<(NodeId, usize)> {
-        let first = self.starts(self.parties_to(won), self.tenure_before(won)?.events).next()?;
+        let first = self.first_challenge(self.parties_to(won), self.tenure_before(won)?.events)?;
         Some((first.node, self.trigger_of(first)))
     }
 
@@ -143,7 +149,7 @@ impl<'a> Explainer<'a> {
         during: Range<usize>,
         won: Option<&Attempt>,
     ) -> Option<Claim> {
-        let first = self.starts(nodes, during.clone()).next();
+        let first = self.first_challenge(nodes, during.clone());
         let rule = self.tell_timeout(account, tenure, first.map(|start| (start.node, self.trigger_of(start))));
 
         // A leader steps down as soon as it hears of an election, whatever comes of that.

@@ -127,7 +127,8 @@ impl Explainer<'_> {
         let rule = self.tell_vacancy(account);
         if let Some(minority) = Minority::of(self.view, candidate.id).filter(|_| self.has_votes()) {
             account.tell(["down", "paused", "cut-off"].into_iter().filter_map(|kind| self.fact(&[kind])));
-            return account.tell([self.reach_claim(minority)]);
+            account.tell([self.reach_claim(minority)]);
+            return account.tell(rule);
         }
         if !self.is_turned_down(candidate.id) {
             account.tell(self.pick(&self.no_leader_claims(), &["campaigning", "preparing"]));

@@ -44,6 +44,9 @@ impl Explainer<'_> {
         let won = self.record.last_win(event + 1).filter(|won| won.event == event && self.has_votes())?;
         self.tell_first_gap(account, won.node, event);
         account.tell(self.fact(&["data-lost"]));
+        if let Some(tenure) = self.tenure_before(won) {
+            self.tell_crash(account, &tenure);
+        }
         self.tell_winners(account, won.epoch);
         if self.has_fact(&["data-lost"]) {
             account.tell(self.rule_for(Mechanism::StableStorage));

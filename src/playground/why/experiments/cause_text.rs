@@ -128,7 +128,8 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
 
 /// Reports the experiment of a cause that an earlier sentence has named.
 pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
-    let Finding { agreed, failing, is_replay, omits_later_steps: frozen, .. } = cause.finding;
+    let Finding { agreed, failing, is_replay, .. } = cause.finding;
+    let frozen = cause.finding.first_omitted.is_some();
     let schedules = SCHEDULES;
     let steps = changed_steps(cause).join(", ");
     let (change, share) = describe_experiment(cause);
@@ -159,7 +160,8 @@ pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
 
 /// Reports the experiment of the first cause.
 pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
-    let Finding { agreed, failing, is_replay: omitted, omits_later_steps: frozen, .. } = cause.finding;
+    let Finding { agreed, failing, is_replay: omitted, .. } = cause.finding;
+    let frozen = cause.finding.first_omitted.is_some();
     let schedules = SCHEDULES;
     let steps = changed_steps(cause).join(", ");
     let (change, share) = describe_experiment(cause);
@@ -178,9 +180,12 @@ pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
 
 /// What the experiment of a cause changes, and in how many schedules that helps, unless it does in all.
 fn describe_experiment(cause: &Cause) -> (String, String) {
-    let Finding { agreed, is_replay, omits_later_steps, .. } = cause.finding;
+    let Finding { agreed, is_replay, ref first_omitted, .. } = cause.finding;
     let steps = quoted(&changed_steps(cause));
-    let later_steps = if omits_later_steps { " (and without the later steps)" } else { "" };
+    let later_steps = match first_omitted {
+        Some(first) => format!(" (and without `{}` at {} or any later step)", first.step, rounded_time(first.when.at)),
+        None => String::new(),
+    };
     let change = match repaired_at(cause) {
         _ if !is_replay => format!("After {steps}"),
         Some(undone) => format!("In a replay without {steps} from {} on{later_steps}", rounded_time(undone)),

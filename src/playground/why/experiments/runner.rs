@@ -7,6 +7,7 @@ use super::budget::Budget;
 use super::cluster::ExperimentCluster;
 use super::plan::{Change, Design, PlannedStep, make_plan};
 use super::trial::{Reseed, Trial};
+use crate::playground::timeline::RecordedStep;
 use crate::types::Time;
 
 /// How many schedules an experiment has. The first is that of the run, and the others go on with another seed.
@@ -23,8 +24,8 @@ pub(super) struct Finding {
     /// One of those that agree.
     pub example: Trial,
     pub is_replay: bool,
-    /// Whether the replay also lacks the steps that the run got after its outcome.
-    pub omits_later_steps: bool,
+    /// If the replay lacks the steps that the run got after its outcome: the first of them.
+    pub first_omitted: Option<RecordedStep>,
 }
 
 impl Finding {
@@ -51,7 +52,7 @@ pub(super) struct Runner<'a> {
     pub plan: Vec<PlannedStep>,
     pub budget: &'a Budget,
     is_replay: bool,
-    omits_later_steps: bool,
+    first_omitted: Option<RecordedStep>,
     /// The run's own seed, which no other schedule may have.
     seed: u64,
     /// In order, beginning with the start.
@@ -69,14 +70,13 @@ impl<'a> Runner<'a> {
         budget: &'a Budget,
     ) -> Option<Runner<'a>> {
         let is_replay = design.replay.is_some();
-        let last_step = original.script.last().map(|recorded| recorded.before);
-        let omits_later_steps =
-            design.replay.is_some_and(|replay| replay.is_frozen && last_step >= Some(replay.decided));
+        let end = design.replay.filter(|replay| replay.is_frozen).map(|replay| replay.decided);
+        let first_omitted = end.and_then(|end| original.script.iter().find(|recorded| recorded.before >= end)).cloned();
         let mut runner = Runner {
             plan: make_plan(original, design, start),
             budget,
             is_replay,
-            omits_later_steps,
+            first_omitted,
             seed: original.seed,
             checkpoints: vec![Checkpoint { next_step: None, trial: Trial::new(design, start) }],
             controls: Vec::new(),
@@ -142,7 +142,7 @@ impl<'a> Runner<'a> {
             good,
             example,
             is_replay: self.is_replay,
-            omits_later_steps: self.omits_later_steps,
+            first_omitted: self.first_omitted.clone(),
         })
     }
 

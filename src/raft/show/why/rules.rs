@@ -114,7 +114,8 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         ),
         Mechanism::PreVote => (
             "dissertation §9.6",
-            "With `pre_vote`, a node raises its term only if a majority would vote for it, so losing touch does no harm.",
+            "With `pre_vote`, a node raises its term only if a majority would vote for it, so a hopeless \
+             attempt deposes no leader.",
         ),
         Mechanism::Persistence => {
             ("Raft Figure 2", "A node keeps its term, its vote and its log on disk, but not its commitIndex.")

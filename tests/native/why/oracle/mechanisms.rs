@@ -61,7 +61,7 @@ impl Judge<'_> {
             "replication" => lagging.is_some(),
             "resend" => says(&["copies-lost", "message-lost", "caught-up"]),
             "log-repair" => happened("log-mismatch"),
-            "conflict" => says(&["late-copy"]),
+            "conflict" => says(&["late-copy", "superseded"]),
             "replies" => lags(&|card| leaders().any(|leader| self.is_dead(card.id, leader.id))),
             "write-before-reply" => lags(&|card| card.unflushed > 0) || says(&["deciding-reply"]),
             "withheld-votes" => has_value("why", "leader-heard"),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::playground::view::{LostMessage, View};
+use raft_playground::playground::view::{LostMessage, Message, View};
 use raft_playground::sim::LossReason;
 use raft_playground::types::{NodeId, Span, Time};
 
@@ -178,7 +178,12 @@ impl Judge<'_> {
         }
 
         let view = self.history.view_after(timeout.steps, None);
-        let is_heard = |frame: &Frame| frame.steps < timeout.steps && frame.arrival(leader, node).is_some();
+        let is_heartbeat = |message: &Message| {
+            let is_sending = |frame: &Frame| frame.transition.sent.iter().any(|sent| sent.id == message.id);
+            !message.message.kind.contains("Vote") && !self.history.any_frame(|it| it.steps < elected && is_sending(it))
+        };
+        let is_heard =
+            |frame: &Frame| frame.steps < timeout.steps && frame.arrival(leader, node).is_some_and(is_heartbeat);
         let last_heard = self.history.last_frame(is_heard);
         // A leader sends its first heartbeats in the step in which it wins.
         let silent_after = last_heard.as_ref().map_or(0, |frame| frame.steps).max(elected.saturating_sub(1));

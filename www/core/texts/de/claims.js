@@ -137,7 +137,7 @@ const MECHANISMS = {
     'split-vote':
       'Jeder Server stimmt je Amtszeit nur einmal ab, also braucht es eine neue Wahl, in der zufällige Timeouts ein Patt unwahrscheinlich machen.',
     'pre-vote':
-      'Mit `pre_vote` erhöht ein Server seine Amtszeit nur, wenn eine Mehrheit für ihn stimmen würde. Verliert er den Kontakt, schadet das also nicht.',
+      'Mit `pre_vote` erhöht ein Server seine Amtszeit nur, wenn eine Mehrheit für ihn stimmen würde. Ein aussichtsloser Versuch setzt also keinen Leader ab.',
     persistence:
       'Ein Server speichert seine Amtszeit, seine Stimme und sein Log auf der Platte, aber nicht seinen commitIndex.',
     resend: 'Ein Leader schickt Einträge so lange erneut, bis seine Follower sie quittieren.',

@@ -155,7 +155,7 @@ const quoteSteps = (/** @type {Values} */ values) => listed(stepsOf(values).map(
 function reportExperiment(values, isReplay) {
   const { undone, frozen, agreed, schedules } = values;
   const since = undone === undefined ? '' : ` ab ${rounded(undone)}`;
-  const laterSteps = frozen ? ' (und ohne die späteren Schritte)' : '';
+  const laterSteps = frozen ? ' (und ohne die Schritte, die erst nach dem Problem kamen)' : '';
   const steps = quoteSteps(values);
   const change = isReplay ? `In einer Wiederholung ohne ${steps}${since}${laterSteps}` : `Nach ${steps}`;
   const share = agreed === schedules ? '' : '; das macht in {agreed} von {schedules} Abläufen den Unterschied';

@@ -96,7 +96,7 @@ export const kinds = {
   'read-fresh': ({ exists }) => `findet {client} mit \`{command}\` ${exists ? 'den Wert {outcome}' : 'keinen Wert'}`,
   'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
   'catches-up-later': ({ after }) => `hat {node} ${after === '0ms' ? 'sofort' : '{after} später'} aufgeholt`,
-  'catches-up-at': ({ at }) => `ist {node} bei ${rounded(at)} auf dem neuesten Stand`,
+  'catches-up-at': ({ at }) => `hält {node} ab ${rounded(at)} Schritt`,
   'takes-lead': ({ after }) => `wird {node} ${after === '0ms' ? 'sofort' : '{after} später'} stabiler Leader`,
   'keeps-lead': 'ist {node} {after} später noch Leader',
   'leads-throughout': ({ since, at }) => `ist {node} von ${rounded(since)} bis ${rounded(at)} Leader`,
