@@ -124,6 +124,13 @@ fn a_replay_says_where_its_script_ends() {
 }
 
 #[test]
+fn an_ordinary_election_is_told_in_full_and_has_no_challenger() {
+    assert_explains("", "timeout n1 heartbeat", "leader", &["n1's election timer"]);
+    let run = run_script("num_nodes=3", "timeout n1\ntimeout n2\ndeliver n1->n3\ndeliver n3->n1");
+    assert_omits(&ask(&run, "changes"), &["although n1 is the leader"]);
+}
+
+#[test]
 fn fixed_timeouts_are_not_called_random() {
     let run = run_script("num_nodes=3 election=200ms", "crash n1\nalign\nat 1100ms");
     assert_omits(&ask(&run, "leader"), &["random timeouts"]);

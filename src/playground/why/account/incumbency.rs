@@ -15,7 +15,7 @@ impl Explainer<'_> {
     /// Tells what a leader has outlasted since it `won`, if anybody has interfered.
     pub(super) fn tell_incumbency(&self, account: &mut Account, won: &Attempt) {
         let during = won.event + 1..self.record.events.len();
-        let interventions: Vec<usize> = during.clone().filter(|it| self.record.events[*it].is_intervention).collect();
+        let interventions: Vec<usize> = during.clone().filter(|it| self.record.events[*it].is_interference()).collect();
         // A takeover has causes of its own, from which the later steps should not distract.
         let is_survival_the_news = won.predecessor.is_none() && !interventions.is_empty();
         if is_survival_the_news {

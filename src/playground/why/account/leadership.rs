@@ -101,7 +101,7 @@ impl<'a> Explainer<'a> {
             account.tell(self.votes_claim(won));
             account.tell(self.rule_for(Mechanism::ForcedCluster));
             account.cite([won.event]);
-        } else if self.record.events[won.event..].iter().any(|event| event.is_intervention) {
+        } else if self.record.events[won.event + 1..].iter().any(|event| event.is_interference()) {
             self.tell_succession_briefly(&mut account, won);
         } else {
             self.tell_succession(&mut account, won);

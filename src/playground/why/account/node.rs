@@ -115,7 +115,7 @@ impl Explainer<'_> {
         let is_between_pre_votes = is_pre_vote_only && card.node.leader.is_none();
         let is_ahead = card.epoch_number() > leader.epoch_number();
         let is_trying = card.node.mark == RoleMark::Seeking || is_ahead || is_between_pre_votes;
-        if !card.up || card.paused || !is_trying {
+        if !card.up || card.paused || !is_trying || self.has_just_lost_to(card, leader) {
             return None;
         }
         let mut account = Account::new(Situation::Campaigning { node }, self.record.stamp(Some(first)), claim);
@@ -147,6 +147,13 @@ impl Explainer<'_> {
         let is_requested = self.record.events[first].is_intervention;
         account.tell(rule.or_else(|| self.rule_for(Mechanism::LaterEpoch).filter(|_| !is_requested)));
         Some(account)
+    }
+
+    /// Whether a node is a candidate only because the first heartbeat of its term's winner has yet to arrive.
+    fn has_just_lost_to(&self, card: &NodeCard, leader: &NodeCard) -> bool {
+        let Some(won) = self.election_of(leader.id) else { return false };
+        let has_timed_out_since = self.last_event_of(card.id.into(), Event::is_election_timeout) > Some(won.event);
+        card.epoch_number() == won.epoch && !has_timed_out_since && !self.is_unreachable(leader.id, card.id)
     }
 
     /// `first` is the event in which the first of its `count` elections began.

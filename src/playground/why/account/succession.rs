@@ -28,6 +28,11 @@ impl Event {
         self.is_intervention && !self.is_forced && !self.stops_a_node
     }
 
+    /// Whether it is an action of the user, other than a heartbeat that only moves a story along.
+    pub(super) fn is_interference(&self) -> bool {
+        self.is_intervention && (!self.is_forced || self.is_election_timeout())
+    }
+
     pub(super) fn is_election_timeout(&self) -> bool {
         self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()))
     }

@@ -27,6 +27,8 @@ pub(crate) trait ExperimentCluster {
     fn machine(&self, id: NodeId) -> Machine;
     /// A running node, without its log and its store. It takes several times as long as a step.
     fn view(&self, id: NodeId) -> Option<NodeView>;
+    /// Whether the last step may have changed a node.
+    fn has_changed(&self, node: NodeId) -> bool;
     /// The entry that a running node has in a slot.
     fn entry_in(&self, id: NodeId, slot: u64) -> Option<EntryName>;
     /// What a decision of a running node needs.
@@ -164,6 +166,10 @@ impl<P: Protocol> ExperimentCluster for CheckedCluster<P> {
             drift: host.timers.drift,
             takes_requests: self.cluster.client_endpoints().contains(&id),
         }
+    }
+
+    fn has_changed(&self, node: NodeId) -> bool {
+        self.cluster.changed_nodes().contains(node)
     }
 
     fn view(&self, id: NodeId) -> Option<NodeView> {

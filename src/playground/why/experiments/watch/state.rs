@@ -13,11 +13,13 @@ pub(crate) struct StateWatch {
     period: Range<Time>,
     /// Since when in the period it has held, and under which leader.
     reached: Option<(Time, NodeId)>,
+    /// The leader under which the state was last tested, and whether it held.
+    last_test: Option<(NodeId, bool)>,
 }
 
 impl StateWatch {
     pub(super) fn new(state: GoodState, period: Range<Time>) -> StateWatch {
-        StateWatch { state, period, reached: None }
+        StateWatch { state, period, reached: None, last_test: None }
     }
 
     pub(super) fn limit(&self) -> Time {
@@ -26,7 +28,8 @@ impl StateWatch {
 
     pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
         let now = copy.now();
-        let leader = copy.leader().map(|leader| leader.node).filter(|leader| self.holds_under(*leader, copy));
+        self.last_test = copy.leader().map(|leader| (leader.node, self.holds_under(leader.node, copy)));
+        let leader = self.last_test.and_then(|(leader, holds)| holds.then_some(leader));
         if leader.is_some() && leader == self.reached.map(|(_, leader)| leader) {
             return None;
         }
@@ -39,7 +42,11 @@ impl StateWatch {
             GoodState::OneLeader => copy.nodes().all(|id| id == leader || copy.machine(id).leads.is_none()),
             // A step that a replay has skipped may be the one that starts the node.
             GoodState::Follows(node) if node.0 > copy.count() => false,
-            GoodState::Follows(node) => node == leader || copy.view(node).is_some_and(|it| it.leader == Some(leader)),
+            GoodState::Follows(node) => match self.last_test {
+                // A view costs more than a step, and most steps concern other nodes.
+                Some((tested, held)) if tested == leader && !copy.has_changed(node) => held,
+                _ => node == leader || copy.view(node).is_some_and(|it| it.leader == Some(leader)),
+            },
         }
     }
 
