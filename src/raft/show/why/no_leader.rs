@@ -273,7 +273,7 @@ fn add_tally(config: &Config, raft: &Raft, answers: &Candidate, out: &mut Claims
     let refused = answers.refused.and(electorate);
     let silent = silent_voters(raft, answers);
 
-    // For example: "2 of the 3 votes that it needs: n1 and n2 voted for it; n3 refused. It has no answer from n4"
+    // For example: "2 of the 3 votes that it needs: n1 and n2 voted for it. It has no answer from n4"
     let count_in_group = |VoterGroup { prefix, voters }| {
         let from = if prefix.is_empty() { String::new() } else { format!(" from {}", prefix.trim_end()) };
         format!("{} of the {} votes that it needs{from}", granted.and(voters).len(), config.quorum_size(voters))
@@ -284,7 +284,8 @@ fn add_tally(config: &Config, raft: &Raft, answers: &Candidate, out: &mut Claims
     }
     if !refused.is_empty() {
         let separator = if granted.is_empty() { ":" } else { ";" };
-        tally += &format!("{separator} {} refused", listed(refused.iter()));
+        // A refusal carries the voter's term, so a candidate also counts one that answers a request of an earlier term.
+        tally += &format!("{separator} {} refused this request or an earlier one", listed(refused.iter()));
     }
     if !silent.is_empty() {
         tally += &format!(". It has no answer from {}", listed(silent.iter()));
