@@ -2,20 +2,23 @@
 
 use std::fmt;
 use std::process::ExitCode;
-use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, LazyLock, OnceLock};
 use std::time::{Duration, Instant};
 
 use clap::Args;
 
 use crate::host::memory::{self, MB};
 
-/// What a shell reports for a program that was ended by SIGINT.
+/// What a shell reports for a program that was ended by SIGINT or SIGTERM.
 pub(crate) const INTERRUPTED: u8 = 128 + 2;
+const TERMINATED: u8 = 128 + 15;
 
 /// Signals within this time count as one, because `timeout` and some wrappers deliver each signal twice.
 const SAME_SIGNAL: Duration = Duration::from_millis(100);
 
 static FIRST_INTERRUPT: OnceLock<Instant> = OnceLock::new();
+static IS_TERMINATED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
 /// From now on the first Ctrl-C only asks the work to stop. The second one ends the program.
 pub(crate) fn catch_interrupt() {
@@ -29,6 +32,48 @@ pub(crate) fn catch_interrupt() {
 
 pub(crate) fn is_interrupted() -> bool {
     FIRST_INTERRUPT.get().is_some()
+}
+
+/// From now on SIGTERM only asks the work to stop, which has to watch [`interruption`] for it.
+pub(crate) fn catch_termination() {
+    // If this fails, the signal ends the program, as it does in other commands.
+    #[cfg(unix)]
+    let _ = signal_hook::flag::register(signal_hook::consts::SIGTERM, Arc::clone(&IS_TERMINATED));
+}
+
+/// The signal that has asked the work to stop, if any.
+pub(crate) fn interruption() -> Option<Signal> {
+    if is_interrupted() {
+        Some(Signal::Interrupt)
+    } else if IS_TERMINATED.load(Ordering::Relaxed) {
+        Some(Signal::Terminate)
+    } else {
+        None
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Signal {
+    Interrupt,
+    Terminate,
+}
+
+impl Signal {
+    pub(crate) fn exit_code(self) -> ExitCode {
+        ExitCode::from(match self {
+            Signal::Interrupt => INTERRUPTED,
+            Signal::Terminate => TERMINATED,
+        })
+    }
+}
+
+impl fmt::Display for Signal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Signal::Interrupt => "Ctrl-C",
+            Signal::Terminate => "SIGTERM",
+        })
+    }
 }
 
 // No doc comment: clap would use it as the description of each command that has this argument.

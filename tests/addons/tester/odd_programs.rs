@@ -78,12 +78,12 @@ fn other_output_stays_text_and_does_not_fail_a_test() {
     let folder = Folder::new();
     let noise = r"printf '\033[31m<b>&\377\n'; yes noise >&2 &";
     let ended = test_script(&folder, &format!(r#"{noise} exec python3 "$0""#));
-    ended.expect(0, &["no message on standard output", r"\u001b[31m<b>&"]);
+    ended.expect(0, &["no message on standard output; use standard error: <b>&"]);
 
     let ended = test_script(&folder, r#"printf '\033[2J</failure>\n' >&2; exec python3 "$0" --mistake answer_early"#);
-    ended.expect(1, &[r"\u001b[2J</failure>"]);
+    ended.expect(1, &["\n  </failure>"]);
     assert!(!ended.stdout.contains('\x1b'));
-    assert!(folder.read("out.xml").contains(r"\u001b[2J&lt;/failure&gt;"));
+    assert!(folder.read("out.xml").contains("\n  &lt;/failure&gt;"));
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn no_process_is_left_even_if_it_has_left_its_group() {
 #[test]
 #[cfg(target_os = "linux")]
 fn no_process_is_left_after_ctrl_c_or_a_kill() {
-    for (signal, status) in [("-INT", Some(130)), ("-TERM", None), ("-KILL", None)] {
+    for (signal, status) in [("-INT", Some(130)), ("-TERM", Some(143)), ("-KILL", None)] {
         let folder = Folder::new();
         let command =
             script_command(&folder, &format!("trap '' INT TERM HUP; {FORKS} exec setsid sleep 600")).spawn().unwrap();

@@ -16,7 +16,8 @@ MISTAKES = """
     vote_in_old_term keep_later_term keep_match_index count_acks_of_old_term
     next_index_falls never_commit forget_vote forget_term forget_log forget_own_entries
     late_vote_refusal late_append_refusal winner_clears_vote count_own_after_write count_acks_twice append_twice
-    heartbeat_commits_tail
+    heartbeat_commits_tail forget_own_vote save_previous_vote forget_leader_term forget_replaced_entries
+    save_before_storing commit_if_acked_is_own clear_vote_late_no_op clear_vote_unsaved_no_op
 """.split()
 HABITS = [
     *"pre_vote no_op no_ids snapshots campaigns_once".split(),
@@ -30,6 +31,8 @@ HABITS = [
     "refuses_heartbeats",  # Heartbeats are unchecked, and their replies never say success.
     "success_on_mismatch",  # A mismatch gets success, with a matchIndex below prevLogIndex.
     "keeps_role",  # A leader is still the leader after a restart.
+    "asks_before_saving",  # A candidate sends its requests first, and then saves its term and vote.
+    "no_op_guards_vote",  # A winner clears its vote, but its no-op makes it refuse every rival of that term.
 ]
 
 parser = argparse.ArgumentParser()
@@ -40,6 +43,12 @@ options = parser.parse_args()
 MISTAKE, HABIT, TIMEOUT = options.mistake, options.habit, options.timeout
 HAS_BARE_HEARTBEATS = "bare_heartbeats" in HABIT or MISTAKE == "heartbeat_commits_tail"
 SKIPS_HEARTBEAT_CHECK = HAS_BARE_HEARTBEATS or "unchecked_heartbeats" in HABIT or "refuses_heartbeats" in HABIT
+HAS_NO_OP = "no_op" in HABIT or "no_op_guards_vote" in HABIT
+WINNER_CLEARS_VOTE = "no_op_guards_vote" in HABIT or MISTAKE in (
+    "winner_clears_vote",
+    "clear_vote_late_no_op",
+    "clear_vote_unsaved_no_op",
+)
 
 
 class Node:
@@ -101,6 +110,8 @@ class Node:
             self.campaign(is_pre="pre_vote" in HABIT)
         elif self.is_beating() and now > self.beat:
             if self.role == "leader":
+                if MISTAKE == "clear_vote_late_no_op" and self.log[-1]["term"] < self.term:
+                    self.append({})
                 self.replicate()
             else:
                 self.ask_for_votes(is_pre=False)
@@ -119,6 +130,8 @@ class Node:
         body = message["body"]
         if "sticky" in HABIT and body["type"] == "request_vote" and self.has_leader():
             return
+        if MISTAKE == "forget_leader_term" and body["type"] == "append_entries" and body["term"] > self.term:
+            self.term, self.vote = body["term"], None
         is_term_to_come = body["type"] == "pre_vote" or (body["type"] == "pre_vote_res" and body["vote_granted"])
         if body.get("term", 0) > self.term and not is_term_to_come:
             self.step_down(body["term"], None)
@@ -132,10 +145,20 @@ class Node:
             return
         self.votes = [self.name]
         if not is_pre:
-            self.term, self.vote = self.term + 1, self.name
-            self.save()
+            self.vote_for_itself()
         self.become("pre-candidate" if is_pre else "candidate")
         self.ask_for_votes(is_pre)
+        if "asks_before_saving" in HABIT:
+            time.sleep(TIMEOUT / 30)
+            self.save()
+
+    def vote_for_itself(self):
+        self.term += 1
+        if MISTAKE == "save_previous_vote":
+            self.save()
+        self.vote = self.name
+        if MISTAKE not in ("forget_own_vote", "save_previous_vote") and "asks_before_saving" not in HABIT:
+            self.save()
 
     def ask_for_votes(self, is_pre):
         self.beat = time.monotonic() + TIMEOUT / 6
@@ -178,14 +201,24 @@ class Node:
             self.step_down(body["term"], None)
         is_current = body["term"] == self.term or MISTAKE == "count_votes_of_old_term"
         if self.role == "candidate" and is_current and self.count(message, body):
-            self.lead()
-            if MISTAKE == "winner_clears_vote":
-                self.vote = None
-            if "keeps_role" in HABIT:
-                self.save()
-            if "no_op" in HABIT:
-                self.append({})
-            self.replicate()
+            self.win()
+
+    def win(self):
+        self.lead()
+        if WINNER_CLEARS_VOTE:
+            self.vote = None
+        if "keeps_role" in HABIT:
+            self.save()
+        if MISTAKE == "clear_vote_late_no_op":
+            # The no-op is left to the first heartbeat.
+            self.beat = time.monotonic() + TIMEOUT / 6
+            return
+        if MISTAKE == "clear_vote_unsaved_no_op":
+            self.save()
+            self.log.append({"term": self.term, "command": {}})
+        elif HAS_NO_OP:
+            self.append({})
+        self.replicate()
 
     def lead(self):
         self.become("leader")
@@ -278,6 +311,8 @@ class Node:
 
     def merge(self, prev, entries):
         before = list(self.log)
+        if MISTAKE == "save_before_storing":
+            self.save()
         if MISTAKE == "always_truncate":
             del self.log[prev + 1 :]
         if MISTAKE == "append_twice" and prev + len(entries) < len(self.log) - 1:
@@ -289,7 +324,9 @@ class Node:
                 del self.log[index:]
             if index == len(self.log):
                 self.log.append(entry)
-        if self.log != before:
+        if MISTAKE == "forget_replaced_entries" and self.log[: len(before)] != before:
+            return
+        if self.log != before and MISTAKE != "save_before_storing":
             self.save()
 
     def on_append_entries_res(self, message, body):
@@ -322,9 +359,12 @@ class Node:
         if MISTAKE == "count_acks_twice" and self.acks[index] + 1 >= self.majority:
             stored = index
         stored = min(stored, len(self.log) - 1)
-        checked = self.log[-1 if MISTAKE == "commit_if_last_is_own" else stored]
+        checked = self.log[{"commit_if_last_is_own": -1, "commit_if_acked_is_own": index}.get(MISTAKE, stored)]
         ignores_term = MISTAKE in ("commit_old_term", "count_own_after_write")
         if (checked["term"] == self.term or ignores_term) and MISTAKE != "never_commit":
+            if MISTAKE == "clear_vote_unsaved_no_op":
+                # A leader may put off saving its own entries until it counts them (dissertation, §10.2.1).
+                self.save()
             self.advance(stored)
 
     # Clients

@@ -1,5 +1,8 @@
 //! What the command says about a failure, and the options that choose its tests.
 
+use std::io::{BufRead, BufReader};
+use std::process::Command;
+
 use serde_json::{Value, json};
 
 use crate::common::{Folder, source};
@@ -27,6 +30,7 @@ fn a_finding_teaches_and_its_run_is_saved_beside_earlier_ones() {
             "becomes candidate in term",
             "raft-playground test --only late-append -- python3 'my raft.py' --mistake always_truncate",
             "raft-playground serve failed-late-append-2.json",
+            "raft-playground serve bug/always_truncate",
             "learn/log-repair.html",
             "the other tests (--only), crashes (add --crashes), pre-vote, snapshots",
         ],
@@ -111,4 +115,27 @@ fn an_exit_that_does_not_recur_is_shown_and_not_put_down_to_the_names() {
     let program = ["sh", "-c", script, &source("tests/addons/tester/raft.py"), marks.to_str().unwrap()];
     let ended = folder.test(&[&["--only", "calm", "--"], &program[..]].concat());
     ended.expect(2, &["Rule: keep-running", "`--first-node n1` reports it as one"]);
+}
+
+#[test]
+fn a_run_that_is_terminated_still_reports_and_saves_its_finding() {
+    let folder = Folder::new();
+    let options = ["--keep-going", "--only", "late-vote", "--repeat", "1000", "--junit", "out.xml"];
+    // Only the nodes of the calm test have the mistake, so the other test goes on until the signal.
+    let script = r#"for n in 1 2 3; do mkdir "$1/$n" 2>/dev/null && exec python3 "$0" --mistake answer_early; done
+        exec python3 "$0""#;
+    let marks = folder.path("");
+    let program = ["--", "sh", "-c", script, &source("tests/addons/tester/raft.py"), marks.to_str().unwrap()];
+    let mut child = folder.command(&[&options[..], &program].concat()).spawn().unwrap();
+    let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);
+
+    let first_line = lines.next().unwrap();
+    assert!(Command::new("sh").args(["-c", &format!("kill {}", child.id())]).status().unwrap().success());
+    let report = lines.collect::<Vec<_>>().join("\n");
+    assert_eq!(child.wait().unwrap().code(), Some(1), "{first_line}\n{report}");
+    assert!(report.contains("Broken rule: majority-to-commit"), "{report}");
+    assert!(report.contains("Stopped early by SIGTERM"), "{report}");
+    assert!(report.contains("up-to-date-vote") && !report.contains("never applied"), "{report}");
+    assert!(folder.read("failed-calm.json").contains("majority-to-commit"));
+    assert!(folder.read("out.xml").contains(r#"failures="1""#));
 }

@@ -6,18 +6,43 @@ use std::time::{Duration, Instant};
 
 use super::calm::{self, Lessons};
 use super::case::{Case, Steps};
+use super::deadline::{Deadline, GRACE, finish_or_abandon};
 use super::network::{MAX_MEGABYTES, Network};
 use super::random;
 use super::result::{Observations, TestResult, Verdict};
 use super::setup::{Patience, Setup, Stop};
 use super::steps::INIT_TIMEOUT;
 use crate::addons::tester::referee::{Happening, HistoryVerdict, Kind, Rule, judge_history};
+use crate::host::stop;
 
 /// How many lines of a node's output the report shows.
 const OUTPUT_LINES: usize = 15;
 
 /// `first_number` is the number in the name of the first node.
 pub(super) fn attempt(case: Case, setup: &Setup, first_number: usize, patience: Patience) -> TestResult {
+    let start = Instant::now();
+    let planned = if let Steps::Random(time) = case.steps { time } else { Duration::ZERO };
+    let deadline = Deadline::new(start, planned, setup.timeout);
+    let work = {
+        let setup = setup.clone();
+        let deadline = deadline.clone();
+        move || run(case, &setup, first_number, patience, deadline)
+    };
+    let should_end = || deadline.has_passed() || setup.check_cancelled().is_err();
+    finish_or_abandon(work, should_end, GRACE).unwrap_or_else(|| {
+        let verdict = if deadline.has_passed() { Verdict::TimedOut } else { Verdict::NotRun };
+        TestResult { time: start.elapsed(), ..TestResult::without_run(case, verdict, setup) }
+    })
+}
+
+/// The attempt itself, which looks at its deadline whenever it waits for the nodes.
+pub(super) fn run(
+    case: Case,
+    setup: &Setup,
+    first_number: usize,
+    patience: Patience,
+    deadline: Deadline,
+) -> TestResult {
     let folder = match tempfile::Builder::new().prefix("raft-playground-test-").tempdir() {
         Ok(folder) => folder,
         Err(error) => {
@@ -25,7 +50,7 @@ pub(super) fn attempt(case: Case, setup: &Setup, first_number: usize, patience: 
             return TestResult::without_run(case, Verdict::Unusable(why), setup);
         }
     };
-    let mut network = Network::new(setup, setup.new_record(case, first_number), folder, patience);
+    let mut network = Network::new(setup, setup.new_record(case, first_number), folder, patience, deadline);
     let start = Instant::now();
     let mut lessons = Lessons::default();
     let end = play(case, &mut network, &mut lessons);
@@ -98,7 +123,7 @@ fn play(case: Case, network: &mut Network<'_>, lessons: &mut Lessons) -> Result<
 
 /// Applies the rules that concern a run as a whole, and returns the possibly revised `end` of the test.
 ///
-/// The clients' history is checked even if the test stopped early, unless it was cancelled or already has a finding. A
+/// The clients' history is checked even if the test stopped early, unless it or another test has a finding. A
 /// lack of progress is the exception: a busy machine can fake that, so a wrong answer takes precedence.
 fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(), Stop> {
     let mut count_checks = |rule, count| *network.referee.judged.entry(rule).or_default() += count;
@@ -108,7 +133,7 @@ fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(
     }
     let is_final = match &end {
         Err(Stop::Found(finding)) => finding.rule != Rule::Progress,
-        Err(Stop::Cancelled) => true,
+        Err(Stop::Cancelled) => stop::interruption().is_none(),
         _ => false,
     };
     if is_final || network.setup.ignored.contains(&Rule::Linearizable) {
@@ -146,6 +171,7 @@ fn conclude(network: &mut Network<'_>, end: Result<(), Stop>) -> Verdict {
         }
         Err(Stop::Missed(what)) => Verdict::Missed(what),
         Err(Stop::Full) => Verdict::Missed(format!("its end within {MAX_MEGABYTES} MB of messages")),
+        Err(Stop::TimedOut) => Verdict::TimedOut,
         Err(Stop::Unusable(why)) => Verdict::Unusable(why),
         Err(Stop::NotApplicable(why)) => Verdict::NotJudged(why),
         Err(Stop::Cancelled) => Verdict::NotRun,

@@ -3,6 +3,7 @@
 use crate::addons::tester::referee::{Kind, Rule};
 
 /// Something that the referee can't read. The tests go on without it, but their result is at best inconclusive.
+#[derive(Clone)]
 pub(super) struct Gap {
     pub(super) part: Part,
     /// What the user can do, as the end of a sentence.

@@ -39,7 +39,7 @@ fn verdict_json(verdict: &Verdict) -> &'static str {
         Verdict::Passed => "passed",
         Verdict::Failed => "failed",
         Verdict::Question(_) => "question",
-        Verdict::Missed(_) | Verdict::Unusable(_) => "inconclusive",
+        Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => "inconclusive",
         Verdict::NotJudged(_) => "not_judged",
         Verdict::NotRun => "not_run",
     }

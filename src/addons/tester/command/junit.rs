@@ -64,7 +64,9 @@ impl Report {
             Verdict::NotJudged(_) if self.setup.why_not_judged(&result.case).is_some() => Some(Problem::Error),
             Verdict::NotJudged(_) => Some(Problem::Skipped),
             Verdict::NotRun if self.verdict() == OverallVerdict::Failed => Some(Problem::Skipped),
-            Verdict::NotRun | Verdict::Question(_) | Verdict::Missed(_) | Verdict::Unusable(_) => Some(Problem::Error),
+            Verdict::NotRun | Verdict::Question(_) | Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => {
+                Some(Problem::Error)
+            }
         }
     }
 }

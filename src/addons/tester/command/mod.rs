@@ -7,7 +7,8 @@
 //! | `case.rs`, `calm.rs`, `directed/`, `random.rs` | what a test consists of; the tests |
 //! | `timeout.rs`, `probe.rs`, `inference/`, `usual_flags.rs` | what the calm test learns about the program |
 //! | `gap.rs`, `gap_search.rs`, `field_option.rs` | what it can't read; what the user says about that |
-//! | `attempt.rs`, `liveness.rs`, `result.rs` | one run of a test; how long it waits for progress; how it ended |
+//! | `attempt.rs`, `result.rs` | one run of a test; how it ended |
+//! | `liveness.rs`, `deadline.rs` | how long it waits for progress; how long it may take in all |
 //! | `suite.rs`, `retry.rs`, `names.rs`, `setup.rs` | the list of tests; their repetition; what they share |
 //! | `table.rs`, `status_line.rs` | the output while they run |
 //! | `report.rs`, `proof.rs`, `rerun.rs`, `summary.rs` | the text at the end |
@@ -19,6 +20,7 @@ mod adapters;
 mod attempt;
 mod calm;
 mod case;
+mod deadline;
 mod directed;
 mod field_option;
 mod gap;
@@ -52,6 +54,8 @@ use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
@@ -86,7 +90,8 @@ Exit codes:
   0    all tests passed
   1    a rule was violated
   2    the result is inconclusive, or the program cannot be tested
-  130  interrupted by Ctrl-C";
+  130  interrupted by Ctrl-C
+  143  stopped by SIGTERM";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -156,6 +161,7 @@ impl Test {
             Some(built) => vec![built.program.clone().into_os_string()],
             None => self.command.clone(),
         };
+        stop::catch_termination();
         let table = Table::new(&status_line, !self.json);
         let mut report = self.run_tests(self.setup(&words, dialect), &table, &status_line);
         let last_passed_run = table.into_last_passed_run();
@@ -175,10 +181,10 @@ impl Test {
         if let Some(why) = &junit_error {
             output::report(why);
         }
-        match report.verdict() {
-            OverallVerdict::Failed => Ok(ExitCode::from(1)),
-            OverallVerdict::Passed if junit_error.is_none() => Ok(ExitCode::SUCCESS),
-            _ if report.is_interrupted => Ok(ExitCode::from(stop::INTERRUPTED)),
+        match (report.verdict(), report.interruption) {
+            (OverallVerdict::Failed, _) => Ok(ExitCode::from(1)),
+            (OverallVerdict::Passed, _) if junit_error.is_none() => Ok(ExitCode::SUCCESS),
+            (_, Some(signal)) => Ok(signal.exit_code()),
             _ => match report.why_unusable() {
                 Some(why) => Err(Refused(why.to_string())),
                 None => Ok(ExitCode::from(2)),
@@ -210,7 +216,7 @@ impl Test {
             crashes: self.crashes,
             // A guess, until the calm test has measured it.
             timeout: Duration::from_millis(500),
-            is_decided: false.into(),
+            is_decided: Arc::default(),
         }
     }
 
@@ -226,7 +232,8 @@ impl Test {
         let calm = results.last().expect("the calm test has run");
         let unused_fields = field_option::unused_in(&calm.record, &self.field);
         // This cancels the other tests at their start, and they are listed as not run.
-        *setup.is_decided.get_mut() = calm.stops_every_test() || (calm.verdict == Verdict::Failed && !self.keep_going);
+        let is_decided = calm.stops_every_test() || (calm.verdict == Verdict::Failed && !self.keep_going);
+        setup.is_decided.store(is_decided, Ordering::Relaxed);
         // Crashes don't need `--crashes` if an MIT solution persists its state, or if `--only` names a crash test.
         let solution_persists = setup.is_mit && calm.observed.has_persisted;
         let names_crash_test = self.named_by_only().any(|case| case.needs.contains(&Need::Crashes));
@@ -241,7 +248,8 @@ impl Test {
         results.extend(suite::run(&cases, self.keep_going, &setup, table));
 
         status_line.set("checking whether the finding shows in every run".to_string());
-        *setup.is_decided.get_mut() = false;
+        // The old flag stays set, for any attempt that has been abandoned and may yet wake up.
+        setup.is_decided = Arc::default();
         rerun::choose_commands(&mut results, &setup);
         Report {
             results,
@@ -250,7 +258,7 @@ impl Test {
             left_out: self.left_out(),
             unused_fields,
             keeps_going: self.keep_going,
-            is_interrupted: stop::is_interrupted(),
+            interruption: stop::interruption(),
             saved: None,
             time: start.elapsed(),
         }
@@ -376,4 +384,24 @@ fn build_solution(solution: &Path) -> Result<BuiltSolution, Refused> {
     })?;
     let program = mit::build(solution, folder.path())?;
     Ok(BuiltSolution { program, _folder: folder })
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use clap::FromArgMatches;
+
+    use super::*;
+
+    #[test]
+    fn an_attempt_that_has_reached_its_deadline_is_inconclusive() {
+        let matches = Test::augment_args(clap::Command::new("test")).get_matches_from(["test", "--", "sleep", "600"]);
+        let test = Test::from_arg_matches(&matches).unwrap();
+        let setup = test.setup(&test.command, Dialect::default());
+        let long_ago = Instant::now() - Duration::from_secs(61);
+        let deadline = deadline::Deadline::new(long_ago, Duration::ZERO, Duration::ZERO);
+
+        let result = attempt::run(CALM, &setup, 1, setup::Patience::Short, deadline);
+        assert!(result.verdict == Verdict::TimedOut, "{:?}", result.reason());
+        assert!(result.line().starts_with("inconclusive calm"));
+    }
 }

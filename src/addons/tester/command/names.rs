@@ -2,17 +2,19 @@
 //! `n0`. A program that indexes an array by that number exits or gets stuck under the wrong names, through no fault of
 //! its Raft.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+#[derive(Clone)]
 pub(super) struct Names {
     /// The number of the first node, if it must not change.
     fixed: Option<usize>,
-    has_switched_to_zero: AtomicBool,
+    has_switched_to_zero: Arc<AtomicBool>,
 }
 
 impl Names {
     pub(super) fn new(fixed: Option<usize>) -> Names {
-        Names { fixed, has_switched_to_zero: AtomicBool::new(false) }
+        Names { fixed, has_switched_to_zero: Arc::default() }
     }
 
     /// The number in the name of the first node.

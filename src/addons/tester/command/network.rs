@@ -11,8 +11,9 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::adapters::Adapters;
+use super::deadline::Deadline;
 use super::packet::{Delivery, Packet};
-use super::process::{Line, Output, Process};
+use super::process::{Line, Output, Process, plain_excerpt};
 use super::setup::{Patience, Setup, Stop};
 use crate::addons::tester::referee::{ClientAnswer, Event, Finding, Happening, Kind, Record, Referee, Rule};
 use crate::types::excerpt;
@@ -97,6 +98,7 @@ pub(super) struct Network<'a> {
     /// The program's election timeout, by which all waits are scaled.
     pub(super) timeout: Duration,
     pub(super) patience: Patience,
+    deadline: Deadline,
     pub(super) nodes: Vec<Node>,
     pub(super) referee: Referee,
     pub(super) record: Record,
@@ -129,7 +131,13 @@ pub(super) struct Network<'a> {
 
 impl<'a> Network<'a> {
     /// A network whose nodes have not been started yet.
-    pub(super) fn new(setup: &'a Setup, record: Record, folder: TempDir, patience: Patience) -> Self {
+    pub(super) fn new(
+        setup: &'a Setup,
+        record: Record,
+        folder: TempDir,
+        patience: Patience,
+        deadline: Deadline,
+    ) -> Self {
         let mut referee = Referee::new(&record.nodes, record.dialect.clone());
         referee.ignored.clone_from(&setup.ignored);
         referee.ignores_commit_index = setup.ignores_commit_index;
@@ -138,6 +146,7 @@ impl<'a> Network<'a> {
             setup,
             timeout: setup.timeout,
             patience,
+            deadline,
             nodes: record.nodes.iter().map(|_| Node::default()).collect(),
             referee,
             record,
@@ -157,6 +166,12 @@ impl<'a> Network<'a> {
             bytes: 0,
             folder,
         }
+    }
+
+    /// Scales all waits and the deadline to an election timeout that has turned out to be at least this long.
+    pub(super) fn raise_timeout(&mut self, timeout: Duration) {
+        self.timeout = self.timeout.max(timeout);
+        self.deadline.scale_to(self.timeout);
     }
 
     pub(super) fn name(&self, node: usize) -> String {
@@ -253,6 +268,14 @@ impl<'a> Network<'a> {
         Ok(())
     }
 
+    /// Delivers a copy of a held message, which stays held. The copy crosses any partition.
+    pub(super) fn deliver_copy(&mut self, held: Packet) -> Result<(), Stop> {
+        match self.flights.iter().find(|flight| flight.packet.id == held.id) {
+            Some(flight) => self.arrive(flight.clone()),
+            None => Ok(()),
+        }
+    }
+
     /// Delivers another copy of each of these messages. They cross any partition.
     pub(super) fn deliver_again(&mut self, flights: &[Flight]) -> Result<(), Stop> {
         flights.iter().try_for_each(|flight| self.arrive(flight.clone()))
@@ -294,13 +317,16 @@ impl<'a> Network<'a> {
         limit: Duration,
         find: impl Fn(&Self) -> Option<T>,
     ) -> Result<Option<T>, Stop> {
-        let deadline = Instant::now() + limit;
+        let end = Instant::now() + limit;
         loop {
+            self.setup.check_cancelled()?;
+            if self.deadline.has_passed() {
+                return Err(Stop::TimedOut);
+            }
             let found = find(self);
-            if found.is_some() || Instant::now() >= deadline {
+            if found.is_some() || Instant::now() >= end {
                 return Ok(found);
             }
-            self.setup.check_cancelled()?;
             match self.line_receiver.recv_timeout(TICK) {
                 Ok(line) if line.incarnation == self.nodes[line.node].incarnation => self.read_line(line)?,
                 // It comes from a process that has been killed since.
@@ -330,6 +356,10 @@ impl<'a> Network<'a> {
     fn stop_for_exit(&mut self, node: usize) -> Stop {
         let name = self.name(node);
         let ending = self.nodes[node].process.as_mut().map(Process::ending).unwrap_or_default();
+        // A supervisor may send SIGTERM to the nodes as well as to this program.
+        if let Err(cancelled) = self.setup.check_cancelled() {
+            return cancelled;
+        }
 
         let is_first_start = self.nodes[node].incarnation == 0;
         if is_first_start && self.setup.is_mit && !self.adapter.has_make_returned(node) {
@@ -380,7 +410,7 @@ impl<'a> Network<'a> {
                 }
                 _ => {
                     self.nodes[from].output.push(&text);
-                    self.oddities.other_line.get_or_insert_with(|| excerpt(&text).into_owned());
+                    self.oddities.other_line.get_or_insert_with(|| plain_excerpt(&text));
                     break;
                 }
             }

@@ -22,7 +22,8 @@ pub(super) fn run(network: &mut Network<'_>) -> Result<Probe, Stop> {
         let is_held = packet.from == behind && packet.to == second_leader && packet.is_campaign();
         if is_held { Delivery::Hold } else { Delivery::Pass }
     });
-    network.timeout = network.timeout.max(cut_off_until_it_campaigns(network, behind)?);
+    let timeout = cut_off_until_it_campaigns(network, behind)?;
+    network.raise_timeout(timeout);
     let mut writes = write_twice(network, &[first_leader, second_leader])?;
     let since_missed = network.record.events.len();
 

@@ -33,6 +33,7 @@ for file in $(grep -lszxF -e "$1" /proc/[0-9]*/environ); do file=${file#/proc/};
 kill -9 0"#;
 
 /// The command that starts a node.
+#[derive(Clone)]
 pub(super) struct Program {
     words: Vec<OsString>,
     /// The folder in which the user typed it.
@@ -108,7 +109,7 @@ impl Output {
         if lines.len() == KEPT_OUTPUT {
             lines.pop_front();
         }
-        lines.push_back(excerpt(line).into_owned());
+        lines.push_back(plain_excerpt(line));
     }
 
     /// The last `count` lines. But if a panic message begins earlier, the lines start there, because Go and Rust print
@@ -122,6 +123,11 @@ impl Output {
         }
         lines.iter().skip(start).take(count).cloned().collect()
     }
+}
+
+/// The beginning of a line of log output, without color codes and other instructions for a terminal.
+pub(super) fn plain_excerpt(line: &str) -> String {
+    excerpt(&anstream::adapter::strip_str(line).to_string()).into_owned()
 }
 
 /// Dropping it kills the program and all that the program has started.

@@ -85,9 +85,6 @@ fn inject_fault(network: &mut Network<'_>, dice: &mut Dice, leader: usize) -> Re
         0 => network.heal(),
         1 | 2 => network.cut_off(&[victim]),
         3 => network.cut_off(&[victim, dice.pick(&all)]),
-        _ => {
-            network.crash(victim)?;
-            network.start_all(&[victim])
-        }
+        _ => network.restart(victim),
     }
 }

@@ -10,6 +10,7 @@ use super::result::{TestResult, Verdict};
 use super::setup::Setup;
 use crate::addons::tester::referee::{Finding, Rule};
 use crate::host::output::quoted_path;
+use crate::host::stop::Signal;
 
 pub(super) struct Report {
     pub(super) results: Vec<TestResult>,
@@ -21,7 +22,7 @@ pub(super) struct Report {
     /// The `--field` options that matched nothing in the calm test.
     pub(super) unused_fields: Vec<String>,
     pub(super) keeps_going: bool,
-    pub(super) is_interrupted: bool,
+    pub(super) interruption: Option<Signal>,
     pub(super) saved: Option<PathBuf>,
     pub(super) time: Duration,
 }
@@ -53,7 +54,7 @@ impl Verdict {
             Verdict::Passed => "passed",
             Verdict::Failed => "failed",
             Verdict::Question(_) => "question",
-            Verdict::Missed(_) | Verdict::Unusable(_) => "inconclusive",
+            Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => "inconclusive",
             Verdict::NotJudged(_) => "not judged",
             Verdict::NotRun => "not run",
         }
@@ -67,6 +68,7 @@ impl TestResult {
             Verdict::Passed => None,
             Verdict::Failed | Verdict::Question(_) => self.finding().map(|finding| finding.text.clone()),
             Verdict::Missed(what) => Some(format!("In {} attempts it waited in vain for {what}.", self.attempts)),
+            Verdict::TimedOut => Some(format!("It had not ended after {} s, and was stopped.", self.time.as_secs())),
             Verdict::Unusable(why) | Verdict::NotJudged(why) => Some(why.clone()),
             Verdict::NotRun => Some("The tests ended before this one did.".to_string()),
         }
@@ -90,12 +92,13 @@ pub(super) fn seconds(time: Duration) -> String {
 }
 
 impl Report {
-    /// The test whose run is saved: the first that failed, or else raised a question, or else missed its situation.
+    /// The test whose run is saved: the first that failed, or else raised a question, or else stalled.
     pub(super) fn worst(&self) -> Option<&TestResult> {
         let failed = self.results.iter().find(|result| result.verdict == Verdict::Failed);
         let question = self.results.iter().find(|result| matches!(result.verdict, Verdict::Question(_)));
-        let missed = self.results.iter().find(|result| result.is_missed());
-        failed.or(question).or(missed)
+        // An attempt that had to be abandoned has no run.
+        let stalled = self.results.iter().find(|result| result.has_stalled() && !result.record.events.is_empty());
+        failed.or(question).or(stalled)
     }
 
     pub(super) fn verdict(&self) -> OverallVerdict {
@@ -128,15 +131,23 @@ impl Report {
     /// What there is to say about a test beyond its line in the table, if anything.
     fn details(&self, result: &TestResult) -> Option<String> {
         if let Some(finding) = result.finding() {
+            let name = result.case.name;
+            let text = self.with_peer_numbers(&one_line(&finding.text));
+            // It would be confusing to ask whether a rule is broken, and then to declare that it is.
+            let proves_it = |other: &&TestResult| other.verdict == Verdict::Failed && other.breaks(finding.rule);
+            if !finding.certain
+                && let Some(failed) = self.results.iter().find(proves_it)
+            {
+                return Some(format!("{name} seems to break the same rule as {}: {text}", failed.case.name));
+            }
             let first = self.results.iter().find(|other| other.has_same_finding_as(result))?;
             if std::ptr::eq(first, result) {
                 return Some(self.finding_text(result, finding));
             }
-            let text = self.with_peer_numbers(&one_line(&finding.text));
-            return Some(format!("{} seems to show the same mistake as {}: {text}", result.case.name, first.case.name));
+            return Some(format!("{name} seems to show the same mistake as {}: {text}", first.case.name));
         }
         match result.verdict {
-            Verdict::Missed(_) => {
+            Verdict::Missed(_) | Verdict::TimedOut => {
                 let why = result.reason()?;
                 Some(format!("{} is inconclusive. {why}\n{}", result.case.name, self.commands(result)))
             }
@@ -193,7 +204,7 @@ impl Report {
         }
         paragraphs.extend(result.chance.clone());
         let mut next_steps = vec![self.commands(result)];
-        if let Some(bug) = finding.bug() {
+        if let Some(bug) = &finding.bug {
             next_steps.push(format!("See the harm:   raft-playground serve bug/{bug}"));
         }
         let lesson = lesson(finding.rule);

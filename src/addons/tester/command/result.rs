@@ -17,6 +17,8 @@ pub(super) enum Verdict {
     Question(String),
     /// It missed its situation; the text says what it waited for.
     Missed(String),
+    /// It did not end by its deadline.
+    TimedOut,
     /// The program cannot be tested; the text says why.
     Unusable(String),
     /// It doesn't apply to this program; the text says why. By itself, that leaves the exit status unchanged.
@@ -92,6 +94,11 @@ impl TestResult {
 
     pub(super) fn is_missed(&self) -> bool {
         matches!(self.verdict, Verdict::Missed(_))
+    }
+
+    /// Whether it has stopped before its last step, for a reason that says nothing certain about the program.
+    pub(super) fn has_stalled(&self) -> bool {
+        matches!(self.verdict, Verdict::Missed(_) | Verdict::TimedOut)
     }
 
     /// Turns a failure into a question. `doubt` says why the finding is not certain, and what to do about it.

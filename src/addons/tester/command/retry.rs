@@ -9,6 +9,7 @@ use super::result::{TestResult, Verdict};
 use super::setup::{Patience, Setup};
 use super::steps::INIT_TIMEOUT;
 use crate::addons::tester::referee::Rule;
+use crate::host::stop;
 
 /// How often a test may miss its situation before it is inconclusive.
 const ATTEMPTS: u32 = 5;
@@ -37,7 +38,7 @@ pub(super) fn run_with_retries(case: Case, setup: &Setup, machine: &Machine) -> 
         if result.breaks(Rule::Progress) || may_be_due_to_names(&result, setup) {
             let _exclusive_guard = machine.write();
             attempts += 1;
-            result = confirm(result, setup);
+            result = confirm_unless_cut_short(result, setup);
         }
         if !result.is_missed() {
             return TestResult { attempts, ..result };
@@ -62,6 +63,19 @@ fn pass_with_other_names(missed: &TestResult, setup: &Setup) -> Option<TestResul
         setup.names.switch_to_zero();
     }
     Some(passed)
+}
+
+/// Like [`confirm`], but if a signal or the deadline ends the repetition, the first finding is reported as a question.
+fn confirm_unless_cut_short(first: TestResult, setup: &Setup) -> TestResult {
+    let record = first.record.clone();
+    let result = confirm(first, setup);
+    let is_interrupted = result.verdict == Verdict::NotRun && stop::interruption().is_some();
+    let is_cut_short = is_interrupted || result.verdict == Verdict::TimedOut;
+    if !is_cut_short || record.findings.is_empty() {
+        return result;
+    }
+    let doubt = "This happened once, and the attempt to confirm it was cut short. Run the test again.";
+    TestResult { record, ..result }.into_question(doubt.to_string())
 }
 
 /// Runs a test again after it has got stuck or a node has exited, and returns the result that counts. A busy machine
@@ -104,12 +118,12 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
     }
 
     // A finding says more than a pass, and a pass more than a missed situation.
-    let rank = |run: &TestResult| (run.finding().is_none(), run.is_missed());
+    let rank = |run: &TestResult| (run.finding().is_none(), run.has_stalled());
     let from_zero = runs_from_zero.into_iter().min_by_key(rank).expect("there are runs");
     if from_zero.verdict == Verdict::NotRun {
         return from_zero;
     }
-    if has_always_recurred && !from_zero.is_missed() {
+    if has_always_recurred && !from_zero.has_stalled() {
         setup.names.switch_to_zero();
         return from_zero;
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::io;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -16,6 +17,8 @@ use crate::host::stop;
 /// The default of `--seconds`.
 pub(super) const DEFAULT_SECONDS: u64 = 10;
 
+/// Each attempt gets a clone, which shares the choice of names and `is_decided` with the original.
+#[derive(Clone)]
 pub(super) struct Setup {
     pub(super) program: Program,
     pub(super) command: CommandLine,
@@ -38,10 +41,11 @@ pub(super) struct Setup {
     /// The program's election timeout, once the calm test has measured it.
     pub(super) timeout: Duration,
     /// Set once a test has decided the result, which cancels all others.
-    pub(super) is_decided: AtomicBool,
+    pub(super) is_decided: Arc<AtomicBool>,
 }
 
 /// The user's command line, quoted for a shell. It has several parts, so that options can be put between them.
+#[derive(Clone)]
 pub(super) struct CommandLine {
     /// The command, with the options that affect what a test does.
     pub(super) options: String,
@@ -86,7 +90,9 @@ pub(super) enum Stop {
     NotApplicable(String),
     /// The messages have reached their size limit.
     Full,
-    /// By Ctrl-C, or because another test has decided the result.
+    /// It has reached its deadline.
+    TimedOut,
+    /// By Ctrl-C or SIGTERM, or because another test has decided the result.
     Cancelled,
 }
 
@@ -97,7 +103,7 @@ impl Setup {
     }
 
     pub(super) fn check_cancelled(&self) -> Result<(), Stop> {
-        let is_cancelled = stop::is_interrupted() || self.is_decided.load(Ordering::Relaxed);
+        let is_cancelled = stop::interruption().is_some() || self.is_decided.load(Ordering::Relaxed);
         if is_cancelled { Err(Stop::Cancelled) } else { Ok(()) }
     }
 

@@ -40,6 +40,12 @@ impl Network<'_> {
         Ok(())
     }
 
+    /// Kills a node, and starts it again in the same directory.
+    pub(super) fn restart(&mut self, node: usize) -> Result<(), Stop> {
+        self.crash(node)?;
+        self.start_all(&[node])
+    }
+
     /// Lets the nodes run for as long as a condition holds, but at most for `limit`. Reaching the limit is no error.
     pub(super) fn run_while(&mut self, limit: Duration, condition: impl Fn(&Self) -> bool) -> Result<(), Stop> {
         self.run_until(limit, |network| if condition(network) { None } else { Some(()) })?;
@@ -115,8 +121,15 @@ impl Network<'_> {
             return Err(Stop::Missed("the moment to deliver a held request".to_string()));
         }
         self.release(|held| held.id == request.id)?;
-        self.run_until(self.timeout, |network| network.last_sent(|packet| packet.is_reply_to(&request)))?;
-        Ok(())
+        self.await_reply(request)
+    }
+
+    /// Waits a while for the next reply to a request. Earlier ones don't count, since they belong to earlier copies.
+    pub(super) fn await_reply(&mut self, request: Packet) -> Result<(), Stop> {
+        let already_sent = self.packets.len();
+        self.run_while(self.timeout, |network| {
+            !network.packets[already_sent..].iter().any(|packet| packet.is_reply_to(&request))
+        })
     }
 
     /// Waits until a leader of `min_term` or a later term has reached `follower`, and returns that leader. The filter

@@ -22,11 +22,12 @@ impl Report {
         }
         lines.extend(self.notes());
         lines.extend(self.how_to_go_on());
-        let verdict = match self.verdict() {
-            OverallVerdict::Passed => "No rule was broken",
-            OverallVerdict::Failed => "A rule is broken",
-            OverallVerdict::Inconclusive if self.is_interrupted => "Stopped early by Ctrl-C",
-            OverallVerdict::Inconclusive => "The result is inconclusive",
+        let verdict = match (self.verdict(), self.interruption) {
+            (OverallVerdict::Passed, _) => "No rule was broken".to_string(),
+            (OverallVerdict::Failed, None) => "A rule is broken".to_string(),
+            (OverallVerdict::Failed, Some(signal)) => format!("Stopped early by {signal}. A rule is broken"),
+            (OverallVerdict::Inconclusive, None) => "The result is inconclusive".to_string(),
+            (OverallVerdict::Inconclusive, Some(signal)) => format!("Stopped early by {signal}"),
         };
         lines.push(format!("{verdict}: {} in {} s.", self.counts(), seconds(self.time)));
         lines.join("\n")
@@ -43,7 +44,9 @@ impl Report {
             match result.verdict {
                 Verdict::Passed => passed += 1,
                 Verdict::Failed => failed += 1,
-                Verdict::Question(_) | Verdict::Missed(_) | Verdict::Unusable(_) => inconclusive += 1,
+                Verdict::Question(_) | Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => {
+                    inconclusive += 1
+                }
                 Verdict::NotJudged(_) => not_judged += 1,
                 Verdict::NotRun => unfinished += 1,
             }
@@ -126,7 +129,7 @@ impl Report {
             } else if self.setup.ignored.contains(&rule) {
                 "logs not understood"
             } else {
-                "never applied"
+                "never checked"
             };
             gaps.push(format!("{} ({why})", rule.name()));
         }

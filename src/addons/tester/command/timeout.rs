@@ -36,7 +36,7 @@ pub(super) fn await_first_message(network: &mut Network<'_>) -> Result<(), Stop>
     network
         .run_while(MAX_TIMEOUT, |network| network.packets.is_empty() && network.oddities.unknown_receiver.is_none())?;
     // This is only a lower bound, since some programs hold their first election at once.
-    network.timeout = network.timeout.max(start.elapsed());
+    network.raise_timeout(start.elapsed());
     if let Some(receiver) = &network.oddities.unknown_receiver {
         return Err(Stop::Unusable(format!(
             "a node sent a message to `{receiver}`, which does not exist: send messages only to clients and to the \

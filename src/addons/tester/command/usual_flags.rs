@@ -10,7 +10,7 @@ use crate::addons::tester::referee::{Flags, Happening, Kind, Meaning, Record, Re
 
 /// The values that the flags had in the calm test, in the messages that certainly meant what the referee took them to
 /// mean.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct UsualFlags(BTreeMap<Role, ValuesByName>);
 
 type ValuesByName = BTreeMap<String, BTreeSet<String>>;

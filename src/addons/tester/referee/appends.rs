@@ -6,6 +6,7 @@
 use serde_json::Value;
 
 use super::evidence::{PendingRequest, Proved};
+use super::hint::Hint;
 use super::leader_terms::Position;
 use super::numbering::LogSlice;
 use super::{Finding, Referee, Rule};
@@ -35,17 +36,31 @@ impl Referee {
         let mut proof = evidence.followed_term.proof.clone();
         proof.push(id);
         let has_accepted_entries = self.leader_terms.may_contain(log, evidence.min_log.value);
-        let likely = if !has_accepted_entries {
+        if !has_accepted_entries {
             proof.extend(&evidence.min_log.proof);
-            "The node kept an entry that conflicts with one that it accepted: same index, other term. Delete that \
-             entry and all that follow it, whichever term is higher. Or lastLogTerm is not the term of the last entry."
+        }
+        let likely = if !has_accepted_entries && evidence.min_log.is_before_crash {
+            Hint::new(
+                "The log is not on disk when the node acknowledges entries that replace some of its own, so the old \
+                 ones return after a restart. Or it never deleted the entries that conflict.",
+            )
+        } else if !has_accepted_entries {
+            Hint::new(
+                "The node kept an entry that conflicts with one that it accepted: same index, other term. Delete that \
+             entry and all that follow it, whichever term is higher. Or lastLogTerm is not the term of the last entry.",
+            )
+            .like("never_truncate")
         } else if let Some(repeating) = evidence.suspects.repeating_append {
             proof.extend(repeating.exchange);
-            "A late or repeated AppendEntries made the node append entries that it already had. Put each entry at its \
-             own index, counted from prevLogIndex, and skip it if it is there."
+            Hint::new(
+                "A late or repeated AppendEntries made the node append entries that it already had. Put each entry at its \
+             own index, counted from prevLogIndex, and skip it if it is there.",
+            )
         } else {
-            "The node keeps entries after one that conflicted, or appends although it does not lead, or lastLogIndex \
-             and lastLogTerm do not describe its last entry."
+            Hint::new(
+                "The node keeps entries after one that conflicted, or appends although it does not lead, or lastLogIndex \
+             and lastLogTerm do not describe its last entry.",
+            )
         };
         self.accuse(node, Finding::new(Rule::PossibleLog, text, likely).proved_by(proof));
     }
@@ -69,14 +84,16 @@ impl Referee {
         let mut proof = min_log.proof.clone();
         proof.push(id);
         let likely = if min_log.is_before_crash {
-            "The log is not on disk before the node answers or counts its own copy, or is not read after a restart."
+            Hint::new("The log is not on disk before the node answers or counts its own copy, or is not read after a restart.").like("ack_before_fsync")
         } else if let Some(late_append) = evidence.suspects.truncating_appends.get(&log) {
             proof.extend(late_append);
-            "A late AppendEntries made the node delete all entries after prevLogIndex. Delete entries only from the \
-             first one that conflicts: same index, other term."
+            Hint::new("A late AppendEntries made the node delete all entries after prevLogIndex. Delete entries only from the \
+             first one that conflicts: same index, other term.").like("always_truncate")
         } else {
-            "The node answers with success without storing the entries, or deletes some that do not conflict, or \
-             lastLogIndex and lastLogTerm do not describe its last entry."
+            Hint::new(
+                "The node answers with success without storing the entries, or deletes some that do not conflict, or \
+             lastLogIndex and lastLogTerm do not describe its last entry.",
+            )
         };
         self.accuse(node, Finding::new(Rule::KeepEntries, text, likely).proved_by(proof));
     }
@@ -224,9 +241,9 @@ impl Referee {
         let entry_or_last = possible_logs.iter().find_map(|log| self.leader_terms.entry_at(*log, slice.prev.index));
         let conflicting = entry_or_last.filter(|entry| entry.index == slice.prev.index);
         let likely = if conflicting.is_some() {
-            "The handler does not check the term of the entry at prevLogIndex."
+            Hint::new("The handler does not check the term of the entry at prevLogIndex.").like("skip_prev_log_term")
         } else {
-            "The handler does not refuse when its log ends before prevLogIndex."
+            Hint::new("The handler does not refuse when its log ends before prevLogIndex.")
         };
         let instead = match conflicting {
             Some(entry) => format!(": if it has one there, that has term {}", entry.term),

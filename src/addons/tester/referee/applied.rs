@@ -8,15 +8,19 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::hint::{Cause as Explanation, Hint};
 use super::judge::SentMessage;
 use super::record::{Applied, SnapshotStep, SnapshotUse};
 use super::request::{Kind, Meaning};
 use super::services::{Application, AppliedCommands, Cause, Change};
 use super::{Finding, Referee, Rule};
 
-const STALE_TAIL: &str = "A follower has committed a leftover entry of an earlier leader. An AppendEntries vouches \
+const STALE_TAIL: Hint<'_> = Hint::new(
+    "A follower has committed a leftover entry of an earlier leader. An AppendEntries vouches \
     only for the entries up to its last one, so set commitIndex to min(leaderCommit, prevLogIndex + len(entries)), \
-    and not to the end of your own log.";
+    and not to the end of your own log.",
+)
+.like("commit_without_minimum");
 const COMMIT_AFTER_REJECTION: &str = "A follower has taken leaderCommit from an AppendEntries that it rejected. \
     Advance commitIndex only after the check of prevLogIndex and prevLogTerm has passed.";
 const UNCHECKED_COMMIT: &str = "A follower has taken leaderCommit from an AppendEntries whose previous entry it \
@@ -47,12 +51,6 @@ const REPEAT_AFTER_SNAPSHOT: &str = "The node sends a command that its snapshot 
 const WRONG_SNAPSHOT: &str = "The bytes and the index of a snapshot don't belong together, on this node or on the \
     leader that sent it. Store both in Snapshot and in InstallSnapshot, read both under one lock, and pass the \
     current snapshot to every Save, since Save(state, nil) erases it.";
-
-/// An AppendEntries that explains why its receiver has applied a wrong entry.
-struct Explanation {
-    messages: Vec<u64>,
-    likely: &'static str,
-}
 
 impl AppliedCommands {
     pub(super) fn note_delivery(&mut self, id: u64, message: &SentMessage) {
@@ -188,7 +186,7 @@ impl Referee {
         let explained = suspects.iter().find_map(|suspect| Some((suspect.node, self.explain_commit(suspect)?)));
         let (node, Explanation { messages, likely }) = explained.unwrap_or_else(|| {
             let likely = if first.node == current.node { OWN_ENTRY_CHANGED } else { DIFFERENT_ENTRIES };
-            (current.node, Explanation { messages: Vec::new(), likely })
+            (current.node, Explanation { messages: Vec::new(), likely: Hint::new(likely) })
         });
 
         let finding = Finding::new(Rule::SameCommands, text, likely).proved_by(messages);
@@ -220,11 +218,11 @@ impl Referee {
 
         let rejection = self.rejection_of(announcement);
         let likely = if rejection.is_some() {
-            COMMIT_AFTER_REJECTION
+            Hint::new(COMMIT_AFTER_REJECTION)
         } else if end_index < index {
             STALE_TAIL
         } else {
-            UNCHECKED_COMMIT
+            Hint::new(UNCHECKED_COMMIT)
         };
         Some(Explanation { messages: [announcement].into_iter().chain(rejection).collect(), likely })
     }

@@ -1,9 +1,10 @@
 //! Reads client requests and their answers in Maelstrom's protocol, and checks that they are linearizable.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use super::hint::Hint;
 use super::{Event, Finding, Happening, Rule};
 use crate::check::linearizability::{Action, Judgement, Limit, Operation, Outcome, Store};
 use crate::types::excerpt;
@@ -95,7 +96,7 @@ pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> HistoryVerdic
     let why = Store::Register.explain(&operations, &conflict, &|index| requests[index].client.to_string());
     let text = format!("No order of the requests for key {} explains their answers. {why}", refutation.key);
     let conflicting: Vec<_> = conflict.requests.iter().map(|index| &requests[*index]).collect();
-    match conflict_finding(text, &conflicting, &refused) {
+    match conflict_finding(text, &conflicting, &refused, events) {
         Some(finding) => HistoryVerdict::Violation(Box::new(finding)),
         None => HistoryVerdict::Undecided,
     }
@@ -107,27 +108,60 @@ fn conflict_finding(
     text: String,
     conflicting: &[&ClientRequest<'_>],
     refused: &[ClientRequest<'_>],
+    events: &[Event],
 ) -> Option<Finding> {
+    let answered_at = |request: &ClientRequest<'_>| request.operation.returned.as_ref().map(|(event, _)| *event);
+    let last_answered = conflicting.iter().max_by_key(|request| answered_at(request))?;
+    let asked_at = usize::try_from(last_answered.operation.call).ok()?;
+    let event = usize::try_from(answered_at(last_answered)?).ok()?;
+    let node = last_answered.answered_by?;
+    let is_local_read =
+        matches!(last_answered.operation.op, Action::Get) && !has_heard_from_peer(node, &events[asked_at..event]);
+
     let was_read = |write: &&ClientRequest<'_>| conflicting.iter().any(|request| request.has_read(write));
     let refused_but_read = refused.iter().find(was_read);
     let likely = if refused_but_read.is_some() {
-        "A write was refused with a code which promises that it has no effect, but its entry was already in a log. \
-         Once it is, answer with code 0 or not at all."
+        Hint::new(
+            "A write was refused with a code which promises that it has no effect, but its entry was already in a log. \
+         Once it is, answer with code 0 or not at all.",
+        )
+    } else if is_local_read {
+        Hint::new(
+            "A node answers a read from its own store without confirming that it still leads, or before it has applied \
+             all committed entries.",
+        )
+        .like("local_read")
     } else {
-        "A node answers a read from its own store without confirming that it still leads, or before it has applied all \
+        Hint::new(
+            "A node answers a read from its own store without confirming that it still leads, or before it has applied all \
          committed entries. Or it stores or applies an entry twice, applies one that is not committed, or answers a \
-         client for another entry at the same index."
+         client for another entry at the same index.",
+        )
     };
 
     let involved = conflicting.iter().copied().chain(refused_but_read);
     let proof = involved.flat_map(|request| request.messages.iter().copied());
-    let mut finding = Finding::new(Rule::Linearizable, text, likely).proved_by(proof);
+    let finding = Finding::new(Rule::Linearizable, text, likely).proved_by(proof);
+    Some(Finding { node: Some(node.to_string()), event, ..finding })
+}
 
-    let answered_at = |request: &ClientRequest<'_>| request.operation.returned.as_ref().map(|(event, _)| *event);
-    let last_answered = conflicting.iter().max_by_key(|request| answered_at(request))?;
-    finding.node = last_answered.answered_by.map(str::to_string);
-    finding.event = usize::try_from(answered_at(last_answered)?).ok()?;
-    Some(finding)
+/// Whether any message other than a client's was both sent and delivered to `node` within these events.
+fn has_heard_from_peer(node: &str, events: &[Event]) -> bool {
+    let mut sent_to_node = BTreeSet::new();
+    for event in events {
+        match &event.what {
+            Happening::Send { id, to, body, .. } if to == node && !is_client_request(body) => {
+                sent_to_node.insert(id);
+            }
+            Happening::Deliver { id } if sent_to_node.contains(id) => return true,
+            _ => {}
+        }
+    }
+    false
+}
+
+fn is_client_request(body: &Value) -> bool {
+    body["type"] == "read" || body["type"] == "write"
 }
 
 /// All client requests of a run in the order of sending, each with its first answer.

@@ -10,8 +10,9 @@
 use serde_json::Value;
 
 use super::commit_bounds::StoredPrefix;
-use super::commit_causes::{Cause, EarlyCommit};
+use super::commit_causes::EarlyCommit;
 use super::evidence::PendingRequest;
+use super::hint::{Cause, Hint};
 use super::leader_terms::{Acknowledged, Position};
 use super::request::Rpc;
 use super::suspects::ReceivedAck;
@@ -199,8 +200,9 @@ impl Referee {
         let mut finding = if rule == Rule::CommitOwnTerm {
             let text =
                 format!("{name} leads term {term} and {action}, but no entry of term {term} is on a majority yet.");
-            let likely = "The leader advances commitIndex to N without checking that log[N].term is currentTerm.";
-            Finding::new(rule, text, likely)
+            let likely = "The leader advances commitIndex to N without checking that log[N].term is currentTerm. It is \
+                          not enough to check its last entry, or the one that was just acknowledged.";
+            Finding::new(rule, text, Hint::new(likely).like("commit_old_term"))
         } else {
             let needed = self.majority();
             let count = self.names.len();
@@ -217,18 +219,17 @@ impl Referee {
     fn cause_of(&self, claim: &CommitClaim) -> Cause {
         let term = claim.term;
         let leader = self.leader_behind(claim);
-        match claim.source {
+        let commit = match claim.source {
             ClaimSource::LeaderCommit { entry, .. } => {
                 let since = self.commits.first_appearance(entry, self.event_index);
-                self.cause_of_early_commit(EarlyCommit { leader, term, index: entry.index, since, is_answer: false })
+                EarlyCommit { leader, term, index: Some(entry.index), since, is_answer: false }
             }
-            ClaimSource::WriteAnswer { sent_at, .. } => match self.commits.first_index_after(term, sent_at) {
-                Some(index) => {
-                    self.cause_of_early_commit(EarlyCommit { leader, term, index, since: sent_at, is_answer: true })
-                }
-                None => self.cause_of_answer_before_sending(leader, sent_at),
-            },
-        }
+            ClaimSource::WriteAnswer { sent_at, .. } => {
+                let index = self.commits.first_index_after(term, sent_at);
+                EarlyCommit { leader, term, index, since: sent_at, is_answer: true }
+            }
+        };
+        self.cause_of_early_commit(commit)
     }
 
     /// The IDs of the messages that show what the leader knew: the last reply from each follower with its request, the

@@ -90,7 +90,12 @@ impl Referee {
         } else if reply.is_vote && reply.vote != Outcome::No {
             // Its request may have had a reply already, or have been dropped because too many were pending. Counting
             // the vote for the candidate's current term keeps a rightful winner from being accused.
-            sent.votes = vec![GrantedVote { term: self.term_of(sent.to), voter: sent.from, request: id, reply: id }];
+            let term = self.term_of(sent.to);
+            // If a program sends its votes as RPCs of their own, this may be the empty reply to one, sent to the voter.
+            let is_for_candidate = self.evidence[sent.to].campaigns.contains_key(&term);
+            if is_for_candidate {
+                sent.votes = vec![GrantedVote { term, voter: sent.from, request: id, reply: id }];
+            }
         }
     }
 
@@ -148,6 +153,7 @@ impl Referee {
         let certainly_rejects = outcome == Outcome::No && is_unambiguous && candidates.len() == 1;
         match &oldest.request.rpc {
             Rpc::Vote { candidate_log } if certainly_accepts => self.on_vote_granted(id, node, oldest, *candidate_log),
+            Rpc::Vote { .. } if certainly_rejects => self.note_own_vote(id, node, oldest),
             Rpc::Append { .. } if certainly_accepts => {
                 let confirmed_index = self.confirmed_index(node, oldest, body, reply.match_index);
                 sent.meaning.end_index = confirmed_index;
@@ -177,7 +183,7 @@ impl Referee {
         let request = sent.request.clone();
         let votes = sent.votes.clone();
 
-        self.note_suspect_reply(id, to, meaning);
+        self.note_suspect_arrival(id, from, to, meaning);
         self.note_received_ack(id, from, to, meaning);
         for vote in votes {
             self.on_vote_received(to, vote);
@@ -232,7 +238,7 @@ impl Referee {
             }
         }
 
-        // A candidate may crash before it has persisted its vote for itself, and is then free to vote for another.
+        // A campaign alone doesn't bind a node after a crash, since it may ask for votes while it persists its own.
         let own_campaign = evidence.campaigns.get(&request.term).filter(|campaign| !campaign.is_before_crash);
         let pending = PendingRequest {
             request,

@@ -52,6 +52,8 @@ pub(super) struct PendingRequest {
 pub(super) struct Campaign {
     /// The ID of its first RequestVote.
     pub(super) first_request: u64,
+    /// How many votes had reached the node by then, in all its campaigns.
+    pub(super) earlier_votes: usize,
     /// The candidate's log. `None` if it is unknown, or if its requests disagree about it.
     pub(super) log: Option<Position>,
     pub(super) is_before_crash: bool,

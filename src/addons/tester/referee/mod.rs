@@ -15,7 +15,8 @@
 //!   already certain when its request arrived.
 //! - A node may ignore a reply, because the caller has timed out. So a delivered reply permits an action but never
 //!   requires one.
-//! - A node may reject a request for reasons of its own, such as a lease. So a rejection proves at most its term.
+//! - A node may reject a request for reasons of its own, such as a lease. So a rejection proves at most its term, and
+//!   that a candidate has had to persist its own vote.
 //! - A program may neither fill in nor check the position in a heartbeat. So a heartbeat proves nothing about a log,
 //!   and a missing check is found by the wrong commit that it leads to.
 //! - A reply may have a status whose meaning is not known. It permits whatever a yes would, and proves nothing.
@@ -36,7 +37,8 @@
 //! | `dispatch.rs`, `pairing.rs` | passes each message to its checks; finds the request that a reply belongs to |
 //! | `votes.rs`, `appends.rs`, `commits.rs` | the checks for the rules of Figure 2 |
 //! | `services.rs`, `applied.rs` | what the nodes apply, if the adapter for MIT's course reports that; its check |
-//! | `suspects.rs`, `suspect_notes.rs`, `commit_causes.rs` | the evidence from which a finding's likely mistake is chosen |
+//! | `suspects.rs`, `suspect_notes.rs` | the messages that may have set off a mistake |
+//! | `hint.rs`, `vote_causes.rs`, `commit_causes.rs` | a finding's likely mistake, and how it is chosen from them |
 //! | `clients.rs` | the linearizability check of the clients' history |
 //! | `rule.rs` | the name, description and lesson of each rule |
 //! | `chronology.rs` | the evidence of a finding in order of delivery; which messages were late |
@@ -53,6 +55,7 @@ mod dialect;
 mod dispatch;
 mod evidence;
 mod fields;
+mod hint;
 mod judge;
 mod leader_terms;
 mod message;
@@ -73,6 +76,7 @@ mod suspect_notes;
 mod suspects;
 #[cfg(all(test, feature = "cli"))]
 mod tests;
+mod vote_causes;
 mod votes;
 
 pub(crate) use chronology::{Chronology, CitedMessage, Exhibit, Fate, Lateness};

@@ -6,6 +6,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::hint::{Cause, Hint};
 use super::{Dialect, Rule};
 use crate::sim::Refused;
 use crate::types::excerpt;
@@ -166,9 +167,9 @@ pub(crate) struct Finding {
     pub(crate) events: Vec<usize>,
     /// The likely mistake.
     pub(crate) likely: String,
-    /// Whether the likely mistake is that a follower applies stale entries, although the broken rule is another.
+    /// The injected bug that makes the likely mistake, if there is one.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub(crate) stale_entries: bool,
+    pub(crate) bug: Option<String>,
     /// The last lines that the node printed.
     pub(crate) output: Vec<String>,
     /// Whether the finding could be false if the referee has misread how the program numbers its entries.
@@ -178,7 +179,8 @@ pub(crate) struct Finding {
 
 impl Finding {
     /// A certain finding without a proof. The caller fills in the node and the event.
-    pub(crate) fn new(rule: Rule, text: String, likely: &str) -> Finding {
+    pub(crate) fn new<'a>(rule: Rule, text: String, likely: impl Into<Hint<'a>>) -> Finding {
+        let likely = likely.into();
         Finding {
             rule,
             certain: true,
@@ -187,17 +189,18 @@ impl Finding {
             text,
             messages: Vec::new(),
             events: Vec::new(),
-            likely: likely.to_string(),
-            stale_entries: false,
+            likely: likely.text.to_string(),
+            bug: likely.bug.map(str::to_string),
             output: Vec::new(),
             depends_on_numbering: rule.depends_on_numbering(),
         }
     }
 
-    /// An injected bug whose recorded run shows the harm of this mistake.
-    pub(crate) fn bug(&self) -> Option<&'static str> {
-        let rule = if self.stale_entries { Rule::SameCommands } else { self.rule };
-        rule.description().bug
+    /// Replaces the likely mistake, and adds the messages that point to it.
+    pub(super) fn caused_by(self, cause: Cause) -> Finding {
+        let likely = cause.likely.text.to_string();
+        let bug = cause.likely.bug.map(str::to_string);
+        Finding { likely, bug, ..self }.proved_by(cause.messages)
     }
 
     /// Adds messages to the proof, in any order. IDs increase in the order of sending, so sorting restores that order.

@@ -28,8 +28,6 @@ pub(crate) struct RuleDescription {
     pub(crate) section: &'static str,
     /// The course lesson that explains it, as in `learn/NAME.html`.
     pub(crate) lesson: &'static str,
-    /// An injected bug whose recorded run shows the harm.
-    pub(crate) bug: Option<&'static str>,
 }
 
 impl Rule {
@@ -71,28 +69,24 @@ impl Rule {
                 sentence: "A node votes for at most one candidate in a term, and a candidate has voted for itself.",
                 section: "§5.2",
                 lesson: "election",
-                bug: Some("ignore_voted_for"),
             },
             Rule::UpToDateVote => RuleDescription {
                 name: "up-to-date-vote",
                 sentence: "A node votes only for a candidate whose log is at least as up to date as its own.",
                 section: "§5.4.1",
                 lesson: "who-may-win",
-                bug: Some("skip_up_to_date"),
             },
             Rule::CurrentTerm => RuleDescription {
                 name: "current-term",
                 sentence: "A node's term never falls, and the node refuses every request of an earlier term.",
                 section: "§5.1",
                 lesson: "partition",
-                bug: Some("accept_old_term_appends"),
             },
             Rule::MajorityToLead => RuleDescription {
                 name: "majority-to-lead",
                 sentence: "A node leads a term only after a majority of all nodes has voted for it in this term.",
                 section: "§5.2",
                 lesson: "election",
-                bug: Some("count_votes_of_old_term"),
             },
             Rule::PreviousEntry => RuleDescription {
                 name: "previous-entry",
@@ -100,7 +94,6 @@ impl Rule {
                            prevLogTerm.",
                 section: "§5.3",
                 lesson: "log-repair",
-                bug: Some("skip_prev_log_term"),
             },
             Rule::KeepEntries => RuleDescription {
                 name: "keep-entries",
@@ -108,7 +101,6 @@ impl Rule {
                            later leader.",
                 section: "§5.3",
                 lesson: "log-repair",
-                bug: Some("always_truncate"),
             },
             Rule::PossibleLog => RuleDescription {
                 name: "possible-log",
@@ -116,7 +108,6 @@ impl Rule {
                            that conflict with entries which it accepted later.",
                 section: "§5.3",
                 lesson: "log-repair",
-                bug: Some("never_truncate"),
             },
             Rule::MajorityToCommit => RuleDescription {
                 name: "majority-to-commit",
@@ -124,42 +115,36 @@ impl Rule {
                            stores the entry.",
                 section: "§5.3",
                 lesson: "commit",
-                bug: Some("match_is_leader_last"),
             },
             Rule::CommitOwnTerm => RuleDescription {
                 name: "commit-own-term",
                 sentence: "A leader commits by counting copies only an entry of its own term.",
                 section: "§5.4.2",
                 lesson: "figure-8",
-                bug: Some("commit_old_term"),
             },
             Rule::SameCommands => RuleDescription {
                 name: "same-commands",
                 sentence: "All nodes apply the same command at each index, in order and without gaps.",
                 section: "State Machine Safety in Figure 3",
                 lesson: "commit",
-                bug: Some("commit_without_minimum"),
             },
             Rule::Linearizable => RuleDescription {
                 name: "linearizable",
                 sentence: "Clients get answers that a single server could have given, one request at a time.",
                 section: "§8",
                 lesson: "partition",
-                bug: Some("local_read"),
             },
             Rule::Progress => RuleDescription {
                 name: "progress",
                 sentence: "While a majority of the nodes can reach each other, they elect a leader and answer clients.",
                 section: "§2",
                 lesson: "election",
-                bug: None,
             },
             Rule::KeepRunning => RuleDescription {
                 name: "keep-running",
                 sentence: "A node keeps running when messages are lost, late or repeated.",
                 section: "§2",
                 lesson: "majority",
-                bug: None,
             },
         }
     }

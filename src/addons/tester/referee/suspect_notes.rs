@@ -1,10 +1,11 @@
 //! Notes the messages that `suspects.rs` describes, as they arrive.
 
 use super::evidence::PendingRequest;
+use super::hint::{Cause, Hint};
 use super::leader_terms::Position;
 use super::numbering::LogSlice;
 use super::request::Meaning;
-use super::suspects::{LateRefusal, RepeatingAppend, StaleCommit};
+use super::suspects::{ReceivedRefusal, RepeatingAppend, StaleCommit};
 use super::{Finding, Referee};
 
 impl Referee {
@@ -43,14 +44,23 @@ impl Referee {
         entries.any(|entry| !self.leader_terms.may_contain(Position::leader_log(term), entry))
     }
 
-    /// Notes a reply that reaches `node`, if it is a late refusal.
-    pub(super) fn note_suspect_reply(&mut self, id: u64, node: usize, meaning: Meaning) {
-        let Some(reply_to) = meaning.reply_to else { return };
-        let Some(reply_term) = reply_to.term else { return };
+    /// Notes the term of a message that reaches `node`, and the message itself if it is a refusal.
+    pub(super) fn note_suspect_arrival(&mut self, id: u64, from: usize, node: usize, meaning: Meaning) {
         let receiver_term = self.term_of(node);
-        if meaning.term < reply_term && reply_term <= receiver_term {
-            let exchange = [reply_to.request, id];
-            self.evidence[node].suspects.late_refusal = Some(LateRefusal { exchange, receiver_term });
+        let suspects = &mut self.evidence[node].suspects;
+        let term = meaning.reply_to.and_then(|reply_to| reply_to.term).unwrap_or(meaning.term);
+        suspects.first_news_of_term.entry(term).or_insert(id);
+
+        let Some(reply_to) = meaning.reply_to else { return };
+        if !meaning.may_accept() || term > meaning.term {
+            suspects.refusals.push(ReceivedRefusal {
+                from,
+                request: meaning,
+                term: reply_to.term,
+                receiver_term,
+                exchange: [reply_to.request, id],
+                arrived_at: self.event_index,
+            });
         }
     }
 
@@ -70,12 +80,14 @@ impl Referee {
         }
 
         let likely = if suspect.is_unchecked {
-            "A heartbeat skips the check of the previous entry, and its leaderCommit makes the node apply entries that \
-             the leader does not have. Handle a heartbeat like any other AppendEntries."
+            Hint::new(
+                "A heartbeat skips the check of the previous entry, and its leaderCommit makes the node apply entries that \
+             the leader does not have. Handle a heartbeat like any other AppendEntries.",
+            )
         } else {
-            "The node raised commitIndex beyond the entries that an AppendEntries confirmed, and applied some that the \
-             leader does not have. Limit it to prevLogIndex plus the number of entries in the request."
+            Hint::new("The node raised commitIndex beyond the entries that an AppendEntries confirmed, and applied some that the \
+             leader does not have. Limit it to prevLogIndex plus the number of entries in the request.").like("commit_without_minimum")
         };
-        Finding { likely: likely.to_string(), stale_entries: true, ..finding }.proved_by(suspect.exchange)
+        finding.caused_by(Cause::new(likely, suspect.exchange))
     }
 }

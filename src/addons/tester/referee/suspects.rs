@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::leader_terms::Position;
+use super::request::Meaning;
 
 /// The IDs of a request and its reply.
 pub(super) type Exchange = [u64; 2];
@@ -16,7 +17,10 @@ pub(super) struct Suspects {
     pub(super) truncating_appends: BTreeMap<Position, Exchange>,
     /// An AppendEntries that it accepted although it had some of its entries. One that was overtaken is preferred.
     pub(super) repeating_append: Option<RepeatingAppend>,
-    pub(super) late_refusal: Option<LateRefusal>,
+    /// In order of arrival.
+    pub(super) refusals: Vec<ReceivedRefusal>,
+    /// For each term, the ID of the first message with that term that reached the node.
+    pub(super) first_news_of_term: BTreeMap<i64, u64>,
     pub(super) commit_over_stale_entries: Option<StaleCommit>,
 }
 
@@ -27,12 +31,18 @@ pub(super) struct RepeatingAppend {
     pub(super) was_overtaken: bool,
 }
 
-/// A refusal whose term is above that of its request, but not above that of its receiver anymore.
+/// A reply that rejects a request, or whose term is above that of its request, and that has reached the requester.
 #[derive(Clone, Copy)]
-pub(super) struct LateRefusal {
-    pub(super) exchange: Exchange,
+pub(super) struct ReceivedRefusal {
+    pub(super) from: usize,
+    pub(super) request: Meaning,
+    /// The term in the reply itself.
+    pub(super) term: Option<i64>,
     /// The receiver had reached this term when the refusal arrived.
     pub(super) receiver_term: i64,
+    pub(super) exchange: Exchange,
+    /// The event at which it arrived.
+    pub(super) arrived_at: usize,
 }
 
 /// An accepted AppendEntries whose `leaderCommit` covers entries of the follower that may differ from the leader's.
@@ -55,4 +65,11 @@ pub(super) struct ReceivedAck {
     pub(super) exchange: Exchange,
     /// The event at which it arrived.
     pub(super) arrived_at: usize,
+}
+
+/// Picks the suspects to cite from a series of similar ones. The first could already do the damage, and the last is
+/// closest to its effect, while all of them would bury the rest of the evidence.
+pub(super) fn first_and_last<T>(mut suspects: impl DoubleEndedIterator<Item = T>) -> impl Iterator<Item = T> {
+    let first = suspects.next();
+    first.into_iter().chain(suspects.next_back())
 }

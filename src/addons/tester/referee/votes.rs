@@ -5,15 +5,11 @@
 use std::collections::BTreeSet;
 
 use super::evidence::{Campaign, GrantedVote, PendingRequest, Proved};
+use super::hint::Hint;
 use super::judge::SentMessage;
 use super::leader_terms::{Acknowledged, LeaderTerm, Position};
-use super::suspects::Exchange;
+use super::vote_causes::TERM_NOT_STORED;
 use super::{Finding, Kind, Referee, Rule};
-
-const TERM_NOT_STORED: &str = "currentTerm is not on disk before the node answers, or is not read after a restart.";
-const VOTE_NOT_STORED: &str = "votedFor is not on disk before the node answers, or is not read after a restart.";
-const LATE_REFUSAL: &str = "A late refusal lowered the node's term or cleared its vote. Compare the term of a reply \
-                            with currentTerm, not with the term of the request, and step down only if it is higher.";
 
 impl Referee {
     /// Checks a RequestVote and records the campaign. `log` is the log that the request describes, if it is known.
@@ -37,7 +33,10 @@ impl Referee {
             }
             // A node that crashed before it had persisted the term may campaign in it again, with another log.
             _ => {
-                evidence.campaigns.insert(term, Campaign { first_request: id, log, is_before_crash: false });
+                let earlier_votes = evidence.received_votes.len();
+                evidence
+                    .campaigns
+                    .insert(term, Campaign { first_request: id, earlier_votes, log, is_before_crash: false });
             }
         }
     }
@@ -73,16 +72,22 @@ impl Referee {
         let proof = [request.id, id];
         self.check_request_term(id, node, pending, "grants a vote");
         // Record a candidate's vote for itself first, so that this one conflicts.
-        if self.is_own_vote_implied()
-            && let Some(own_request) = pending.own_campaign
-        {
-            self.evidence[node].voted_for.entry(request.term).or_insert(Proved::new(node, &[own_request]));
-        }
+        self.note_own_vote(id, node, pending);
         self.check_and_record_vote(node, request.term, request.from, &proof);
         if let Some(candidate_log) = candidate_log {
             self.check_up_to_date(id, node, pending, candidate_log);
         }
         self.evidence[node].raise_durable_term(request.term, &proof);
+    }
+
+    /// Records that `node` has voted for itself, if it replies to a rival for the term in which it campaigns. From now
+    /// on that vote must survive a crash, because Figure 2 has a node persist its state before it replies to an RPC.
+    pub(super) fn note_own_vote(&mut self, id: u64, node: usize, pending: &PendingRequest) {
+        let Some(own_request) = pending.own_campaign else { return };
+        if self.is_own_vote_implied() {
+            let vote = Proved::new(node, &[own_request, pending.request.id, id]);
+            self.evidence[node].voted_for.entry(pending.request.term).or_insert(vote);
+        }
     }
 
     /// Whether a candidate votes for itself without a message. In some programs it asks itself like any other node, and
@@ -108,28 +113,16 @@ impl Referee {
         let name = &self.names[node];
         let text =
             format!("{name} {action} for term {term}, although it was already in term {}.", term_on_arrival.value);
-        let mut proof = term_on_arrival.proof.clone();
-        proof.extend([pending.request.id, id]);
-        let likely = if term_on_arrival.is_before_crash {
-            TERM_NOT_STORED
-        } else if let Some(refusal) = self.late_refusal_since(node, term_on_arrival.value) {
-            proof.extend(refusal);
-            LATE_REFUSAL
-        } else {
-            "The handler does not begin by refusing a term below currentTerm, or the node's term can fall: it must \
-             take over only a higher one."
-        };
-        self.accuse(node, Finding::new(Rule::CurrentTerm, text, likely).proved_by(proof));
-    }
-
-    /// The last late refusal that reached `node`, if the node was in `term` or a later one by then.
-    fn late_refusal_since(&self, node: usize, term: i64) -> Option<Exchange> {
-        let refusal = self.evidence[node].suspects.late_refusal?;
-        (refusal.receiver_term >= term).then_some(refusal.exchange)
+        let cause = self.cause_of_accepting_old_term(node, pending);
+        let finding = Finding::new(Rule::CurrentTerm, text, cause.likely)
+            .proved_by(cause.messages)
+            .proved_by(term_on_arrival.proof.iter().copied())
+            .proved_by([pending.request.id, id]);
+        self.accuse(node, finding);
     }
 
     /// The node that has sent AppendEntries in `term`.
-    fn acting_leader(&self, term: i64) -> Option<usize> {
+    pub(super) fn acting_leader(&self, term: i64) -> Option<usize> {
         self.leader_terms.by_term.get(&term).filter(|won| won.has_sent_append).map(|won| won.leader)
     }
 
@@ -156,29 +149,9 @@ impl Referee {
         let second = name_of(candidate);
         let text = format!("{name} votes for {first} and then for {second} in term {term}.");
 
-        let mut messages = [&first_vote.proof, proof].concat();
-        let likely = if first_vote.is_before_crash {
-            VOTE_NOT_STORED
-        } else if let Some(refusal) = self.late_refusal_since(node, term) {
-            messages.extend(refusal);
-            LATE_REFUSAL
-        } else if candidate == node {
-            "An election uses a term that it did not start, because a thread reads currentTerm too late, or the node \
-             counts votes although it is no longer a candidate."
-        } else if self.acting_leader(term) == Some(node) {
-            "The node clears votedFor when it wins, or when it steps down within the term. Clear it only when the \
-             term rises."
-        } else if has_heard_from_leader {
-            "The node clears votedFor when it hears from the leader, or does not check it. Clear it only when the \
-             term rises."
-        } else if first_vote.value == node {
-            "votedFor is not checked, or a candidate does not set it to itself, or clears it when it steps down \
-             within the term."
-        } else {
-            "votedFor is not checked, or is not set when a vote is granted, or is cleared although the term has not \
-             risen."
-        };
-        self.accuse(node, Finding::new(Rule::OneVotePerTerm, text, likely).proved_by(messages));
+        let cause = self.cause_of_second_vote(node, term, &first_vote, candidate);
+        let messages = [&first_vote.proof, proof, &cause.messages].concat();
+        self.accuse(node, Finding::new(Rule::OneVotePerTerm, text, cause.likely).proved_by(messages));
     }
 
     /// A node must not vote for a candidate whose log is less up to date than its own (§5.4.1).
@@ -206,25 +179,30 @@ impl Referee {
         let entry = self.entry_text(voter_log.value);
         let text = format!("{name} votes for {candidate}, which has {log}, although {name} has stored {entry}.");
 
-        let mut likely = if candidate_log.term == voter_log.value.term {
-            "The vote does not compare the lengths of the logs when their last terms are equal."
+        let wrong_comparison = if candidate_log.term == voter_log.value.term {
+            Hint::new("The vote does not compare the lengths of the logs when their last terms are equal.")
+                .like("last_term_only")
         } else if candidate_log.index >= voter_log.value.index {
-            "The vote goes to a log because it is long enough. Compare the terms of the last entries first, and the \
-             lengths only if those are equal."
+            Hint::new("The vote goes to a log because it is long enough. Compare the terms of the last entries first, and the \
+             lengths only if those are equal.").like("length_only")
         } else {
-            "The vote does not compare the logs, or uses currentTerm instead of the term of the last entry."
-        }
-        .to_string();
+            Hint::new("The vote does not compare the logs, or uses currentTerm instead of the term of the last entry.")
+                .like("skip_up_to_date")
+        };
         // The comparison may be right and the log wrong, if a late AppendEntries cut it short enough for this vote. One
         // that names the empty log is more likely a heartbeat without a position.
         let mut short_enough = self.evidence[node].suspects.truncating_appends.range(..=candidate_log);
         let late_append = short_enough.rfind(|(end, _)| **end != Position::EMPTY).map(|(_, exchange)| *exchange);
-        if voter_log.is_before_crash {
-            likely += " Or the node lost entries in its crash.";
+        let alternative = if voter_log.is_before_crash {
+            " Or the node lost entries in its crash."
         } else if late_append.is_some() {
-            likely += " Or a late AppendEntries made the node delete entries that did not conflict.";
-        }
-        let finding = Finding::new(Rule::UpToDateVote, text, &likely)
+            " Or a late AppendEntries made the node delete entries that did not conflict."
+        } else {
+            ""
+        };
+        let either = [wrong_comparison.text, alternative].concat();
+        let likely = if alternative.is_empty() { wrong_comparison } else { Hint::new(&either) };
+        let finding = Finding::new(Rule::UpToDateVote, text, likely)
             .proved_by(voter_log.proof.iter().copied())
             .proved_by([pending.request.id, id])
             .proved_by(late_append.into_iter().flatten());
@@ -299,7 +277,7 @@ impl Referee {
     }
 
     /// The nodes whose votes for `term` have reached `candidate`, and the candidate itself if it may count its own.
-    fn voters(&self, candidate: usize, term: i64) -> BTreeSet<usize> {
+    pub(super) fn voters(&self, candidate: usize, term: i64) -> BTreeSet<usize> {
         let votes = self.evidence[candidate].received_votes.iter().filter(|vote| vote.term == term);
         let own_vote = self.evidence[candidate].voted_for.get(&term);
         let has_voted_for_rival = own_vote.is_some_and(|vote| vote.value != candidate);
@@ -340,36 +318,7 @@ impl Referee {
             return;
         }
 
-        // The rule is broken. The rest of this function words the finding and guesses the mistake.
-        let received = &self.evidence[node].received_votes;
-        let votes_from_others: Vec<&GrantedVote> =
-            received.iter().filter(|vote| vote.term == term && vote.voter != node).collect();
-        let other_voters = voters.iter().filter(|voter| **voter != node).count();
-        let has_duplicate_vote = votes_from_others.len() > other_voters;
         let nodes = self.names.len();
-        let has_exactly_half = voters.len() * 2 == nodes;
-
-        // If the last vote to arrive was for an earlier campaign, it is probably the one that tipped the count.
-        let predates_campaign = |vote: &GrantedVote| request_vote.is_some_and(|first| vote.request < first);
-        let stale_vote = received.last().filter(|vote| vote.term < term && predates_campaign(vote));
-
-        let likely = if request_vote.is_none() {
-            "A leader that has moved to a higher term still sends AppendEntries. Become a follower whenever the term \
-             rises, and check the role and read the term under one lock before each send."
-        } else if has_duplicate_vote {
-            "A repeated answer is counted twice. Keep the set of voters, not a count."
-        } else if has_exactly_half {
-            "Half is taken for a majority, which needs more than half."
-        } else if stale_vote.is_some_and(|vote| self.acting_leader(vote.term) == Some(node)) {
-            "The node has started an election while it led, and still sends AppendEntries. A leader must ignore its \
-             election timer and late pre-votes. Or a vote for its earlier election is counted again."
-        } else if stale_vote.is_some() {
-            "A vote for an earlier election is counted. Before you count an answer, check that the node is still a \
-             candidate in the term of the request."
-        } else {
-            "The majority is computed from too few nodes, or refusals or old votes are counted."
-        };
-
         let name = &self.names[node];
         let text = if voters.is_empty() {
             format!("{name} leads term {term} without any vote, although it needs {needed} of {nodes}.")
@@ -381,9 +330,11 @@ impl Referee {
             format!("{name} leads term {term} without having asked for votes in it.")
         };
 
-        let shown_votes = votes_from_others.into_iter().chain(stale_vote);
-        let finding = Finding::new(Rule::MajorityToLead, text, likely)
-            .proved_by(shown_votes.flat_map(|vote| [vote.request, vote.reply]))
+        let votes = self.evidence[node].received_votes.iter().filter(|vote| vote.term == term && vote.voter != node);
+        let cause = self.cause_of_leading_without_majority(node, term);
+        let finding = Finding::new(Rule::MajorityToLead, text, cause.likely)
+            .proved_by(cause.messages)
+            .proved_by(votes.flat_map(|vote| [vote.request, vote.reply]))
             .proved_by(request_vote)
             .proved_by([id]);
         self.accuse(node, finding);

@@ -100,6 +100,53 @@ fn put_old_entry_on_majority(network: &mut Network<'_>, old_entry: OldEntry, fir
     network.linger()
 }
 
+/// A new leader learns that a majority of five stores an entry of an earlier term, and then one follower acknowledges a
+/// new entry. A leader that checks the term of that entry, instead of the one on the majority, commits the old one.
+pub(super) fn figure_8_five(network: &mut Network<'_>) -> Result<(), Stop> {
+    let old = network.settle()?;
+    let followers = network.others(old.node);
+    let holders = [followers[0], followers[1]];
+    // Some leaders count only the entries that they have sent, so one follower has yet to get the old entry.
+    let behind = followers[2];
+    let absent = followers[3];
+    let last_committed = network.last_index(old.term);
+
+    // Two followers store an entry, but their acknowledgments are lost.
+    network.cut_off(&[absent])?;
+    network.set_filter(move |packet| lose_if(!holders.contains(&packet.to)));
+    network.give_uncommittable_writes(old, 1)?;
+    for holder in holders {
+        network.await_sent("two followers to store a write", |packet| {
+            packet.from == holder && packet.acknowledges_beyond(last_committed)
+        })?;
+    }
+
+    // A node with that entry is elected, and hears that the others have it too.
+    network.set_filter(move |packet| {
+        let is_replication = packet.may_be_from_leader() || packet.is_reply(Kind::Append);
+        let is_of_old_leader = is_replication && packet.meaning.term <= old.term;
+        lose_if(is_of_old_leader || (packet.from == behind && packet.is_campaign()))
+    });
+    let acknowledges_old_entry =
+        |packet: &Packet| packet.meaning.term > old.term && packet.acknowledges_beyond(last_committed);
+    let is_ack_of_holder = |packet: &Packet| packet.from != behind && acknowledges_old_entry(packet);
+    let first_ack = network.await_sent_while_writing("a new leader to hear of an old entry", is_ack_of_holder)?;
+    // Getting no acknowledgment is no error, because some leaders repair a log only when they have a new entry.
+    network.run_until(network.timeout, |network| {
+        network.last_sent(|packet| packet.from == behind && acknowledges_old_entry(packet))
+    })?;
+
+    // The leader may have changed in the meantime. Its new write reaches two of the five nodes.
+    let ack = network.last_sent(is_ack_of_holder).unwrap_or(first_ack);
+    let new = Leader { node: ack.to, term: ack.meaning.term };
+    network.cut_off(&[new.node, ack.from])?;
+    network.set_filter(|packet| lose_if(packet.is_campaign()));
+    let last_before = network.last_index(new.term);
+    network.give_uncommittable_writes(new, 1)?;
+    network.await_sent("one follower to store a new write", |packet| packet.acknowledges_beyond(last_before))?;
+    network.linger()
+}
+
 /// A follower with leftover entries acknowledges a new leader, and that reply arrives after a new write. A leader that
 /// sets `matchIndex` from the length of either log would commit the write.
 pub(super) fn stale_tail(network: &mut Network<'_>) -> Result<(), Stop> {

@@ -7,6 +7,7 @@ mod clients;
 mod commits;
 mod logs;
 mod restarts;
+mod rivals;
 mod votes;
 
 use super::case::{Case, Need};
@@ -33,6 +34,9 @@ pub(super) const CASES: &[Case] = &[
         .needing(&[Need::Entries]),
     Case::directed("figure-8-write", commits::figure_8_write, "an old entry is acknowledged after a new write")
         .needing(&[Need::Entries]),
+    Case::directed("figure-8-five", commits::figure_8_five, "a majority has an old entry, and a minority a new one")
+        .among(5)
+        .needing(&[Need::Entries]),
     Case::directed("older-entry", logs::older_entry_wins, "an older term's entry replaces a newer one's")
         .needing(&[Need::Entries]),
     Case::directed("stale-tail", commits::stale_tail, "a follower with old entries answers late")
@@ -48,6 +52,16 @@ pub(super) const CASES: &[Case] = &[
         .needing(&[Need::Votes]),
     Case::directed("restart-voter", restarts::restart_voter, "a node restarts between two candidates")
         .needing(&[Need::Crashes, Need::Votes]),
+    Case::directed("restart-candidate", restarts::restart_candidate, "a candidate restarts, and its rival asks again")
+        .needing(&[Need::Crashes, Need::Votes]),
+    Case::directed("restart-winner", restarts::restart_winner, "a new leader restarts, and the loser asks")
+        .needing(&[Need::Crashes, Need::Votes]),
+    Case::directed(
+        "restart-follower",
+        restarts::restart_follower,
+        "a follower restarts after it has accepted a leader",
+    )
+    .needing(&[Need::Crashes]),
     Case::directed("restart-all", restarts::restart_all, "all nodes restart after a commit").needing(&[Need::Crashes]),
     Case::directed("falling-term", votes::falling_term, "refusals arrive after their terms have passed")
         .needing(&[Need::Votes]),

@@ -1,105 +1,36 @@
 //! Tests of who may vote for whom in a term, and of how votes are counted (§5.1, §5.2).
 
+use super::rivals::{Favorite, vote_for_one_of_two_rivals};
 use super::{lose_if, settle_three};
 use crate::addons::tester::command::network::Network;
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::referee::Kind;
 
-/// Two RequestVotes of the same term, from different candidates to the same voter.
-pub(super) struct RivalRequests {
-    /// The one to deliver first. It was sent later, so its candidate has the most time left before it gives up.
-    pub(super) first: Packet,
-    pub(super) second: Packet,
-}
-
-/// Makes both followers campaign in the same term, and gets the old leader to vote for one of them. On return, that
-/// vote and the other candidate's request are held.
-///
-/// The old leader is the voter because it has no election timer that could make it a third candidate. But it may refuse
-/// to vote while it leads, or step down and campaign, so this can take several rounds.
-pub(super) fn vote_for_one_of_two_rivals(network: &mut Network<'_>) -> Result<RivalRequests, Stop> {
-    const ROUNDS: usize = 4;
-    let (old_leader, followers) = settle_three(network)?;
-    let voter = old_leader.node;
-    // Holding the heartbeats makes the followers time out, and holding the votes keeps either from winning.
-    network.set_filter(|packet| {
-        if packet.is_campaign() || packet.is_positive_reply(Kind::Vote) || packet.is_request(Kind::Append) {
-            Delivery::Hold
-        } else if packet.is_reply(Kind::PreVote) || packet.is_reply(Kind::Append) {
-            Delivery::Pass
-        } else {
-            Delivery::Lose
-        }
-    });
-    for round in 0..ROUNDS {
-        // The followers' terms may have drifted apart. Seeing each other's requests brings them to the same one.
-        // A voter that has stepped down and campaigned may be ahead of both, so they see its requests too.
-        network.release(|held| held.is_request(Kind::Vote) && held.to != voter)?;
-        let round_start = network.last_packet_id();
-        let is_new_between_followers =
-            |held: &Packet| held.id > round_start && held.is_campaign() && !held.involves(voter);
-        for follower in followers {
-            network.await_held("both followers to campaign", |held| {
-                held.from == follower && is_new_between_followers(held)
-            })?;
-        }
-        // With pre-vote, each of them needs the other's consent before it asks for real votes.
-        network.release(|held| held.is_request(Kind::PreVote) && is_new_between_followers(held))?;
-
-        let found = network.run_until(network.timeout * 2, |network| held_rivals(network, voter, round_start))?;
-        let Some(rivals) = found else { continue };
-        // A leader that ignores candidates still steps down when its AppendEntries is refused.
-        let heartbeat = network.held().rfind(|held| held.is_request(Kind::Append) && held.to == rivals.first.from);
-        if round > 0
-            && let Some(heartbeat) = heartbeat
-        {
-            network.deliver_and_await_answer(heartbeat)?;
-        }
-        network.deliver_and_await_answer(rivals.first)?;
-        if network.held().any(|held| held.is_positive_reply_to(&rivals.first)) {
-            return Ok(rivals);
-        }
-    }
-    Err(Stop::Missed("a vote for one of two candidates in a term".to_string()))
-}
-
-/// Two held RequestVotes to `voter` with IDs above `after_id`: the latest one, and one from another candidate of the
-/// same term. Earlier ones won't do, because their copies for the other candidate have been delivered.
-fn held_rivals(network: &Network<'_>, voter: usize, after_id: u64) -> Option<RivalRequests> {
-    let requests =
-        || network.held().filter(|held| held.is_request(Kind::Vote) && held.to == voter && held.id > after_id);
-    let first = requests().next_back()?;
-    let second = requests().find(|request| request.from != first.from && request.meaning.term == first.meaning.term)?;
-    Some(RivalRequests { first, second })
-}
-
 /// Two candidates of one term ask each other, and the loser also asks a voter that already follows the winner. This
 /// catches a node that clears its vote when it wins or when it hears from the leader.
 pub(super) fn two_candidates(network: &mut Network<'_>) -> Result<(), Stop> {
-    let RivalRequests { first, second } = vote_for_one_of_two_rivals(network)?;
-    let term = first.meaning.term;
-    let winner = first.from;
-    let loser = second.from;
-    ask_if_held(network, winner, loser, term)?;
-
-    network.cut_off(&[loser])?;
-    network.pass_all();
-    network.release(|held| held.is_positive_reply_to(&first))?;
-    let leader = network.await_following(first.to, term)?;
-    if leader.term > term {
-        return Err(Stop::Missed("the first candidate to win".to_string()));
+    /// A winner with several threads may handle the first of these before the vote.
+    const COPIES: usize = 3;
+    let rivals = vote_for_one_of_two_rivals(network, Favorite::LastToAsk)?;
+    if let Some(request) = rivals.request_to_loser(network) {
+        network.deliver_and_await_answer(request)?;
     }
-    network.deliver_and_await_answer(second)?;
-    ask_if_held(network, loser, winner, term)
-}
 
-/// Delivers a candidate's RequestVote of this term. There may be none, if the candidate asks one node at a time.
-fn ask_if_held(network: &mut Network<'_>, candidate: usize, voter: usize, term: i64) -> Result<(), Stop> {
-    let request = network.held().find(|held| {
-        held.is_request(Kind::Vote) && held.from == candidate && held.to == voter && held.meaning.term == term
-    });
-    match request {
+    network.pass_all();
+    rivals.release_vote(network)?;
+    // Once the winner has appended a no-op, it refuses the loser for its log, which hides a cleared vote. So the loser
+    // also asks at the very moment of the win.
+    let request_to_winner = rivals.request_to_winner(network);
+    if let Some(request) = request_to_winner {
+        for _ in 0..COPIES {
+            network.deliver_copy(request)?;
+        }
+    }
+    rivals.await_win(network)?;
+
+    network.deliver_and_await_answer(rivals.second)?;
+    match request_to_winner {
         Some(request) => network.deliver_and_await_answer(request),
         None => Ok(()),
     }

@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::packet::Packet;
 use crate::addons::tester::referee::{Dialect, Field, Happening, Kind, Record, Referee, Status};
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Inference {
     fields: Vec<InferredField>,
     statuses: Vec<Status>,
@@ -23,7 +23,7 @@ pub(super) struct Inference {
     suggestions: Vec<Status>,
 }
 
-#[derive(PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 struct InferredField {
     /// From the type of the message on, such as `AppendEntries.Entries.Team`.
     path: String,

@@ -119,7 +119,7 @@ pub(crate) struct TestRule {
     section: &'static str,
     lesson: &'static str,
     /// An injected bug that shows the harm.
-    bug: Option<&'static str>,
+    bug: Option<String>,
     /// The rule of Figure 2 that demands it, as the page calls that.
     figure_2: Option<&'static str>,
 }
@@ -162,7 +162,7 @@ impl TestRun {
                 sentence: description.sentence,
                 section: description.section,
                 lesson: description.lesson,
-                bug: finding.bug(),
+                bug: finding.bug.clone(),
                 figure_2: self.figure_2_rule(finding),
             },
             certain: finding.certain,

@@ -106,13 +106,15 @@ fn a_proof_states_the_finding_and_then_shows_only_its_messages_in_the_order_of_t
         "It begins earlier: n2 asks n1 for its vote in term 1. It will arrive late.",
         "n0 asks n1 for its vote in term 1.",
         "n1 grants n0 its vote in term 1.",
+        "n0, as leader of term 1, sends n1 a heartbeat.",
+        "n1 accepts a heartbeat from n0, the leader of term 1.",
         "The test kills n1.",
         "The test starts n1 again.",
         "Now n1 receives n2's RequestVote of term 1, late: the network has held it back.",
         "n1 grants n2 its vote in term 1. That breaks the rule.",
     ];
     assert_eq!(sentences(&run, Some(0)), expected);
-    let crash = run.scene(Some(0), 4).unwrap();
+    let crash = run.scene(Some(0), 6).unwrap();
     assert_eq!(states(&crash.views[1]), ["n0 leader 1 []", "n1 down 1 []", "n2 candidate 1 []"]);
     let in_the_air: Vec<_> = crash.views[1].messages.iter().map(|card| card.kind).collect();
     assert_eq!(in_the_air, ["RequestVote"]);
@@ -141,13 +143,15 @@ fn evidence_is_listed_in_order_of_delivery() {
     let expected = [
         "n0 asks n1 for its vote in term 1",
         "n1 grants n0 its vote in term 1",
+        "n0, as leader of term 1, sends n1 a heartbeat",
+        "n1 accepts a heartbeat from n0, the leader of term 1",
         "The test kills n1",
         "The test starts n1 again",
         "n2 asks n1 for its vote in term 1 (delayed)",
         "n1 grants n2 its vote in term 1",
     ];
     assert_eq!(evidence(&run), expected);
-    assert_eq!(run.outline().findings[0].evidence[4].late.as_ref().unwrap().sent_at.0, 0);
+    assert_eq!(run.outline().findings[0].evidence[6].late.as_ref().unwrap().sent_at.0, 0);
 }
 
 #[test]

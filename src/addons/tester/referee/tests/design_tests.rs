@@ -98,3 +98,33 @@ fn without_ids_a_follower_that_ignores_heartbeats_is_seen_to_acknowledge_entries
     let reply = run.send("n2", "n1", json!({ "term": 1, "success": true }));
     assert_eq!(run.referee.meaning(reply).end_index, 1);
 }
+
+#[test]
+fn a_candidate_may_lose_its_own_vote_in_a_crash_until_it_has_refused_a_rival() {
+    for (has_refused, rules) in [(false, &[][..]), (true, &[Rule::OneVotePerTerm])] {
+        let mut run = Run::new();
+        run.ask("n1", "n2", 1, (0, 0));
+        if has_refused {
+            let asked = run.ask("n3", "n1", 1, (0, 0));
+            run.vote("n1", "n3", asked, 1, false);
+        }
+        run.note(Happening::Crash { node: "n1".into() });
+        let asked = run.ask("n3", "n1", 1, (0, 0));
+        run.vote("n1", "n3", asked, 1, true);
+        assert_eq!(run.rules(), rules);
+    }
+}
+
+#[test]
+fn the_receipt_for_a_vote_that_is_sent_as_a_separate_rpc_elects_nobody() {
+    let mut run = Run::new();
+    let asked = run.ask("n1", "n2", 1, (0, 0));
+    run.reply(asked, json!({ "type": "RequestVoteReply" }));
+    let vote = run.send("n2", "n1", json!({ "type": "VoteResult", "term": 1, "vote_granted": true }));
+    run.send("n1", "n2", json!({ "type": "VoteResultReply", "in_reply_to": vote }));
+    assert!(run.referee.leader_terms.last_won_by(1).is_none());
+
+    // This looks for the first entry that the node has not created, which never ends if it leads "no term".
+    run.note(Happening::Crash { node: "n2".into() });
+    assert_eq!(run.rules(), []);
+}

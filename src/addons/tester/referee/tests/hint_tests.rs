@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::run::Run;
-use crate::addons::tester::referee::Rule;
+use crate::addons::tester::referee::{Happening, Rule};
 
 #[test]
 fn the_proof_includes_the_late_request_that_has_changed_the_log() {
@@ -42,5 +42,84 @@ fn an_early_answer_is_certain_unless_a_request_after_the_write_got_a_reply() {
         run.send("n1", "c1", json!({ "type": "write_ok" }));
         assert_eq!(run.rules(), [Rule::MajorityToCommit]);
         assert_eq!(run.record.findings[0].depends_on_numbering, is_after_write);
+    }
+}
+
+#[test]
+fn a_harmless_refusal_does_not_push_the_one_that_has_lowered_the_term_out_of_the_proof() {
+    for refusal_term in [1, 2] {
+        let mut run = Run::new();
+        let outdated = run.ask("n1", "n2", 1, (0, 0));
+        let recent = run.ask("n1", "n2", 3, (0, 0));
+        run.ask("n1", "n3", 4, (0, 0));
+        let refusal = run.vote("n2", "n1", outdated, refusal_term, false);
+        run.vote("n2", "n1", recent, 4, false);
+        let asked = run.ask("n3", "n1", 3, (0, 0));
+        run.vote("n1", "n3", asked, 3, true);
+        assert!(run.record.findings[0].messages.contains(&refusal));
+    }
+}
+
+#[test]
+fn the_proof_includes_each_reply_that_a_candidate_may_have_miscounted() {
+    for is_late_vote in [true, false] {
+        let mut run = Run::among(5);
+        let earlier = run.ask("n1", "n2", 1, (0, 0));
+        let current = run.ask("n1", "n2", 2, (0, 0));
+        let miscounted =
+            if is_late_vote { run.vote("n2", "n1", earlier, 1, true) } else { run.vote("n2", "n1", current, 2, false) };
+        let asked = run.ask("n1", "n3", 2, (0, 0));
+        run.vote("n3", "n1", asked, 2, true);
+        run.send("n1", "n2", json!({ "type": "heartbeat", "term": 2 }));
+        assert_eq!(run.rules(), [Rule::MajorityToLead]);
+        assert!(run.record.findings[0].messages.contains(&miscounted));
+    }
+}
+
+#[test]
+fn the_proof_includes_the_refusal_whose_term_a_leader_has_taken_over() {
+    let mut run = Run::elected(0);
+    let request = run.append("n2", (0, 0), &[], 0);
+    let refusal = run.reply(request, json!({ "term": 2, "success": false }));
+    run.send("n1", "n2", json!({ "type": "heartbeat", "term": 2 }));
+    assert!(run.record.findings[0].messages.contains(&refusal));
+}
+
+#[test]
+fn a_rejection_that_is_counted_as_a_copy_is_named_and_shown() {
+    let mut run = Run::elected(0);
+    run.store((0, 0), &[1], 0);
+    let request = run.append("n3", (1, 1), &[1], 1);
+    let rejection = run.send("n3", "n1", json!({ "in_reply_to": request, "term": 1, "success": false }));
+    run.append("n3", (2, 1), &[], 2);
+    let finding = &run.record.findings[0];
+    assert!(finding.likely.starts_with("A rejection"), "{}", finding.likely);
+    assert!(finding.messages.contains(&rejection));
+    assert_eq!(finding.bug.as_deref(), None);
+}
+
+#[test]
+fn the_proof_includes_a_late_acknowledgment_although_others_have_followed_it() {
+    let mut run = Run::elected(0);
+    let early = run.append("n2", (0, 0), &[1], 0);
+    run.append("n3", (0, 0), &[1, 1], 0);
+    let late = run.reply(early, json!({ "success": true }));
+    run.store((1, 1), &[], 0);
+    run.append("n3", (2, 1), &[], 2);
+    assert!(run.record.findings[0].messages.contains(&late));
+}
+
+#[test]
+fn an_injected_bug_is_offered_only_if_it_is_the_likely_mistake() {
+    for (has_crashed, bug) in [(false, Some("always_truncate")), (true, Some("ack_before_fsync"))] {
+        let mut run = Run::elected(0);
+        run.store((0, 0), &[1, 1], 0);
+        if has_crashed {
+            run.note(Happening::Crash { node: "n2".into() });
+        } else {
+            run.store((0, 0), &[1], 0);
+        }
+        run.ask("n2", "n3", 2, (1, 1));
+        assert_eq!(run.record.findings[0].bug.as_deref(), bug);
     }
 }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::addons::tester::referee::{Dialect, Event, Happening, Record, Referee, Rule};
 
-/// Three nodes. Each message is delivered at once.
+/// Each message is delivered at once.
 pub(super) struct Run {
     pub(super) referee: Referee,
     pub(super) record: Record,
@@ -12,7 +12,11 @@ pub(super) struct Run {
 
 impl Run {
     pub(super) fn new() -> Run {
-        let names = ["n1", "n2", "n3"].map(String::from).to_vec();
+        Run::among(3)
+    }
+
+    pub(super) fn among(nodes: usize) -> Run {
+        let names: Vec<String> = (1..=nodes).map(|number| format!("n{number}")).collect();
         let record = Record::new("written", String::new(), names.clone(), Dialect::default());
         Run { referee: Referee::new(&names, Dialect::default()), record }
     }
@@ -61,6 +65,11 @@ impl Run {
     pub(super) fn reply(&mut self, request: u64, mut body: Value) -> u64 {
         body["in_reply_to"] = request.into();
         self.send("n2", "n1", body)
+    }
+
+    /// Answers a RequestVote.
+    pub(super) fn vote(&mut self, from: &str, to: &str, request: u64, term: i64, is_granted: bool) -> u64 {
+        self.send(from, to, json!({ "in_reply_to": request, "term": term, "vote_granted": is_granted }))
     }
 
     pub(super) fn rules(&self) -> Vec<Rule> {

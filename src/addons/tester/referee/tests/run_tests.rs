@@ -192,7 +192,7 @@ fn a_saved_run_is_read_back_whole() {
 }
 
 #[test]
-fn each_rule_has_its_lesson_its_bug_and_one_name() {
+fn each_rule_has_its_lesson_and_one_name() {
     let lessons = std::fs::read_dir("www/teaching/course/lessons").expect("the lessons").flatten();
     let lessons: Vec<String> = lessons.map(|file| file.file_name().to_string_lossy().into_owned()).collect();
     for rule in Rule::ALL {
@@ -203,9 +203,17 @@ fn each_rule_has_its_lesson_its_bug_and_one_name() {
             "{}",
             description.lesson
         );
-        assert!(
-            description.bug.is_none_or(|bug| std::path::Path::new(&format!("src/host/bug_runs/{bug}.toml")).exists())
-        );
+    }
+}
+
+#[test]
+fn each_bug_that_a_hint_names_has_a_recorded_run() {
+    let files = std::fs::read_dir("src/addons/tester/referee").expect("the referee").flatten();
+    let source: String = files.filter_map(|file| std::fs::read_to_string(file.path()).ok()).collect();
+    let bugs: Vec<&str> = source.split(".like(\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+    assert!(bugs.contains(&"always_truncate"));
+    for bug in bugs {
+        assert!(std::path::Path::new(&format!("src/host/bug_runs/{bug}.toml")).exists(), "{bug}");
     }
 }
 

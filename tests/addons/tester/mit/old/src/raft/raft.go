@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"sort"
 	"strings"
 	"sync"
 	"time"
@@ -13,6 +14,7 @@ import (
 
 const (
 	nobody    = -1
+	noOp      = 0
 	heartbeat = 50 * time.Millisecond
 )
 
@@ -122,6 +124,10 @@ func (r *Raft) watchDeadline() {
 	for range time.Tick(10 * time.Millisecond) {
 		r.mu.Lock()
 		if isDue := time.Now().After(r.deadline); isDue && r.isLeader {
+			if has("clear_vote_late_no_op") && r.entry(r.lastIndex()).Term < r.Term {
+				r.Log = append(r.Log, Entry{r.Term, noOp})
+				r.persist()
+			}
 			r.replicateToAll()
 		} else if isDue {
 			r.campaign()
@@ -164,12 +170,18 @@ func (r *Raft) lastIndex() int { return r.Base + len(r.Log) - 1 }
 func (r *Raft) entry(index int) Entry { return r.Log[index-r.Base] }
 
 func (r *Raft) campaign() {
-	r.Term, r.VotedFor = r.Term+1, r.me
+	r.Term++
+	if has("save_previous_vote") {
+		r.persist()
+	}
+	r.VotedFor = r.me
 	asksItself := has("ask_for_own_vote")
 	if asksItself {
 		r.VotedFor = nobody
 	}
-	r.persist()
+	if !has("forget_own_vote") && !has("save_previous_vote") {
+		r.persist()
+	}
 	r.postponeElection()
 	args := &RequestVoteArgs{r.Term, r.me, r.lastIndex(), r.entry(r.lastIndex()).Term}
 	votes := 0
@@ -211,6 +223,17 @@ func (r *Raft) lead() {
 	r.isLeader, r.nextIndex, r.matchIndex = true, make([]int, len(r.peers)), make([]int, len(r.peers))
 	for peer := range r.peers {
 		r.nextIndex[peer] = r.lastIndex() + 1
+	}
+	if has("clear_vote_late_no_op") {
+		// The no-op is left to the first heartbeat.
+		r.VotedFor = nobody
+		r.deadline = time.Now().Add(heartbeat)
+		return
+	}
+	if has("clear_vote_unsaved_no_op") {
+		r.VotedFor = nobody
+		r.persist()
+		r.Log = append(r.Log, Entry{r.Term, noOp})
 	}
 	r.replicateToAll()
 }
@@ -264,14 +287,19 @@ func (r *Raft) acknowledge(peer int, index int) {
 		r.matchIndex[peer] = index
 	}
 	r.nextIndex[peer] = r.matchIndex[peer] + 1
-	copies := 0
-	for _, match := range r.matchIndex {
-		if match >= index {
-			copies++
-		}
+	matches := append([]int{}, r.matchIndex...)
+	sort.Ints(matches)
+	onMajority := matches[(len(matches)-1)/2]
+	checked := onMajority
+	if has("commit_if_acked_is_own") && peer != r.me {
+		checked = index
 	}
-	if copies > len(r.peers)/2 && index > r.commitIndex && r.entry(index).Term == r.Term {
-		r.commit(index)
+	if checked > r.commitIndex && r.entry(checked).Term == r.Term {
+		// A leader may put off saving its own entries until it counts them (dissertation, §10.2.1).
+		if has("clear_vote_unsaved_no_op") {
+			r.persist()
+		}
+		r.commit(onMajority)
 	}
 }
 
