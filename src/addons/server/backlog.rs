@@ -92,6 +92,13 @@ impl Backlog {
         ready.map(|held| (held.to, held.message)).collect()
     }
 
+    /// Takes this time off the wait of each pending write.
+    pub(super) fn discount(&mut self, time: Duration) {
+        for write in &mut self.pending {
+            write.began += time;
+        }
+    }
+
     /// How long the oldest write has waited so far.
     pub(super) fn wait(&self, now: Instant) -> Duration {
         self.pending.front().map_or(Duration::ZERO, |oldest| now - oldest.began)

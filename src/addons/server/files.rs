@@ -11,20 +11,18 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::record::{self, HEADER_BYTES};
+use super::remedies::{self, REPLACE};
 
 /// The disk format. docs/CONTRIBUTING/releasing.md says what a change needs.
 const FORMAT: u32 = 1;
-/// The remedy for a node that has lost something.
-pub(super) const REPLACE: &str =
-    "remove this node from the cluster, then add it again with --join and an empty directory";
-/// The remedy if a file was changed that the next start writes anew.
-pub(super) const RESTART: &str = "the node does not need that file to recover, so start it again";
 pub(super) const OTHER_CONTENT: &str = "its content is not what the node wrote";
 
 /// The files of one node. Tests put in a folder that loses what was not synced.
 pub(crate) trait Folder: Send + Sync {
     /// The path of a file, for error messages.
     fn path(&self, name: &str) -> String;
+    /// Durably creates the directory itself, if somebody has deleted or moved it.
+    fn create_if_missing(&self) -> io::Result<()>;
     fn names(&self) -> io::Result<Vec<String>>;
     fn read(&self, name: &str) -> io::Result<Vec<u8>>;
     fn stat(&self, name: &str) -> io::Result<Stat>;
@@ -74,16 +72,15 @@ impl Fingerprint {
     /// which no later start would find, so this looks the file up by its name.
     ///
     /// The file is read only if its modification time has changed. That alone is no error, since `touch` does no harm.
-    pub(super) fn check(&mut self, folder: &dyn Folder, name: &str, remedy: &str) -> Result<(), String> {
-        let unreadable = |error| cannot_check(folder, name, &error, remedy);
-        let Stat { length, modified } = folder.stat(name).map_err(unreadable)?;
+    pub(super) fn check(&mut self, folder: &dyn Folder, name: &str) -> Result<(), Mismatch> {
+        let Stat { length, modified } = folder.stat(name)?;
         if length != self.length {
-            return Err(changed(folder, name, &format!("it has {length} bytes instead of {}", self.length), remedy));
+            return Err(Mismatch::Changed(format!("it has {length} bytes instead of {}", self.length)));
         }
         if self.modified != Some(modified) {
-            let bytes = folder.read(name).map_err(unreadable)?;
+            let bytes = folder.read(name)?;
             if crc32fast::hash(&bytes) != self.checksum.clone().finalize() {
-                return Err(changed(folder, name, OTHER_CONTENT, remedy));
+                return Err(Mismatch::Changed(OTHER_CONTENT.into()));
             }
             self.modified = Some(modified);
         }
@@ -228,30 +225,44 @@ pub(super) fn lost(path: &str, what: &str) -> String {
     format!("{path} {what}: {REPLACE}")
 }
 
-/// The error message for a file that another program has changed under a running node.
-pub(super) fn changed(folder: &dyn Folder, name: &str, evidence: &str, remedy: &str) -> String {
-    format!("{} was deleted, moved or changed while the node was running ({evidence}): {remedy}", folder.path(name))
+/// Why a file of a running node has failed its check.
+pub(super) enum Mismatch {
+    /// Another program has changed it, as this evidence shows.
+    Changed(String),
+    /// It may well be intact.
+    Unreadable(io::Error),
 }
 
-/// The error message for a file that a running node can't look at. `remedy` applies if the file is gone.
-pub(super) fn cannot_check(folder: &dyn Folder, name: &str, error: &io::Error, remedy: &str) -> String {
-    match error.kind() {
-        ErrorKind::NotFound => changed(folder, name, "it no longer exists", remedy),
-        _ => cannot_read(folder, name, error),
+impl From<io::Error> for Mismatch {
+    fn from(error: io::Error) -> Mismatch {
+        match error.kind() {
+            ErrorKind::NotFound => Mismatch::Changed("it no longer exists".into()),
+            _ => Mismatch::Unreadable(error),
+        }
+    }
+}
+
+impl Mismatch {
+    /// The error message for the file `name`. `remedy` applies if it was changed.
+    pub(super) fn message(&self, folder: &dyn Folder, name: &str, remedy: &str) -> String {
+        let path = folder.path(name);
+        match self {
+            Mismatch::Changed(evidence) => {
+                format!("{path} was deleted, moved or changed while the node was running ({evidence}): {remedy}")
+            }
+            Mismatch::Unreadable(error) => cannot_read(folder, name, error),
+        }
     }
 }
 
 pub(super) fn cannot_read(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
-    format!("cannot read {} ({error}): fix the problem and start the node again", folder.path(name))
+    let remedy = remedies::for_io_error(error);
+    format!("cannot read {} ({error}): {remedy} and start the node again", folder.path(name))
 }
 
 /// The error message for a failed write. After a failed fsync nobody knows what is on the disk, so the node stops
 /// instead of retrying.
 pub(super) fn cannot_write(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
-    let remedy = match error.kind() {
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => "free some disk space",
-        ErrorKind::FileTooLarge => "raise the file size limit",
-        _ => "check the disk",
-    };
+    let remedy = remedies::for_io_error(error);
     format!("cannot write {} ({error}), so the node is stopping: {remedy} and start it again", folder.path(name))
 }

@@ -38,8 +38,8 @@ impl Identity {
             return Err(format!("that is the address of {node}: check --peers"));
         }
         if self.began_differently(from) {
-            let remedy =
-                "a node that is added later needs --join, and a new directory if it was first started without --join";
+            let remedy = "check --peers; if a node was first started with the wrong list or without --join, remove it \
+                          from the cluster, then add it with --join and an empty directory";
             return Err(format!(
                 "{node} started in a cluster of size {founders}, but {} in one of size {}: {remedy}",
                 from.node, from.founders

@@ -47,6 +47,7 @@
 //! | `snapshots.rs`, `transfers.rs` | when to take a snapshot; how to send one quickly |
 //! | `storage/`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
 //! | `digests.rs`, `identity.rs`, `joining.rs`, `synced.rs` | the four guards |
+//! | `remedies.rs` | the advice in error messages |
 //! | `wire.rs` | the frames between nodes |
 //! | `status.rs`, `metrics.rs`, `watch.rs` | what a node tells its operator, Prometheus and the page |
 //! | `node/` | the command `node`: sockets, routes, threads and the real folder |
@@ -62,6 +63,7 @@ mod machine;
 mod metrics;
 mod reads;
 pub(crate) mod record;
+mod remedies;
 mod replica;
 mod settings;
 mod snapshots;

@@ -107,6 +107,13 @@ impl Snapshots {
         self.wanted.push(WantedSnapshot { index, reply });
     }
 
+    /// Takes this time off the current wait for the disk.
+    pub(super) fn discount(&mut self, time: Duration) {
+        if let Some(wait) = &mut self.wait {
+            wait.began += time;
+        }
+    }
+
     /// Looks for a snapshot that is stuck. Fails the requests that wait for it, and returns a warning now and then.
     pub(super) fn review(&mut self, id: NodeId, now: Instant) -> Option<String> {
         let is_busy = self.is_running || !self.wanted.is_empty();

@@ -9,8 +9,9 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
-use super::files::{File, Folder, OTHER_CONTENT, RESTART, cannot_check, changed};
+use super::files::{File, Folder, Mismatch, OTHER_CONTENT, lost};
 use super::record;
+use super::remedies::{REPLACE, see};
 
 pub(super) const NAME: &str = "synced";
 const FORMAT: u8 = 1;
@@ -25,12 +26,15 @@ pub(super) struct Mark {
 }
 
 impl Mark {
-    /// Checks a log that is intact up to `found` against this mark. The error completes a sentence about the log.
-    pub(super) fn check(self, found: Mark) -> Result<(), String> {
+    /// Checks the log at `path`, which is intact up to `found`, against this mark.
+    pub(super) fn check(self, path: &str, found: Mark) -> Result<(), String> {
         if found.generation < self.generation {
-            Err("is an old copy".to_string())
+            // In a backup made of hard links, `synced` keeps changing with the original, while the log doesn't.
+            let restore = see("Restore a backup");
+            Err(format!("{path} is an old copy: if you are restoring all nodes, {restore}; otherwise {REPLACE}"))
         } else if found.generation == self.generation && found.length < self.length {
-            Err(format!("is damaged or truncated near byte {} (it had {} bytes)", found.length, self.length))
+            let problem = format!("is damaged or truncated near byte {} (it had {} bytes)", found.length, self.length);
+            Err(lost(path, &problem))
         } else {
             Ok(())
         }
@@ -77,10 +81,10 @@ impl Marker {
 
     /// Fails if another program has changed the file. A change between this check and the next write can go unnoticed
     /// but does no harm, because that write replaces the whole mark.
-    pub(super) fn check(&self, folder: &dyn Folder) -> Result<(), String> {
-        let bytes = folder.read(NAME).map_err(|error| cannot_check(folder, NAME, &error, RESTART))?;
+    pub(super) fn check(&self, folder: &dyn Folder) -> Result<(), Mismatch> {
+        let bytes = folder.read(NAME)?;
         if bytes != self.written {
-            return Err(changed(folder, NAME, OTHER_CONTENT, RESTART));
+            return Err(Mismatch::Changed(OTHER_CONTENT.into()));
         }
         Ok(())
     }

@@ -150,7 +150,7 @@ fn a_node_whose_log_is_missing_leaves_the_others_running() {
     assert!(cluster.line_after("Read with:").unwrap().contains(&member.address.to_string()));
     member.expect("GET /v1/keys/x → 200 \"7\"");
     cluster.wait_for_warning("wal is missing");
-    cluster.wait_for_warning("so the others are running without it. If its files are lost, move demo/n1 away");
+    cluster.wait_for_warning(&format!("`curl -X DELETE {}/v1/members/n1`, then move demo/n1 away", member.address));
 
     std::fs::rename(moved, wal("n1")).unwrap();
     let advice = cluster.stderr();

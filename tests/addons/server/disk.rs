@@ -106,7 +106,10 @@ fn a_node_whose_folder_is_deleted_acknowledges_nothing_more_and_stops() {
     let folder = temporary_folder();
     let mut node = Node::start("n1", &folder.path().join("data"), ALONE).unwrap();
     node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
-    fs::remove_dir_all(&node.data).unwrap();
+    // Deleting the directory in place could fail, because the node may write its stop marker meanwhile.
+    let trash = folder.path().join("trash");
+    fs::rename(&node.data, &trash).unwrap();
+    fs::remove_dir_all(trash).unwrap();
     assert!(node.client().call("PUT", "/v1/keys/b", Some(r#"{"value":"1"}"#)).ok().is_none_or(|it| it.0 != 200));
     let (status, why) = node.wait_for_end();
     assert!(status == Some(2) && why.contains("wal was deleted, moved or changed while the node was running"), "{why}");

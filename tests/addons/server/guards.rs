@@ -80,7 +80,7 @@ fn a_folder_is_refused_with_options_that_mean_another_cluster() {
     assert_eq!((start("--peers=n1=127.0.0.1:0"), start(&two)), (Ok(()), Ok(())));
     for (arguments, remedy) in [
         (format!("{two} --join"), ": omit --join"),
-        (format!("{two},n3={}", ports[1].address), "n1: omit n2 n3 from --peers"),
+        (format!("{two},n3={}", ports[1].address), "omit n2 n3 from --peers"),
     ] {
         let (status, why) = start(&arguments).unwrap_err();
         assert!(status == Some(2) && why.contains(remedy) && !why.contains("delete"), "{why}");
@@ -100,7 +100,7 @@ fn a_node_that_lacks_join_stops_instead_of_founding_a_second_cluster() {
         let (status, why) = node.wait_for_end();
         let sentence = format!(
             "{id} would create a new cluster of size 3, but n1 already belongs to one that started with size 1: \
-             to add {id} to that cluster, start it with --join and an empty directory"
+             to add {id} to that cluster, remove it first if it is a member, then start it with --join"
         );
         assert!(status == Some(2) && why.contains(&sentence), "{why}");
     };

@@ -47,7 +47,8 @@ fn lines_have_a_time_except_the_first() {
     let printed = node.stdout();
     let lines: Vec<_> = printed.lines().collect();
     assert_eq!(lines[0], format!("n1 listens at http://{}/ as process {}", node.address, node.pid()));
-    assert!(after_time(lines[1]).starts_with("n1 leads term"));
+    assert!(after_time(lines[1]).starts_with("n1 uses the existing data directory"));
+    assert!(after_time(lines[2]).starts_with("n1 leads term"));
 }
 
 #[test]

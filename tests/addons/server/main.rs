@@ -16,4 +16,5 @@ mod namesakes;
 mod peers;
 mod proxy;
 mod released;
+mod remedies;
 mod upgrade;

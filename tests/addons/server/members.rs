@@ -74,6 +74,7 @@ fn a_node_that_has_lost_its_folder_stops_and_its_remedy_works() {
         status == Some(2) && error.contains("n3 has acknowledged entries that are missing from its data directory"),
         "{error}"
     );
+    assert!(cluster.nodes[2].try_restart().unwrap_err().1.contains("n3 has acknowledged entries"));
     // Without n2, the majority would need the dead n3.
     let mut impatient = cluster.client(0);
     impatient.timeout = std::time::Duration::from_millis(300);

@@ -27,6 +27,16 @@ fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {
     cluster.nodes[2].restart();
     let (status, why) = wait_for("a node to stop", || cluster.nodes.iter_mut().find_map(|node| node.ended()));
     assert!(status == Some(2) && why.contains("its log differs from that of the leader"), "{why}");
+    let stopped = cluster.nodes.iter_mut().position(|node| node.ended().is_some()).unwrap();
+    assert!(cluster.nodes[stopped].try_restart().unwrap_err().1.contains("its log differs"));
+
+    // The manual's procedure for keeping the minority's data. Another node than n3 may have been the one to stop.
+    cluster.nodes.iter_mut().for_each(|node| node.kill());
+    drop(std::fs::remove_file(cluster.nodes[2].data.join("stopped")));
+    cluster.nodes[2].restart();
+    cluster.nodes[0].data.set_extension("new");
+    cluster.nodes[0].restart();
+    cluster.client(0).expect("GET /v1/keys/x → 200 monday");
 }
 
 #[test]

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use crate::addons::server::storage::USED_FOLDER_FILES;
+use crate::addons::server::node::folder;
+use crate::addons::server::remedies::cannot_use;
 use crate::host::private_files;
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
@@ -47,13 +48,15 @@ pub(super) struct Folders {
 /// Whether the node has a log, or a file that shows that it had one. In the latter case the log may only have been
 /// moved, so the node itself gets to say what is wrong.
 fn is_used(path: &Path, id: NodeId) -> bool {
-    USED_FOLDER_FILES.iter().any(|name| path.join(id.to_string()).join(name).exists())
+    !folder::is_new(&path.join(id.to_string()))
 }
 
 impl Folders {
     /// Opens or creates the directory for a cluster of `nodes`. If it was used before, the number must fit: with more
     /// nodes, the new ones would found a second cluster, and with fewer, a majority may be missing.
     pub(super) fn open(path: &Path, nodes: u8) -> Result<Folders, Refused> {
+        // In a directory that can't be searched, every possible node would count as used.
+        path.join(FOUNDING).try_exists().map_err(|error| Refused(cannot_use(path, &error)))?;
         let last_used = NodeId::all(MAX_NODES).rfind(|id| is_used(path, *id));
         let founding = match last_used {
             None => Founding { format: FORMAT, nodes, started: 0 },
@@ -63,8 +66,7 @@ impl Folders {
                     let path = path.display();
                     let count = founding.nodes;
                     return Err(Refused(format!(
-                        "{path} belongs to a cluster whose last node is n{count}: pass --nodes {count}, or choose \
-                         another directory with --data"
+                        "{path} belongs to a cluster whose last node is n{count}: pass --nodes {count}, or check --data"
                     )));
                 }
                 founding
@@ -95,9 +97,7 @@ impl Folders {
     }
 
     fn save(&self) -> Result<(), Refused> {
-        let unusable = |error: std::io::Error| {
-            Refused(format!("cannot use {} ({error}): choose another directory with --data", self.path.display()))
-        };
+        let unusable = |error| Refused(cannot_use(&self.path, &error));
         std::fs::create_dir_all(&self.path).map_err(unusable)?;
         let content = json!(self.founding).to_string();
         private_files::replace(&self.path.join(FOUNDING), content.as_bytes()).map(drop).map_err(unusable)

@@ -139,21 +139,21 @@ impl Cluster {
             return Err(Refused("no node could start: see the messages above".into()));
         };
 
-        for (id, restart_command) in not_started {
-            log::warn(format!(
-                "{id} could not start (see its message above), so the others are running without it. If its files are \
-                 lost, move {} away and rerun this command, which will explain how to add {id} again. If you can \
-                 repair them, start it with: {restart_command}",
-                folders.of(id).display()
-            ));
-        }
-
         let address = &addresses[member];
         let curl = if secret.exists() {
             format!("curl -H {}", output::quoted("Authorization: Bearer SECRET"))
         } else {
             "curl".to_string()
         };
+        for (id, restart_command) in not_started {
+            log::warn(format!(
+                "{id} could not start, so the others are running without it. Follow its message above. If you have to \
+                 replace it, first remove it with `{curl} -X DELETE {address}/v1/members/{id}`, then move {} away and \
+                 rerun this command, which will start it with --join. If you can fix the problem instead, start it \
+                 with: {restart_command}",
+                folders.of(id).display()
+            ));
+        }
         for id in lost {
             let folder = folders.of(id);
             let route = format!("{address}/v1/members/{id}");

@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 
 use tokio::task::JoinSet;
 
-use crate::addons::server::node::{failed, log};
+use crate::addons::server::node::{ERROR_STATUS, failed, log};
 use crate::host::output;
 use crate::sim::Refused;
 use crate::types::NodeId;
@@ -78,8 +78,11 @@ impl Processes {
     pub(super) async fn report(&mut self) -> Infallible {
         while let Some(Ok(id)) = self.printers.join_next().await {
             if let Some(NodeProcess { mut child, restart_command }) = self.children.remove(&id) {
-                let status = child.wait().map_or_else(|error| error.to_string(), |status| status.to_string());
-                log::notice(format!("{id} has exited ({status}). Start it again with: {restart_command}"));
+                let status = child.wait();
+                let has_failed = status.as_ref().is_ok_and(|status| status.code() == Some(ERROR_STATUS.into()));
+                let advice = if has_failed { "Follow its message before you start" } else { "Start" };
+                let status = status.map_or_else(|error| error.to_string(), |status| status.to_string());
+                log::notice(format!("{id} has exited ({status}). {advice} it again with: {restart_command}"));
             }
         }
         std::future::pending().await

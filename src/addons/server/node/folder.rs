@@ -5,37 +5,49 @@ use std::io::{self, ErrorKind, Seek, Write};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use crate::addons::server::remedies::cannot_use;
+use crate::addons::server::storage::USED_FOLDER_FILES;
 use crate::addons::server::{File, Folder, Stat};
 use crate::host::private_files::{self, Lock};
 
+/// Whether a directory is missing, or has none of a node's files. One that can't be read doesn't count as new.
+pub(in crate::addons::server) fn is_new(path: &Path) -> bool {
+    let means_missing = |error: io::Error| matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory);
+    USED_FOLDER_FILES.iter().all(|name| fs::metadata(path.join(name)).is_err_and(means_missing))
+}
+
 pub(super) struct LockedFolder {
     path: PathBuf,
+    /// For messages, whose reader may not know the node's working directory.
+    pub absolute: PathBuf,
     _lock: Lock,
 }
 
 impl LockedFolder {
     /// Creates the directory if necessary, and locks it until this value is dropped.
     pub(super) fn open(path: &Path) -> Result<LockedFolder, String> {
+        let absolute = std::path::absolute(path).map_err(|error| cannot_use(path, &error))?;
         let explain = |error: io::Error| match error.kind() {
             ErrorKind::WouldBlock => {
-                format!(
-                    "another node is running in {}: stop it, or choose another directory with --data",
-                    path.display()
-                )
+                format!("another node is running in {}: check --data, or stop that node first", absolute.display())
             }
-            _ => format!("cannot use {} ({error}): choose another directory with --data", path.display()),
+            _ => cannot_use(&absolute, &error),
         };
         private_files::create_folder(path).map_err(explain)?;
         // Even a directory that has files may be new, because somebody may just have copied or moved it here.
         private_files::sync_ancestors(path).map_err(explain)?;
         let lock = Lock::exclusive(&path.join("lock")).map_err(explain)?;
-        Ok(LockedFolder { path: path.into(), _lock: lock })
+        Ok(LockedFolder { path: path.into(), absolute, _lock: lock })
     }
 }
 
 impl Folder for LockedFolder {
     fn path(&self, name: &str) -> String {
-        self.path.join(name).display().to_string()
+        self.absolute.join(name).display().to_string()
+    }
+
+    fn create_if_missing(&self) -> io::Result<()> {
+        private_files::create_folder(&self.path)
     }
 
     fn names(&self) -> io::Result<Vec<String>> {

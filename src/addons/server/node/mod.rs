@@ -19,7 +19,7 @@
 //! | `log.rs` | what a node prints |
 
 pub(super) mod access;
-mod folder;
+pub(super) mod folder;
 mod http;
 pub(super) mod log;
 mod peers;
@@ -39,6 +39,7 @@ use std::time::Instant;
 use clap::Args;
 use tokio::net::TcpListener;
 
+use crate::addons::server::remedies::{REPLACE, see};
 use crate::addons::server::{Identity, Replica, Settings, Storage};
 use crate::host::net;
 use crate::sim::Refused;
@@ -56,6 +57,8 @@ const MIN_CONNECTIONS: u64 = 16;
 /// File descriptors that are set aside for peers and for the disk.
 const RESERVED_FILES: u64 = 96;
 const DEFAULT_ELECTION_TIMEOUT: Span = Span::millis(300);
+/// The exit status of a node that has printed why it stops.
+pub(super) const ERROR_STATUS: u8 = 2;
 /// The signal for a write beyond the file size limit.
 #[cfg(unix)]
 const SIGXFSZ: i32 = 25;
@@ -149,7 +152,7 @@ pub(super) fn block_on(server: impl Future<Output = Result<(), Refused>>) -> Res
         Err(why) => {
             // Don't leave the error to `main`, which would block forever if standard error is a full pipe.
             log::fatal(why);
-            ExitCode::from(2)
+            ExitCode::from(ERROR_STATUS)
         }
     };
     log::flush();
@@ -202,7 +205,7 @@ impl NodeCommand {
 
         let folder = self.data.display();
         if self.join {
-            let remedy = "omit --join, or pass an empty directory with --data if the node was removed";
+            let remedy = format!("omit --join to keep its data, or {REPLACE}");
             return Err(Refused(format!("{folder} belongs to a founding member of a cluster: {remedy}")));
         }
 
@@ -213,10 +216,10 @@ impl NodeCommand {
         let others = peers.minus(members);
         let could_elect_own_leader = 2 * others.len() > peers.len();
         if could_elect_own_leader {
-            let remedy =
-                format!("omit {others} from --peers and add them with --join, or choose another directory with --data");
             return Err(Refused(format!(
-                "{folder} belongs to an existing cluster whose members are {members}: {remedy}"
+                "{folder} belongs to an existing cluster whose members are {members}: if it is a copy from before the \
+                 cluster grew, {}; otherwise omit {others} from --peers until you have added them with --join",
+                see("Restore a backup")
             )));
         }
         Ok(())
@@ -224,11 +227,14 @@ impl NodeCommand {
 
     /// The founders of a cluster are always n1 to some last node, so a new directory needs all of them in `--peers`.
     fn check_no_gaps(&self, founders: u8) -> Result<(), Refused> {
-        let is_new = !self.data.join("wal").exists();
-        if is_new && let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id)) {
+        if folder::is_new(&self.data)
+            && let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id))
+        {
             return Err(Refused(format!(
-                "--peers is missing {missing}: number the nodes of a new cluster without gaps, or pass --join to join \
-                 an existing cluster"
+                "--peers is missing {missing}: number the nodes of a new cluster without gaps. If the cluster exists \
+                 already, check --data, because {} has no log. Pass --join only if this node is not a member, or \
+                 after you have removed it",
+                self.data.display()
             )));
         }
         Ok(())
@@ -251,6 +257,17 @@ impl NodeCommand {
         Ok(address)
     }
 
+    /// A relative `--data` in the wrong working directory makes a member start empty, and only its operator can tell.
+    fn describe_directory(&self, folder: &LockedFolder) -> String {
+        let id = self.id;
+        let path = folder.absolute.display();
+        if folder::is_new(&self.data) {
+            format!("{id} uses the new data directory {path} and starts with an empty log")
+        } else {
+            format!("{id} uses the existing data directory {path}")
+        }
+    }
+
     /// Recovers the node's state from its directory, and checks the options against it.
     fn recover(&self, folder: LockedFolder, identity: Identity) -> Result<(Storage, Replica), Refused> {
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
@@ -262,7 +279,8 @@ impl NodeCommand {
         let settings = Settings::new(election_timeout, self.tuning.snapshot_every);
         let seed = getrandom::u64().map_err(failed)?;
         let Some(replica) = Replica::new(&storage, settings, seed, Instant::now()) else {
-            return Err(Refused(format!("the snapshot in {} was written by a different release", self.data.display())));
+            let folder = self.data.display();
+            return Err(Refused(format!("the snapshot in {folder} was written by a different release: run that one")));
         };
 
         self.check_founders(storage.files.identity.founders, replica.first_members())?;
@@ -287,6 +305,7 @@ impl NodeCommand {
         drop(tokio::signal::unix::signal(tokio::signal::unix::SignalKind::from_raw(SIGXFSZ)));
 
         let folder = LockedFolder::open(&self.data).map_err(Refused)?;
+        let directory_notice = self.describe_directory(&folder);
         let address_option = if self.listen.is_some() { "--listen" } else { "--peers" };
         let listener = listen(address, address_option)?;
         let bound = listener.local_addr().map_err(failed)?;
@@ -299,6 +318,7 @@ impl NodeCommand {
         let peers = Peers::start(process, &self.peers, secret, replica.clone());
         let node = Arc::new(Node { replica, peers });
         log::plain(format!("{id} listens at http://{bound}/ as process {}", std::process::id()));
+        log::notice(directory_notice);
         if !bound.ip().is_loopback() {
             log::notice("Nothing is encrypted: whoever can read the network gets the data and the secret.");
         }

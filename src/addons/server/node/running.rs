@@ -20,15 +20,17 @@ pub(super) struct Node {
 impl Node {
     /// Drives the replica until the node must stop, and returns the reason.
     pub(super) async fn run(&self, storage: Storage) -> String {
+        let files = storage.files.clone();
         let (batch_sender, batches) = std::sync::mpsc::channel();
         let (flush_sender, mut flushes) = mpsc::unbounded_channel();
         let mut log_thread = tokio::task::spawn_blocking(move || write_log(storage, &batches, &flush_sender));
         let mut snapshot_jobs = JoinSet::new();
         let mut timer = std::pin::pin!(tokio::time::sleep(Duration::ZERO));
-        loop {
+        let failure = loop {
             let (output, deadline) = self.replica.lock().advance(Instant::now());
             if let Some(why) = output.stop {
-                return why;
+                // This blocks the thread on purpose, so that no peer or client is served in the meantime.
+                return files.stay_stopped(&why);
             }
             if !output.batch.is_empty() {
                 // This fails only if the log thread has ended, which the `select!` below reports.
@@ -49,14 +51,15 @@ impl Node {
                 Some(flushed) = flushes.recv() => self.replica.lock().flushed(flushed, Instant::now()),
                 Some(finished) = snapshot_jobs.join_next() => match finished {
                     Ok(Ok(snapshot)) => self.replica.lock().snapshot_taken(snapshot, Instant::now()),
-                    Ok(Err(why)) => return why,
-                    Err(panic) => return panic.to_string(),
+                    Ok(Err(why)) => break why,
+                    Err(panic) => break panic.to_string(),
                 },
-                why = &mut log_thread => return why.unwrap_or_else(|panic| panic.to_string()),
+                why = &mut log_thread => break why.unwrap_or_else(|panic| panic.to_string()),
                 () = self.replica.wait_for_input() => {}
                 () = &mut timer => {}
             }
-        }
+        };
+        files.stop_after(failure)
     }
 }
 

@@ -1,9 +1,9 @@
 //! What a replica does if [`digests`] finds that its log differs from a peer's. Nobody can tell which of the two is
-//! right, so the leader goes on, and the follower stops without changing its folder.
+//! right, so the leader goes on, and the follower stops without changing its log.
 
 use super::Replica;
 use crate::addons::server::digests::{self, Follower};
-use crate::addons::server::files::REPLACE;
+use crate::addons::server::remedies::see;
 use crate::addons::server::wire::{Extension, Frame, Prefix};
 use crate::types::{LogIndex, NodeId, Term};
 
@@ -52,10 +52,9 @@ impl Replica {
     fn stop_for_difference(&mut self, leader: NodeId, index: LogIndex) {
         self.output.stop = Some(format!(
             "{} is stopping, because its log differs from that of the leader {leader} at or before entry {index}. \
-             {CAUSE}. Back up this node's data directory before you start it again. If the leader is right and still \
-             has a majority, {REPLACE}. Otherwise, see \"When logs differ\" in the manual \
-             (docs/real-cluster/operations.md).",
-            self.id
+             {CAUSE}. Keep this node's data directory, which may have the only copy of a write, and {}",
+            self.id,
+            see("When logs differ")
         ));
     }
 }

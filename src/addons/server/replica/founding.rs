@@ -36,7 +36,8 @@ impl Replica {
             let founders = self.status.identity.founders;
             self.output.stop = Some(format!(
                 "{id} would create a new cluster of size {founders}, but {peer} already belongs to one {description}: \
-                 to add {id} to that cluster, start it with --join and an empty directory; otherwise check --peers"
+                 to add {id} to that cluster, remove it first if it is a member, then start it with --join and an \
+                 empty directory; otherwise check --peers"
             ));
         }
     }

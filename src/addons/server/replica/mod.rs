@@ -36,6 +36,7 @@ use super::identity::Facts;
 use super::joining::FloorRequests;
 use super::machine::Machine;
 use super::reads::{Query, Reads};
+use super::remedies::REPLACE;
 use super::settings::Settings;
 use super::snapshots::{SnapshotJob, Snapshots, TakenSnapshot};
 use super::status::Status;
@@ -53,6 +54,9 @@ use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Term, Text};
 /// How often a node looks for requests to send again, or to give up. A review visits all that wait, so it cannot follow
 /// every input; a longer time would delay retries and goals.
 const REVIEW_TIME: Duration = Duration::from_millis(50);
+/// A replica advances at least once per review. If a gap is longer than this, the process wasn't running for the rest
+/// of it, for example after `kill -STOP`.
+const LONGEST_GAP: Duration = REVIEW_TIME.saturating_mul(2);
 
 /// What the server must do next.
 #[derive(Default)]
@@ -63,7 +67,7 @@ pub(crate) struct Output {
     /// For the operator.
     pub notices: Vec<String>,
     pub warnings: Vec<String>,
-    /// Why the node must stop.
+    /// Why the node must stop and stay stopped. A restart would forget the evidence.
     pub stop: Option<String>,
 }
 
@@ -231,7 +235,7 @@ impl Replica {
 
     /// Processes a packet from a peer.
     pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer, extension }: Packet, now: Instant) {
-        self.now = now;
+        self.set_time(now);
         let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
         // A node that must stop ends only at the next `advance`, and must take no more entries until then.
         let is_stopping = self.output.stop.is_some();
@@ -259,7 +263,7 @@ impl Replica {
                 if !self.is_for_former_member(trailer) && self.core.lacks_acknowledged(from, term, index) {
                     let id = self.id;
                     let remedy =
-                        "start it with its old directory, or remove it from the cluster and add it again with --join";
+                        format!("start it with its up-to-date directory if that still exists; otherwise {REPLACE}");
                     self.output.stop = Some(format!(
                         "{id} has acknowledged entries that are missing from its data directory: {remedy}"
                     ));
@@ -301,9 +305,11 @@ impl Replica {
 
     /// Tells the replica that its oldest writes are durable, which releases the messages that waited for them.
     pub(crate) fn flushed(&mut self, Flushed { receipts, took }: Flushed, now: Instant) {
-        self.now = now;
+        self.set_time(now);
+        // `took` includes any time for which the process was suspended, but the backlog's wait doesn't.
+        let disk_time = if receipts.is_empty() { took } else { took.min(self.backlog.wait(now)) };
+        self.status.syncs.add(disk_time);
         self.backlog.flush(receipts.len(), now);
-        self.status.syncs.add(took);
         for receipt in receipts {
             if let Receipt::Snapshot(index) = receipt {
                 self.snapshots.stored = index;
@@ -315,7 +321,7 @@ impl Replica {
 
     /// Takes the result of a [`SnapshotJob`], and compacts the log.
     pub(crate) fn snapshot_taken(&mut self, snapshot: TakenSnapshot, now: Instant) {
-        self.now = now;
+        self.set_time(now);
         let running = self.heard_within(self.core.config.patience());
         self.snapshots.finish(&mut self.core, snapshot, running);
         self.carry_out(None);
@@ -324,7 +330,7 @@ impl Replica {
     /// Does whatever is due, and submits all requests that have arrived as one batch. Returns what the server must do,
     /// and a deadline. Call it again after any other input, and at that deadline.
     pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
-        self.now = now;
+        self.set_time(now);
         self.fire_due_timers();
         if now >= self.next_review {
             self.review();
@@ -341,6 +347,21 @@ impl Replica {
         let timer_deadlines = Timer::ALL.iter().filter_map(|timer| self.deadline(*timer));
         let next_deadline = timer_deadlines.fold(self.next_review, Instant::min);
         (std::mem::take(&mut self.output), next_deadline)
+    }
+
+    /// Moves the clock. Time in which the process wasn't running doesn't count as waiting for the disk.
+    fn set_time(&mut self, now: Instant) {
+        let suspension = now - self.running_until(now);
+        if !suspension.is_zero() {
+            self.backlog.discount(suspension);
+            self.snapshots.discount(suspension);
+        }
+        self.now = now;
+    }
+
+    /// `now`, unless the process has been suspended since the last input.
+    fn running_until(&self, now: Instant) -> Instant {
+        now.min(self.now + LONGEST_GAP)
     }
 
     /// Adds the trailer and the extension to each outgoing frame.

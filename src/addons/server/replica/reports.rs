@@ -52,7 +52,7 @@ impl Replica {
     }
 
     pub(crate) fn metrics(&self, now: Instant) -> String {
-        self.status.metrics(&self.core, &self.machine, &self.backlog, now)
+        self.status.metrics(&self.core, &self.machine, &self.backlog, self.running_until(now))
     }
 
     /// Records how long a client waited for its response.
@@ -65,7 +65,7 @@ impl Replica {
 
     /// Why the node cannot serve clients, if it can tell without asking the others.
     pub(crate) fn obstacle(&self, now: Instant) -> Option<String> {
-        self.status.obstacle(&self.core, &self.backlog, now)
+        self.status.obstacle(&self.core, &self.backlog, self.running_until(now))
     }
 
     /// Like [`Replica::obstacle`], but also reports a missing leader, which a request would simply wait for.

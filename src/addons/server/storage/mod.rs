@@ -12,16 +12,18 @@
 //! writes are acknowledged, before a new file replaces an old one, and regularly while the node is idle.
 //!
 //! This file decides what is written when, `new_files.rs` writes whole files and puts them in place, and `recovery.rs`
-//! reads the files back at startup.
+//! reads the files back at startup. `stopped.rs` keeps a node from starting after it has stopped to protect data.
 
 mod new_files;
 mod recovery;
+mod stopped;
 
 use std::sync::Arc;
 use std::time::Instant;
 
-use super::files::{Fingerprint, Folder, REPLACE, Writer, cannot_read};
+use super::files::{Fingerprint, Folder, Writer, cannot_read};
 use super::identity::{Facts, Identity};
+use super::remedies::RESTART;
 use super::synced::{self, Mark, Marker};
 use crate::protocol::Durable;
 use crate::raft::{Disk, Receipt, Snapshot, Write};
@@ -33,7 +35,7 @@ const SNAPSHOT: &str = "snapshot";
 /// An empty file. It tells a folder whose log was deleted from a new one.
 const HAS_WAL: &str = "has-wal";
 /// Any of these files shows that a node has run in a folder.
-pub(super) const USED_FOLDER_FILES: [&str; 4] = [WAL, SNAPSHOT, HAS_WAL, synced::NAME];
+pub(super) const USED_FOLDER_FILES: [&str; 5] = [WAL, SNAPSHOT, HAS_WAL, synced::NAME, stopped::NAME];
 /// Stands in for a file name in errors about the directory itself.
 const DIRECTORY: &str = "";
 /// The suffix of a file that is still being written, and will be renamed when it is complete.
@@ -77,6 +79,7 @@ impl Storage {
     /// the end of the log.
     pub(crate) fn open(folder: Arc<dyn Folder>, identity: Identity) -> Result<(Storage, Option<String>), String> {
         let names = folder.names().map_err(|error| cannot_read(&*folder, DIRECTORY, &error))?;
+        stopped::check(&*folder, &names)?;
         let mark = synced::read(&*folder);
         let mut files = Files::new(folder, identity);
         let Recovered { disk, facts, generation, snapshot_file, warning, .. } =
@@ -194,11 +197,10 @@ impl Storage {
     /// Fails if another program has deleted, moved or changed one of the files in use.
     fn check_files(&mut self) -> Result<(), String> {
         let folder = &*self.files.folder;
-        let remedy = format!("if it was only moved, put it back and start the node again; otherwise {REPLACE}");
-        self.wal.written.check(folder, WAL, &remedy)?;
+        self.wal.written.check(folder, WAL).map_err(|mismatch| self.files.stop_for_mismatch(WAL, &mismatch))?;
         if let Some(snapshot) = &mut self.snapshot_file {
-            snapshot.check(folder, SNAPSHOT, &remedy)?;
+            snapshot.check(folder, SNAPSHOT).map_err(|mismatch| self.files.stop_for_mismatch(SNAPSHOT, &mismatch))?;
         }
-        self.marker.check(folder)
+        self.marker.check(folder).map_err(|mismatch| mismatch.message(folder, synced::NAME, RESTART))
     }
 }

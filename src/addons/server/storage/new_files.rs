@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use super::{DIRECTORY, HAS_WAL, PARTIAL, SNAPSHOT, WAL};
-use crate::addons::server::files::{Fingerprint, Folder, RESTART, Writer, cannot_write};
+use crate::addons::server::files::{Fingerprint, Folder, Writer, cannot_write};
 use crate::addons::server::identity::{Facts, Identity};
 use crate::addons::server::record;
+use crate::addons::server::remedies::RESTART;
 use crate::addons::server::synced::{self, Mark, Marker};
 use crate::raft::{Disk, Snapshot, Write};
 use crate::types::LogIndex;
@@ -29,11 +30,19 @@ pub(crate) struct Files {
     prepared: Arc<Mutex<BTreeMap<LogIndex, Fingerprint>>>,
     /// How many fsyncs of snapshots have returned.
     snapshot_syncs: Arc<AtomicU64>,
+    /// Set by [`Files::stay_stopped`].
+    pub(super) stop_message: Arc<OnceLock<String>>,
 }
 
 impl Files {
     pub(super) fn new(folder: Arc<dyn Folder>, identity: Identity) -> Files {
-        Files { folder, identity, prepared: Arc::default(), snapshot_syncs: Arc::default() }
+        Files {
+            folder,
+            identity,
+            prepared: Arc::default(),
+            snapshot_syncs: Arc::default(),
+            stop_message: Arc::default(),
+        }
     }
 
     /// A number that keeps growing as long as the disk takes a snapshot, however large that is.
@@ -112,7 +121,8 @@ impl Files {
 
     fn replace(&self, name: &str, partial_name: &str, partial: &mut Fingerprint) -> Result<(), String> {
         // Up to the rename, damage to the new file costs nothing, because the old one is still there.
-        partial.check(&*self.folder, partial_name, RESTART)?;
+        let folder = &*self.folder;
+        partial.check(folder, partial_name).map_err(|mismatch| mismatch.message(folder, partial_name, RESTART))?;
         self.folder.rename(partial_name, name).map_err(|error| self.cannot_write(name, &error))?;
         self.folder.sync().map_err(|error| self.cannot_write(name, &error))
     }

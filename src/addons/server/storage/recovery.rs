@@ -46,7 +46,7 @@ fn read_log(mut reader: Reader, identity: &mut Identity, mark: Mark) -> Result<R
     let ((owner, base), extension) = reader.extended_value::<(Identity, Base), (u64, Facts)>()?;
     let Identity { node, cluster, founders } = owner;
     if node != identity.node || cluster != identity.cluster {
-        let remedy = format!("pass --id {node} --cluster {cluster}, or choose another directory");
+        let remedy = format!("check --data, or pass --id {node} --cluster {cluster} if you meant that node");
         return Err(format!("{} belongs to {node} of the cluster `{cluster}`: {remedy}", reader.path));
     }
     identity.founders = founders;
@@ -59,7 +59,7 @@ fn read_log(mut reader: Reader, identity: &mut Identity, mark: Mark) -> Result<R
     let mark_applies = extension.is_some();
     if mark_applies {
         let intact = Mark { generation, length: reader.position as u64 };
-        mark.check(intact).map_err(|problem| lost(&reader.path, &problem))?;
+        mark.check(&reader.path, intact)?;
     }
     let torn_bytes = reader.unread_bytes();
     if torn_bytes > 0 {

@@ -112,7 +112,7 @@ impl State {
 
     /// Performs an fsync by calling `make_durable`, unless it fails or is of the ignored kind.
     fn sync(&mut self, kind: String, make_durable: impl FnOnce(&mut State)) -> io::Result<()> {
-        assert!(SYNCS.contains(&&*kind) || ["synced", "snapshot"].contains(&&*kind), "{kind}");
+        assert!(SYNCS.contains(&&*kind) || ["synced", "snapshot", "stopped"].contains(&&*kind), "{kind}");
         self.syncs += 1;
         self.operate()?;
         if kind != self.ignored {
@@ -243,6 +243,10 @@ impl Memory {
 impl Folder for Memory {
     fn path(&self, name: &str) -> String {
         format!("data/{name}")
+    }
+
+    fn create_if_missing(&self) -> io::Result<()> {
+        Ok(())
     }
 
     fn names(&self) -> io::Result<Vec<String>> {

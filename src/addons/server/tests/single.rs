@@ -7,7 +7,10 @@ use tokio::sync::oneshot;
 use super::folder::Memory;
 use super::put;
 use crate::addons::server::snapshots::SnapshotJob;
-use crate::addons::server::{Batch, ClientResult, Flushed, Identity, Replica, RequestError, Settings, Storage};
+use crate::addons::server::{
+    Batch, ClientResult, Flushed, Identity, IfExists, Replica, RequestError, Settings, Storage,
+};
+use crate::kv::Command;
 use crate::raft::{Base, Entry, Members, Snapshot, Write};
 use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
 
@@ -92,6 +95,35 @@ fn a_snapshot_may_take_long_as_long_as_the_disk_takes_its_parts() {
     node.finish_snapshot();
     assert_eq!(answer.try_recv(), Ok(Ok(None)));
     assert_eq!(node.warnings, [""; 0]);
+}
+
+#[test]
+fn a_node_that_was_suspended_does_not_blame_its_disk() {
+    for is_flushed_first in [false, true] {
+        let mut node = Node::start(1, Vec::new());
+        node.run(2);
+        let mut answer = node.ask_for_snapshot();
+        node.run(1);
+        let command = Command::Delete { key: "x".into() };
+        let (reply, _written) = oneshot::channel();
+        node.replica.write(command, IfExists::Fail, None, reply, node.now);
+        let batch = node.replica.advance(node.now).0.batch;
+        let receipts = node.storage.store(&batch, node.now).unwrap();
+        assert!(!receipts.is_empty());
+
+        let suspension = Duration::from_secs(60);
+        node.now += suspension;
+        assert_eq!(node.replica.obstacle(node.now), None);
+        if !is_flushed_first {
+            node.warnings.extend(node.replica.advance(node.now).0.warnings);
+        }
+        node.replica.flushed(Flushed { receipts, took: suspension }, node.now);
+        node.run(1);
+        node.finish_snapshot();
+        assert_eq!(node.warnings, [""; 0]);
+        assert_eq!(answer.try_recv(), Ok(Ok(None)));
+        assert!(node.replica.metrics(node.now).contains("\nraft_sync_seconds_total 0."));
+    }
 }
 
 #[test]

@@ -270,7 +270,7 @@ fn a_failed_start_names_the_file_that_failed() {
 
     unused.state().is_unlistable = true;
     let why = unused.open(NodeId(1), 3).err().unwrap();
-    assert!(why.starts_with("cannot read data/ (permission denied)"), "{why}");
+    assert!(why.starts_with("cannot read data/ (permission denied)") && why.contains("another user"), "{why}");
 }
 
 #[test]
@@ -324,6 +324,58 @@ fn a_storage_acknowledges_nothing_after_a_file_was_changed_in_place() {
             }
         }
     }
+}
+
+#[test]
+fn a_storage_that_was_overwritten_with_a_consistent_old_copy_stays_stopped() {
+    let (memory, mut storage) = running(3);
+    for name in ["wal", "synced"] {
+        memory.create(name).unwrap().write_all(&folder(2).read(name).unwrap()).unwrap();
+    }
+    storage.seal().unwrap_err();
+    assert!(memory.read("stopped").unwrap().starts_with(b"raft-playground stopped 1\ndata/wal was deleted"));
+    let dice = Dice(1.into());
+    for _ in 0..20 {
+        let why = memory.after_power_cut(&dice).open(NodeId(1), 3).err().unwrap();
+        assert!(why.contains("data/stopped") && why.contains("data/wal was deleted"), "{why}");
+    }
+}
+
+#[test]
+fn a_failed_write_leaves_a_stop_marker_only_if_the_log_is_gone() {
+    let (memory, storage) = running(3);
+    assert_eq!(storage.files.stop_after("cannot write".into()), "cannot write");
+    assert!(memory.stat("stopped").is_err());
+    memory.delete();
+    assert!(storage.files.stop_after("cannot write".into()).starts_with("data/wal was deleted"));
+    assert!(memory.stat("stopped").is_ok());
+}
+
+#[test]
+fn a_stop_marker_counts_whatever_it_contains_and_before_anything_is_written() {
+    for content in [&b""[..], b"\xff", b"raft-playground stopped 2\n"] {
+        let memory = folder(6).with("stopped", Some(content)).after_kill(Some(0));
+        let why = memory.open(NodeId(1), 3).err().unwrap();
+        assert!(why.contains("data/stopped"), "{why}");
+        assert_eq!(memory.state().fails_after, Some(0));
+    }
+}
+
+#[test]
+fn a_stop_marker_is_durable_or_its_failure_is_reported() {
+    let dice = Dice(1.into());
+    let mut reports = 0;
+    for successes in 0..8 {
+        let (memory, mut storage) = running(4);
+        memory.delete();
+        memory.state().fails_after = Some(successes);
+        if storage.seal().unwrap_err().contains("could not write data/stopped (no storage space)") {
+            reports += 1;
+        } else {
+            assert!((0..20).all(|_| memory.after_power_cut(&dice).stat("stopped").is_ok()), "{successes}");
+        }
+    }
+    assert!(reports > 0);
 }
 
 #[test]

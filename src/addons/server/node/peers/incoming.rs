@@ -171,7 +171,7 @@ impl Peers {
         }
         let why = format!(
             "two processes are running as {id}, so {} keeps the one at {address}, {reason}, and rejects the one at \
-             {other}: stop one of them",
+             {other}: stop one of them, and keep the one with the up-to-date data directory",
             self.own.identity.node
         );
         self.warn_once(why.clone());

@@ -24,6 +24,7 @@ enum Step {
     /// Asks any running node once, and goes on whatever the answer is.
     Ask(Goal),
     Stop(NodeId),
+    /// Starts the node, even if that takes deleting its stop marker.
     Start(NodeId),
     /// Starts the node with `--join` and an empty folder.
     Join(NodeId),
@@ -116,6 +117,7 @@ impl CarelessOperator {
             Step::Start(id) if world.replica(id).is_some() => {}
             Step::Start(id) => {
                 self.wanted.insert(id);
+                world.delete_stop_marker(id);
                 world.start(id)?;
             }
             Step::Join(id) => {
@@ -219,6 +221,7 @@ pub(super) fn check_agreement(world: &mut World, clients: &mut Clients, wanted: 
     faults::repair(world);
     for id in wanted.iter() {
         if world.replica(id).is_none() {
+            world.delete_stop_marker(id);
             world.start(id)?;
         }
     }

@@ -262,6 +262,7 @@ fn no_frame_makes_a_replica_panic_or_spoils_its_folder() {
                 "seed {seed}"
             );
             world.cut_power(id);
+            world.delete_stop_marker(id);
             assert_eq!((world.start(id), &world.node(id).stopped), (Ok(()), &None), "seed {seed}");
         }
     }

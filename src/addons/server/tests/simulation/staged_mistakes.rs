@@ -55,7 +55,7 @@ impl Stage {
     }
 
     fn stored_log(&mut self, id: NodeId) -> Log {
-        let (storage, _) = self.world.node(id).folder.after_kill(None).open(id, 3).unwrap();
+        let (storage, _) = self.world.node(id).folder.with("stopped", None).open(id, 3).unwrap();
         storage.disk.log().clone()
     }
 
@@ -110,8 +110,35 @@ fn a_follower_that_is_sent_a_snapshot_of_another_such_entry_stops() {
 fn a_follower_that_has_committed_more_than_the_leader_has_is_told_to_stop() {
     let mut stage = Stage::restore_n1_and_n2(Without::Nothing, |stage| stage.take_snapshot(N3));
     stage.expect_n3_to_stop();
+    stage.world.delete_stop_marker(N3);
     stage.expect_n3_to_stop();
     assert_eq!(stage.count_printed("n1 is telling n3 to stop"), 1);
+}
+
+/// A restart resets the commit index, after which the entries of a later term look like an ordinary conflict.
+#[test]
+fn a_restart_does_not_undo_the_stop_for_a_different_log() {
+    let mut stage = Stage::new(settings(), Without::Nothing, N1);
+    stage.world.checker = None;
+    let copies = [N1, N2].map(|id| (id, stage.world.node(id).folder.after_kill(None)));
+    stage.put(N3, "x", "monday");
+    stage.world.run_for(SECOND).unwrap();
+    let log = stage.stored_log(N3);
+
+    stage.world.network.split(set(&[N3]));
+    for (id, copy) in copies {
+        stage.world.node(id).folder = copy;
+        stage.world.start(id).unwrap();
+    }
+    stage.put(N1, "x", "tuesday");
+    stage.world.network.cuts.clear();
+    stage.run_until(|world| world.replica(N3).is_none());
+
+    stage.world.cut_power(N3);
+    stage.world.start(N3).unwrap();
+    stage.world.run_for(SECOND).unwrap();
+    assert!(stage.world.replica(N3).is_none());
+    assert_eq!(stage.stored_log(N3), log);
 }
 
 #[test]

@@ -17,7 +17,7 @@ use crate::addons::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::Memory;
 use crate::addons::server::{
-    Batch, ClientResult, Flushed, Identity, Packet, QUIET_TIME, Replica, Reply, RequestError, Settings, Storage,
+    Batch, ClientResult, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, RequestError, Settings, Storage,
 };
 use crate::raft::Disk;
 use crate::rng::StableHasher;
@@ -270,6 +270,13 @@ impl World {
         self.nodes[id.index()].folder = self.nodes[id.index()].folder.after_power_cut(&self.dice);
     }
 
+    pub(super) fn delete_stop_marker(&mut self, id: NodeId) {
+        let node = self.node(id);
+        if node.folder.stat("stopped").is_ok() {
+            node.folder = node.folder.with("stopped", None);
+        }
+    }
+
     /// Starts a node with `--join` and an empty folder.
     pub(super) fn join(&mut self, id: NodeId) -> Checked {
         self.start_empty(id, 0)
@@ -444,6 +451,7 @@ impl World {
         let (output, next) = process.replica.advance(now);
         let identity = process.storage.files.identity.clone();
         if let Some(why) = output.stop {
+            let why = process.storage.files.stay_stopped(&why);
             return self.stop(id, why);
         }
         if next <= now {
