@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
 use super::{plain, refuse};
-use crate::addons::history::{HistoryFile, Refusal, STEPS};
+use crate::addons::history::{Checked, HistoryFile, Refusal, STEPS};
 use crate::check::linearizability::Judgement;
 
 /// The most keys in a menu.
@@ -29,12 +29,17 @@ impl JudgedHistory {
     ///
     /// # Errors
     ///
-    /// If the text is no history, or has an operation that the model lacks.
+    /// If the text is no history, has an operation that the model lacks, or has a violation only through a request
+    /// whose argument was ignored.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str, text: String, model: Option<String>, effort: u32) -> Result<JudgedHistory, JsError> {
         let file = HistoryFile::parse(name, text.leak(), model.as_deref()).map_err(refuse)?;
         let steps = STEPS.saturating_mul(effort.into());
-        Ok(JudgedHistory { judgement: file.judge(steps), file, steps, refusal: None })
+        let Checked { verdicts, doubt } = file.check(steps.into());
+        if let Some(doubt) = doubt {
+            return Err(refuse(doubt));
+        }
+        Ok(JudgedHistory { judgement: verdicts.judgement, file, steps, refusal: None })
     }
 
     /// Searches for requests that contradict each other, if the history is not linearizable.

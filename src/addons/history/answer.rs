@@ -5,7 +5,8 @@ use std::borrow::Cow;
 
 use super::blanks;
 use super::json::{Json, Object};
-use super::texts::{Interner, Role};
+use super::scalar::Role;
+use super::texts::Interner;
 use crate::check::linearizability::{Action, Outcome};
 
 /// What a `result` says.

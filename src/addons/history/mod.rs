@@ -36,12 +36,15 @@
 //! | `json.rs`, `edn.rs` | the scanners, which borrow from the text and do not copy it |
 //! | `blanks.rs` | the spaces and invisible characters between tokens |
 //! | `scalar.rs`, `numerals.rs` | one text for all spellings of a value |
+//! | `spellings.rs`, `ignored.rs` | the warnings about two spellings of one thing, and about unused arguments |
+//! | `prefix.rs` | recognizes a prefix on each line |
 //! | `runs.rs` | notices that a file has several runs |
 //! | `number.rs`, `ties.rs` | exact times, and their ranks |
-//! | `texts.rs` | the names of operations, and interned keys and values |
-//! | `report.rs` | the sentences of the verdict |
+//! | `op_names.rs`, `texts.rs` | the names of operations, and interned keys and values |
+//! | `report.rs`, `advice.rs` | the sentences of the verdict, and what would explain a violation |
 //! | `command/` | the `check` command |
 
+mod advice;
 mod answer;
 mod blanks;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
@@ -50,9 +53,14 @@ pub(crate) mod command;
 mod damage_tests;
 mod edn;
 mod events;
+#[cfg(test)]
+mod guess_tests;
+mod ignored;
 mod json;
 mod number;
 mod numerals;
+mod op_names;
+mod prefix;
 mod report;
 mod requests;
 mod row;
@@ -62,6 +70,7 @@ mod runs;
 mod scalar;
 #[cfg(test)]
 mod spelling_tests;
+mod spellings;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -72,15 +81,18 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
-use crate::check::linearizability::{Action, Judgement, Limit, Operation, Outcome, Store, Verdicts};
+use crate::check::linearizability::{Action, Judgement, Limit, Operation, Outcome, Store};
 use crate::sim::Refused;
 use crate::types::Text;
-use json::Json;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-pub(crate) use report::FittingInitial;
+pub(crate) use advice::FittingInitial;
+pub(crate) use ignored::Checked;
+use ignored::Ignored;
+use json::Json;
 pub(crate) use report::Refusal;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub(crate) use row::FORMAT;
+use runs::RunHint;
 use scalar::Scalar;
 use texts::Ambiguity;
 
@@ -96,6 +108,8 @@ pub struct HistoryFile<'a> {
     /// The requests that may have happened, in the order of the file. Their times keep only their order.
     pub operations: Vec<Operation<Action, Outcome>>,
     pub(crate) sources: Vec<Source<'a>>,
+    /// The name of the file in messages.
+    name: String,
     format: FileFormat,
     pub(crate) store: Store,
     /// The value of every key at the start.
@@ -108,9 +122,8 @@ pub struct HistoryFile<'a> {
     /// The first key or value that a file of Jepsen has with two types, such as `1` and `"1"`. Such texts keep their
     /// tags and quotation marks.
     kept_apart: Option<Ambiguity>,
-    /// A sentence about a sign of a second run that is too weak for a warning, but may explain a violation.
-    run_hint: Option<String>,
-    /// Why a verdict of "linearizable" may say less than it seems to.
+    run_hint: Option<RunHint>,
+    /// Where the file may have been misread, or why its verdict says less than it seems to.
     pub(crate) warnings: Vec<String>,
     /// Whether the user has chosen the model, and not the file.
     is_model_named: bool,
@@ -143,8 +156,8 @@ impl FileFormat {
 
 /// A put or a compare-and-set that the file marks as failed. If a read sees its value anyway, the report says so.
 struct FailedWrite {
-    key: Text,
-    value: Text,
+    /// Has no answer.
+    request: Operation<Action, Outcome>,
     line: usize,
 }
 
@@ -167,6 +180,8 @@ pub(crate) struct Source<'a> {
     client: Json<'a>,
     /// `None` in a file of events, where their order stands for time.
     times: Option<SourceTimes<'a>>,
+    /// Boxed, because few requests have one.
+    ignored: Option<Box<Ignored<'a>>>,
 }
 
 impl<'a> Source<'a> {
@@ -187,8 +202,10 @@ impl<'a> HistoryFile<'a> {
     /// Recognises the format by the content. `text` has no byte order mark, and its lines end with `\n`. `model` is
     /// `register`, `kv` or `create`; without one, the file chooses.
     pub fn parse(name: &str, text: &'a str, model: Option<&str>) -> Result<Self, Refused> {
-        let mut file = events::read(name, text).unwrap_or_else(|| requests::read(name, text)).map_err(Refused)?;
+        let read = events::read(name, text).unwrap_or_else(|| requests::read(name, text));
+        let mut file = read.map_err(|why| Refused(prefix::before_maps(name, text).unwrap_or(why)))?;
         file.choose_store(name, model).map_err(Refused)?;
+        file.warnings.extend(file.ignored_warnings());
         if file.operations.iter().all(|request| request.returned.is_none()) {
             let what = if file.failed > 0 { "succeeded" } else { "got a response" };
             file.warnings.push(format!("{name}: no request {what}, so there is nothing to check"));
@@ -201,37 +218,43 @@ impl<'a> HistoryFile<'a> {
         self.store.name()
     }
 
-    /// The verdict, without a conflict. `max_steps` limits the search for each key.
+    /// The verdict, without a conflict. `max_steps` limits the search for each key. The history is also undecided if
+    /// its violation needs a request whose argument was ignored, such as `:remove 3`.
     pub fn judge(&self, max_steps: u64) -> Judgement {
-        self.judge_keys(max_steps.into()).judgement
+        self.check(max_steps.into()).verdicts.judgement
     }
 
     /// Gives every key a value at the start. It may be spelled as in the file, such as `1.0` or `1N`, unless the file
     /// has exactly that text as a value.
     #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "only the command takes an initial value"))]
     pub(crate) fn set_initial(&mut self, typed: &str) {
+        self.initial = self.read_initial(typed);
+    }
+
+    fn read_initial(&self, typed: &str) -> Option<Text> {
         if matches!(typed, "nil" | "null") {
-            return;
+            return None;
         }
         let is_seen = |value: &str| self.operations.iter().filter_map(compared_value).any(|seen| **seen == *value);
         // An append makes the value the beginning of longer texts, so there it must stay as it is.
-        let has_append = self.operations.iter().any(|request| matches!(request.op, Action::Append(_)));
+        let has_append = self.has_append();
         // In a file with ambiguous values, a string that looks tagged or quoted keeps its quotation marks.
         let quoted = format!("\"{typed}\"");
         let is_kept_quoted = typed.starts_with(['"', '#']) && is_seen(&quoted);
         let respelled = if is_kept_quoted { quoted.into() } else { Scalar::read(typed).text };
         let is_respelled = !has_append && !is_seen(typed) && is_seen(&respelled);
-        self.initial = Some(Text::from(if is_respelled { &*respelled } else { typed }));
+        Some(Text::from(if is_respelled { &*respelled } else { typed }))
     }
 
-    pub(crate) fn judge_keys(&self, limit: Limit<'_>) -> Verdicts {
-        self.store.judge(&self.operations, self.initial.as_ref(), limit)
+    fn has_append(&self) -> bool {
+        self.operations.iter().any(|request| matches!(request.op, Action::Append(_)))
     }
 
-    fn new(format: FileFormat, store: Store) -> Self {
+    fn new(name: &str, format: FileFormat, store: Store) -> Self {
         HistoryFile {
             operations: Vec::new(),
             sources: Vec::new(),
+            name: name.to_string(),
             format,
             store,
             initial: None,

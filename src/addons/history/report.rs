@@ -2,15 +2,14 @@
 //!
 //! "Not linearizable" alone helps nobody, and the cause is often in the file or in the choice of the model. So a
 //! refusal lists the conflicting requests in the words and lines of the file, says what the verdict has assumed, and
-//! names another model if that would accept them.
+//! adds the suggestions of `advice.rs`.
 
+use super::advice::{FittingInitial, OtherModel};
 use super::json::Json;
-use super::{FileFormat, HistoryFile, Skipped, SourceTimes, outcome_of, written_value};
-use crate::check::linearizability::{
-    Action, Conflict, Judgement, Limit, Operation, Outcome, Refutation, Resource, Store, value_text,
-};
+use super::{FileFormat, HistoryFile, Skipped, SourceTimes, outcome_of};
+use crate::check::linearizability::{Conflict, Judgement, Limit, Outcome, Refutation, Resource, Store, value_text};
 use crate::protocol::listed;
-use crate::types::{Text, excerpt};
+use crate::types::excerpt;
 
 /// Why a history is not linearizable.
 pub(crate) struct Refusal {
@@ -22,23 +21,6 @@ pub(crate) struct Refusal {
     pub(crate) notes: Vec<String>,
     pub(crate) other_model: Option<OtherModel>,
     pub(crate) fitting_initial: Option<FittingInitial>,
-}
-
-/// A value with which the whole history is linearizable, if every key has it at the start.
-pub(crate) struct FittingInitial {
-    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "only the command takes an initial value"))]
-    pub(crate) value: Text,
-    /// Says so, without naming an option of the command.
-    pub(crate) sentence: String,
-}
-
-/// A model that has no objection to the conflict.
-pub(crate) struct OtherModel {
-    pub(crate) name: &'static str,
-    /// Whether the whole history is linearizable by it.
-    pub(crate) fits: bool,
-    /// Says so, without naming an option of the command.
-    pub(crate) sentence: String,
 }
 
 impl HistoryFile<'_> {
@@ -97,10 +79,13 @@ impl HistoryFile<'_> {
     /// Searches for the conflict, and for another model or an initial value without it.
     pub(crate) fn refusal<'a>(&self, refutation: &Refutation, limit: impl Into<Limit<'a>>) -> Refusal {
         let limit = limit.into();
-        let conflict = self.store.conflict(&self.operations, self.initial.as_ref(), refutation, limit);
-        let why = self.store.explain(&self.operations, &conflict, &|place| self.client(place));
+        let operations = self.certain_operations();
+        let conflict = self.store.conflict(&operations, self.initial.as_ref(), refutation, limit);
+        let why = self.store.explain(&operations, &conflict, &|place| self.client(place));
         let mut notes = self.caveats(&conflict, limit);
-        let fitting_initial = match self.failed_write_seen(&conflict) {
+        notes.extend(self.refused_write_advice(&conflict, limit));
+        notes.extend(self.second_run_advice(limit));
+        let fitting_initial = match self.failed_write_advice(&conflict, limit) {
             // The value has come from that write, so suggesting it as the initial value would mislead.
             Some(note) => {
                 notes.push(note);
@@ -144,95 +129,10 @@ impl HistoryFile<'_> {
         if self.store == Store::Overwriting && self.has_deletion(conflict) && self.has_refused_delete() {
             notes.push("This store refuses some deletes, so one that succeeds must have found a value.".into());
         }
-        // Only `create` ever refuses a put, so in another model `"ok":false` probably stands for an error.
-        if self.store != Store::Create && involves(Outcome::Exists) {
-            notes.push("If that write failed without effect, leave it out of the file.".into());
-        }
         if let Some(both) = &self.kept_apart {
             notes.push(format!("The file has both {both}. They differ here, as they do for Knossos."));
         }
-        notes.extend(self.run_hint.clone());
         notes
-    }
-
-    /// A sentence about a failed write whose value a request of the conflict has seen, and no other request writes.
-    fn failed_write_seen(&self, conflict: &Conflict) -> Option<String> {
-        for place in &conflict.requests {
-            let request = &self.operations[*place];
-            let Some(seen) = value_seen_by(request) else { continue };
-            let failed = self.failed_writes.iter().find(|write| write.key == request.key && write.value == *seen);
-            let Some(failed) = failed else { continue };
-            let has_other_writer =
-                self.operations.iter().any(|other| other.key == request.key && written_value(&other.op) == Some(seen));
-            if !has_other_writer {
-                return Some(format!(
-                    "The request in line {} writes {}, but has failed. If it may have taken effect, as after a timeout, \
-                     its type must be `info`.",
-                    failed.line,
-                    value_text(seen)
-                ));
-            }
-        }
-        None
-    }
-
-    fn fitting_initial(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<FittingInitial> {
-        let mut values = self.store.likely_initial_values(&self.operations, conflict).into_iter();
-        let value = values.find(|value| surely_fits(self.store, &self.operations, Some(value), limit))?;
-        let sentence =
-            format!("The history is linearizable if every key has the value {} at the start.", value_text(&value));
-        Some(FittingInitial { value, sentence })
-    }
-
-    fn has_deletion(&self, conflict: &Conflict) -> bool {
-        conflict.requests.iter().any(|place| self.operations[*place].op == Action::Delete)
-    }
-
-    /// Another model that accepts the whole history, or at least the requests of the conflict.
-    fn other_model(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<OtherModel> {
-        let other = self.most_promising_store()?;
-        if other == self.store || !self.fits_operations(other) {
-            return None;
-        }
-        let is_linearizable = |requests: &[_]| surely_fits(other, requests, self.initial.as_ref(), limit);
-        let fits = is_linearizable(&self.operations);
-        if !fits {
-            let conflicting: Vec<_> = conflict.requests.iter().map(|place| self.operations[*place].clone()).collect();
-            if !is_linearizable(&conflicting) {
-                return None;
-            }
-        }
-
-        let name = other.name();
-        let subject = if fits { "The history is" } else { "These requests alone would be" };
-        let models = if other == Store::Register { "models register and kv".into() } else { format!("model {name}") };
-        let difference = match (self.store, other) {
-            (Store::Create, Store::Kv) if self.has_deletion(conflict) => {
-                "where a put overwrites, and a key without a value can be deleted"
-            }
-            (Store::Create, _) => "where a put overwrites; in create it succeeds only if the key has no value",
-            (_, Store::Create) => "where a put is refused if the key has a value",
-            _ => "where a key without a value can be deleted, and can be read as an empty text",
-        };
-        Some(OtherModel { name, fits, sentence: format!("{subject} linearizable by the {models}, {difference}.") })
-    }
-
-    /// The one store that is worth a second search. It may be the current one.
-    fn most_promising_store(&self) -> Option<Store> {
-        // Only `create` refuses a put, but it does not allow a get to answer `"value":null`.
-        if self.has_answer(|_, outcome| *outcome == Outcome::Exists) {
-            return self.null_read_line.is_none().then_some(Store::Create);
-        }
-        match self.store {
-            Store::Create if self.fits_operations(Store::Register) => Some(Store::Register),
-            // For the operations of a register, `kv` differs only in that a read of "" can mean no value.
-            Store::Register => {
-                let reads_empty_text =
-                    self.has_answer(|_, outcome| matches!(outcome, Outcome::Value(read) if read.is_empty()));
-                reads_empty_text.then(|| self.kv_store())
-            }
-            _ => Some(self.kv_store()),
-        }
     }
 
     /// `line 1: c1 put a 1, asked 3, answered 4: OK`, or for events `lines 3 and 4: process 1 write 2: OK`.
@@ -301,26 +201,6 @@ fn heading(conflict: &Conflict) -> String {
     } else {
         format!("{claim}, whatever the other requests did:")
     }
-}
-
-/// The value that the key must have had for a request to get its answer.
-fn value_seen_by(request: &Operation<Action, Outcome>) -> Option<&Text> {
-    match (&request.op, outcome_of(request)?) {
-        (_, Outcome::Value(read)) => Some(read),
-        (Action::CompareAndSet { from, .. }, Outcome::Done) => from.as_ref(),
-        _ => None,
-    }
-}
-
-/// Whether requests are linearizable. This is only for a hint, so it gets far fewer steps than the verdict.
-fn surely_fits(
-    store: Store,
-    requests: &[Operation<Action, Outcome>],
-    initial: Option<&Text>,
-    limit: Limit<'_>,
-) -> bool {
-    let limit = limit.at_most(1_000_000 + 100 * requests.len() as u64);
-    !limit.must_stop() && matches!(store.judge(requests, initial, limit).judgement, Judgement::Linearizable { .. })
 }
 
 /// A client or a time as the file spells it, but without quotation marks.

@@ -1,8 +1,9 @@
 //! Reads our own format: one JSON object per request, with the times of its call and its return.
 
 use super::json::Objects;
+use super::op_names::OpName;
 use super::row::{Row, TimeField};
-use super::texts::{Interner, OpName};
+use super::texts::Interner;
 use super::ties::{self, Edge, Stamp};
 use super::unknown_fields::UnknownFields;
 use super::{FileFormat, HistoryFile, Source, SourceTimes, answer, runs};
@@ -10,7 +11,7 @@ use crate::check::linearizability::{Action, Operation, Outcome, Store};
 
 /// An error names the file and the line, and also the request if the line has several.
 pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, String> {
-    let mut file = HistoryFile::new(FileFormat::Requests, Store::Create);
+    let mut file = HistoryFile::new(name, FileFormat::Requests, Store::Create);
     let mut reader = Reader::default();
     if let Some(other) = unreadable_format(text) {
         return Err(format!(
@@ -54,8 +55,6 @@ struct Reader {
     has_keys: bool,
     unknown: UnknownFields,
     interner: Interner,
-    /// The first line with a key or a value that the file has both as a number and as a text.
-    ambiguous_line: Option<usize>,
     /// The first line with a write whose result has a value.
     unjudged_line: Option<usize>,
     /// The first line with a failure whose `error` is empty.
@@ -67,6 +66,7 @@ impl Reader {
         while let Some(mut fields) = objects.read()? {
             let line = objects.line;
             let place = file.sources.len();
+            self.interner.spellings.line = line;
             let row = Row::take(&mut fields, self.has_keys, &mut self.interner)?;
             if row.has_unjudged_value {
                 self.unjudged_line.get_or_insert(line);
@@ -74,9 +74,7 @@ impl Reader {
             if row.has_empty_error {
                 self.empty_error_line.get_or_insert(line);
             }
-            if self.interner.ambiguous.is_some() {
-                self.ambiguous_line.get_or_insert(line);
-            }
+            let ignored = row.ignored(line).map(Box::new);
             self.infer_store(&row, file)?;
 
             let (end, mut outcome) = row.returned.unzip();
@@ -91,7 +89,7 @@ impl Reader {
             self.unknown.add(fields, line, outcome.is_some())?;
 
             let times = SourceTimes { call: row.call.form, end: end.map(|end| end.form) };
-            let source = Source { line, end_line: None, client: row.client, times: Some(times) };
+            let source = Source { line, end_line: None, client: row.client, times: Some(times), ignored };
             // `finish` replaces these zeros with the ranks of the times, once all are known.
             let request =
                 Operation { key: row.key, op: row.op, call: 0, returned: outcome.map(|outcome| (0, outcome)) };
@@ -164,9 +162,7 @@ impl Reader {
             file.warnings.push(format!("{name}: in some requests without a response, {clause} and ignored"));
         }
 
-        if let Some((line, both)) = self.ambiguous_line.zip(self.interner.ambiguous) {
-            file.warnings.push(format!("{name}:{line}: the file contains both {both}, which are treated as equal"));
-        }
+        file.warnings.extend(self.interner.warnings(name, file.has_append()));
         if let Some(line) = self.empty_error_line {
             file.warnings.push(format!(
                 "{name}:{line}: `error` is empty, so this failure is treated as a rejection by the store, such as \

@@ -2,9 +2,12 @@
 //! searched for a misspelling of one that is missing.
 
 use super::answer::{self, Answer};
+use super::ignored::{Ignored, Part};
 use super::json::{Json, Object};
 use super::number::Time;
-use super::texts::{Interner, OPS, OpName, Role, Vocabulary};
+use super::op_names::{OPS, OpName, Vocabulary};
+use super::scalar::Role;
+use super::texts::Interner;
 use crate::check::linearizability::{Action, Outcome};
 use crate::types::{Text, did_you_mean, excerpt};
 
@@ -29,6 +32,9 @@ pub(super) struct Row<'a> {
     pub(super) has_unjudged_value: bool,
     /// Whether the answer counts as a refusal only because its `error` says nothing.
     pub(super) has_empty_error: bool,
+    /// The fields `value` and `from`, unless they are empty.
+    value: Option<Json<'a>>,
+    from: Option<Json<'a>>,
 }
 
 impl<'a> Row<'a> {
@@ -50,9 +56,11 @@ impl<'a> Row<'a> {
         let result = Field::take(fields, "result");
 
         let client = client.required("the client's number or name", fields)?;
-        client.required_text("client")?;
+        interner.spellings.add_client(&client.required_text("client")?, client.0);
         let has_value = matches!(value.value, Ok(Some(_)));
-        let name = read_op_name(op.required(OPS, fields)?, has_value)?;
+        let typed_name = op.required(OPS, fields)?.required_text("op")?;
+        let name = read_op_name(&typed_name, has_value)?;
+        interner.spellings.add_operation(name, &typed_name);
         let op = read_action(name, from.as_ref(), &value, fields, interner)?;
         let has_key = key.optional()?.is_some();
         // A register may have no name, but to overlook a misspelled `key` would merge all registers.
@@ -91,7 +99,39 @@ impl<'a> Row<'a> {
             answer::refuse_other_value(value.optional().unwrap_or(None), outcome)?;
         }
         let has_unjudged_value = result.is_some_and(|result| answer::has_unjudged_value(result, &op));
-        Ok(Row { client, key, has_key, name, op, overwrites, call, returned, has_unjudged_value, has_empty_error })
+        let value = value.content();
+        let from = from.as_ref().and_then(Field::content);
+        Ok(Row {
+            client,
+            key,
+            has_key,
+            name,
+            op,
+            overwrites,
+            call,
+            returned,
+            has_unjudged_value,
+            has_empty_error,
+            value,
+            from,
+        })
+    }
+
+    /// The argument that the operation has no use for, if the request in this line has one.
+    pub(super) fn ignored(&self, line: usize) -> Option<Ignored<'a>> {
+        if self.op == Action::Delete
+            && let Some(Json(form)) = self.value
+        {
+            return Some(Ignored { part: Part::Value, form, line, raises_doubt: true });
+        }
+        let raises_doubt = match self.op {
+            Action::CompareAndSet { .. } => return None,
+            Action::Get => false,
+            Action::Delete => true,
+            // A write that has succeeded has the same effect with and without a condition.
+            Action::Put(_) | Action::Append(_) => matches!(self.returned, Some((_, Outcome::Exists))),
+        };
+        self.from.map(|Json(form)| Ignored { part: Part::From, form, line, raises_doubt })
     }
 }
 
@@ -116,14 +156,13 @@ fn take_overwrite(fields: &mut Object<'_>) -> Result<bool, String> {
     }
 }
 
-fn read_op_name(op: Json<'_>, has_value: bool) -> Result<OpName, String> {
-    let typed = op.required_text("op")?;
-    Vocabulary::WithAliases.find(&typed).ok_or_else(|| {
+fn read_op_name(typed: &str, has_value: bool) -> Result<OpName, String> {
+    Vocabulary::WithAliases.find(typed).ok_or_else(|| {
         // Following the advice must not turn a write into a read, and only a write needs a `value`.
         let reads: &[_] = if has_value { &[] } else { &["get", "read"] };
         let others = ["put", "delete", "append", "cas", "write", "set"];
         let advice = did_you_mean(&typed.to_lowercase(), reads.iter().chain(&others));
-        format!("unknown operation `{}`: expected {OPS}{advice}", excerpt(&typed))
+        format!("unknown operation `{}`: expected {OPS}{advice}", excerpt(typed))
     })
 }
 
@@ -180,6 +219,10 @@ impl<'a> Field<'a> {
 
     fn optional(&self) -> Result<Option<Json<'a>>, String> {
         self.value.clone()
+    }
+
+    fn content(&self) -> Option<Json<'a>> {
+        self.optional().ok()?.filter(|value| !value.is_empty())
     }
 
     fn required(&self, expected: &str, unknown: &Object<'_>) -> Result<Json<'a>, String> {

@@ -70,16 +70,23 @@ fn the_markers_of_jepsen_separate_runs() {
 }
 
 #[test]
-fn an_index_or_a_time_that_starts_again_separates_runs() {
+fn an_index_that_starts_again_or_a_list_with_new_times_separates_runs() {
+    for text in [edn("index", [0, 1, 2, 3]).repeat(2), format!("[{}]", edn("time", [10, 20, 30, 40])).repeat(2)] {
+        assert_second_run_in_line(&text, 5);
+        assert_second_run_in_line(&as_json(&text), 5);
+    }
+}
+
+#[test]
+fn a_time_that_starts_again_only_draws_a_warning() {
     for text in [
-        edn("index", [0, 1, 2, 3]).repeat(2),
         edn("time", [10, 20, 30, 40]).repeat(3),
         edn("time", [1_000, 1_001, 1_002, 1_003]).repeat(2),
         edn("time", [10, 20, 300, 400]) + &edn("time", [25, 35, 290, 500]),
-        format!("[{}]", edn("time", [10, 20, 30, 40])).repeat(2),
     ] {
-        assert_second_run_in_line(&text, 5);
-        assert_second_run_in_line(&as_json(&text), 5);
+        for text in [as_json(&text), text] {
+            assert!(parse(&text).warnings.concat().starts_with("h:5: the `time` starts over"), "{text}");
+        }
     }
 }
 

@@ -13,6 +13,14 @@ use super::ties::Stamp;
 
 pub(super) const ADVICE: &str = "put each run in its own file";
 
+/// A sign of a second run that is too weak for a warning, but may explain a violation.
+pub(super) struct RunHint {
+    /// A whole sentence.
+    pub(super) sign: String,
+    /// The places of the requests with which that run may begin.
+    pub(super) starts: Vec<usize>,
+}
+
 /// Whether some key occurs in two runs. If none does, the runs cannot affect each other's verdict. `starts` has the
 /// place of the first request of each run but the first.
 pub(super) fn share_a_key(file: &HistoryFile<'_>, starts: &[usize]) -> bool {
@@ -44,8 +52,8 @@ pub(super) fn inspect_requests(name: &str, stamps: &[Stamp], file: &mut HistoryF
         )),
         // A file in no particular order has many restarts.
         Evidence::Weak if starts.len() == 1 => {
-            file.run_hint =
-                Some(format!("The timestamps start over in {position}. If a second run begins there, {ADVICE}."));
+            let sign = format!("The timestamps start over in {position}.");
+            file.run_hint = Some(RunHint { sign, starts });
         }
         Evidence::Weak | Evidence::None => {}
     }

@@ -22,8 +22,6 @@ pub(super) struct Scalar<'a> {
 pub(super) enum Kind {
     String,
     Number,
-    /// A number with the suffix `M`.
-    BigDecimal,
     /// An integer such as `010`, which is 8 for Clojure and 10 for most other programs. The text is its spelling.
     ZeroPadded,
     /// A keyword, a symbol, a character, `true`, `false`, `nil` or a value such as `##Inf`.
@@ -32,6 +30,13 @@ pub(super) enum Kind {
     Unreadable,
     /// Not a scalar after all. The text is its spelling.
     Collection,
+}
+
+/// What a text is used as. The key `1` and the value `"1"` are never compared, so they are not ambiguous.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Role {
+    Key,
+    Value,
 }
 
 impl<'a> Scalar<'a> {
@@ -76,7 +81,7 @@ impl<'a> Scalar<'a> {
 
     fn read_number(form: &'a str) -> Scalar<'a> {
         if let Some(number) = form.strip_suffix('M').and_then(numerals::decimal) {
-            return Scalar::untagged(number, Kind::BigDecimal);
+            return Scalar::untagged(number, Kind::Number);
         }
         let integer = form.strip_suffix('N').unwrap_or(form);
         if numerals::is_zero_padded(integer) {

@@ -76,40 +76,40 @@ const JSON_VALUES: &str = r#"1 | 1.0 | 1e0 | 10E-1 | 0.1e+1
 "😀" | "\ud83d\ude00"
 true"#;
 
-const EDN: &str = "{:process <process>, :type :<type>, :f :<f>, :value <value>}\n";
-const JSON: &str = "{\"process\": <process>, \"type\": \"<type>\", \"f\": \"<f>\", \"value\": <value>}\n";
-const LOG: &str = "INFO jepsen.util - <process> :<type> :<f> <value>\n";
+pub(super) const EDN: &str = "{:process <process>, :type :<type>, :f :<f>, :value <value>}\n";
+pub(super) const JSON: &str = "{\"process\": <process>, \"type\": \"<type>\", \"f\": \"<f>\", \"value\": <value>}\n";
+pub(super) const LOG: &str = "INFO jepsen.util - <process> :<type> :<f> <value>\n";
 
-fn event(pattern: &str, process: &str, kind: &str, f: &str, value: &str) -> String {
+pub(super) fn event(pattern: &str, process: &str, kind: &str, f: &str, value: &str) -> String {
     pattern.replace("<process>", process).replace("<type>", kind).replace("<f>", f).replace("<value>", value)
 }
 
 /// A successful request of process 0.
-fn request(pattern: &str, f: &str, value: &str) -> String {
+pub(super) fn request(pattern: &str, f: &str, value: &str) -> String {
     event(pattern, "0", "invoke", f, value) + &event(pattern, "0", "ok", f, value)
 }
 
-fn write_and_read(pattern: &str, written: &str, read: &str) -> String {
+pub(super) fn write_and_read(pattern: &str, written: &str, read: &str) -> String {
     request(pattern, "write", written) + &request(pattern, "read", read)
 }
 
 /// The same in our format.
-fn own_write_and_read(written: &str, read: &str) -> String {
+pub(super) fn own_write_and_read(written: &str, read: &str) -> String {
     format!(
         r#"{{"client": 1, "op": "write", "value": {written}, "call": 1, "return": 2, "result": {{"ok": true}}}}
            {{"client": 2, "op": "read", "call": 3, "return": 4, "result": {{"ok": true, "value": {read}}}}}"#
     )
 }
 
-fn parse(text: &str) -> HistoryFile<'_> {
+pub(super) fn parse(text: &str) -> HistoryFile<'_> {
     HistoryFile::parse("h", text, None).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }
 
-fn error(text: &str) -> String {
+pub(super) fn error(text: &str) -> String {
     HistoryFile::parse("h", text, None).err().unwrap_or_else(|| panic!("accepted: {text}")).0
 }
 
-fn is_linearizable(text: &str) -> bool {
+pub(super) fn is_linearizable(text: &str) -> bool {
     matches!(parse(text).judge(STEPS), Judgement::Linearizable { .. })
 }
 
@@ -189,7 +189,7 @@ fn a_refusal_names_two_types_of_one_text() {
 #[test]
 fn what_may_be_compared_wrongly_draws_a_warning() {
     for (written, read, expected) in [
-        ("1", "1.0M", "h:4: the file mixes numbers with and without the `M` suffix"),
+        ("1", "1.0M", "h:4: `1.0M` and the earlier `1` are read as the same value"),
         (r#""\x41""#, r#""A""#, "h:1: cannot decode a string, character, number or instant in this event"),
         (r#""\ud83d""#, "1", "cannot decode"),
         (r#""\u12""#, "1", "cannot decode"),
@@ -200,7 +200,7 @@ fn what_may_be_compared_wrongly_draws_a_warning() {
         let warnings = parse(&write_and_read(EDN, written, read)).warnings.concat();
         assert!(warnings.contains(expected), "{written}: {warnings}");
     }
-    assert!(parse(&write_and_read(EDN, "[1 2M]", "[1 2.0M]")).warnings.is_empty());
+    assert!(parse(&write_and_read(EDN, "[1 2M]", "[1 2M]")).warnings.is_empty());
 }
 
 #[test]

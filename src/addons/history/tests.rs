@@ -36,7 +36,7 @@ fn other_spellings_give_the_requests_of_the_clean_file() {
         format!("```json\n// A comment\n# Another\n{},\n```\n", changed("\n", ",\n \u{a0}\n")),
         changed(r#""client":2"#, r#""client":"bob""#),
         changed(r#""key":"7""#, r#""key":7"#),
-        changed(r#""value":"1","call""#, r#""value":1.0,"call""#).replace(r#""1""#, "1"),
+        changed(r#""value":"1","call""#, r#""value":1.0,"call""#).replace(r#""1""#, "1.0"),
         changed(r#""get","#, r#""get","value":1,"#),
         changed(r#""get","#, r#""get","value":"","#),
         changed("put", " PUT "),
@@ -230,7 +230,7 @@ fn positions_are_those_of_the_file() {
 }
 
 /// Requests one after another, each with its fields and its result.
-fn sequence(requests: &[(&str, &str)]) -> String {
+pub(super) fn sequence(requests: &[(&str, &str)]) -> String {
     let line = |(at, (fields, result)): (usize, &(&str, &str))| {
         format!(r#"{{"client":1,{fields},"call":{at},"return":{at}.5,"result":{{{result}}}}}"#).replace('\'', "\"")
             + "\n"

@@ -1,42 +1,47 @@
-//! What the readers of all formats share: the names of operations, and one copy of each key and value.
+//! Interns the keys and values of a file, for the readers of all formats.
 
 use std::collections::HashMap;
 use std::fmt;
 
-use super::blanks::is_blank;
 use super::json::Json;
-use super::scalar::{Kind, Scalar};
+use super::scalar::{Kind, Role, Scalar};
+use super::spellings::Spellings;
 use crate::types::{Text, excerpt};
 
 /// Keeps one copy of each key and value, and notices if a file has the same text with different types, such as `1` and
 /// `"1"`.
 #[derive(Default)]
 pub(super) struct Interner {
-    /// Each text, with the types that it has had so far in each [`Role`].
-    texts: HashMap<Text, [Seen; 2]>,
+    /// Each text, with its uses so far in each [`Role`].
+    texts: HashMap<Text, [Uses; 2]>,
     /// A number for each sequence of tags, from 1.
     tag_numbers: HashMap<String, u32>,
     /// The first key or value that appears with two types.
     pub(super) ambiguous: Option<Ambiguity>,
     /// Whether an ambiguous text keeps its tags and quotation marks, so that its types differ.
     pub(super) keeps_apart: bool,
+    pub(super) spellings: Spellings,
+    /// The first value without quotation marks whose text is not its spelling, such as `0x1F`.
+    first_rewritten: Option<Rewritten>,
+}
+
+struct Rewritten {
+    line: usize,
+    form: String,
+    text: Text,
 }
 
 /// The same text with two types, each with its tags and quotation marks. The plainer one comes first.
-pub(super) struct Ambiguity([String; 2]);
+pub(super) struct Ambiguity {
+    spellings: [String; 2],
+    line: usize,
+}
 
 impl fmt::Display for Ambiguity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [one, other] = &self.0;
+        let [one, other] = &self.spellings;
         write!(f, "{} and {}", excerpt(one), excerpt(other))
     }
-}
-
-/// What a text is used as. The key `1` and the value `"1"` are never compared, so they are not ambiguous.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum Role {
-    Key,
-    Value,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -54,6 +59,15 @@ enum Seen {
     WithSeveralTypes,
 }
 
+/// How a text has been used in one [`Role`]. A spelling is *plain* if it is the text itself, quoted or not.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Uses {
+    types: Seen,
+    has_plain_word: bool,
+    has_plain_string: bool,
+    has_other_spelling: bool,
+}
+
 impl Interner {
     /// Interns a text that does not come from the file, and so has no type.
     pub(super) fn intern(&mut self, text: &str) -> Text {
@@ -68,37 +82,83 @@ impl Interner {
     /// Interns `text`, which is the content of `form`.
     pub(super) fn intern_form(&mut self, form: Json<'_>, text: &str, role: Role) -> Text {
         let kind = if form.0.starts_with('"') { Kind::String } else { Kind::Word };
-        self.intern_scalar(&Scalar::untagged(text, kind), role)
+        self.intern_scalar(form.0, &Scalar::untagged(text, kind), role)
     }
 
-    /// Interns the text of a scalar, and records its type.
-    pub(super) fn intern_scalar(&mut self, scalar: &Scalar<'_>, role: Role) -> Text {
+    /// Interns the text of a scalar, and records its type and its spelling, `form`.
+    pub(super) fn intern_scalar(&mut self, form: &str, scalar: &Scalar<'_>, role: Role) -> Text {
         let own = Type { tag_number: self.tag_number(&scalar.tags), is_string: scalar.is_string() };
         let (interned, mut seen) = match self.texts.get_key_value(&*scalar.text) {
             Some((interned, seen)) => (interned.clone(), *seen),
             None => (Text::from(&*scalar.text), Default::default()),
         };
         let before = seen[role as usize];
-        let now = match before {
-            Seen::Never => Seen::As(own),
+        let mut now = before;
+        match before.types {
+            Seen::Never => now.types = Seen::As(own),
             Seen::As(other) if other != own => {
                 self.note_ambiguity(scalar, other);
-                Seen::WithSeveralTypes
+                now.types = Seen::WithSeveralTypes;
             }
-            _ => before,
-        };
+            _ => {}
+        }
+        self.note_spelling(form, scalar, role, &mut now);
         if now != before {
             seen[role as usize] = now;
             self.texts.insert(interned.clone(), seen);
         }
         // A string whose content is `"1"` must not be taken for the string `1` with its quotation marks.
-        let needs_marks = now == Seen::WithSeveralTypes || interned.starts_with(['"', '#']);
+        let needs_marks = now.types == Seen::WithSeveralTypes || interned.starts_with(['"', '#']);
         if self.keeps_apart && needs_marks { self.intern(&scalar.spelled()) } else { interned }
+    }
+
+    /// Nearly all texts have only their plain spelling, so that is recorded as a flag until another one appears.
+    fn note_spelling(&mut self, form: &str, scalar: &Scalar<'_>, role: Role, uses: &mut Uses) {
+        let has_tags = !scalar.tags.is_empty();
+        let is_rewritten = if scalar.is_string() { form.contains('\\') } else { form != scalar.text };
+        let is_plain = !has_tags && !is_rewritten;
+        let has_plain = if scalar.is_string() { &mut uses.has_plain_string } else { &mut uses.has_plain_word };
+        *has_plain |= is_plain;
+        uses.has_other_spelling |= !is_plain;
+        if !uses.has_other_spelling {
+            return;
+        }
+
+        let meaning = scalar.spelled();
+        if *has_plain && !has_tags {
+            self.spellings.add_scalar(role, &meaning, &meaning);
+        }
+        self.spellings.add_scalar(role, &meaning, form);
+
+        if is_rewritten && !scalar.is_string() && role == Role::Value && self.first_rewritten.is_none() {
+            let text = Text::from(&*scalar.text);
+            self.first_rewritten = Some(Rewritten { line: self.spellings.line, form: form.to_string(), text });
+        }
+    }
+
+    /// The warnings about everything that the file `name` spells differently, but that is read as equal.
+    pub(super) fn warnings(&self, name: &str, has_append: bool) -> Vec<String> {
+        let mut warnings = Vec::new();
+        if !self.keeps_apart
+            && let Some(both) = &self.ambiguous
+        {
+            warnings.push(format!("{name}:{}: the file contains both {both}, which are treated as equal", both.line));
+        }
+        warnings.extend(self.spellings.warnings(name));
+        if has_append && let Some(Rewritten { line, form, text }) = &self.first_rewritten {
+            warnings.push(format!(
+                "{name}:{line}: `{}` is read as the text `{}`, which matters because appends join texts: write it as \
+                 a string to keep its spelling",
+                excerpt(form),
+                excerpt(text)
+            ));
+        }
+        warnings
     }
 
     /// Whether the file has had this text so far, other than only as a string.
     pub(super) fn has_unquoted(&self, text: &str, role: Role) -> bool {
-        self.texts.get(text).is_some_and(|seen| match seen[role as usize] {
+        self.texts.get(text).is_some_and(|seen| match seen[role as usize].types {
             Seen::Never => false,
             Seen::As(known) => !known.is_string,
             Seen::WithSeveralTypes => true,
@@ -123,79 +183,12 @@ impl Interner {
         let earlier = Scalar { text: scalar.text.clone(), tags, kind };
         let mut spellings = [earlier.spelled().into_owned(), scalar.spelled().into_owned()];
         spellings.sort_by_key(String::len);
-        self.ambiguous = Some(Ambiguity(spellings));
+        self.ambiguous = Some(Ambiguity { spellings, line: self.spellings.line });
     }
 
     /// Prepares a second pass over the same file. The types are kept, so that this pass knows from the first line
     /// on which texts are ambiguous.
     pub(super) fn keeping_apart(self) -> Interner {
         Interner { keeps_apart: true, ..self }
-    }
-}
-
-/// What a file calls an operation. Read and write are get and put, in the words of a register.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum OpName {
-    Get,
-    Put,
-    Read,
-    Write,
-    Cas,
-    Append,
-    Delete,
-}
-
-pub(super) const OPS: &str = "get, put, delete, append, read, write or cas";
-
-/// Which names of operations count.
-#[derive(Clone, Copy)]
-pub(super) enum Vocabulary {
-    /// Those of Jepsen, Porcupine and our own format.
-    Standard,
-    /// Also those of other stores. They are common words, so in a log or from a nemesis they may mean something else.
-    WithAliases,
-}
-
-const STANDARD_NAMES: [(&str, OpName); 9] = [
-    ("get", OpName::Get),
-    ("put", OpName::Put),
-    ("read", OpName::Read),
-    ("write", OpName::Write),
-    ("cas", OpName::Cas),
-    ("append", OpName::Append),
-    ("delete", OpName::Delete),
-    ("compareandset", OpName::Cas),
-    ("compareandswap", OpName::Cas),
-];
-
-/// `insert`, `update` and `add` are missing, because stores disagree on what they do to an existing key.
-const ALIASES: [(&str, OpName); 14] = [
-    ("set", OpName::Write),
-    ("store", OpName::Write),
-    ("upsert", OpName::Write),
-    ("w", OpName::Write),
-    ("r", OpName::Read),
-    ("load", OpName::Read),
-    ("fetch", OpName::Get),
-    ("lookup", OpName::Get),
-    ("del", OpName::Delete),
-    ("remove", OpName::Delete),
-    ("erase", OpName::Delete),
-    ("compareexchange", OpName::Cas),
-    ("compareandexchange", OpName::Cas),
-    ("cmpxchg", OpName::Cas),
-];
-
-impl Vocabulary {
-    /// Ignores letter case and separators, so `:cas`, `"compare-and-set"` and `CompareAndSwap` are all the same.
-    pub(super) fn find(self, typed: &str) -> Option<OpName> {
-        let is_ignored = |letter: char| matches!(letter, ':' | '"' | '-' | '_') || is_blank(letter);
-        let letters = || typed.chars().filter(|letter| !is_ignored(*letter)).map(|letter| letter.to_ascii_lowercase());
-        let aliases: &[_] = match self {
-            Vocabulary::Standard => &[],
-            Vocabulary::WithAliases => &ALIASES,
-        };
-        let (_, name) = STANDARD_NAMES.iter().chain(aliases).find(|(spelling, _)| letters().eq(spelling.chars()))?;
-        Some(*name)
     }
 }

@@ -50,11 +50,9 @@ mod tests;
 
 pub use explanation::explain_conflict;
 pub(crate) use explanation::explain_in_store;
-#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-pub(crate) use general::KeyStatus;
-#[cfg(feature = "histories")]
-pub(crate) use general::Verdicts;
 pub use general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
+#[cfg(feature = "histories")]
+pub(crate) use general::{KeyStatus, Verdicts};
 pub use history::{Answer, History, Op, Request};
 #[cfg(feature = "histories")]
 pub(crate) use limit::{Limit, Resource};

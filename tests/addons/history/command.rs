@@ -161,6 +161,15 @@ fn check_json(test: &str, history: &str, options: &[&str]) -> (i32, Value, Strin
     (output.status.code().expect("a status"), serde_json::from_str(&stdout(&output)).expect("JSON"), stderr(&output))
 }
 
+#[test]
+fn json_has_the_warnings_and_a_violation_in_doubt_is_an_error() {
+    let history = sequential_history(&[("put 1", "ok"), ("remove 3", "ok"), ("get", "1")]);
+    let (status, json, errors) = check_json("check_warnings", &history, &[]);
+    assert_eq!((status, &json["keys"]), (2, &json!({ "x": "undecided" })));
+    let warning = json["warnings"][0].as_str().expect("a warning");
+    assert!(errors.contains(warning) && errors.contains("history.jsonl:2: cannot decide"), "{errors}");
+}
+
 /// A key that no search decides: 24 appends overlap, and only a whole order of them shows that a get has found too much.
 fn hard_key(key: &str) -> String {
     let line = |fields: String| format!("{{\"client\":1,\"key\":\"{key}\",{fields}}}\n");

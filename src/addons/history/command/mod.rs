@@ -5,7 +5,7 @@ mod budget;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use crate::addons::history::{FORMAT, FittingInitial, HistoryFile, MAX_MEGABYTES, Refusal, STEPS};
+use crate::addons::history::{Checked, FORMAT, FittingInitial, HistoryFile, MAX_MEGABYTES, Refusal, STEPS};
 use crate::check::linearizability::{Judgement, KeyStatus, Limit, Refutation, Resource, Store, Verdicts};
 use crate::compat::json::with_former_fields;
 use crate::host::file_kind::FileKind;
@@ -42,7 +42,7 @@ Examples:
 Exit codes:
   0  linearizable
   1  not linearizable
-  2  invalid input, or undecided because the search ran out of steps, time or memory";
+  2  invalid or ambiguous input, or undecided because the search ran out of steps, time or memory";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -113,10 +113,10 @@ impl Check {
         if let Some(initial) = &self.initial {
             file.set_initial(initial);
         }
-        file.warnings.iter().for_each(output::report);
+        file.warnings.iter().for_each(|warning| output::report(in_one_line(warning)));
         let budget = Budget::new(started, time_limit);
         let limit = Limit { steps: self.steps, used_up: &|| budget.used_up() };
-        let verdicts = file.judge_keys(limit);
+        let Checked { verdicts, doubt } = file.check(limit);
         let judgement = &verdicts.judgement;
         let verdict = in_one_line(&file.verdict_text(judgement, self.steps));
         if self.json {
@@ -132,6 +132,9 @@ impl Check {
                 // This verdict is printed as the error below.
                 Judgement::Undecided { .. } => {}
             }
+        }
+        if let Some(doubt) = doubt {
+            return Err(Refused(in_one_line(&doubt)));
         }
         match judgement {
             Judgement::Linearizable { .. } => Ok(ExitCode::SUCCESS),
@@ -219,6 +222,7 @@ fn to_json(file: &HistoryFile<'_>, verdicts: &Verdicts, limit: Limit<'_>) -> Val
     object["requests"] = file.operations.len().into();
     object["failed"] = file.failed.into();
     object["skipped"] = json!(file.skipped);
+    object["warnings"] = json!(file.warnings);
     object["model"] = file.model().into();
     object["format"] = json!(file.format);
     object

@@ -5,8 +5,9 @@ use std::collections::HashMap;
 use super::Event;
 use crate::addons::history::edn::{OBJECT_TAG, pair};
 use crate::addons::history::numerals;
-use crate::addons::history::scalar::{Kind, Scalar};
-use crate::addons::history::texts::{Interner, OpName, Role};
+use crate::addons::history::op_names::OpName;
+use crate::addons::history::scalar::{Kind, Role, Scalar};
+use crate::addons::history::texts::Interner;
 use crate::check::linearizability::Action;
 use crate::types::{Text, excerpt};
 
@@ -15,8 +16,6 @@ pub(super) struct Arguments {
     pub(super) interner: Interner,
     /// Whether values are pairs of a key and a value, as `jepsen.independent` makes them. The first request decides.
     has_tuples: Option<bool>,
-    /// For each [`Role`], whether its first number had the suffix `M`.
-    has_big_decimals: [Option<bool>; 2],
     /// The integers with a leading zero, under each number that they may mean.
     padded: HashMap<Reading, Text>,
     /// A warning about the current event, which the reader takes.
@@ -32,7 +31,7 @@ struct Reading {
 
 impl Arguments {
     pub(super) fn new(interner: Interner) -> Arguments {
-        Arguments { interner, has_tuples: None, has_big_decimals: [None; 2], padded: HashMap::new(), warning: None }
+        Arguments { interner, has_tuples: None, padded: HashMap::new(), warning: None }
     }
 
     /// The key of an event, if it has one, and its value without the key.
@@ -51,6 +50,11 @@ impl Arguments {
         }
         let (key, value) = tuple.unwrap_or((key, value));
         Ok((self.scalar(key, Role::Key)?, value))
+    }
+
+    /// The value of an event without its key.
+    pub(super) fn without_key<'a>(&self, value: &'a str) -> &'a str {
+        if self.has_tuples == Some(true) { pair(value).map_or(value, |(_key, value)| value) } else { value }
     }
 
     /// The operation with its arguments. `value` is the one from [`Arguments::split_key`].
@@ -106,21 +110,14 @@ impl Arguments {
                      that are spelled the same way",
                 );
             }
-            Kind::Number | Kind::BigDecimal => self.check_number(&scalar, role)?,
+            Kind::Number => self.check_number(&scalar, role)?,
             Kind::ZeroPadded => self.check_padded(&scalar.text, role)?,
             Kind::String | Kind::Word => {}
         }
-        Ok(Some(self.interner.intern_scalar(&scalar, role)))
+        Ok(Some(self.interner.intern_scalar(form, &scalar, role)))
     }
 
-    fn check_number(&mut self, scalar: &Scalar<'_>, role: Role) -> Result<(), String> {
-        let is_big_decimal = scalar.kind == Kind::BigDecimal;
-        if *self.has_big_decimals[role as usize].get_or_insert(is_big_decimal) != is_big_decimal {
-            self.warning = Some(
-                "the file mixes numbers with and without the `M` suffix: this checker treats `1M` and `1` as equal, \
-                 but Clojure does not",
-            );
-        }
+    fn check_number(&self, scalar: &Scalar<'_>, role: Role) -> Result<(), String> {
         if self.padded.is_empty() {
             return Ok(());
         }
@@ -162,6 +159,11 @@ fn padding_error(padded: &str, other: &str) -> String {
         excerpt(padded),
         excerpt(other)
     )
+}
+
+/// Whether a value says nothing. Programs in Go write an empty string where they have none.
+pub(super) fn is_empty(form: &str) -> bool {
+    is_nil(form) || form == "\"\""
 }
 
 /// Whether a field is missing, or is nil in EDN or JSON.

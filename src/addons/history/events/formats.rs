@@ -7,6 +7,7 @@ use crate::addons::history::answer::is_like_key;
 use crate::addons::history::blanks;
 use crate::addons::history::edn::{Edn, discards_next, is_tag};
 use crate::addons::history::json::Objects;
+use crate::addons::history::prefix;
 use crate::types::excerpt;
 
 /// The name in a key of a map, without its namespace: `key` for `:db/key` and `"key"`.
@@ -29,7 +30,19 @@ impl<'a> Reader<'a> {
             match token {
                 "{" => {
                     let mut is_key_misspelled = false;
-                    let values = edn.fields(FIELDS, |other| is_key_misspelled |= is_like_key(field_name(other)))?;
+                    let mut stray_number = None;
+                    let values = edn.fields(FIELDS, |other| {
+                        is_key_misspelled |= is_like_key(field_name(other));
+                        if other.starts_with(|letter: char| letter.is_ascii_digit()) {
+                            stray_number.get_or_insert_with(|| excerpt(other).into_owned());
+                        }
+                    })?;
+                    if let Some(number) = stray_number {
+                        self.warn_about(
+                            &number,
+                            "is read as the name of a field and ignored: write numbers without spaces or commas",
+                        );
+                    }
                     self.add_map(Event::from_fields(values), is_key_misspelled)?;
                 }
                 "[" | "(" => {
@@ -152,9 +165,13 @@ impl<'a> Reader<'a> {
             return Err("this line is truncated: expected an operation followed by a value or nil".into());
         };
         let after_value = rest.0;
-        let has_trailing_text = !blanks::trim(after_value).is_empty();
-        if has_trailing_text && matches!(kind, ":invoke" | ":ok") {
-            self.warn("the text after the value is ignored");
+        let trailing = blanks::trim(after_value);
+        if prefix::is_before_process(process) {
+            self.warn_about(
+                process,
+                "is read as the name of a process: if all but its last number is a prefix, as from `grep`, remove \
+                 that from each line, and make sure that the lines are one whole run",
+            );
         }
         // If the file ends right after the value, `12` may have become `1`, and a failure may have lost its reason.
         let ends_file = after_value.is_empty();
@@ -164,9 +181,9 @@ impl<'a> Reader<'a> {
         }
         // Jepsen logs an error after the value; its first tests logged it instead of the value.
         let is_value_an_error = value.starts_with([':', '"']) && matches!(kind, ":fail" | ":info");
-        let has_reason = has_trailing_text || is_value_an_error;
+        let has_reason = !trailing.is_empty() || is_value_an_error;
         let fail_meaning = if has_reason { FailMeaning::HadNoEffect } else { FailMeaning::MayBeAnswer };
         let value = if is_value_an_error { "" } else { value };
-        self.add(Event { process, kind, f, key: "", value, index: "", time: "" }, fail_meaning)
+        self.add(Event { process, kind, f, key: "", value, index: "", time: "", trailing }, fail_meaning)
     }
 }

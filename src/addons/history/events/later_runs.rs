@@ -1,9 +1,11 @@
 //! Decides what happens to a file of events that has signs of a second run.
 
+use std::ops::RangeInclusive;
+
 use super::Reader;
 use super::order::RunStart;
-use crate::addons::history::FileFormat;
-use crate::addons::history::runs::{self, ADVICE};
+use crate::addons::history::runs::{self, ADVICE, RunHint};
+use crate::addons::history::{FileFormat, HistoryFile};
 
 /// The markers in a log since its last invocation.
 #[derive(Default)]
@@ -26,25 +28,77 @@ impl Gap {
     }
 }
 
+/// A process that goes on after an `info`.
+pub(super) struct Revival {
+    pub(super) process: String,
+    pub(super) line: usize,
+    /// The numbers of the events from the `info` to the next invocation.
+    pub(super) events: RangeInclusive<u64>,
+}
+
+impl Revival {
+    /// A second run can begin wherever no answer is outstanding between the two events.
+    pub(super) fn hint(self, file: &HistoryFile<'_>) -> RunHint {
+        // Each costs a search. The last ones are the likeliest, because all processes of a run start together.
+        const MAX_STARTS: usize = 8;
+
+        let Revival { process, line, events } = self;
+        let mut starts = Vec::new();
+        let mut last_answer = 0;
+        for (place, request) in file.operations.iter().enumerate() {
+            if last_answer < request.call && events.contains(&request.call) {
+                starts.push(place);
+            }
+            if let Some((end, _)) = request.returned {
+                last_answer = last_answer.max(end);
+            }
+        }
+        starts.reverse();
+        starts.truncate(MAX_STARTS);
+        let sign =
+            format!("In line {line}, process {process} goes on after an `info`, which Jepsen never does within a run.");
+        RunHint { sign, starts }
+    }
+}
+
 impl Reader<'_> {
     /// The sentence about a file that has a sign of a later run.
     pub(super) fn several_runs(&self) -> Option<String> {
         let RunStart { line, sign, .. } = self.later_runs.first()?;
-        let name = &self.file_name;
+        let name = &self.file.name;
         Some(format!("{name}:{line}: the file contains several runs (the second begins here, where {sign}): {ADVICE}"))
     }
 
-    /// Refuses a file with several runs, unless each has its own keys.
+    /// Refuses a file with several runs, unless each has its own keys or the clock is the only sign.
     pub(super) fn check_runs(&mut self) -> Result<(), String> {
+        let name = &self.file.name;
         if let Some(sentence) = self.several_runs() {
             let starts: Vec<usize> = self.later_runs.iter().map(|run| run.place).collect();
-            if runs::share_a_key(&self.file, &starts) {
+            // Times also start again in one run whose events are grouped by key.
+            let shares_key = runs::share_a_key(&self.file, &starts);
+            let has_markers = self.file.format == FileFormat::JepsenLog;
+            if shares_key && (has_markers || self.second_list_line.is_some()) {
                 return Err(sentence);
             }
-            // Times also start again in one run whose events are grouped by key.
-            if self.file.format == FileFormat::JepsenLog {
+            if shares_key {
+                self.file.warnings.push(format!(
+                    "{name}:{}: the `time` starts over here, which is read as a clock that wrapped or was reset, so \
+                     the events are checked as one run in the order of the file: if a second run begins here, {ADVICE}",
+                    self.later_runs[0].line
+                ));
+                // That explains the order of the times, and sorting by them would garble the history.
+                return Ok(());
+            }
+            if has_markers {
                 self.file.warnings.push(sentence);
             }
+        }
+        if let Some(line) = self.misordered_line {
+            self.file.warnings.push(format!(
+                "{name}:{line}: according to its `time`, this request ended before an earlier one began, but the \
+                 checker uses the order in the file: unless the clock went back, sort the events by time, or split the \
+                 file if it contains several runs"
+            ));
         }
         // An `index` that never runs backwards shows that the lists are parts of one history.
         if let Some(line) = self.second_list_line
@@ -53,7 +107,7 @@ impl Reader<'_> {
             self.file.warnings.push(format!(
                 "{}:{line}: a second list of events begins here and is checked as a continuation of the first: if the \
                  file contains several runs, {ADVICE}",
-                self.file_name
+                self.file.name
             ));
         }
         Ok(())

@@ -4,7 +4,7 @@
 //! a process, a type and an operation. A line with two of them is never skipped.
 
 use crate::addons::history::blanks::{self, is_blank, word_length};
-use crate::addons::history::texts::Vocabulary;
+use crate::addons::history::op_names::Vocabulary;
 
 const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
 

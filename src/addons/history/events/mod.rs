@@ -21,20 +21,22 @@ mod formats;
 mod later_runs;
 mod log;
 mod order;
+mod unused;
 
 use std::borrow::Cow;
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use super::blanks::is_blank;
 use super::edn::Edn;
 use super::json::{Json, Objects};
-use super::runs::ADVICE;
-use super::scalar::Scalar;
-use super::texts::{Interner, OPS, OpName, Role, Vocabulary};
-use super::{FailedWrite, FileFormat, HistoryFile, Source, outcome_of, written_value};
+use super::op_names::{OPS, OpName, Vocabulary};
+use super::scalar::{Role, Scalar};
+use super::texts::Interner;
+use super::{FailedWrite, FileFormat, HistoryFile, Source, outcome_of, prefix, written_value};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 use crate::types::excerpt;
 use arguments::Arguments;
+use later_runs::Revival;
 use order::{Order, RunStart};
 
 const EXAMPLE: &str = "{:process 0, :type :invoke, :f :write, :value 1}";
@@ -49,9 +51,8 @@ fn read_as<'a>(syntax: Syntax, name: &str, text: &'a str) -> Result<HistoryFile<
     let reader = Reader::read_all(syntax, name, text, Interner::default())?;
     // For Jepsen, `1` and `"1"` differ. Only the whole file shows whether it has both, so then it is read again. With
     // appends they stay equal, because an append joins any value to a text.
-    let is_append = |request: &Operation<Action, Outcome>| matches!(request.op, Action::Append(_));
     let is_ambiguous = reader.arguments.interner.ambiguous.is_some();
-    if is_ambiguous && !reader.file.operations.iter().any(is_append) {
+    if is_ambiguous && !reader.file.has_append() {
         let interner = reader.arguments.interner.keeping_apart();
         return Reader::read_all(syntax, name, text, interner)?.finish();
     }
@@ -91,6 +92,8 @@ struct Event<'a> {
     value: &'a str,
     index: &'a str,
     time: &'a str,
+    /// In a log, the text after the value.
+    trailing: &'a str,
 }
 
 const FIELDS: [&str; 7] = ["process", "type", "f", "key", "value", "index", "time"];
@@ -98,7 +101,7 @@ const FIELDS: [&str; 7] = ["process", "type", "f", "key", "value", "index", "tim
 impl<'a> Event<'a> {
     /// Takes the values in the order of [`FIELDS`].
     fn from_fields([process, kind, f, key, value, index, time]: [&'a str; FIELDS.len()]) -> Event<'a> {
-        Event { process, kind, f, key, value, index, time }
+        Event { process, kind, f, key, value, index, time, trailing: "" }
     }
 }
 
@@ -145,12 +148,14 @@ struct Invocation<'a> {
     /// The key and the value as the file spells them.
     key: &'a str,
     value: &'a str,
+    /// The value without the key.
+    argument: &'a str,
+    trailing: &'a str,
 }
 
 /// Pairs events up into requests.
 struct Reader<'a> {
     file: HistoryFile<'a>,
-    file_name: String,
     /// The line of the current event, for errors and warnings.
     line: usize,
     /// The number of the current event, which serves as its time.
@@ -158,8 +163,11 @@ struct Reader<'a> {
     arguments: Arguments,
     /// The open invocation of each process.
     waiting: HashMap<Cow<'a, str>, Invocation<'a>>,
-    /// The processes whose last request ended in `info`. Jepsen never uses them again.
-    crashed: HashSet<Cow<'a, str>>,
+    /// The processes whose last request ended in `info`, with the number of that event. Jepsen never uses them again.
+    crashed: HashMap<Cow<'a, str>, u64>,
+    revival: Option<Revival>,
+    /// The first line with a request that ended, by its `time`, before an earlier one began.
+    misordered_line: Option<usize>,
     /// Has the aliases of operations only once a client has invoked one.
     vocabulary: Vocabulary,
     later_runs: Vec<RunStart>,
@@ -185,13 +193,14 @@ impl<'a> Reader<'a> {
             Syntax::Log => FileFormat::JepsenLog,
         };
         let mut reader = Reader {
-            file: HistoryFile::new(format, Store::Register),
-            file_name: file_name.to_string(),
+            file: HistoryFile::new(file_name, format, Store::Register),
             line: 1,
             event_number: 0,
             arguments: Arguments::new(interner),
             waiting: HashMap::new(),
-            crashed: HashSet::new(),
+            crashed: HashMap::new(),
+            revival: None,
+            misordered_line: None,
             vocabulary: Vocabulary::Standard,
             later_runs: Vec::new(),
             second_list_line: None,
@@ -219,7 +228,15 @@ impl<'a> Reader<'a> {
     fn warn(&mut self, warning: &'static str) {
         if !self.warned.contains(&warning) {
             self.warned.push(warning);
-            self.file.warnings.push(format!("{}:{}: {warning}", self.file_name, self.line));
+            self.file.warnings.push(format!("{}:{}: {warning}", self.file.name, self.line));
+        }
+    }
+
+    /// Like [`Reader::warn`], for a sentence that begins with a part of the line.
+    fn warn_about(&mut self, part: &str, warning: &'static str) {
+        if !self.warned.contains(&warning) {
+            self.warned.push(warning);
+            self.file.warnings.push(format!("{}:{}: `{}` {warning}", self.file.name, self.line, excerpt(part)));
         }
     }
 
@@ -257,6 +274,13 @@ impl<'a> Reader<'a> {
         };
         self.order.check_index(event.index)?;
 
+        let spellings = &mut self.arguments.interner.spellings;
+        spellings.line = self.line;
+        spellings.add_client(&process, event.process);
+        if let Some(name) = name {
+            spellings.add_operation(name, &f);
+        }
+
         if kind == EventType::Invoke && self.vocabulary.find(&f).is_none() {
             self.vocabulary = Vocabulary::WithAliases;
         }
@@ -268,11 +292,7 @@ impl<'a> Reader<'a> {
                 excerpt(event.f)
             )),
             (_, _, Some(invocation)) => self.complete(process, invocation, kind, &event, fail_meaning),
-            (_, _, None) => Err(format!(
-                "process {} completes a `{}` that it never invoked: the invocation must come first",
-                excerpt(event.process),
-                excerpt(event.f)
-            )),
+            (_, _, None) => Err(self.never_invoked(&event, name)),
         };
         if let Some(warning) = self.arguments.warning.take() {
             self.warn(warning);
@@ -280,17 +300,42 @@ impl<'a> Reader<'a> {
         result
     }
 
+    /// The error for a completion without an invocation.
+    fn never_invoked(&self, event: &Event<'a>, name: Option<OpName>) -> String {
+        let (own_prefix, own_rest) = prefix::split_process(event.process);
+        let may_have_prefix = self.file.format == FileFormat::JepsenLog && !own_rest.is_empty();
+        let open_requests = self.waiting.values().filter(|open| Some(open.name) == name);
+        let with_other_prefix = open_requests
+            .map(|open| &self.file.sources[open.place])
+            .filter(|source| prefix::split_process(source.client.0).1 == own_rest)
+            .max_by_key(|source| source.line);
+        if may_have_prefix && let Some(source) = with_other_prefix {
+            let (other_prefix, _) = prefix::split_process(source.client.0);
+            return format!(
+                "the lines seem to have a prefix (`{}` here, `{}` in line {}), which is read as part of the process, \
+                 so this completion matches no invocation: {}",
+                excerpt(own_prefix),
+                excerpt(other_prefix),
+                source.line,
+                prefix::ADVICE
+            );
+        }
+        format!(
+            "process {} completes a `{}` that it never invoked: the invocation must come first",
+            excerpt(event.process),
+            excerpt(event.f)
+        )
+    }
+
     /// Adds a request that has no answer yet.
     fn invoke(&mut self, process: Cow<'a, str>, name: OpName, event: &Event<'a>) -> Result<(), String> {
         let place = self.file.operations.len();
         self.later_runs.extend(self.order.invoke(process.clone(), event.time, self.line, place));
-        if self.file.run_hint.is_none() && self.crashed.contains(&process) {
-            self.file.run_hint = Some(format!(
-                "In line {}, process {} goes on after an `info`, which Jepsen never does within a run. If a second run \
-                 has begun by then, {ADVICE}.",
-                self.line,
-                excerpt(&process)
-            ));
+        if self.revival.is_none()
+            && let Some(&crash) = self.crashed.get(&process)
+        {
+            let process = excerpt(&process).into_owned();
+            self.revival = Some(Revival { process, line: self.line, events: crash..=self.event_number });
         }
         // A register is read and written, so these words suggest a key-value store.
         if matches!(name, OpName::Get | OpName::Put) {
@@ -308,9 +353,12 @@ impl<'a> Reader<'a> {
         }
         let key = key.unwrap_or_else(|| self.arguments.interner.intern(""));
 
-        let invocation = Invocation { place, name, key: event.key, value: event.value };
-        let source = Source { line: self.line, end_line: None, client: Json(event.process), times: None };
+        let invocation =
+            Invocation { place, name, key: event.key, value: event.value, argument: value, trailing: event.trailing };
+        let source =
+            Source { line: self.line, end_line: None, client: Json(event.process), times: None, ignored: None };
         self.file.push(Operation { key, op, call: self.event_number, returned: None }, source)?;
+        self.note_unused_in_invocation(invocation);
         let abandoned = self.waiting.insert(process, invocation);
         if abandoned.is_some() {
             self.warn(
@@ -333,12 +381,12 @@ impl<'a> Reader<'a> {
         self.waiting.remove(&process);
         let ends_too_early = self.order.complete(&process, event.time);
         if ends_too_early {
-            self.warn(
-                "according to its `time`, this request ended before an earlier one began, but the checker uses the \
-                 order in the file: sort the events by time, or split the file if it contains several runs",
-            );
+            self.misordered_line.get_or_insert(self.line);
         }
         self.check_repeated_arguments(invocation, kind, event)?;
+        if kind == EventType::Ok {
+            self.note_unused_in_success(invocation, event);
+        }
 
         let place = invocation.place;
         let op = &self.file.operations[place].op;
@@ -346,7 +394,7 @@ impl<'a> Reader<'a> {
         let outcome = match kind {
             // The request stays without an answer, so it may take effect at any later time.
             EventType::Info => {
-                self.crashed.insert(process);
+                self.crashed.insert(process, self.event_number);
                 return Ok(());
             }
             // `finish` takes this back if the log turns out to hide reasons.
@@ -420,10 +468,11 @@ impl<'a> Reader<'a> {
             return Err(format!(
                 "{}: no client requests found in this log: expected lines such as `0 :invoke :write 1`, or the test's \
                  history.edn",
-                self.file_name
+                file.name
             ));
         }
         let interner = self.arguments.interner;
+        file.warnings.extend(interner.warnings(&file.name, file.has_append()));
         if interner.keeps_apart {
             file.kept_apart = interner.ambiguous;
         }
@@ -435,16 +484,16 @@ impl<'a> Reader<'a> {
             is_failed[place] = true;
         }
         for (place, request) in file.operations.iter().enumerate() {
-            if is_failed[place]
-                && let Some(value) = written_value(&request.op)
-            {
+            if is_failed[place] && written_value(&request.op).is_some() {
                 let line = file.sources[place].line;
-                file.failed_writes.push(FailedWrite { key: request.key.clone(), value: value.clone(), line });
+                let request = Operation { returned: None, ..request.clone() };
+                file.failed_writes.push(FailedWrite { request, line });
             }
         }
         remove_marked(&mut file.operations, &is_failed);
         remove_marked(&mut file.sources, &is_failed);
         file.failed = is_failed.len() - file.operations.len();
+        file.run_hint = self.revival.map(|revival| revival.hint(&file));
         Ok(file)
     }
 }

@@ -126,6 +126,17 @@ test('a note names the model that fits', () => {
   assert.equal(fits, 'register');
 });
 
+test('a guess is among the notes, and a violation that rests on it is an error', () => {
+  const requests = [
+    ['put', 'x', 1],
+    ['remove', 'x', 3],
+  ];
+  const [{ verdict, notes }] = open(inSequence(requests));
+  assert.equal(verdict, 'linearizable');
+  assert.match(notes.join(), /^h\.jsonl:2: the value `3` is ignored/);
+  assert.throws(() => open(inSequence([...requests, ['get', 'x', 1]])), /h\.jsonl:2: cannot decide/);
+});
+
 test('without enough steps the verdict is undecided, and the requests have no numbers', () => {
   const [{ verdict, requests }] = open(
     inSequence([

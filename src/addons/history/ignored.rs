@@ -1,0 +1,133 @@
+//! The parts of a request that no model has a use for, such as the 3 in `:remove 3`.
+//!
+//! Each kind draws a warning. Some also put their request in doubt, because they suggest another operation: the 3 may
+//! be a key, a condition or an element of a set. A violation counts only if it remains when the requests in doubt are
+//! treated as unanswered, so that each may have taken effect or not.
+
+use std::borrow::Cow;
+use std::collections::HashSet;
+
+use super::{HistoryFile, Source};
+use crate::check::linearizability::{Action, Judgement, KeyStatus, Limit, Operation, Outcome, Verdicts};
+use crate::types::excerpt;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Part {
+    /// The `value` of a delete in our format.
+    Value,
+    /// The `from` of a request that is no compare-and-set.
+    From,
+    InvocationValue,
+    CompletionValue,
+    /// What follows the value in a line of a log.
+    TrailingText,
+}
+
+pub(super) struct Ignored<'a> {
+    pub(super) part: Part,
+    pub(super) form: &'a str,
+    pub(super) line: usize,
+    pub(super) raises_doubt: bool,
+}
+
+/// The result of a check.
+pub(crate) struct Checked {
+    pub(crate) verdicts: Verdicts,
+    /// The error to report if the history is undecided because its violation needs a request in doubt.
+    pub(crate) doubt: Option<String>,
+}
+
+impl<'a> Source<'a> {
+    /// Keeps the first ignored part of a request, unless only a later one raises a doubt.
+    pub(super) fn ignore(&mut self, ignored: Ignored<'a>) {
+        let is_first_doubt = ignored.raises_doubt && self.doubt().is_none();
+        if self.ignored.is_none() || is_first_doubt {
+            self.ignored = Some(Box::new(ignored));
+        }
+    }
+
+    fn doubt(&self) -> Option<&Ignored<'a>> {
+        self.ignored.as_deref().filter(|ignored| ignored.raises_doubt)
+    }
+}
+
+impl HistoryFile<'_> {
+    /// One warning for each kind of part in each kind of operation.
+    pub(super) fn ignored_warnings(&self) -> Vec<String> {
+        let mut warned = Vec::new();
+        let mut warnings = Vec::new();
+        for (place, source) in self.sources.iter().enumerate() {
+            let Some(ignored) = &source.ignored else { continue };
+            let kind = (ignored.part, std::mem::discriminant(&self.operations[place].op));
+            if !warned.contains(&kind) {
+                warned.push(kind);
+                let reading = self.reading(place, ignored);
+                warnings.push(format!("{}:{}: {reading}: omit it if that is right", self.name, ignored.line));
+            }
+        }
+        warnings
+    }
+
+    fn reading(&self, place: usize, ignored: &Ignored<'_>) -> String {
+        let form = excerpt(ignored.form);
+        let part = match ignored.part {
+            Part::Value => format!("the value `{form}`"),
+            Part::From => format!("the `from` value `{form}`"),
+            Part::InvocationValue => format!("the value `{form}` in the invocation"),
+            Part::CompletionValue => format!("the value `{form}` in the completion"),
+            Part::TrailingText => format!("the text `{form}` after the value"),
+        };
+        format!("{part} is ignored, and the request is read as a plain `{}`", self.command_text(place))
+    }
+
+    /// The requests in doubt, each with its place.
+    fn doubts(&self) -> impl Iterator<Item = (usize, &Ignored<'_>)> {
+        self.sources.iter().enumerate().filter_map(|(place, source)| Some((place, source.doubt()?)))
+    }
+
+    /// All requests, but those in doubt without their answers. A reported conflict is found among these.
+    pub(super) fn certain_operations(&self) -> Cow<'_, [Operation<Action, Outcome>]> {
+        let mut operations = Cow::from(&self.operations);
+        for (place, _) in self.doubts() {
+            operations.to_mut()[place].returned = None;
+        }
+        operations
+    }
+
+    /// Judges the history as it was read, and confirms a violation without the requests in doubt.
+    pub(crate) fn check(&self, limit: Limit<'_>) -> Checked {
+        let as_read = self.store.judge(&self.operations, self.initial.as_ref(), limit);
+        let Judgement::NotLinearizable(refutation) = &as_read.judgement else {
+            return Checked { verdicts: as_read, doubt: None };
+        };
+        let key = refutation.key.clone();
+        let Some((place, ignored)) = self.doubts().find(|(place, _)| self.operations[*place].key == key) else {
+            return Checked { verdicts: as_read, doubt: None };
+        };
+
+        let mut verdicts = self.store.judge(&self.certain_operations(), self.initial.as_ref(), limit);
+        let mut doubt = None;
+        if let Judgement::Linearizable { orders } = &verdicts.judgement {
+            verdicts.keys = orders.iter().map(|(key, _)| (key.clone(), KeyStatus::Linearizable)).collect();
+            doubt = Some(format!(
+                "{}:{}: cannot decide, because the answers for {} contradict each other only through requests like \
+                 this one, where {}: omit the ignored parts if that is right (only registers and key-value stores can \
+                 be checked)",
+                self.name,
+                ignored.line,
+                Self::key_text(&key),
+                self.reading(place, ignored)
+            ));
+            verdicts.judgement = Judgement::Undecided { key };
+        }
+
+        // An order that need not explain all answers does not show that its key is linearizable.
+        let keys_in_doubt: HashSet<_> = self.doubts().map(|(place, _)| &self.operations[place].key).collect();
+        for (key, status) in &mut verdicts.keys {
+            if *status == KeyStatus::Linearizable && keys_in_doubt.contains(key) {
+                *status = KeyStatus::Undecided;
+            }
+        }
+        Checked { verdicts, doubt }
+    }
+}
