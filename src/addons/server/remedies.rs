@@ -1,7 +1,7 @@
 //! The advice that several messages share.
 //!
-//! Operators follow it literally, so it must agree with docs/real-cluster/operations.md. Above all, a member that starts
-//! from an empty directory has forgotten its promises, so no message suggests one without removal and `--join`.
+//! Operators follow it literally, so it must agree with docs/real-cluster/operations.md. Above all, a member that
+//! starts from an empty directory has forgotten its promises, so no message suggests one without removal and `--join`.
 
 use std::io::{self, ErrorKind};
 use std::path::Path;

@@ -123,7 +123,8 @@ fn a_pre_vote_under_another_name_is_asked_about() {
 fn an_alarm_about_indexes_in_a_calm_run_is_a_question() {
     // The commit index jumps from 0 to 71.
     let folder = Folder::new();
-    let pipe = r#"sed -u 's/commit":7\([1-9]\)/commit":\1/' | python3 "$0" "$@" | sed -u 's/commit": \([1-9]\)/commit": 7\1/'"#;
+    let pipe = r#"sed -u 's/commit":7\([1-9]\)/commit":\1/' | python3 "$0" "$@" |
+        sed -u 's/commit": \([1-9]\)/commit": 7\1/'"#;
     let program = ["--", "sh", "-c", pipe, &source("tests/addons/tester/raft.py")];
     let ended = folder.test(&[&["--only", "calm"], &program[..]].concat());
     ended.expect(
@@ -133,8 +134,8 @@ fn an_alarm_about_indexes_in_a_calm_run_is_a_question() {
     folder.test(&[&["--only", "calm", "--ignore", "majority-to-commit"], &program[..]].concat()).expect(0, &[]);
 
     // Once another test has broken the rule for certain, the report no longer asks about it.
-    let options = ["--only", "two-of-four", "--repeat", "3"];
-    let ended = folder.test(&[&options, &program[..], &["--mistake", "half_quorum"]].concat());
+    let options = ["--only", "two-of-five", "--repeat", "3"];
+    let ended = folder.test(&[&options, &program[..], &["--mistake", "count_acks_twice"]].concat());
     ended.expect(1, &["Broken rule: majority-to-commit"]);
     assert!(!ended.stdout.contains("convention"), "{}", ended.stdout);
 }

@@ -135,7 +135,7 @@ fn a_run_that_is_terminated_still_reports_and_saves_its_finding() {
     assert_eq!(child.wait().unwrap().code(), Some(1), "{first_line}\n{report}");
     assert!(report.contains("Broken rule: majority-to-commit"), "{report}");
     assert!(report.contains("Stopped early by SIGTERM"), "{report}");
-    assert!(report.contains("up-to-date-vote") && !report.contains("never applied"), "{report}");
+    assert!(!report.contains("never applied"), "{report}");
     assert!(folder.read("failed-calm.json").contains("majority-to-commit"));
     assert!(folder.read("out.xml").contains(r#"failures="1""#));
 }

@@ -65,7 +65,8 @@ export const messageList = (messages, shownSteps = []) =>
  */
 export function findingPart({ rule, certain, node, text, evidence, likely, output }, shownSteps) {
   const lesson = html`<a href="./learn/${rule.lesson}.html">Read the lesson on this rule</a>`;
-  const bug = rule.bug && html`<a href="./?view=break&bug=${encodeURIComponent(rule.bug)}">See such a mistake do harm</a>`;
+  const bugName = encodeURIComponent(rule.bug ?? '');
+  const bug = bugName && html`<a href="./?view=break&bug=${bugName}">See such a mistake do harm</a>`;
   return html`<h2 class=${certain ? 'failed' : nothing}>${certain ? 'Broken rule' : 'Question'}: ${rule.name}</h2>
     <p class="rule-sentence">${plainText(rule.sentence)} <cite>${rule.section}</cite></p>
     <p>${plainText(text)}</p>

@@ -47,19 +47,20 @@ impl Referee {
         } else if !has_accepted_entries {
             Hint::new(
                 "The node kept an entry that conflicts with one that it accepted: same index, other term. Delete that \
-             entry and all that follow it, whichever term is higher. Or lastLogTerm is not the term of the last entry.",
+                 entry and all that follow it, whichever term is higher. Or lastLogTerm is not the term of the last \
+                 entry.",
             )
             .like("never_truncate")
         } else if let Some(repeating) = evidence.suspects.repeating_append {
             proof.extend(repeating.exchange);
             Hint::new(
-                "A late or repeated AppendEntries made the node append entries that it already had. Put each entry at its \
-             own index, counted from prevLogIndex, and skip it if it is there.",
+                "A late or repeated AppendEntries made the node append entries that it already had. Put each entry at \
+                 its own index, counted from prevLogIndex, and skip it if it is there.",
             )
         } else {
             Hint::new(
-                "The node keeps entries after one that conflicted, or appends although it does not lead, or lastLogIndex \
-             and lastLogTerm do not describe its last entry.",
+                "The node keeps entries after one that conflicted, or appends although it does not lead, or \
+                 lastLogIndex and lastLogTerm do not describe its last entry.",
             )
         };
         self.accuse(node, Finding::new(Rule::PossibleLog, text, likely).proved_by(proof));
@@ -84,15 +85,22 @@ impl Referee {
         let mut proof = min_log.proof.clone();
         proof.push(id);
         let likely = if min_log.is_before_crash {
-            Hint::new("The log is not on disk before the node answers or counts its own copy, or is not read after a restart.").like("ack_before_fsync")
+            Hint::new(
+                "The log is not on disk before the node answers or counts its own copy, or is not read after a \
+                 restart.",
+            )
+            .like("ack_before_fsync")
         } else if let Some(late_append) = evidence.suspects.truncating_appends.get(&log) {
             proof.extend(late_append);
-            Hint::new("A late AppendEntries made the node delete all entries after prevLogIndex. Delete entries only from the \
-             first one that conflicts: same index, other term.").like("always_truncate")
+            Hint::new(
+                "A late AppendEntries made the node delete all entries after prevLogIndex. Delete entries only from \
+                 the first one that conflicts: same index, other term.",
+            )
+            .like("always_truncate")
         } else {
             Hint::new(
                 "The node answers with success without storing the entries, or deletes some that do not conflict, or \
-             lastLogIndex and lastLogTerm do not describe its last entry.",
+                 lastLogIndex and lastLogTerm do not describe its last entry.",
             )
         };
         self.accuse(node, Finding::new(Rule::KeepEntries, text, likely).proved_by(proof));

@@ -16,9 +16,9 @@ use super::services::{Application, AppliedCommands, Cause, Change};
 use super::{Finding, Referee, Rule};
 
 const STALE_TAIL: Hint<'_> = Hint::new(
-    "A follower has committed a leftover entry of an earlier leader. An AppendEntries vouches \
-    only for the entries up to its last one, so set commitIndex to min(leaderCommit, prevLogIndex + len(entries)), \
-    and not to the end of your own log.",
+    "A follower has committed a leftover entry of an earlier leader. An AppendEntries vouches only for the entries up \
+     to its last one, so set commitIndex to min(leaderCommit, prevLogIndex + len(entries)), and not to the end of \
+     your own log.",
 )
 .like("commit_without_minimum");
 const COMMIT_AFTER_REJECTION: &str = "A follower has taken leaderCommit from an AppendEntries that it rejected. \

@@ -122,20 +122,20 @@ fn conflict_finding(
     let refused_but_read = refused.iter().find(was_read);
     let likely = if refused_but_read.is_some() {
         Hint::new(
-            "A write was refused with a code which promises that it has no effect, but its entry was already in a log. \
-         Once it is, answer with code 0 or not at all.",
+            "A write was refused with a code which promises that it has no effect, but its entry was already in a \
+             log. Once it is, answer with code 0 or not at all.",
         )
     } else if is_local_read {
         Hint::new(
-            "A node answers a read from its own store without confirming that it still leads, or before it has applied \
-             all committed entries.",
+            "A node answers a read from its own store without confirming that it still leads, or before it has \
+             applied all committed entries.",
         )
         .like("local_read")
     } else {
         Hint::new(
-            "A node answers a read from its own store without confirming that it still leads, or before it has applied all \
-         committed entries. Or it stores or applies an entry twice, applies one that is not committed, or answers a \
-         client for another entry at the same index.",
+            "A node answers a read from its own store without confirming that it still leads, or before it has \
+             applied all committed entries. Or it stores or applies an entry twice, applies one that is not \
+             committed, or answers a client for another entry at the same index.",
         )
     };
 

@@ -81,12 +81,15 @@ impl Referee {
 
         let likely = if suspect.is_unchecked {
             Hint::new(
-                "A heartbeat skips the check of the previous entry, and its leaderCommit makes the node apply entries that \
-             the leader does not have. Handle a heartbeat like any other AppendEntries.",
+                "A heartbeat skips the check of the previous entry, and its leaderCommit makes the node apply entries \
+                 that the leader does not have. Handle a heartbeat like any other AppendEntries.",
             )
         } else {
-            Hint::new("The node raised commitIndex beyond the entries that an AppendEntries confirmed, and applied some that the \
-             leader does not have. Limit it to prevLogIndex plus the number of entries in the request.").like("commit_without_minimum")
+            Hint::new(
+                "The node raised commitIndex beyond the entries that an AppendEntries confirmed, and applied some \
+                 that the leader does not have. Limit it to prevLogIndex plus the number of entries in the request.",
+            )
+            .like("commit_without_minimum")
         };
         finding.caused_by(Cause::new(likely, suspect.exchange))
     }

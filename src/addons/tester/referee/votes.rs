@@ -34,9 +34,8 @@ impl Referee {
             // A node that crashed before it had persisted the term may campaign in it again, with another log.
             _ => {
                 let earlier_votes = evidence.received_votes.len();
-                evidence
-                    .campaigns
-                    .insert(term, Campaign { first_request: id, earlier_votes, log, is_before_crash: false });
+                let campaign = Campaign { first_request: id, earlier_votes, log, is_before_crash: false };
+                evidence.campaigns.insert(term, campaign);
             }
         }
     }
@@ -183,8 +182,11 @@ impl Referee {
             Hint::new("The vote does not compare the lengths of the logs when their last terms are equal.")
                 .like("last_term_only")
         } else if candidate_log.index >= voter_log.value.index {
-            Hint::new("The vote goes to a log because it is long enough. Compare the terms of the last entries first, and the \
-             lengths only if those are equal.").like("length_only")
+            Hint::new(
+                "The vote goes to a log because it is long enough. Compare the terms of the last entries first, and \
+                 the lengths only if those are equal.",
+            )
+            .like("length_only")
         } else {
             Hint::new("The vote does not compare the logs, or uses currentTerm instead of the term of the last entry.")
                 .like("skip_up_to_date")

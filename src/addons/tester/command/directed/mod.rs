@@ -56,12 +56,8 @@ pub(super) const CASES: &[Case] = &[
         .needing(&[Need::Crashes, Need::Votes]),
     Case::directed("restart-winner", restarts::restart_winner, "a new leader restarts, and the loser asks")
         .needing(&[Need::Crashes, Need::Votes]),
-    Case::directed(
-        "restart-follower",
-        restarts::restart_follower,
-        "a follower restarts after it has accepted a leader",
-    )
-    .needing(&[Need::Crashes]),
+    Case::directed("restart-follower", restarts::restart_follower, "a follower restarts right after it accepts")
+        .needing(&[Need::Crashes]),
     Case::directed("restart-all", restarts::restart_all, "all nodes restart after a commit").needing(&[Need::Crashes]),
     Case::directed("falling-term", votes::falling_term, "refusals arrive after their terms have passed")
         .needing(&[Need::Votes]),
