@@ -34,7 +34,7 @@ pub enum Input<P: Protocol> {
 /// A command from an operator to one node: `tell n1 transfer n3`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum AdminCommand {
-    /// Start an election now, as if the election timer had fired.
+    /// Act as if the election timer had fired: start an election now, or a pre-vote if that is on.
     Campaign,
     /// Transfer leadership to this node.
     Transfer(NodeId),

@@ -38,7 +38,7 @@ impl CampaignReason {
                 "A leader can hand over leadership: it asks a node to start an election at once, without waiting for its timer."
             }
             CampaignReason::Operator => {
-                "An operator can tell a node to start an election at once, without waiting for its timer."
+                "An operator can tell a node to start an election without waiting for its timer. With pre-vote, it still asks first."
             }
         }
     }

@@ -82,8 +82,8 @@ export const texts = {
         'Mit Pre-Vote beginnt ein Server eine Wahl nur, wenn eine Mehrheit sagt, dass sie für ihn stimmen würde.',
       'A leader can hand over leadership: it asks a node to start an election at once, without waiting for its timer.':
         'Ein Leader kann die Führung übergeben: Er bittet einen Server, sofort eine Wahl zu beginnen, ohne auf seinen Timer zu warten.',
-      'An operator can tell a node to start an election at once, without waiting for its timer.':
-        'Ein Betreiber kann einen Server anweisen, sofort eine Wahl zu beginnen, ohne auf seinen Timer zu warten.',
+      'An operator can tell a node to start an election without waiting for its timer. With pre-vote, it still asks first.':
+        'Ein Betreiber kann einen Server anweisen, eine Wahl zu beginnen, ohne auf seinen Timer zu warten. Mit Pre-Vote fragt er trotzdem vorher.',
       'A node refuses requests from earlier terms and replies with its own term.':
         'Ein Server lehnt Anfragen aus früheren Amtszeiten ab und antwortet mit seiner eigenen.',
       'A node votes for only one candidate in a term, so two nodes cannot win the same term.':
