@@ -330,7 +330,9 @@ impl Protocol for Raft {
     fn why_not_linearizable(config: &Config) -> Option<&'static str> {
         match config.reads {
             Read::Local => Some("any node answers a get at once, so the value may be out of date"),
-            Read::Lease => Some("a lease is safe only while clocks drift less than the drift bound"),
+            Read::Lease if config.withhold_votes => {
+                Some("a lease is safe only while clocks drift less than the drift bound")
+            }
             _ if config.sessions => None,
             _ => Some("without sessions, a request that is sent again may be applied twice"),
         }
@@ -375,8 +377,8 @@ impl Protocol for Raft {
     fn unchecked_reads(config: &Config) -> Option<Mechanism> {
         match config.reads {
             Read::Local => Some(Mechanism::LocalRead),
-            Read::Lease => Some(Mechanism::Lease),
-            Read::Log | Read::Index | Read::Follower => None,
+            Read::Lease if config.withhold_votes => Some(Mechanism::Lease),
+            Read::Lease | Read::Log | Read::Index | Read::Follower => None,
         }
     }
 

@@ -40,7 +40,11 @@ fn each_way_to_leave_something_out_is_a_gap() {
             "linearizability too-many-states, linearizability not-promised",
         ),
         ("num_nodes=3", format!("{put}; get c1 a by local; settle"), "linearizability weak-reads"),
-        ("num_nodes=3", format!("{put}; set reads lease; set reads log"), "linearizability not-promised"),
+        (
+            "num_nodes=3 withhold_votes=true",
+            format!("{put}; set reads lease; set reads log"),
+            "linearizability not-promised",
+        ),
         ("num_nodes=3 given.n1.log=1", "settle".to_string(), "linearizability initial-data"),
         ("protocol=multi_paxos", "settle".to_string(), "linearizability not-promised"),
         ("num_nodes=3 sessions=false", put.to_string(), "linearizability not-promised, exactly-once not-promised"),

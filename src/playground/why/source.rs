@@ -273,7 +273,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
         let state = ClusterState {
             config: match topic {
                 Topic::Uncommitted(_, of) => config_of_leader(cluster, of),
-                Topic::Rule(Mechanism::KeepsLead) => config_of_leader(cluster, None),
+                Topic::Rule(Mechanism::KeepsLead | Mechanism::ReadIndex) => config_of_leader(cluster, None),
                 Topic::Busy(node) => cluster.config_of(node),
                 // There is no single timeout to compare with.
                 Topic::Timing(..) if !cluster.nodes_with_own_config().is_empty() => return Claims::default(),

@@ -243,7 +243,7 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "reads",
         Kind::Word(Read::NAMES),
         str::parse::<Read>,
-        "How a get is answered: through the log, after a majority confirms the leader, with a lease, by a follower, or by any node at once.",
+        "How a get is answered: through the log, after a majority confirms the leader, with a lease, by a follower, or by any node at once. A lease needs withhold_votes.",
         "dissertation §6.4"
     ),
     option!(

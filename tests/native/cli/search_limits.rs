@@ -68,7 +68,7 @@ fn a_search_says_what_it_has_not_checked() {
         (&["--reads", "0"][..], "Linearizability is not checked without reads"),
         (&["--reads", "1", "-s", "reads=local"], "Linearizability is not checked, because any node answers"),
         (&["--reads", "1", "-s", "sessions=false", "--json"], "Linearizability is not checked, because without"),
-        (&["--reads", "1", "--may", "set reads lease"], "Linearizability is not checked after a change of the options"),
+        (&["--reads", "1", "--may", "set reads local"], "Linearizability is not checked after a change of the options"),
         (&["--depth", "0"], "Nothing was searched"),
         (&["--depth", "1", "--search", "depth"], "can miss states"),
     ] {

@@ -8,6 +8,7 @@ mod requests;
 mod rules;
 mod timing;
 
+use crate::kv::Read;
 use crate::protocol::{Claims, ClusterState, Mechanism, Protocol, Topic, claim};
 use crate::raft::state::{Leader, Role};
 use crate::raft::{Members, Raft};
@@ -37,6 +38,14 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::Rule(Mechanism::KeepsLead) if config.check_quorum => {
             return self::claims(state, Topic::Rule(Mechanism::CheckQuorum));
         }
+        Topic::Rule(Mechanism::ReadIndex) if config.reads == Read::Lease && !config.withhold_votes => out.add(
+            "dissertation §6.4.1",
+            claim!(
+                "lease-unused"(),
+                "A lease needs `withhold_votes = true`. Without it, a leader answers a read only after a majority has \
+                 confirmed that it still leads."
+            ),
+        ),
         Topic::Rule(mechanism) => {
             return Claims::of_rule(mechanism, Raft::VOCABULARY.protocol, rules::rule_for(mechanism));
         }

@@ -79,6 +79,7 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ("num_nodes=3", "timeout n2; at 100ms isolate n2; put c1 k v to n2; timeout n1; when leader n1 isolate n1"),
     ("num_nodes=3 noop=false", "timeout n2; at 100ms isolate n2; put c1 k v to n2; timeout n1; at 200ms"),
     ("num_nodes=5", "timeout n1; at 200ms tell n1 members n1 n2 learners n3 n4 n5; at 600ms crash n2; crash n1; at 1s"),
+    ("num_nodes=3 reads=lease", "timeout n1; at 300ms get c1 a to n1; at 600ms"),
     ("num_nodes=3 withhold_votes=true", "timeout n1; at 200ms isolate n3; at 600ms heal n1->n3; at 2s"),
     ("num_nodes=3 preset=practice", "timeout n1; at 300ms disk n3 1s; tell n1 transfer n3; at 2s"),
     ("num_nodes=3 preset=practice", "timeout n1; at 300ms disk all 20s; put c1 k v to n1; at 1s"),

@@ -234,6 +234,7 @@ impl Judge<'_> {
         };
         Some(match self.claim.kind {
             "rule" => self.history.assumptions_hold(),
+            "lease-unused" => self.has_option("reads", "lease") && self.has_option("withhold_votes", "false"),
             "no-sessions" => self.has_option("sessions", "false"),
             "not-refilled" => {
                 let is_counted = |peer: &Peer| (peer.node, peer.matched) == (node().id, self.number("matched"));

@@ -416,6 +416,8 @@ export const claims = {
   'last-change': ({ own }) =>
     `Davor wurde \`{key}\` zuletzt von ${own ? 'genau dieser Anfrage geändert, ' : 'diesem Befehl geändert: '}\`{command}\`, Eintrag {slot}.`,
   'no-change': 'Kein früherer Befehl hat `{key}` geändert.',
+  'lease-unused':
+    'Eine Lease braucht `withhold_votes = true`. Sonst beantwortet ein Leader eine Leseanfrage erst, wenn eine Mehrheit anerkannt hat, dass er noch Leader ist.',
   'no-sessions': 'Mit `sessions = false` erkennt ein Server eine Anfrage nicht wieder, die er schon ausgeführt hat.',
   'read-by-lease':
     '{node} hat aufgrund seiner Lease geantwortet, ohne die anderen Server zu fragen, ob er noch Leader ist.',
