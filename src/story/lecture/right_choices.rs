@@ -8,6 +8,8 @@ pub(super) const LETTERS: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
 const SEPARATORS: [&str; 7] = [" and ", " und ", ",", ";", "+", "&", "/"];
 /// What can come before a letter, as in "Answer B".
 const INTRODUCTIONS: [&str; 4] = ["answer ", "antwort ", "choice ", "option "];
+/// Words that add nothing to a list, as in "Both A and B".
+const FILLERS: [&str; 6] = ["and", "both", "only", "und", "beide", "nur"];
 
 /// The right choices of a question.
 pub(super) struct RightChoices {
@@ -24,7 +26,9 @@ impl RightChoices {
             Some(positions) => positions,
             None => read_other_spellings(values, labels)?,
         };
-        let warning = values.iter().find_map(|value| other_meaning(value, &positions, labels));
+        let warning = values.iter().find_map(|value| {
+            other_meaning(value, &positions, labels).or_else(|| doubtful_spelling(value, &positions, labels))
+        });
         Ok(RightChoices { positions, warning })
     }
 }
@@ -87,6 +91,46 @@ fn other_meaning(value: &str, right: &[usize], labels: &[String]) -> Option<Stri
         ));
     }
     None
+}
+
+/// A warning if `value` was taken apart although it resembles another choice as a whole, or may list alternatives.
+fn doubtful_spelling(value: &str, right: &[usize], labels: &[String]) -> Option<String> {
+    let is_own_text = right.iter().any(|at| fold(&labels[*at]) == fold(value));
+    let is_bare_letter = position_of_letter(value.trim(), labels).is_some();
+    let has_marked_letters = value.contains(')') && read_letters(value, labels).is_some();
+    if is_own_text || is_bare_letter || has_marked_letters {
+        return None;
+    }
+
+    let letters: Vec<&str> = right.iter().map(|at| LETTERS[*at]).collect();
+    let taken = letters.join(" and ");
+    let explicit = letters.join("), ");
+    let typed = excerpt(value);
+    // `AC` and `Answer B` resemble the choices "A and C" and "B" only once they are read.
+    let own_words = words_of(if read_letters(value, labels).is_some() { &taken } else { value });
+    let is_similar =
+        |at: &usize| !right.contains(at) && [&own_words, &words_of(value)].contains(&&words_of(&labels[*at]));
+    if let Some(other) = (0..labels.len()).find(is_similar).map(|at| LETTERS[at]) {
+        return Some(format!(
+            "marks choice {taken} as right, but “{typed}” also resembles the text of choice {other}. To say which you \
+             mean, write \"{explicit})\" or \"{other})\"."
+        ));
+    }
+    (value.contains('/') && right.len() > 1).then(|| {
+        format!(
+            "reads “{typed}” as {taken}, so students must pick all of them. Write \"{explicit})\" if you mean that, or \
+             else a single letter."
+        )
+    })
+}
+
+/// The words of a list, whatever their order and whatever joins them.
+fn words_of(text: &str) -> Vec<String> {
+    let text = fold(text);
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty() && !FILLERS.contains(word));
+    let mut words: Vec<String> = words.map(String::from).collect();
+    words.sort_unstable();
+    words
 }
 
 /// The text of one choice, or the texts of several.
@@ -215,7 +259,7 @@ mod tests {
 
     #[test]
     fn several_choices_have_many_spellings() {
-        let letters = ["A, C", "A and C", "A+C", "A & C", "A; C", "A C", "AC", "A/C", "A und C", "a), c)", "(a) (c)"];
+        let letters = ["A, C", "A and C", "A+C", "A & C", "A; C", "A C", "AC", "A und C", "a), c)", "(a) (c)"];
         for value in letters.into_iter().chain(["No, Größer", "A) No, C) Größer"]) {
             assert_means(&[value], &WORDS, "AC");
         }
@@ -256,6 +300,26 @@ mod tests {
         assert_warns("A, C", &["A", "B", "C", "A, C"], "AC", "D");
         assert_warns("N1", &["n1", "N1"], "A", "B");
         assert_warns("Yes", &["Yes", "No", "Yes"], "A", "C");
+    }
+
+    #[test]
+    fn a_list_that_may_mean_something_else_keeps_its_meaning_and_gets_a_warning() {
+        for (value, third) in [
+            ("n1, n2", "n1,n2"),
+            ("n1 and n2", "{n2, n1}"),
+            ("n1+n2", "Both n1 and n2"),
+            ("A, B", "A and B"),
+            ("AB", "A & B"),
+            ("A/B", "n3"),
+        ] {
+            let labels = ["n1", "n2", third];
+            let right = read(&[value], &labels).expect("it is read");
+            assert_eq!(letters(&right), "AB", "{value}");
+            assert!(right.warning.is_some_and(|why| why.contains("\"A), B)\"")), "{value}");
+            assert_means(&["A), B)"], &labels, "AB");
+            assert_means(&["A", "B"], &labels, "AB");
+            assert_means(&[third], &labels, "C");
+        }
     }
 
     #[test]
