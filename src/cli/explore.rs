@@ -19,7 +19,7 @@ use crate::cli::SettingArgs;
 use crate::cli::shrink::write_finding;
 use crate::host::memory::{self, MB};
 use crate::host::output::{self, Outputs};
-use crate::host::scenario_file::read_scenario;
+use crate::host::scenario_file::{read_scenario, warn};
 use crate::host::stop::{Stop, StopArgs, Stopper};
 use crate::host::{cores, limits};
 
@@ -149,6 +149,11 @@ impl Explore {
             SearchOrder::Random => Search::Random(self.seed),
         };
         let bounds = self.bounds(&cluster)?;
+        for typed in &self.limits.may {
+            if let Some(why) = scenario::input_warnings::in_step(typed, &cluster) {
+                warn(format_args!("--may \"{typed}\": {why}"));
+            }
+        }
         let mut explorer = cluster.explore(bounds.clone(), search)?;
         let checks_only_linearizability = self.invariant == [LINEARIZABILITY];
         if checks_only_linearizability && let Some(why) = why_answers_are_unchecked(&cluster) {
@@ -176,12 +181,15 @@ impl Explore {
     /// The cluster at the moment at which the search starts, and the title of its scenario.
     fn start(&self) -> Result<(String, Playground), Refused> {
         let Some(file) = &self.file else {
-            return Ok((String::new(), playground::open(&self.settings.settings()?)?));
+            let settings = self.settings.settings()?;
+            self.settings.warn(&settings, &[]);
+            return Ok((String::new(), playground::open(&settings)?));
         };
         let mut scenario = read_scenario(file)?;
         for (name, value) in self.settings.pairs()? {
             scenario.settings.set(name, value)?;
         }
+        self.settings.warn(&scenario.settings, &scenario.script);
         let mut run = scenario::Run::new(&scenario)?;
         match limits::play(&mut run, |_| Ok(()))? {
             // If the invariant to check is already broken, the explorer refuses to start.

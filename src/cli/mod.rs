@@ -31,6 +31,7 @@ mod why;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
+use std::str::FromStr;
 
 #[cfg(feature = "room")]
 use crate::addons::room::{apply, master, steer};
@@ -38,8 +39,10 @@ use crate::addons::room::{apply, master, steer};
 use crate::addons::server::{cluster, node};
 use crate::addons::{history, tester};
 use crate::host::output::{self, Printed};
+use crate::host::scenario_file::warn;
 use crate::playground::own_protocol;
 use crate::playground::settings::Settings;
+use crate::scenario::{Line, input_warnings};
 use crate::sim::Refused;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, ColorChoice, CommandFactory, Parser, Subcommand};
@@ -148,10 +151,28 @@ impl SettingArgs {
         Ok(settings)
     }
 
+    /// Prints what looks like a mistake in these arguments, for a run with these settings and this script.
+    fn warn(&self, settings: &Settings, script: &[Line]) {
+        for (name, value) in self.pairs().unwrap_or_default() {
+            if let Some(why) = input_warnings::in_setting(name, value, settings, script) {
+                warn(format_args!("--set {name}={value}: {why}"));
+            }
+        }
+    }
+
     fn pairs(&self) -> Result<Vec<(&str, &str)>, Refused> {
         let incomplete = |pair: &str| Refused(format!("invalid setting `--set {pair}`: expected NAME=VALUE"));
         self.set.iter().map(|pair| pair.split_once('=').ok_or_else(|| incomplete(pair))).collect()
     }
+}
+
+/// Parses the virtual time that a flag has, and prints a warning if it looks like a mistake.
+fn read_time<T: FromStr<Err = String>>(flag: &str, typed: &str) -> Result<T, Refused> {
+    let time = typed.parse()?;
+    if let Some(why) = input_warnings::in_time(typed) {
+        warn(format_args!("{flag} {typed}: {why}"));
+    }
+    Ok(time)
 }
 
 fn set_color(choice: ColorChoice) {

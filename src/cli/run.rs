@@ -14,7 +14,7 @@ use crate::addons::history::command::history_text;
 use crate::cli::event_printer::{EventPrinter, PrintOptions, SayLine};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{metrics, summary};
+use crate::cli::{metrics, read_time, summary};
 use crate::host::output::{self, OutputFile, Outputs, quoted, quoted_path};
 use crate::host::scenario_file::{failed_line, parse_file, read_scenario, read_text, replay};
 use crate::host::{limits, program};
@@ -144,7 +144,7 @@ impl Run {
             scenario.settings.seed = seed;
         }
         if let Some(span) = &self.span {
-            scenario.length = Some((Time::START + span.parse::<Span>()?).into());
+            scenario.length = Some((Time::START + read_time::<Span>("--for", span)?).into());
         }
         Ok(scenario)
     }

@@ -21,7 +21,7 @@ use serde_json::json;
 
 use crate::cli::explore::nothing_to_check;
 use crate::cli::shrink::{check_length, shrink_with_progress};
-use crate::cli::{SettingArgs, bugs};
+use crate::cli::{SettingArgs, bugs, read_time};
 use crate::host::output::{self, Outputs};
 use crate::host::stop::{Stop, StopArgs, Stopper};
 use crate::host::{cores, memory, program};
@@ -101,7 +101,7 @@ impl Swarm {
         #[cfg(all(target_os = "linux", feature = "room"))]
         let _ = nix::sys::prctl::set_thp_disable(true);
         let seeds = Seeds::parse(&self.seeds, self.shard.as_deref())?;
-        let span: Span = self.span.parse()?;
+        let span: Span = read_time("--for", &self.span)?;
         let mut settings = self.settings.settings()?;
         for (name, value) in [("protocol", &self.protocol), ("bug", &self.bug)] {
             if let Some(value) = value {
@@ -118,6 +118,11 @@ impl Swarm {
         }
         // Reports invalid settings before any thread starts.
         let cluster = playground::open(&settings)?;
+        // A seed or a bug can turn on options that the user has left open, so those must not be reported as missing.
+        let may_add_options = !self.plain || settings.bug.is_some();
+        let mut most_options = settings.clone();
+        most_options.practice |= may_add_options;
+        self.settings.warn(&most_options, &[]);
         if self.invariant.as_deref() == Some(LINEARIZABILITY)
             && let Some(why) = cluster.why_not_linearizable()
         {

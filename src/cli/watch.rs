@@ -5,15 +5,16 @@ use std::process::ExitCode;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::Moment;
 use crate::playground::{self, Playground};
-use crate::scenario::{Failure, Line, ScriptAction, Validator, Wait};
+use crate::scenario::{Failure, Line, ScriptAction, Validator, Wait, input_warnings};
 use crate::sim::{Refused, Step};
 use crate::types::Time;
 use clap::Args;
 
 use crate::cli::event_printer::{EventPrinter, PrintOptions};
-use crate::cli::{SettingArgs, metrics, summary};
+use crate::cli::{SettingArgs, metrics, read_time, summary};
 use crate::host::limits::Limits;
 use crate::host::output;
+use crate::host::scenario_file::warn;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -65,7 +66,7 @@ impl Watch {
         let mut settings = self.settings.settings()?;
         settings.seed = self.seed.unwrap_or(settings.seed);
         let steps = self.script(&settings)?;
-        let end = Time::START + self.span.parse()?;
+        let end = Time::START + read_time("--for", &self.span)?;
         let mut cluster = playground::open(&settings)?;
         if self.json {
             cluster.record();
@@ -118,22 +119,21 @@ impl Watch {
         Ok(None)
     }
 
-    /// Parses the steps on the command line. Fails if one can never be carried out.
+    /// Parses the steps on the command line. Fails if one can never be carried out, and warns of likely mistakes.
     fn script(&self, settings: &Settings) -> Result<Vec<TimedStep>, Refused> {
         let card = playground::card(&settings.protocol)?;
         let mut validator = Validator::new(settings, &card, false)?;
         let mut steps = Vec::new();
+        let mut lines = Vec::new();
         for timed in &self.steps {
             if !timed.contains(' ') && std::path::Path::new(timed).is_file() {
                 return Err(Refused(format!(
                     "`{timed}` is a file, but `watch` takes steps: use `run` for a scenario file"
                 )));
             }
-            let has_at = timed.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("at"));
-            let text = if has_at { timed.clone() } else { format!("at {timed}") };
             // A single word can't be both a time and a step.
             let line = if timed.contains(' ') {
-                Line::read(&text, &card, &mut |line| validator.check_line(line))?
+                Line::read(&with_at(timed), &card, &mut |line| validator.check_line(line))?
             } else {
                 None
             };
@@ -146,9 +146,23 @@ impl Watch {
                 Step::parse(&action.to_string(), &card.timers)?;
             }
             steps.push(TimedStep { when, text: action.to_string() });
+            lines.push(Line { wait: Some(Wait::At(when)), action: Some(action) });
+        }
+
+        self.settings.warn(settings, &lines);
+        for (timed, line) in self.steps.iter().zip(&lines) {
+            for why in input_warnings::in_line(&with_at(timed), line, settings, &lines) {
+                warn(format_args!("\"{timed}\": {why}"));
+            }
         }
         Ok(steps)
     }
+}
+
+/// An argument as a line of a script.
+fn with_at(timed: &str) -> String {
+    let has_at = timed.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("at"));
+    if has_at { timed.to_string() } else { format!("at {timed}") }
 }
 
 /// Runs the cluster up to a moment, and prints the events after each step on the way. Returns the reason if a limit

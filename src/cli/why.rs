@@ -9,6 +9,7 @@ use crate::scenario::{self, Failure};
 use crate::sim::Refused;
 use clap::Args;
 
+use crate::cli::read_time;
 use crate::host::scenario_file::read_scenario;
 use crate::host::{limits, output};
 
@@ -50,7 +51,7 @@ pub(crate) struct Why {
 impl Why {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         let question: Asked = self.question.join(" ").parse()?;
-        let at: Option<Moment> = self.at.as_ref().map(|at| at.parse()).transpose()?;
+        let at: Option<Moment> = self.at.as_ref().map(|at| read_time("--at", at)).transpose()?;
         let mut run = scenario::Run::new(&read_scenario(&self.file)?)?;
         // A run that fails stops early. The question may be about this moment.
         match limits::play(&mut run, |_| Ok(())) {

@@ -28,7 +28,7 @@ use std::fmt;
 use crate::playground::ProtocolCard;
 use crate::playground::timeline::Moment;
 use crate::scenario::{Condition, GoalLine, ScriptAction};
-use crate::sim::{read_as_typed, second_step, starts_comment};
+use crate::sim::{ShortRequest, read_as_typed, second_step, short_request, starts_comment};
 
 /// The parser tries each possible end of a sentence, so a line takes quadratic time.
 const MAX_LINE_BYTES: usize = 10_000;
@@ -80,6 +80,11 @@ impl Line {
         };
         read_as_typed(text, || card.messages(), read)
             .map_err(|why| Line::misplaced_wait(text, card).or_else(|| Line::several_steps(text, card)).unwrap_or(why))
+    }
+
+    /// The request of a line, if it is in a short form such as `x=1`.
+    pub(super) fn short_request(text: &str, card: &ProtocolCard) -> Option<ShortRequest> {
+        short_request(text, || card.messages(), |text| Line::read_exactly(text, card).is_ok())
     }
 
     /// The error for a line that goes on after its step.

@@ -80,6 +80,8 @@ pub(crate) use format::FORMAT;
 pub(crate) use parts::find_parts;
 pub use run::{Observer, Run};
 pub use run_state::Failure;
+#[cfg(any(target_arch = "wasm32", feature = "cli"))]
+pub(crate) use warnings::input_warnings;
 #[doc(hidden)]
 pub use {
     action::ScriptAction,

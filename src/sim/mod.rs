@@ -40,14 +40,12 @@ mod typed_line;
 pub(crate) use config::SEED;
 pub(crate) use event_text::{describe_change, links_name};
 pub use refused::Refused;
-#[cfg(target_arch = "wasm32")]
-pub(crate) use request_text::TypedRequest;
-pub(crate) use request_text::read_command;
+pub(crate) use request_text::{TypedRequest, is_request_verb, read_command};
 pub(crate) use respell::{
     IGNORED_AT_END, INVISIBLE, QUOTES, respell_line, respell_names, respell_value, starts_comment, unquote,
     without_comment,
 };
-pub(crate) use typed_line::{read_as_typed, second_step};
+pub(crate) use typed_line::{ShortRequest, read_as_typed, second_step, short_request};
 #[doc(hidden)]
 pub use {
     clients::{Client, ClientRules, ClientState, LastAnswer, Pending, QueuedRequest},

@@ -84,7 +84,7 @@ impl fmt::Display for TypedRequest {
     }
 }
 
-pub(super) fn is_request_verb(word: &str) -> bool {
+pub(crate) fn is_request_verb(word: &str) -> bool {
     ["put", "get", "delete"].iter().any(|verb| verb.eq_ignore_ascii_case(word))
 }
 

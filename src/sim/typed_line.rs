@@ -40,6 +40,24 @@ pub(crate) fn read_as_typed<T>(
     Err(error)
 }
 
+/// A line that ends in a request in a form of the page. Single spaces separate the words, which are as they were typed.
+pub(crate) struct ShortRequest {
+    pub(crate) before: String,
+    pub(crate) typed: String,
+}
+
+/// The request that [`read_as_typed`] has to rewrite to make a line valid, if there is one.
+pub(crate) fn short_request(
+    line: &str,
+    kinds: impl FnOnce() -> Vec<&'static str>,
+    is_valid: impl Fn(&str) -> bool,
+) -> Option<ShortRequest> {
+    if is_valid(line) {
+        return None;
+    }
+    other_readings(line, &kinds()).into_iter().find(|reading| reading.text.as_deref().is_ok_and(&is_valid))?.request
+}
+
 /// One way to understand a line.
 struct Reading {
     /// The text for the parser, or the error if the line is ambiguous.
@@ -48,6 +66,8 @@ struct Reading {
     is_likely: bool,
     /// Whether a form of the page was rewritten. Its error then says more than that of the line as it was typed.
     is_rewritten: bool,
+    /// That form, if it was a request.
+    request: Option<ShortRequest>,
 }
 
 /// The readings to try if the line is not valid as it is, in their order.
@@ -58,7 +78,8 @@ fn other_readings(line: &str, kinds: &[&str]) -> Vec<Reading> {
 
     let mut readings = Vec::new();
     for end in &ends {
-        readings.push(Reading { text: Ok(respelled(&words[..*end])), is_likely: *end == ends[0], is_rewritten: false });
+        let text = Ok(respelled(&words[..*end]));
+        readings.push(Reading { text, is_likely: *end == ends[0], is_rewritten: false, request: None });
     }
 
     for end in &ends {
@@ -73,13 +94,14 @@ fn other_readings(line: &str, kinds: &[&str]) -> Vec<Reading> {
             let is_after_time = before.split(' ').count() == 2 && before.starts_with("at ");
             let is_likely = before.is_empty() || is_after_time || is_request_verb(typed[0]);
             let text = request.map(|request| format!("{before} {request}").trim_start().to_string());
-            readings.push(Reading { text, is_likely: is_likely && is_likeliest_end, is_rewritten: true });
+            let request = Some(ShortRequest { before: leading_words.join(" "), typed: typed.join(" ") });
+            readings.push(Reading { text, is_likely: is_likely && is_likeliest_end, is_rewritten: true, request });
         }
 
         let spaced_pairs = with_spaced_pairs(words).map(|spaced| respelled(&spaced));
         let plain_switch = with_plain_switch(respell(words, kinds));
         for text in spaced_pairs.into_iter().chain(plain_switch) {
-            readings.push(Reading { text: Ok(text), is_likely: false, is_rewritten: true });
+            readings.push(Reading { text: Ok(text), is_likely: false, is_rewritten: true, request: None });
         }
     }
     readings

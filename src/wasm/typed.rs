@@ -3,17 +3,27 @@
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::scenario::input_warnings;
 use crate::sim::TypedRequest;
 use crate::types::{self, Span, Text};
-use crate::wasm::{plain, refuse};
+use crate::wasm::{Playground, plain, refuse};
 
 #[wasm_bindgen]
 extern "C" {
     /// The parts of a request.
     #[wasm_bindgen(
-        typescript_type = "{ operation: string, key: string, value?: string, client?: string, to?: string, by?: string } | undefined"
+        typescript_type = "{ operation: string, key: string, value?: string, client?: string, to?: string, by?: string, warning?: string } | undefined"
     )]
     pub type JsTypedRequest;
+}
+
+#[wasm_bindgen]
+impl Playground {
+    /// Says how a step is read if it is valid but looks like a typing mistake; `undefined` for any other text.
+    #[must_use]
+    pub fn step_warning(&self, step: &str) -> Option<String> {
+        input_warnings::in_step(step, self.run.cluster())
+    }
 }
 
 /// Reads a request such as `x=1`, `x=?` or `put c2 x 1 to n3`; `undefined` if the text is none.
@@ -31,15 +41,18 @@ pub fn read_request(text: &str) -> Result<JsTypedRequest, JsError> {
         client: Option<types::ClientId>,
         to: Option<String>,
         by: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        warning: Option<String>,
     }
     let words: Vec<&str> = text.split_whitespace().collect();
-    let parts = TypedRequest::read(&words).map(|TypedRequest { client, command, to, by }| Parts {
-        operation: command.op(),
-        key: command.key().cloned(),
-        value: command.value().cloned(),
-        client,
-        to,
-        by,
+    let parts = TypedRequest::read(&words).map(|request| Parts {
+        warning: input_warnings::in_request_field(text, &request),
+        operation: request.command.op(),
+        key: request.command.key().cloned(),
+        value: request.command.value().cloned(),
+        client: request.client,
+        to: request.to,
+        by: request.by,
     });
     plain(&parts)
 }

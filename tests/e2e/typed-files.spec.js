@@ -25,6 +25,19 @@ test('a dropped scenario and a dropped lecture open, and say what looks like a m
   await expect(page.getByText('Did you mean `note`?')).toBeVisible();
 });
 
+test('the fields of the Lab say what looks like a mistake', async ({ page }) => {
+  await openPage(page, '?view=lab&picture=ring');
+  await page.keyboard.press('c');
+  await page.getByLabel('Request', { exact: true }).fill('x>=1');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('is read as the request')).toBeVisible();
+
+  await openSection(page, 'Network');
+  await page.locator('input[name=latency]').fill('10,20ms');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('means exactly 10.2ms')).toBeVisible();
+});
+
 test('a misspelt story gets a suggestion', async ({ page, pageErrors }) => {
   pageErrors.allow(/elektion\.toml/);
   await openPage(page, '?view=stage&story=elektion');

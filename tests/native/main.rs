@@ -64,5 +64,6 @@ mod tla;
 mod travel;
 mod typed_files;
 mod typed_forms;
+mod typed_guesses;
 mod violations;
 mod why;

@@ -9,7 +9,8 @@ import { parsePlainMoment, readMoment } from '../core/model/moment.js';
 import { wasm } from './packages.js';
 
 test('a request is read as it is written', () => {
-  const partsOf = (/** @type {string} */ text) => Object.values(wasm.read_request(text) ?? {}).filter(Boolean);
+  const partsOf = (/** @type {string} */ text) =>
+    Object.values({ ...wasm.read_request(text), warning: '' }).filter(Boolean);
   assert.deepEqual(partsOf(' x = 5 '), ['put', 'x', '5']);
   assert.deepEqual(partsOf('x=a=b'), ['put', 'x', 'a=b']);
   assert.deepEqual(partsOf('name=7 ✓'), ['put', 'name', '7']);
@@ -19,6 +20,21 @@ test('a request is read as it is written', () => {
   assert.deepEqual(partsOf('put c1 5'), ['put', 'c1', '5']);
   assert.deepEqual(partsOf('put c2 x=1 to n3'), ['put', 'x', '1', 'c2', 'n3']);
   for (const text of ['', 'x', 'x=', '=5', 'delete']) assert.equal(wasm.read_request(text), undefined, text);
+});
+
+test('a typed request or step that looks like a mistake gets a warning', () => {
+  for (const text of ['x>=1', 'x=1,y=2', 'put c1 5', 'delete n1--n2']) {
+    assert.match(wasm.read_request(text).warning, /is read as the request/, text);
+  }
+  for (const text of ['n=3', 't=2s', 'c1=5', 'get x', 'put c1 x> 1']) {
+    assert.equal(wasm.read_request(text).warning, undefined, text);
+  }
+  const core = wasm.Playground.open_text('seed = 1', assert.fail);
+  assert.match(core.step_warning('set election 150-300m'), /means minutes/);
+  assert.match(core.step_warning('set reads lease'), /no lease is used/);
+  core.apply('set withhold_votes true');
+  for (const text of ['set reads lease', 'crash n1', 'nonsense']) assert.equal(core.step_warning(text), undefined);
+  core.free();
 });
 
 test('a time is read as it is shown, with or without the wasm', () => {

@@ -476,6 +476,23 @@ impl File {
     }
 }
 
+/// What looks like a mistake in a lecture and in the scenarios inside it, as far as they can be read.
+pub(crate) fn lecture_warnings(name: &str, text: &str) -> Vec<String> {
+    let Ok(mut lecture) = Lecture::parse(text) else { return Vec::new() };
+    let mut warnings = Vec::new();
+    for (part, number) in lecture.parts.iter().zip(1..) {
+        if let Story::Text(story) = &part.story
+            && let Ok((_, suspects)) = Scenario::read_candidates(story)
+        {
+            warnings.extend(suspects.iter().map(|warning| warning.in_file(&format!("{name}, text of part {number}"))));
+        }
+    }
+    // This adds the warnings about scenes that a story lacks.
+    let _ = Definitions::default().parts_of(&mut lecture);
+    warnings.extend(lecture.warnings.into_iter().map(|remark| lecture::locate(text, remark).in_file(name)));
+    warnings
+}
+
 /// Reads a scenario as `run` does, and plays it once. A script that fails is valid, and may be what the lecture is
 /// about.
 fn read_scenario(name: &str, text: &str, warnings: &mut Vec<String>) -> Result<Scenario, String> {

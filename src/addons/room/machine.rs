@@ -22,6 +22,7 @@ use super::teams::Teams;
 use super::wire::{ClientSummary, Command, RoomState, SavedRun};
 use super::writes::Writes;
 use crate::scenario::Scenario;
+use crate::scenario::input_warnings;
 
 /// The most participants that a room knows: as many as the master has connections for. Each has at most one answer and
 /// one write that waits, so this also bounds the file that each command saves.
@@ -205,6 +206,7 @@ impl Room {
 
     /// Carries out a command, if its sender may give it. After an error the room is as before.
     pub(crate) fn command(&mut self, sender: Sender<'_>, command: Command) -> Result<Value, String> {
+        let mut result = Value::Null;
         match (sender, command) {
             (Sender::Presenter, Command::Runs) => return Ok(json!(self.runs())),
             (Sender::Presenter, Command::Results { spreadsheet }) => {
@@ -215,14 +217,14 @@ impl Room {
                 return Ok(json!(self.messages(run.as_deref(), &client, request)?));
             }
             _ if self.is_stopped() => return Err("this room has ended".to_string()),
-            (Sender::Presenter, command) => self.steer(command)?,
+            (Sender::Presenter, command) => result = json!(self.steer(command)?),
             (Sender::Participant(token), command) => self.take_part(token, command)?,
             (Sender::Screen, _) => {
                 return Err("this screen is view-only: commands require the presenter key".to_string());
             }
         }
         self.saved.version += 1;
-        Ok(Value::Null)
+        Ok(result)
     }
 
     fn take_part(&mut self, token: &str, command: Command) -> Result<(), String> {
@@ -247,14 +249,19 @@ impl Room {
         }
     }
 
-    fn steer(&mut self, command: Command) -> Result<(), String> {
+    /// Returns a warning if the command is a step that looks like a mistake.
+    fn steer(&mut self, command: Command) -> Result<Option<String>, String> {
+        let mut warning = None;
         match command {
             Command::Next => self.next()?,
             Command::Back => self.back()?,
             Command::Open { part } => self.open(part, 1, Entrance::Moving)?,
             Command::Class => self.show_class()?,
             Command::Return => self.return_to_lecture()?,
-            Command::Step { step } => self.inject(&step)?,
+            Command::Step { step } => {
+                self.inject(&step)?;
+                warning = self.show().and_then(|show| input_warnings::in_step(&step, show.cluster()));
+            }
             Command::Ask => self.ask()?,
             Command::Pass => self.pass()?,
             Command::Again => self.saved.polls.vote_again()?,
@@ -279,12 +286,12 @@ impl Room {
                 saved.plays = false;
                 saved.takes_writes = false;
                 saved.teams = None;
-                return Ok(());
+                return Ok(None);
             }
             _ => return Err("only a participant can do this: join the room with its code".to_string()),
         }
         self.saved.state = RoomState::Running;
-        Ok(())
+        Ok(warning)
     }
 
     fn set_activities(&mut self, writes: Option<bool>, teams: Option<bool>) -> Result<(), String> {

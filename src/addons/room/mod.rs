@@ -71,6 +71,7 @@ mod client;
 pub(crate) mod master;
 pub(crate) mod steer;
 
+pub(crate) use definitions::lecture_warnings;
 pub(crate) use machine::{Room, SavedRoom, Sender};
 
 #[cfg(test)]

@@ -141,6 +141,8 @@ fn read_file(file: &str) -> Result<Part, Refused> {
     input::check_size(file, &text, input::SCENARIO)?;
     // The page shows the errors of a lecture. The reader in src/addons/room/ is missing without the feature `room`.
     let (folder, query) = if kind == Some(FileKind::Lecture) {
+        #[cfg(feature = "room")]
+        crate::addons::room::lecture_warnings(&input::name(file), &text).iter().for_each(scenario_file::warn);
         ("lectures", format!("lecture={OWN_FILE}"))
     } else {
         ("scenarios", scenario_query(OWN_FILE, &scenario_file::parse(file, &text)?))

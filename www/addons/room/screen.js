@@ -241,7 +241,8 @@ class RoomScreen {
     if (command.do === 'ask' || command.do === 'again') this.#askedAt = performance.now();
     try {
       const result = await this.#master.send(command);
-      this.#say('');
+      const warning = command.do === 'step' && result;
+      this.#say(warning ? plainText(String(warning)) : '');
       return { result };
     } catch (error) {
       return this.#say(plainText(this.#language.translate(errorMessage(error))));

@@ -58,8 +58,9 @@ export class Detail {
     const inject = (/** @type {HTMLInputElement} */ field) =>
       this.#actions.run(`step ${room.code}`, async () => {
         const step = field.value;
-        await master.send({ do: 'step', room: room.code, step });
+        const warning = await master.send({ do: 'step', room: room.code, step });
         if (field.value === step) field.value = '';
+        return warning;
       });
     return html`<section class="detail" aria-label="Details">
       ${this.#subject(row)}

@@ -62,7 +62,7 @@ export async function openScenario(wasm, text, travel) {
       core.free();
       return CANCELLED;
     }
-    const notice = NOTICES[core.replay_check()] ?? (warnings.join(' ') || undefined);
+    const notice = [NOTICES[core.replay_check()], ...warnings].join(' ').trim() || undefined;
     return { status: 'opened', core, notice };
   } catch (reason) {
     if (!isRefusal(reason)) return { status: 'panicked', panic: reason };

@@ -76,6 +76,15 @@ export class SessionQueries {
     throw new Error(`A session must override this method. It was called with ${query}`);
   }
 
+  /**
+   * How a valid step is read, if it looks like a typing mistake.
+   *
+   * @param {string} step
+   */
+  stepWarning(step) {
+    return this.query((core) => core.step_warning(step));
+  }
+
   /** @returns {BranchCard[]} */
   branches() {
     return this.query((core) => core.branches()) ?? [];

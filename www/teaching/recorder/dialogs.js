@@ -114,7 +114,7 @@ export function askForQuestion(host, { question: words }, choiceWords, offers, o
  * @param {HTMLElement} host
  * @param {Words} words
  * @param {Story[]} others that the browser keeps
- * @returns {Promise<{ story?: Story, text?: string, error?: string } | undefined>}
+ * @returns {Promise<{ story?: Story, text?: string, error?: string, warning?: string } | undefined>}
  */
 export const askForStory = (host, { another, untitled }, others) =>
   ask(host, another.title, (answer, body) => {

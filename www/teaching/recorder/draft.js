@@ -192,6 +192,11 @@ export class Draft {
     return true;
   }
 
+  /** How one of the steps is read, if it looks like a typing mistake. Only an edited file can have such a step. */
+  get stepWarning() {
+    return this.story.scenes.map(({ step }) => this.#session.stepWarning(step)).find(Boolean);
+  }
+
   /**
    * Makes an action the scene after the current one.
    *

@@ -228,9 +228,11 @@ class Recorder {
   #startAnother() {
     return this.#do(async () => {
       const others = otherStories(this.#draft.story);
-      const { story, text, error } = (await askForStory(this.#root, this.#words, others)) ?? {};
+      const { story, text, error, warning } = (await askForStory(this.#root, this.#words, others)) ?? {};
       if (story) await this.#draft.open(story);
-      return text === undefined || (await this.#draft.openFile(text)) ? error : this.#words.another.notRecorded;
+      if (text === undefined) return error;
+      const isOpen = await this.#draft.openFile(text);
+      return isOpen ? (warning ?? this.#draft.stepWarning) : this.#words.another.notRecorded;
     });
   }
 

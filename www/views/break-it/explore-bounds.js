@@ -15,6 +15,7 @@ import { inPageWords } from './words.js';
  *
  * @typedef {object} Form
  * @property {Bounds} bounds
+ * @property {string} [stepWarning] about the extra steps
  * @property {boolean} isDisabled
  * @property {string} idPrefix makes the IDs unique in the document
  * @property {(name: string, value: string) => void} onChange
@@ -112,7 +113,7 @@ const extraStepsRow = (form) =>
         ?disabled=${form.isDisabled}
         @input=${changeListener(form, 'may')}
     /></label>
-    ${description(form, 'may', 'Steps as in scripts, separated by semicolons.')}
+    ${description(form, 'may', form.stepWarning ?? 'Steps as in scripts, separated by semicolons.')}
   </div>`;
 
 /** @param {Form} form */

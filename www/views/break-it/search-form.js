@@ -61,6 +61,7 @@ export function searchOptions(search, idPrefix) {
           bounds,
           isDisabled: isRunning,
           idPrefix,
+          stepWarning: search.stepWarning,
           onChange: (name, value) => search.chooseBound(name, value),
         });
   return html`${factList(searchFigures(search))}${form}`;

@@ -130,6 +130,12 @@ export class Search {
     this.#onChange();
   }
 
+  /** How one of the extra steps is read, if it looks like a typing mistake. */
+  get stepWarning() {
+    const steps = this.bounds.may.split(';');
+    return steps.map((step) => step && this.#app.session.stepWarning(step)).find(Boolean);
+  }
+
   /**
    * Chooses bounds within which the lack of a rule shows, as far as they are known.
    *

@@ -124,6 +124,10 @@ impl App {
                 self.started = Started::deserialize(started).ok().map(|started| started.code);
                 hint = ". To present it, open the address from `steer --link`.";
             }
+            (Command::Step { .. }, Ok(Value::String(warning))) => {
+                self.notice = Some(Err(format!("Done, but {warning}")));
+                return;
+            }
             // A refused step returns to the box, to be corrected.
             (Command::Step { step }, Err(_)) if self.input.is_empty() && matches!(self.focus, Focus::Inject(_)) => {
                 self.input.clone_from(step);

@@ -120,6 +120,14 @@ fn back_and_return_undo_steps_and_leave_no_branch() {
 }
 
 #[test]
+fn a_step_that_looks_like_a_mistake_returns_a_warning() {
+    let mut room = playing(ASKS);
+    let warning = steer(&mut room, json!({ "do": "step", "step": "delete n1--n2" }));
+    assert!(warning.to_string().contains("`cut n1--n2`"), "{warning}");
+    assert!(steer(&mut room, json!({ "do": "step", "step": "cut n1--n2" })).is_null());
+}
+
+#[test]
 fn a_step_can_name_messages_as_a_script_does() {
     let mut room = playing(ASKS);
     for wrong in

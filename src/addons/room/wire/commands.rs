@@ -59,7 +59,7 @@ pub(crate) enum Command {
     Class,
     /// Returns to the scene of the lecture, from the cluster of the class or from a changed run.
     Return,
-    /// `crash n3`. Its consequences play by themselves.
+    /// `crash n3`. Its consequences play by themselves. Returns a warning if it looks like a typing mistake.
     Step { step: String },
     /// Opens the question of this scene; then as `Next`.
     Ask,

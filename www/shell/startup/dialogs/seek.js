@@ -26,8 +26,11 @@ export function openSeek(host, app) {
       return draw(`${errorMessage(error).replaceAll('`', '')}.`);
     }
     const isDone = await ('time' in moment ? app.seekTime(moment.time) : app.seekStep(moment.step));
-    if (isDone) closeDialog(body);
-    else draw(app.feedback('caption'));
+    if (!isDone) return draw(app.feedback('caption'));
+    closeDialog(body);
+    // The dialog itself shows times such as 2.000 s, which would be doubtful in a file.
+    const isAsShown = 'time' in moment && text.trim() === seconds(moment.time);
+    if (!isAsShown) app.setFeedback(app.defaultPlace, app.session.stepWarning(`at ${text}`));
   };
   const draw = (/** @type {string} */ error) =>
     render(

@@ -150,7 +150,11 @@ export class ClientsPanel {
     const target = request.to ?? text('to');
     const to = ['', 'leader'].includes(target) ? undefined : target;
     const chosenRead = request.operation === 'get' ? text('by') : '';
-    const isSent = this.#app.submit({ ...request, client, to, by: request.by ?? (chosenRead || undefined) });
-    if (isSent && request.operation === 'put' && text('request') === this.#suggestion) this.#suggest();
+    const by = request.by ?? (chosenRead || undefined);
+    const { warning, ...parts } = request;
+    if (!this.#app.submit({ ...parts, client, to, by })) return;
+    const readWarning = by && this.#app.session.stepWarning(`get ${client} ${request.key} by ${by}`);
+    this.#app.setFeedback('clients', warning ?? readWarning);
+    if (request.operation === 'put' && text('request') === this.#suggestion) this.#suggest();
   };
 }

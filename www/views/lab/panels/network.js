@@ -145,13 +145,14 @@ export class NetworkPanel {
     });
     const empty = changed.find(({ name }) => this.#drafts.get(name)?.trim() === '');
     if (empty) return this.#app.setFeedback('network', `“${empty.label}” is empty. Enter ${empty.example}.`);
-    for (const [i, { name }] of changed.entries()) {
-      const error = this.#app.tryApply(`${name} all ${this.#drafts.get(name)?.trim()}`);
+    const steps = changed.map(({ name }) => `${name} all ${this.#drafts.get(name)?.trim()}`);
+    for (const [i, step] of steps.entries()) {
+      const error = this.#app.tryApply(step);
       if (error === undefined) continue;
       this.#app.tryApply(...changed.slice(0, i).map((earlier) => `${earlier.name} all ${network[earlier.name]}`));
       return this.#app.setFeedback('network', error);
     }
     this.#drafts.clear();
-    this.#app.setFeedback('network');
+    this.#app.setFeedback('network', steps.map((step) => this.#app.session.stepWarning(step)).find(Boolean));
   };
 }

@@ -10,6 +10,7 @@ import { reword } from '../../../core/model/names.js';
 import { overwrites } from '../../../core/model/selectors.js';
 import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
 import { switchStore } from './store.js';
+import { applyTyped } from './typed-step.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').OptionCard} OptionCard */
@@ -240,7 +241,7 @@ export class OptionsPanel {
     }
     this.#invalidOption = name;
     if (wanted === '') this.#app.setFeedback('options', `“${label}” is empty. Enter a value.`);
-    else if (this.#app.apply('options', `set ${name} ${wanted}`)) this.#drafts.delete(name);
+    else if (applyTyped(this.#app, 'options', `set ${name} ${wanted}`)) this.#drafts.delete(name);
   }
 
   /**

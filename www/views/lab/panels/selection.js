@@ -5,6 +5,7 @@ import { menuOf } from '../../../core/session/menus.js';
 import { thingKey } from '../../../core/model/labels.js';
 import { actionForm } from './action-form.js';
 import { describeClient, describeLink, describeMessage, describeNode } from './inspector-facts.js';
+import { applyTyped } from './typed-step.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/labels.js').Thing} Thing */
@@ -126,7 +127,7 @@ export class SelectionView {
       this.#form = undefined;
       this.#update();
     };
-    const submit = (/** @type {string} */ step) => this.#app.apply('inspector', step) && close();
+    const submit = (/** @type {string} */ step) => applyTyped(this.#app, 'inspector', step) && close();
     return actionForm(thing, action, submit, close);
   }
 }

@@ -1,20 +1,13 @@
-//! Finds settings and lines that are valid, but probably do not mean what their author wanted.
-//!
-//! Each function named `in_*` looks for a likely mistake in one kind of thing, and returns the first warning.
+//! Warns of punctuation and other words that have become part of a key, a value, a term or a caption.
 
-use crate::playground::settings::{Environment, Settings};
-use crate::playground::{self, impossible_states};
+use crate::playground::settings::Environment;
 use crate::scenario::condition::Formula;
-use crate::scenario::entries::script_lines;
 use crate::scenario::roles::read_with_roles;
-use crate::scenario::{Condition, Entry, EntryError, ErrorLocation, GoalLine, Line, Scenario, ScriptAction, Wait};
-use crate::sim::{
-    IGNORED_AT_END, INVISIBLE, QUOTES, Step, read_command, respell_line, respell_value, starts_comment, unquote,
-};
-use crate::types::{Span, Text, fold_name};
+use crate::scenario::{Condition, GoalLine, Line, ScriptAction, Wait};
+use crate::sim::{IGNORED_AT_END, INVISIBLE, QUOTES, Step, read_command, respell_value, starts_comment, unquote};
+use crate::types::{Span, Text};
 
-/// More would hide the output of the run.
-const MAX_WARNINGS: usize = 5;
+const COMPARISON_SIGNS: [char; 6] = ['=', '<', '>', '≤', '≥', '≠'];
 
 /// A word of a request that is data, and so keeps its punctuation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,95 +16,7 @@ enum Operand {
     Value,
 }
 
-/// What looks like a mistake in a valid file. A saved run has none: it only says what was done.
-pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
-    if entries.is_empty() {
-        let why = "this file contains no settings, so the default cluster is used".to_string();
-        return vec![EntryError { entry: None, location: ErrorLocation::Value, why }];
-    }
-
-    let has_steps = scenario.opens_at.is_some_and(|moment| moment.steps.is_some());
-    let is_saved = scenario.hash.is_some() || scenario.opens_hash.is_some() || has_steps;
-    if is_saved {
-        return Vec::new();
-    }
-
-    let mut found = Vec::new();
-    let given = &scenario.settings.environment;
-    for (index, Entry { name, value, .. }) in entries.iter().enumerate() {
-        let why = match fold_name(name).rsplit('.').next() {
-            Some("title" | "story" | "keywords") => None,
-            Some("script") => {
-                in_script(index, value, scenario, &mut found);
-                None
-            }
-            Some("log") => in_log(value, given),
-            _ => respell_value(value).split(' ').find_map(in_time),
-        };
-        found.extend(why.map(|why| EntryError::new(index, ErrorLocation::Value, why)));
-    }
-
-    for (node, why) in impossible_states(&scenario.settings) {
-        let table = format!("given.{node}.");
-        let entry = entries.iter().position(|entry| Settings::respell_name(&entry.name).starts_with(&table));
-        found.push(EntryError { entry, location: ErrorLocation::Name, why });
-    }
-    found.truncate(MAX_WARNINGS);
-    found
-}
-
-fn in_script(index: usize, script: &str, scenario: &Scenario, found: &mut Vec<EntryError>) {
-    let Ok(card) = playground::card(&scenario.settings.protocol) else { return };
-    let given = &scenario.settings.environment;
-    // Parsed lines do not know their place in the file, so they are parsed again, but only if one has a warning.
-    let has_suspect = scenario.script.iter().any(|line| in_line(line, given).is_some());
-    for (bytes, text) in script_lines(script) {
-        if found.len() >= MAX_WARNINGS {
-            break;
-        }
-        let parsed = if has_suspect { Line::parse(text, &card).ok().flatten() } else { None };
-        let why = parsed.and_then(|line| in_line(&line, given)).or_else(|| in_times(text));
-        found.extend(why.map(|why| EntryError::new(index, ErrorLocation::Line(bytes), why)));
-    }
-}
-
-/// A parsed line has forgotten how its times were typed, so this looks at the text.
-fn in_times(line: &str) -> Option<String> {
-    if !line.contains('.') {
-        return None;
-    }
-    let words = respell_line(line);
-    // A key or an answer may look like a time.
-    let is_data = |at: usize| match &words[..at] {
-        [.., verb, _] if ["put", "get", "delete", "kv"].contains(&verb.as_str()) => true,
-        [.., verb, _, _] => verb == "answer",
-        _ => false,
-    };
-    (0..words.len()).filter(|at| !is_data(*at)).find_map(|at| in_time(&words[at]))
-}
-
-/// Many languages write three thousand as `3.000`. Times that people copy do not count: the command line prints
-/// `167.135ms` but never a last zero, and the page shows `1.250 s`.
-fn in_time(word: &str) -> Option<String> {
-    word.split(['#', '=']).flat_map(|part| part.split("..")).find_map(|time| {
-        let span: Span = time.parse().ok()?;
-        let (whole, rest) = time.split_once('.')?;
-        let (fraction, unit) = rest.split_at_checked(3)?;
-        let is_round = match unit {
-            "ms" => fraction.ends_with('0') || whole.len() == 1,
-            "s" => fraction == "000",
-            _ => false,
-        };
-        (is_round && whole.len() <= 3 && !whole.starts_with('0')).then(|| {
-            format!(
-                "`{time}` means {span}, because the period is a decimal point: if you meant thousands, write \
-                 `{whole}{rest}`"
-            )
-        })
-    })
-}
-
-fn in_log(log: &str, given: &Environment) -> Option<String> {
+pub(super) fn in_log(log: &str, given: &Environment) -> Option<String> {
     let in_entry = |entry: &str| {
         let command = read_command(entry.split_whitespace().collect::<Vec<_>>().get(1..)?)?;
         in_data(command.key(), command.value())
@@ -133,7 +38,7 @@ fn in_only_term(term: &str, given: &Environment) -> Option<String> {
     ))
 }
 
-fn in_line(line: &Line, given: &Environment) -> Option<String> {
+pub(super) fn in_line(line: &Line, given: &Environment) -> Option<String> {
     let in_wait = match &line.wait {
         Some(Wait::For(condition)) => in_condition(condition, given),
         _ => None,
@@ -169,6 +74,10 @@ fn in_action(action: &ScriptAction, given: &Environment) -> Option<String> {
 
 fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
     match condition {
+        Condition::Kv(_, key, None) if key.trim_matches(COMPARISON_SIGNS).contains(COMPARISON_SIGNS) => Some(format!(
+            "this checks that the key `{key}` is missing, and compares nothing: to rule out a value, write \
+             `kv NODE KEY != VALUE`"
+        )),
         Condition::Kv(_, key, value) => in_data(Some(key), value.as_ref()),
         Condition::Answer(_, answer) => in_end("answer", unquote(answer).unwrap_or(answer)),
         Condition::Fact(.., value) | Condition::Node(.., value) | Condition::State { state: value, .. } => {
@@ -199,7 +108,7 @@ fn in_end(what: &str, text: &str) -> Option<String> {
     Some(format!("`at {time}` is treated as part of the {what}: to schedule the line, move it to the front"))
 }
 
-fn in_data(key: Option<&Text>, value: Option<&Text>) -> Option<String> {
+pub(super) fn in_data(key: Option<&Text>, value: Option<&Text>) -> Option<String> {
     key.and_then(|key| in_word(Operand::Key, key)).or_else(|| in_word(Operand::Value, value?))
 }
 

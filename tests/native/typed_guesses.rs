@@ -1,0 +1,148 @@
+//! Input that is valid, but may be a typing mistake, gets a warning. Its unambiguous spelling gets none.
+
+use std::path::Path;
+
+use crate::common::cli::{assert_contains, empty_folder, output_of, path_text, run, stderr, write_file};
+
+/// The warnings about a file. `replay` reads it, but plays nothing without a hash, so its times can be long.
+fn warnings_of(file: &Path) -> String {
+    let said = stderr(&run(&["replay", &path_text(file)]));
+    said.lines().filter(|line| line.contains("warning: ")).collect::<Vec<_>>().join("\n")
+}
+
+fn warnings(folder: &Path, text: &str) -> String {
+    let file = folder.join("x.toml");
+    write_file(&file, text);
+    warnings_of(&file)
+}
+
+fn script(lines: &str) -> String {
+    format!("script = '''\n{lines}\n'''")
+}
+
+fn assert_is_clean(folder: &Path, text: &str) {
+    let said = stderr(&run(&["replay", &write_file(&folder.join("x.toml"), text)]));
+    assert!(said.contains("missing hash") && !said.contains("warning: "), "{text}\n{said}");
+}
+
+#[test]
+fn a_doubtful_setting_gets_a_warning_with_spellings_that_get_none() {
+    let folder = empty_folder("doubtful_settings");
+    for (name, typed, spellings) in [
+        ("election", "150-300m", ["150ms..300ms", "150min..300min"]),
+        ("election", "150ms..300M", ["150ms..300ms", "150ms..300min"]),
+        ("heartbeat", "50 m", ["50ms", "50min"]),
+        ("length", "2m", ["2ms", "2min"]),
+        ("network.latency", "10,20ms", ["10ms..20ms", "10.2ms"]),
+        ("network.latency", "10.20ms", ["10ms..20ms", "10.2ms"]),
+        ("network.latency", "10:20", ["10ms..20ms", "620s"]),
+        ("Disk.S1", "0,5 ms", ["0ms..5ms", "500us"]),
+        ("election", "1,2s", ["1s..2s", "1.2s"]),
+        ("length", "1s,500ms", ["1s500ms", "1.0005s"]),
+    ] {
+        let said = warnings(&folder, &format!("{name} = '{typed}'"));
+        for spelling in spellings {
+            assert_contains(&said, &["x.toml:1:", &format!("`{spelling}`")]);
+            assert_is_clean(&folder, &format!("{name} = '{spelling}'"));
+        }
+    }
+    assert_contains(&warnings(&folder, "given.n1.log = '1 x+=1'"), &["`put x+ 1`"]);
+    assert_contains(&warnings(&folder, "given.n1.log = '1 term=2'"), &["`put term 2`"]);
+    assert_is_clean(&folder, "given.n1.log = '1 put x+ 1, 1 put term 2, 1 x=5m'");
+}
+
+#[test]
+fn a_doubtful_line_gets_a_warning_and_its_plain_form_gets_none() {
+    let folder = empty_folder("doubtful_lines");
+    for (typed, advice, plain) in [
+        ("at 500m crash n1", "`500ms`", "at 500min crash n1"),
+        ("when waits c1 5 m", "`5ms`", "when waits c1 5 min"),
+        ("Set Election=150-300m", "`150ms..300ms`", "set election 150-300min"),
+        ("set election 50,90ms n1", "`50ms..90ms`", "set election 50.9ms n1"),
+        ("at 1,5s disk leader 10,20ms", "`10ms..20ms`", "at 1,5s disk leader 10.2ms"),
+        ("t = 2s", "`at 2s`", "put c1 t 2s"),
+        ("T1=500 # later", "`put c1 T1 500`", "put c1 T1 500"),
+        ("N = 3", "`num_nodes = 3`", "put c1 N 3"),
+        ("at 1s p = 5%", "`put c1 p 5%`", "at 1s put c1 p 5%"),
+        ("L = S2", "`put c1 L S2`", "put c1 L S2"),
+        ("x=>1", "`put c1 x >1`", "put c1 x >1"),
+        ("when kv n1 x = 1 y = 2", "one condition", "when kv n1 x = 1 put c1 y 2"),
+        ("delete n1--n2", "`cut n1--n2`", "delete c1 n1--n2"),
+        ("Delete S1→S2", "`cut n1->n2`", "delete c1 S1→S2"),
+        ("delete n1-n2", "`cut n1--n2`", "delete c1 n1-n2"),
+        ("delete n1->n2#3", "`drop n1->n2#3`", "delete c1 n1->n2#3"),
+        ("delete partition", "`delete c1 partition`", "delete c1 partition"),
+        ("put pre_vote true", "`put c1 pre_vote true`", "put c1 pre_vote true"),
+        ("put c2x 1", "`put c1 c2x 1`", "put c1 c2x 1"),
+        ("get x,y", "one key", "get c1 x,y"),
+        ("expect not kv n1 x>=1", "the key `x>`", "expect not kv n1 x> = 1"),
+        ("when kv leader x=<1", "the value `<1`", "when kv leader x = <1"),
+        ("expect not kv n1 x==1", "only `=` and `!=`", "expect not kv n1 x = 1"),
+        ("expect not kv n1 x=1,y=2", "the value `1,y=2`", "expect not kv n1 x = 1,y=2"),
+        ("expect no kv n1 x>1", "the key `x>1`", "expect no kv n1 x"),
+    ] {
+        assert_contains(&warnings(&folder, &script(&format!("# First\n{typed}"))), &["x.toml:3:", advice]);
+        assert_is_clean(&folder, &script(plain));
+    }
+}
+
+#[test]
+fn a_form_with_one_plausible_meaning_gets_no_warning() {
+    let lines = "x=1\ny = -2\nt=?\nc2 t=2s\nput n=3\nput size=5m\nput c1 a 5m\nget name\ndelete x\nwhen leader x=7 ✓\n\
+                 expect kv n1 a=5m\nexpect kv n1 x!=1\nsay \"a=5m = b\"\nat 1,5s heal # 5m\nat 1m30s\nat 1:40\n\
+                 at 2m 5s\nlatency all 0,5-1,5ms\nlatency all 10.25ms\nloss all 0,5%\nset heartbeat 10,5ms";
+    assert_is_clean(&empty_folder("plain_forms"), &script(lines));
+}
+
+#[test]
+fn a_saved_run_gets_warnings_only_for_what_was_edited() {
+    let folder = empty_folder("edited_run");
+    let typed = format!("reads = 'lease'\n{}", script("t = 2s\nset election 150-300m\nput c2 a: 1\nat 1.234ms heal"));
+    let saved = output_of(&["run", &write_file(&folder.join("typed.toml"), &typed), "--save", "-"]);
+    assert_eq!(warnings(&folder, &saved), "");
+    assert_contains(&warnings(&folder, &saved.replace("heal", "delete n1--n2")), &["`cut n1--n2`"]);
+}
+
+#[test]
+fn omitted_warnings_are_mentioned() {
+    let said = warnings(&empty_folder("many_guesses"), &script(&"t = 2s\n".repeat(9)));
+    assert_eq!(said.lines().count(), 5);
+    assert_contains(&said, &["more warnings"]);
+}
+
+#[test]
+fn flags_get_the_same_warnings() {
+    for (arguments, advice) in [
+        (&["watch", "--for", "0.001m"][..], "--for 0.001m: `m` means minutes"),
+        (&["run", "election", "--for", "0.001m"], "`m` means minutes"),
+        (&["why", "election", "elections", "--at", "0.001m"], "`m` means minutes"),
+        (&["swarm", "--seeds", "1..2", "--for", "0.001m"], "`m` means minutes"),
+        (&["watch", "--set", "network.latency=10,20ms"], "`10ms..20ms`"),
+        (&["watch", "--set", "reads=lease"], "`withhold_votes = true`"),
+        (&["watch", "5ms delete n1--n2"], "`cut n1--n2`"),
+        (&["explore", "--depth", "0", "--may", "delete n1--n2"], "`cut n1--n2`"),
+        (&["explore", "election", "--depth", "0", "--set", "session_timeout=5m"], "`5ms`"),
+    ] {
+        let said = stderr(&run(arguments));
+        assert_contains(&said, &[advice]);
+        assert_eq!(said.matches("warning: ").count(), 1, "{said}");
+    }
+}
+
+#[test]
+fn an_unused_lease_is_reported_and_leaves_linearizability_checked() {
+    let folder = empty_folder("unused_lease");
+    let read = script("timeout n1\nat 300ms get c1 a to n1\nat 1s");
+    let unused = format!("reads = 'lease'\n{read}");
+    for text in [&unused, &script("set reads lease"), &script("get c1 a to leader by lease")] {
+        assert_contains(&warnings(&folder, text), &["no lease is used"]);
+    }
+    assert_is_clean(&folder, &format!("preset = 'practice'\n{unused}"));
+    assert_is_clean(&folder, &script("set reads lease\nset withhold_votes on\nget c1 a by lease"));
+
+    let file = write_file(&folder.join("x.toml"), &unused);
+    assert!(!output_of(&["run", &file]).contains("not checked"));
+    assert_contains(&output_of(&["why", &file, "client c1"]), &["`withhold_votes = true`"]);
+    let file = write_file(&folder.join("x.toml"), &format!("withhold_votes = true\n{unused}"));
+    assert_contains(&output_of(&["run", &file]), &["Linearizability is not checked"]);
+}
