@@ -80,6 +80,7 @@ fn a_doubtful_line_gets_a_warning_and_its_plain_form_gets_none() {
         ("expect not kv n1 x==1", "only `=` and `!=`", "expect not kv n1 x = 1"),
         ("expect not kv n1 x=1,y=2", "the value `1,y=2`", "expect not kv n1 x = 1,y=2"),
         ("expect no kv n1 x>1", "the key `x>1`", "expect no kv n1 x"),
+        ("expect answer c1 != OK and leader", "one condition per line", "expect answer c1 != OK"),
     ] {
         assert_contains(&warnings(&folder, &script(&format!("# First\n{typed}"))), &["x.toml:3:", advice]);
         assert_is_clean(&folder, &script(plain));

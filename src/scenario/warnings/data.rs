@@ -79,7 +79,7 @@ fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
              `kv NODE KEY != VALUE`"
         )),
         Condition::Kv(_, key, value) => in_data(Some(key), value.as_ref()),
-        Condition::Answer(_, answer) => in_end("answer", unquote(answer).unwrap_or(answer)),
+        Condition::Answer(_, answer) => in_answer(unquote(answer).unwrap_or(answer)),
         Condition::Fact(.., value) | Condition::Node(.., value) | Condition::State { state: value, .. } => {
             in_end("value", value)
         }
@@ -91,6 +91,16 @@ fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
             in_condition(&formula.plain, given)
         }
         _ => None,
+    }
+}
+
+fn in_answer(answer: &str) -> Option<String> {
+    match answer.split_whitespace().nth(1) {
+        Some(word @ ("and" | "or" | "&&" | "||")) => Some(format!(
+            "`{word}` is treated as part of the answer `{answer}`, which takes the rest of the line: write one \
+             condition per line"
+        )),
+        _ => in_end("answer", answer),
     }
 }
 

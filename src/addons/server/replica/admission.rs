@@ -3,6 +3,7 @@
 
 use super::Replica;
 use crate::addons::server::identity::{ClusterId, Facts};
+use crate::addons::server::remedies::see;
 use crate::addons::server::wire::{Frame, Trailer};
 use crate::protocol::Input;
 use crate::rng::{Purpose, Rng};
@@ -100,8 +101,9 @@ impl Replica {
                     let id = self.id;
                     self.output.warnings.push(format!(
                         "{id} is ignoring {from}, whose data directory has the cluster ID {theirs}, not {own}: check \
-                         --data and --peers, or remove the wrong node and add it again with --join and an empty \
-                         directory"
+                         --data and --peers on both. Either side may have the only copy of your data, so keep both \
+                         directories, and {}",
+                        see("When cluster IDs differ")
                     ));
                 }
                 false

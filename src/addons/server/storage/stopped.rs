@@ -65,7 +65,10 @@ impl Files {
 
     /// Returns the node's last message after the log or the snapshot in use has failed its check.
     pub(super) fn stop_for_mismatch(&self, name: &str, mismatch: &Mismatch) -> String {
-        let remedy = format!("if it was only moved, put it back; otherwise {REPLACE}");
+        let remedy = format!(
+            "if it was only moved, put it back (a moved directory must replace the one that the node leaves in its \
+             place); otherwise {REPLACE}"
+        );
         let message = mismatch.message(&*self.folder, name, &remedy);
         match mismatch {
             Mismatch::Changed(_) => self.stay_stopped(&message),

@@ -45,7 +45,7 @@ impl Report {
                 Verdict::Passed => passed += 1,
                 Verdict::Failed => failed += 1,
                 Verdict::Question(_) | Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => {
-                    inconclusive += 1
+                    inconclusive += 1;
                 }
                 Verdict::NotJudged(_) => not_judged += 1,
                 Verdict::NotRun => unfinished += 1,

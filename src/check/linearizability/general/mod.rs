@@ -28,11 +28,9 @@ use super::model::{Model, Operation};
 use crate::types::Text;
 pub use conflict::Conflict;
 use conflict::{RawConflict, Reducer};
-#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-pub(crate) use keys::KeyStatus;
-#[cfg(feature = "histories")]
-pub(crate) use keys::Verdicts;
 pub(super) use keys::{Attempt, LastKey, judge_keys};
+#[cfg(feature = "histories")]
+pub(crate) use keys::{KeyStatus, Verdicts};
 pub(super) use problem::Subject;
 use problem::{Problem, Role};
 use search::{Progress, Search};
