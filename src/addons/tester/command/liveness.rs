@@ -107,7 +107,8 @@ impl Network<'_> {
         {
             return Some(format!(
                 "A reply took about {} ms, which is too long for an election timeout of {} ms. Either the handlers \
-                 wait for a lock, or this machine is too busy. Run the test again on an idle one.",
+                 wait for a lock, or some requests get no reply, which makes the test hold back the next ones, or this \
+                 machine is too busy. Reply to every request, and run the test again on an idle machine.",
                 time.as_millis(),
                 self.timeout.as_millis()
             ));

@@ -138,6 +138,9 @@ impl Report {
             if !finding.certain
                 && let Some(failed) = self.results.iter().find(proves_it)
             {
+                if failed.case.name == name {
+                    return None;
+                }
                 return Some(format!("{name} seems to break the same rule as {}: {text}", failed.case.name));
             }
             let first = self.results.iter().find(|other| other.has_same_finding_as(result))?;

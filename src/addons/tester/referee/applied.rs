@@ -186,7 +186,9 @@ impl Referee {
         let explained = suspects.iter().find_map(|suspect| Some((suspect.node, self.explain_commit(suspect)?)));
         let (node, Explanation { messages, likely }) = explained.unwrap_or_else(|| {
             let likely = if first.node == current.node { OWN_ENTRY_CHANGED } else { DIFFERENT_ENTRIES };
-            (current.node, Explanation { messages: Vec::new(), likely: Hint::new(likely) })
+            let trigger =
+                if self.applied.has_mismatch { None } else { self.evidence[current.node].suspects.last_arrival };
+            (current.node, Explanation::new(Hint::new(likely), trigger))
         });
 
         let finding = Finding::new(Rule::SameCommands, text, likely).proved_by(messages);

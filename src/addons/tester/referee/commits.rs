@@ -146,8 +146,11 @@ impl Referee {
             return;
         }
         let Some(latest_leader) = self.leader() else { return };
-        // A node that has never won a term relies on a leader's commit, so the finding describes the latest leader.
-        let term = self.leader_terms.last_won_by(node).map_or(latest_leader.term, |(term, _)| term);
+        // Unless the node leads as far as it knows, it relies on a leader's commit, so the finding describes that.
+        let term = match self.leader_terms.last_won_by(node) {
+            Some((term, _)) if term >= self.evidence[node].newest_leader_term => term,
+            _ => latest_leader.term,
+        };
 
         let may_hold_write = |entry| self.commits.first_appearance(entry, self.event_index) > write.sent_at;
         let claim = CommitClaim {
@@ -191,6 +194,9 @@ impl Referee {
     fn early_commit_finding(&self, claim: &CommitClaim, rule: Rule) -> Finding {
         let name = &self.names[claim.node];
         let term = claim.term;
+        let leader = self.leader_behind(claim);
+        let is_follower = leader != claim.node;
+        let as_follower = format!("{name} relies on {}, the leader of term {term}, and", self.names[leader]);
         let action = match claim.source {
             ClaimSource::LeaderCommit { entry, .. } => {
                 format!("announces that {} is committed", self.entry_text(entry))
@@ -198,16 +204,17 @@ impl Referee {
             ClaimSource::WriteAnswer { .. } => "tells a client that its write is done".to_string(),
         };
         let mut finding = if rule == Rule::CommitOwnTerm {
-            let text =
-                format!("{name} leads term {term} and {action}, but no entry of term {term} is on a majority yet.");
+            let subject = if is_follower { as_follower } else { format!("{name} leads term {term} and") };
+            let text = format!("{subject} {action}, but no entry of term {term} is on a majority yet.");
             let likely = "The leader advances commitIndex to N without checking that log[N].term is currentTerm. It is \
                           not enough to check its last entry, or the one that was just acknowledged.";
             Finding::new(rule, text, Hint::new(likely).like("commit_old_term"))
         } else {
             let needed = self.majority();
             let count = self.names.len();
+            let subject = if is_follower { &as_follower } else { name };
             let text =
-                format!("{name} {action}, but it cannot know that {needed} of the {count} nodes store the entry.");
+                format!("{subject} {action}, but it cannot know that {needed} of the {count} nodes store the entry.");
             let cause = self.cause_of(claim);
             Finding::new(rule, text, cause.likely).proved_by(cause.messages)
         };
@@ -242,6 +249,10 @@ impl Referee {
             {
                 proof.extend([reply_to.request, reply]);
             }
+        }
+        if self.leader_behind(claim) != claim.node {
+            // This is probably what told the follower of the commit.
+            proof.extend(self.evidence[claim.node].suspects.last_arrival);
         }
         proof.extend(self.commits.last_append_with_new_entry.get(&claim.term));
         match claim.source {

@@ -50,6 +50,7 @@ impl Referee {
         let suspects = &mut self.evidence[node].suspects;
         let term = meaning.reply_to.and_then(|reply_to| reply_to.term).unwrap_or(meaning.term);
         suspects.first_news_of_term.entry(term).or_insert(id);
+        suspects.last_arrival = Some(id);
 
         let Some(reply_to) = meaning.reply_to else { return };
         if !meaning.may_accept() || term > meaning.term {

@@ -21,6 +21,8 @@ pub(super) struct Suspects {
     pub(super) refusals: Vec<ReceivedRefusal>,
     /// For each term, the ID of the first message with that term that reached the node.
     pub(super) first_news_of_term: BTreeMap<i64, u64>,
+    /// The ID of the last message that reached it from another node.
+    pub(super) last_arrival: Option<u64>,
     pub(super) commit_over_stale_entries: Option<StaleCommit>,
 }
 

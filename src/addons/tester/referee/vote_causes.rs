@@ -20,9 +20,13 @@ const VOTE_NOT_STORED: Hint<'_> =
     Hint::new("votedFor is not on disk before the node answers, or is not read after a restart.").like("forget_vote");
 const OWN_VOTE_NOT_STORED: Hint<'_> = Hint::new(
     "A candidate's vote for itself is not on disk, or is not read after a restart. When an election starts, set \
-     both currentTerm and votedFor, and then persist them. A node must also keep that vote when it wins.",
+     both currentTerm and votedFor, and then persist them.",
 )
 .like("forget_vote");
+const WINNER_VOTE_NOT_STORED: Hint<'_> = Hint::new(
+    "The winner's vote for itself is not on disk. Either a candidate doesn't persist votedFor after setting it, or \
+     the node clears votedFor when it wins, or doesn't read it after a restart.",
+);
 const FOREIGN_TERM: Hint<'_> = Hint::new(
     "An election uses a term that it did not start, because a thread reads currentTerm too late, or the node counts \
      votes although it is no longer a candidate.",
@@ -39,8 +43,7 @@ const FOLLOWER_CLEARS_VOTE: Hint<'_> = Hint::new(
 const OWN_VOTE_UNCHECKED: Hint<'_> = Hint::new(
     "votedFor is not checked, or a candidate does not set it to itself, or clears it when it steps down within the \
      term.",
-)
-.like("ignore_voted_for");
+);
 const VOTE_UNCHECKED: Hint<'_> = Hint::new(
     "votedFor is not checked, or is not set when a vote is granted, or is cleared although the term has not risen.",
 )
@@ -90,13 +93,20 @@ impl Referee {
     ) -> Cause {
         let evidence = &self.evidence[node];
         let was_own_vote = first_vote.value == node;
+        let has_won = self.leader_terms.by_term.get(&term).is_some_and(|won| won.leader == node);
         let mut causes = Vec::new();
         if first_vote.is_before_crash {
-            causes.push(Cause::new(if was_own_vote { OWN_VOTE_NOT_STORED } else { VOTE_NOT_STORED }, []));
+            let likely = if !was_own_vote {
+                VOTE_NOT_STORED
+            } else if has_won {
+                WINNER_VOTE_NOT_STORED
+            } else {
+                OWN_VOTE_NOT_STORED
+            };
+            causes.push(Cause::new(likely, []));
         }
         causes.extend(self.late_refusals(node, term, term));
 
-        let has_won = self.leader_terms.by_term.get(&term).is_some_and(|won| won.leader == node);
         if candidate == node {
             causes.push(Cause::new(FOREIGN_TERM, []));
         } else if has_won {

@@ -123,3 +123,23 @@ fn an_injected_bug_is_offered_only_if_it_is_the_likely_mistake() {
         assert_eq!(run.record.findings[0].bug.as_deref(), bug);
     }
 }
+
+#[test]
+fn a_former_leader_that_answers_its_client_is_judged_by_what_its_successor_knows() {
+    let mut run = Run::elected(0);
+    run.referee.ignores_commit_index = true;
+    run.send("c1", "n1", json!({ "type": "write", "key": 1, "value": 7 }));
+    run.append("n2", (0, 0), &[1], 0);
+    let asked = run.ask("n2", "n1", 2, (1, 1));
+    run.vote("n1", "n2", asked, 2, true);
+    let heartbeat = |commit| json!({ "term": 2, "prev_log_index": 1, "prev_log_term": 1, "commit": commit });
+    let request = run.send("n2", "n1", heartbeat(0));
+    run.send("n1", "n2", json!({ "in_reply_to": request, "term": 2, "success": true }));
+    let announcement = run.send("n2", "n1", heartbeat(1));
+    run.send("n1", "c1", json!({ "type": "write_ok" }));
+
+    assert_eq!(run.rules(), [Rule::CommitOwnTerm]);
+    let finding = &run.record.findings[0];
+    assert!(finding.text.starts_with("n1 relies on n2, the leader of term 2, and tells"), "{}", finding.text);
+    assert!(finding.messages.contains(&announcement));
+}
