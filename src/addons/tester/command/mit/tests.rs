@@ -198,7 +198,7 @@ fn a_refusal_says_what_is_wrong() {
 
     let solution = edited(&[("nobody    = -1", "nobody = missing")]);
     let why = refusal(solution.path());
-    assert!(why.contains("does not compile") && why.contains("raft/raft.go:15:11: undefined: missing"), "{why}");
+    assert!(why.contains("does not compile") && why.contains("raft/raft.go:16:11: undefined: missing"), "{why}");
 
     write(&solution.path().join("go.mod"), "module lab\ngo 1.999\n").unwrap();
     assert!(refusal(solution.path()).contains("install Go 1.999 or later, as go.mod requires"));
