@@ -79,14 +79,17 @@ fn a_failure_can_be_skipped_or_passed_by() {
 #[test]
 fn tests_that_a_failure_has_ended_are_counted_apart() {
     let options = ["--only", "late-vote", "--only", "figure-7", "--repeat", "1"];
-    let ended = Folder::new().test_raft(&options, &["--mistake", "answer_early"]);
+    // The no-op shows how entries are numbered before the first write, so the calm test never has to ask about that.
+    let ended = Folder::new().test_raft(&options, &["--mistake", "answer_early", "--habit", "no_op"]);
     ended.expect(1, &["0 tests passed, 1 failed, 2 unfinished", "To run the other tests too, add `--keep-going`."]);
+    ended.expect(1, &["linearizable (never checked)"]);
 }
 
 #[test]
 fn a_finding_that_does_not_recur_gets_a_command_that_searches_longer() {
     // Only the first three nodes that start have the mistake.
-    let script = r#"for n in 1 2 3; do mkdir "$1/$n" 2>/dev/null && exec python3 "$0" --mistake answer_early; done
+    let script = r#"for n in 1 2 3; do
+        mkdir "$1/$n" 2>/dev/null && exec python3 "$0" --mistake answer_early --habit no_op; done
         exec python3 "$0""#;
     let folder = Folder::new();
     let marks = folder.path("");
@@ -120,22 +123,18 @@ fn an_exit_that_does_not_recur_is_shown_and_not_put_down_to_the_names() {
 #[test]
 fn a_run_that_is_terminated_still_reports_and_saves_its_finding() {
     let folder = Folder::new();
-    let options = ["--keep-going", "--only", "late-vote", "--repeat", "1000", "--junit", "out.xml"];
-    // Only the nodes of the calm test have the mistake, so the other test goes on until the signal.
-    let script = r#"for n in 1 2 3; do mkdir "$1/$n" 2>/dev/null && exec python3 "$0" --mistake answer_early; done
-        exec python3 "$0""#;
-    let marks = folder.path("");
-    let program = ["--", "sh", "-c", script, &source("tests/addons/tester/raft.py"), marks.to_str().unwrap()];
+    // The first test fails, and the second is repeated until the signal.
+    let options = ["--keep-going", "--only=shorter-log", "--only=late-vote", "--repeat=1000", "--junit=out.xml"];
+    let program = ["--", "python3", &source("tests/addons/tester/raft.py"), "--mistake", "skip_up_to_date"];
     let mut child = folder.command(&[&options[..], &program].concat()).spawn().unwrap();
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);
 
-    let first_line = lines.next().unwrap();
+    let has_failed = lines.by_ref().take(30).any(|line| line.starts_with("failed"));
     assert!(Command::new("sh").args(["-c", &format!("kill {}", child.id())]).status().unwrap().success());
     let report = lines.collect::<Vec<_>>().join("\n");
-    assert_eq!(child.wait().unwrap().code(), Some(1), "{first_line}\n{report}");
-    assert!(report.contains("Broken rule: majority-to-commit"), "{report}");
+    assert_eq!(child.wait().unwrap().code(), Some(1), "{report}");
+    assert!(has_failed && report.contains("Broken rule: up-to-date-vote"), "{report}");
     assert!(report.contains("Stopped early by SIGTERM"), "{report}");
-    assert!(!report.contains("never applied"), "{report}");
-    assert!(folder.read("failed-calm.json").contains("majority-to-commit"));
-    assert!(folder.read("out.xml").contains(r#"failures="1""#));
+    assert!(folder.read("failed-shorter-log.json").contains("up-to-date-vote"));
+    assert!(folder.read("out.xml").contains("<failure "));
 }
