@@ -61,6 +61,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./build.sh release npm
 
   crate:

@@ -38,6 +38,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/configure-pages@v6
         id: pages
       - run: ./build.sh site --url "$ADDRESS/"

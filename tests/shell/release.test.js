@@ -2,7 +2,7 @@
 // builds.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -68,4 +68,12 @@ test('package fails if the crate is larger than the 10 MiB that crates.io accept
   const { status, stderr } = await runPackage(t, '', limit + 1);
   assert.equal(status, 1);
   assert.match(stderr, /is 10485761 bytes, but crates.io accepts at most 10 MiB/);
+});
+
+test('every job in a container lets git read the checkout before it builds', () => {
+  const jobs = readdirSync('.github/workflows')
+    .flatMap((file) => readFileSync(`.github/workflows/${file}`, 'utf8').split(/^ {2}(?=[\w-]+:$)/m))
+    .filter((job) => job.includes('container:'));
+  assert.ok(jobs.length >= 6);
+  for (const job of jobs) assert.match(job.split('./build.sh')[0], /safe\.directory "\$GITHUB_WORKSPACE"/);
 });
