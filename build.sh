@@ -23,11 +23,12 @@ usage: ./build.sh COMMAND
                      build sizes crates released smoke e2e webkit wasm-chrome wasm-node shell
                      clippy clippy-wasm doc fmt tsc eslint prettier shellcheck workflows go python
   test rest        run the stages that `test all` adds to `test`, except crates, webkit, wasm-chrome and wasm-node
-  test STAGE...    run the given stages in order, with full output. Four pre-release stages run only when named:
+  test STAGE...    run the given stages in order, with full output. Five pre-release stages run only when named:
                      hosts       test the recipes in docs/embedding/ with the real tools
                      git         install the latest commit with `cargo install --git`, and serve its web app
                      faults      inject 1,000 faults into a real cluster, and check the client history
                      simulation  run the real server's code under simulated faults for ten minutes
+                     upgrade     build each earlier release, and upgrade its cluster one node at a time
   fuzz [TARGET...] [seconds]
                    fuzz the given targets, or all of them, for 600 seconds each by default. The targets cover the
                    parsers (steps, conditions, scripts, links, histories) and a node's log, snapshot and frame readers.

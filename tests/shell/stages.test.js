@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { System } from './system.js';
 
-const ONLY_BY_NAME = ['faults', 'git', 'hosts', 'simulation'];
+const ONLY_BY_NAME = ['faults', 'git', 'hosts', 'simulation', 'upgrade'];
 const DEFINED = [...readFileSync('tools/shell/test-stages.sh', 'utf8').matchAll(/^stage_(\S+)\(\)/gm)].map(
   ([, name]) => name,
 );

@@ -38,6 +38,19 @@ need_program() {
   touch "$TEST_RUN/program"
 }
 
+# need_released_program COMMIT: builds the CLI of a release from the Git history, as $TARGET_DIR/releases/COMMIT.
+need_released_program() {
+  local source=$TEST_RUN/release-$1 target=$TARGET_DIR/releases
+  [ ! -x "$target/$1" ] || return 0
+  git cat-file -e "$1" 2>/dev/null || die "this clone lacks the commit $1: run \`git fetch --unshallow\`"
+  mkdir "$source"
+  # With the file times of the commit, cargo could take the build of another release for this one's.
+  git archive "$1" | tar --extract --touch --directory "$source"
+  # It serves only a few requests, so a quick build matters more than a quick program.
+  CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_OPT_LEVEL=0 cargo build --locked --manifest-path "$source/Cargo.toml" --target-dir "$target"
+  cp "$target/debug/raft-playground" "$target/$1"
+}
+
 # reuse_dependencies FROM TO: fills the new folder of a cargo profile with what another one has compiled. cargo checks
 # which of it fits. The fingerprints come last, so that it trusts nothing that was copied in part.
 reuse_dependencies() {
@@ -200,6 +213,16 @@ stage_faults() {
 # The stage native runs the first seeds of the same simulation.
 stage_simulation() {
   cargo test --locked --lib server::tests::simulation -- --ignored --nocapture
+}
+# A rolling upgrade from each release that has real nodes. Those are the releases with HTTP routes.
+stage_upgrade() {
+  local routes release
+  for routes in tests/released/*/routes.json; do
+    release=$(basename "${routes%/*}")
+    note "upgrading from the release $release"
+    need_released_program "$release"
+    EARLIER_RELEASE=$(realpath "$TARGET_DIR/releases/$release") cargo test --locked --test cluster upgrade:: -- --ignored
+  done
 }
 stage_wasm-firefox() {
   need_browsers firefox

@@ -52,7 +52,7 @@ choose_stages() {
 count_tests() {
   local log=$LOGS/$1.log
   case $1 in
-  native | faults | simulation | wasm-*)
+  native | faults | simulation | upgrade | wasm-*)
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;
