@@ -507,7 +507,7 @@ export async function bundle(from, to, development) {
   const fresh = await mkdtemp(join('target', 'dist-'));
   try {
     await writeLanguageFiles(from);
-    if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
+    if (!development) await (await import('./recordings.mjs')).recordStories(from);
     const isDevelopment = development !== undefined;
     const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment, bookIsPrepared });
     let page = await withFirstScreen(await readFile(join(from, 'shell/startup/index.html'), 'utf8'));

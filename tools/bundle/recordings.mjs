@@ -20,10 +20,12 @@ import { listSourceFiles } from '../shared/source-files.mjs';
 /** @typedef {import('../../www/core/session/wasm.js').Wasm} Wasm */
 
 /**
+ * Replaces pkg/recordings/, which holds only generated files.
+ *
  * @param {string} from the page's sources
- * @param {string} to where the recordings go
  */
-export async function recordStories(from, to) {
+export async function recordStories(from) {
+  const to = join(from, 'pkg/recordings');
   const wasm = await openWasm(from);
   await rm(to, { recursive: true, force: true });
   await mkdir(to, { recursive: true });

@@ -56,7 +56,7 @@ test('a story can get scenes and other words, but only in a way that keeps its n
   for (const name of ['pkg/raft', 'pkg/fast']) await symlink(resolve('www', name), join(folder, name));
   const changesOf = async (text) => {
     await writeFile(join(folder, 'scenarios/election.toml'), text);
-    await recordStories(folder, join(folder, 'pkg/recordings'));
+    await recordStories(folder);
     return targets.findChanges(before, await targets.storyTargets(folder)).join('\n');
   };
   const { scenes } = wasm.read_outline(original);

@@ -38,8 +38,8 @@ test('scenarios are recorded and copied without strays', async (t) => {
   const www = copyOfOneStory(t);
   addStrays(join(www, 'scenarios'), 'election.toml');
 
-  await recordStories(www, join(www, 'recordings'));
-  const recorded = readdirSync(join(www, 'recordings')).filter((name) => name.endsWith('.json'));
+  await recordStories(www);
+  const recorded = readdirSync(join(www, 'pkg/recordings')).filter((name) => name.endsWith('.json'));
   assert.deepEqual(recorded, ['election.json']);
 
   await copySourceFiles(join(www, 'scenarios'), join(www, 'copy'), '.toml');
@@ -49,7 +49,7 @@ test('scenarios are recorded and copied without strays', async (t) => {
 test('the error about a broken scenario names its file', async (t) => {
   const www = copyOfOneStory(t);
   writeFileSync(join(www, 'scenarios/draft.toml'), 'script = ');
-  await assert.rejects(recordStories(www, join(www, 'recordings')), /scenarios\/draft\.toml: /);
+  await assert.rejects(recordStories(www), /scenarios\/draft\.toml: /);
 });
 
 test('translations, lessons and the manual are read without strays', async (t) => {
