@@ -93,7 +93,8 @@ function translationIn(name) {
 }
 
 /**
- * A phone loads one translation, so a further language must not count.
+ * A phone loads one translation, so a further language must not count. Neither do former sentences, which only a room
+ * with the stories of an earlier release loads.
  *
  * @param {Set<string>} files
  * @param {string} tag
@@ -104,7 +105,8 @@ function inLanguage(files, tag) {
     .filter((name) => !Object.hasOwn(LECTURES, posix.basename(name, '.json')))
     .map((name) => `room/stories-${tag}/${name}`);
   const longest = stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES);
-  return [...files].filter((name) => (translationIn(name) ?? tag) === tag).concat(longest);
+  const scripts = [...files].filter((name) => (translationIn(name) ?? tag) === tag && !name.startsWith('room/former-'));
+  return [...scripts, ...longest];
 }
 
 /** @param {string} message */

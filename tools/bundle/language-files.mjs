@@ -1,8 +1,9 @@
 // Writes to www/pkg/ all that has to name each language, so that no source does.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { sentenceChecksum } from '../../www/core/texts/former-sentences.js';
 import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
-import { readStoryTexts } from './story-texts.mjs';
+import { readFormerSentences, readStoryTexts } from './story-texts.mjs';
 
 /**
  * The sentences of all stories in one module, because a live stage can open any story.
@@ -11,6 +12,24 @@ import { readStoryTexts } from './story-texts.mjs';
  */
 export const sentencesModule = (stories) =>
   `/** @type {Record<string, string>} */\nexport const sentences = ${JSON.stringify(Object.assign({}, ...stories))};\n`;
+
+/**
+ * See www/core/texts/former-sentences.js.
+ *
+ * @param {string} tag
+ * @param {Record<string, string>} former
+ * @param {Record<string, string>[]} stories
+ */
+function formerChecksumsModule(tag, former, stories) {
+  // One story may have dropped a sentence that another still has. That one is no sign of an earlier release.
+  const isCurrent = (/** @type {string} */ english) => stories.some((story) => Object.hasOwn(story, english));
+  const checksums = Object.keys(former)
+    .filter((english) => !isCurrent(english))
+    .map(sentenceChecksum);
+  return `import { FormerSentences } from '../core/texts/former-sentences.js';
+export const formerSentences = new FormerSentences([${checksums}], () => import('./former-${tag}.js'));
+`;
+}
 
 /**
  * See www/shell/embed/recorded-language.js.
@@ -48,7 +67,11 @@ export async function writeLanguageFiles(from) {
   await write('hero-languages.css', LANGUAGES.map(heroStyles).join(''));
   await write('recorded-languages.js', recordedLoaders);
   for (const tag of TRANSLATIONS) {
-    await write(`sentences-${tag}.js`, sentencesModule(Object.values(await readStoryTexts(from, tag))));
+    const stories = Object.values(await readStoryTexts(from, tag));
+    const former = await readFormerSentences(from, tag);
+    await write(`sentences-${tag}.js`, sentencesModule(stories));
+    await write(`former-${tag}.js`, sentencesModule([former]));
+    await write(`former-checksums-${tag}.js`, formerChecksumsModule(tag, former, stories));
     await write(`recorded-${tag}.js`, recordedModule(tag));
   }
 }

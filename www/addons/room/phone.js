@@ -12,7 +12,7 @@ import { html, nothing, render } from 'lit-html';
 import { LANGUAGES } from '#languages';
 import { slideTemplate } from '../../teaching/lecture/slide.js';
 import { chooseLanguage } from '../../core/texts/choose-language.js';
-import { ENGLISH, withTexts } from '../../core/texts/languages.js';
+import { ENGLISH, loadFormerSentences, withTexts } from '../../core/texts/languages.js';
 import { phoneTexts } from './texts/phone.js';
 import { roomTexts } from './texts/room.js';
 import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
@@ -161,6 +161,7 @@ function update() {
   const room = master?.room;
   if (room?.teams && !teamTemplate) loadTeamPage();
   if (room) language.loadStories?.(room);
+  loadFormerSentences(JSON.stringify([room, master?.scene?.sentence]))?.then(update);
   poll?.update();
   const covering = coverTemplate();
   updateFigure(stage, { isCovered: covering !== undefined });

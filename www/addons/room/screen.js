@@ -17,7 +17,7 @@ import { keyName } from '../../teaching/lecture/actions.js';
 import { pollAnswer } from '../../teaching/lecture/poll.js';
 import { fitSlide, slideTemplate } from '../../teaching/lecture/slide.js';
 import { TalkWindow } from '../../teaching/lecture/windows.js';
-import { ENGLISH, loadLanguage, plainText } from '../../core/texts/languages.js';
+import { ENGLISH, loadFormerSentences, loadLanguage, plainText } from '../../core/texts/languages.js';
 import { screenTexts } from './texts/screen.js';
 import { actionBar } from '../../core/widgets/action-bar.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
@@ -304,6 +304,9 @@ class RoomScreen {
   }
 
   #update() {
+    const { room, scene, notes } = this.#master;
+    loadFormerSentences(JSON.stringify([room, scene?.sentence, notes]))?.then(() => this.#render());
+
     // With a used ticket, or the key of another master, the audience should still see the room.
     if (this.#master.bye?.reason !== 'wrong-key') return this.#render();
     this.#master.reconnect();

@@ -8,6 +8,7 @@
 
 import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
+import { loadFormerSentences } from '../texts/languages.js';
 import { recordViews, runToGoal } from './long-run.js';
 import { importBranches, openScenario } from './open-scenario.js';
 import { CANCELLED, DONE, NO_SUCH_MOMENT, STOPPED, messageOf, refused, toErrorText } from './result.js';
@@ -179,7 +180,7 @@ export class Session extends SessionQueries {
    * @returns {Promise<Result>}
    */
   async #open(text) {
-    if (!(await this.#isLastRequest())) return CANCELLED;
+    if (!(await this.#isLastRequest(loadFormerSentences(text)))) return CANCELLED;
     const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
     switch (opened.status) {
       case 'opened':
@@ -220,12 +221,13 @@ export class Session extends SessionQueries {
    * Cancels the runs that are still opening. It then lets the calling script finish, so that of several requests in a
    * row only the last one does any work.
    *
+   * @param {Promise<unknown>} [download] what this request must also wait for
    * @returns {Promise<boolean>} false if another request has followed this one
    */
-  async #isLastRequest() {
+  async #isLastRequest(download) {
     this.#requestCount += 1;
     const request = this.#requestCount;
-    await Promise.resolve();
+    await download;
     return request === this.#requestCount;
   }
 

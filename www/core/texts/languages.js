@@ -19,12 +19,14 @@ import { glossary, texts } from './en/stage.js';
  *   or the refusal that the text tells, or the claims that it consists of.
  */
 
+/** @import { FormerSentences } from './former-sentences.js' */
 /** @import { Kinds, Phrases } from './phrases.js' */
 /**
  * What the `live.js` of a translation exports.
  *
  * @typedef {Record<'sentences' | 'phrases', Phrases>
- *   & Record<'kinds' | 'narration' | 'claims' | 'messages' | 'actions', Kinds>} Translation
+ *   & Record<'kinds' | 'narration' | 'claims' | 'messages' | 'actions', Kinds>
+ *   & { formerSentences?: FormerSentences }} Translation
  */
 
 /** @type {Language} */
@@ -53,6 +55,8 @@ export const languageOf = (element) => element.closest('[lang]')?.getAttribute('
 const tagsInUse = new Set();
 /** One for each product whose script has loaded. @type {((tag: string) => Promise<void>)[]} */
 const loaders = [];
+/** One for each translation that has loaded. @type {Set<FormerSentences>} */
+const formerSentencesInUse = new Set();
 let hasMissingTranslation = false;
 /** @type {Set<() => void>} */
 const missingTranslationListeners = new Set();
@@ -65,6 +69,11 @@ export function onMissingTranslation(listener) {
   if (hasMissingTranslation) listener();
   missingTranslationListeners.add(listener);
   return () => missingTranslationListeners.delete(listener);
+}
+
+function reportMissingTranslation() {
+  hasMissingTranslation = true;
+  for (const listener of missingTranslationListeners) listener();
 }
 
 /**
@@ -85,8 +94,7 @@ export function translated(english, importTranslation) {
       if (translation) translations.set(tag, translation.texts);
     } catch {
       // The product still works in English.
-      hasMissingTranslation = true;
-      for (const listener of missingTranslationListeners) listener();
+      reportMissingTranslation();
     }
   });
   return (tag) => translations.get(tag) ?? english;
@@ -114,6 +122,28 @@ export function useTranslation(tag) {
 }
 
 /**
+ * Loads the translations that a story or a lecture needs if it has the wording of an earlier release.
+ *
+ * @param {string} document a scenario file or JSON
+ * @returns {Promise<unknown> | undefined} undefined if there is nothing to wait for
+ */
+export function loadFormerSentences(document) {
+  const missing = [...formerSentencesInUse].filter((former) => former.isMissingFor(document));
+  if (missing.length === 0) return undefined;
+
+  const load = async (/** @type {FormerSentences} */ former) => {
+    try {
+      await former.load();
+    } catch {
+      // The story still plays, partly in English. A room asks at every update, and must not retry without end.
+      formerSentencesInUse.delete(former);
+      reportMissingTranslation();
+    }
+  };
+  return Promise.all(missing.map(load));
+}
+
+/**
  * @param {string} wanted a tag, with or without a region
  * @returns {Promise<Language>} English if there is no translation
  */
@@ -130,6 +160,9 @@ export async function loadLanguage(wanted) {
     import('./phrases.js'),
     useTranslation(tag),
   ]);
+  const { sentences, formerSentences } = translation;
+  if (formerSentences) formerSentencesInUse.add(formerSentences);
+  const fromStory = (/** @type {string} */ text) => sentences[text] ?? formerSentences?.get(text);
   const kinds = { ...translation.kinds, ...translation.narration, ...translation.messages, ...translation.actions };
   const fromKind = (/** @type {import('./phrases.js').Source | undefined} */ source) => {
     const text = source && find.translateKind(source, kinds, translation.phrases['# and #'].replaceAll('#', ''));
@@ -144,6 +177,6 @@ export async function loadLanguage(wanted) {
     translate: (text, source) =>
       Array.isArray(source)
         ? (find.translateClaims(source, translation) ?? find.translatePhrases(text, translation.phrases))
-        : (fromKind(source) ?? translation.sentences[text] ?? find.translatePhrases(text, translation.phrases)),
+        : (fromKind(source) ?? fromStory(text) ?? find.translatePhrases(text, translation.phrases)),
   };
 }

@@ -2,6 +2,7 @@
 
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { errorMessage } from '../../core/model/format.js';
+import { loadFormerSentences } from '../../core/texts/languages.js';
 
 /** @typedef {import('../../core/session/wasm.js').Wasm} Wasm */
 
@@ -48,6 +49,7 @@ export async function loadLecture(text, wasm, fetchStory) {
   // A lecturer in front of a class can do without one part.
   const errors = parts.flatMap(({ error }) => error ?? []);
   if (errors.length === parts.length) throw new Error(errors[0]);
+  await loadFormerSentences(JSON.stringify([file, parts]));
   const { title, subtitle, end } = file;
   const withQuestions = parts.map((part, at) => ({ ...part, questions: file.part[at].question }));
   return { title, subtitle, end, parts: withQuestions, warnings: [...errors, ...warnings] };
