@@ -34,11 +34,16 @@ pub(crate) fn discard<T>(data: T) {
 }
 
 fn call_with_hook(call: &mut dyn FnMut()) {
-    static HOOK: Once = Once::new();
-    HOOK.call_once(install_hook);
+    install_hook_once();
     let was_catching = IS_CATCHING.replace(true);
     call_until_panic(call);
     IS_CATCHING.set(was_catching);
+}
+
+/// Wasm must call this at its start: after a trap the thread counts as panicking forever, and cannot set a hook.
+pub(crate) fn install_hook_once() {
+    static HOOK: Once = Once::new();
+    HOOK.call_once(install_hook);
 }
 
 /// Only a panic hook learns the place of a panic. All other panics go to the previous hook. So does the first caught
@@ -50,10 +55,21 @@ fn install_hook() {
         if IS_CATCHING.get() {
             TEXT.set(Some(describe(panic)));
         }
+        #[cfg(target_arch = "wasm32")]
+        if !IS_CATCHING.get() {
+            leave_text_for_js(&describe(panic));
+        }
         if !IS_CATCHING.get() || is_first.swap(false, Ordering::Relaxed) {
             previous(panic);
         }
     }));
+}
+
+/// The trap that follows a panic says only "unreachable", so `www/core/model/format.js` takes the text from a global.
+/// The hook cannot throw a better error itself: unless it returns, Rust never calls it again.
+#[cfg(target_arch = "wasm32")]
+fn leave_text_for_js(text: &str) {
+    let _ = js_sys::Reflect::set(&js_sys::global(), &"__raftPlaygroundPanic".into(), &text.into());
 }
 
 fn describe(panic: &PanicHookInfo<'_>) -> String {

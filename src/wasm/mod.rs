@@ -4,8 +4,9 @@
 //! [`Playground::submit`] sends a client request. [`Playground::view`] shows the result.
 //!
 //! An error is a JavaScript `Error` with one sentence, and nothing changes then. A panic is a bug: its message goes to
-//! the console, and the instance must not be used afterwards. A function without a section on errors returns a `Result`
-//! only because the conversion to JavaScript does, or because the simulation could refuse its own schedule.
+//! the console and the crash report, and the instance must not be used afterwards. A function without a section on
+//! errors returns a `Result` only because the conversion to JavaScript does, or because the simulation could refuse its
+//! own schedule.
 //!
 //! The page's package is built with the features `protocols` and `bugs`. That of its workers adds `all-protocols` and
 //! `histories`.
@@ -336,6 +337,7 @@ impl Playground {
 #[cfg_attr(not(feature = "serve"), wasm_bindgen(start))]
 pub(crate) fn start() {
     console_error_panic_hook::set_once();
+    crate::panics::install_hook_once();
 }
 
 /// All protocols, with their terms and sizes.

@@ -97,21 +97,29 @@ test('a form suggests another key after a write, and keeps what was typed after 
   await expect.poll(async () => (await readView(page, 'network')).latency).toBe('30ms..40ms');
 });
 
-test('after a panic there is a report, and the cluster can start again', async ({ page }) => {
+test('after a panic there is a report, and the cluster can start again', async ({ page, pageErrors }) => {
+  pageErrors.allow(/capacity overflow/);
   await openPage(page, '?seed=7&speed=1');
   await press(page, '2', 'x');
   await expect.poll(async () => (await readView(page, 'nodes'))[1].up).toBe(false);
   await page.evaluate(() => {
-    const { prototype } = window.raftPlayground.wasm.coreClass();
+    const Playground = window.raftPlayground.wasm.coreClass();
+    const { prototype } = Playground;
     const { start_seek: original } = prototype;
     prototype.start_seek = () => {
       prototype.start_seek = original;
-      throw new WebAssembly.RuntimeError('unreachable');
+      // A real panic: no `Vec` can hold a list of this length.
+      const { from } = Array;
+      Array.from = () => {
+        Array.from = from;
+        return { length: 2 ** 30, 0: [] };
+      };
+      Playground.open([]);
     };
   });
   await expect(page.getByRole('alertdialog')).toContainText('has stopped');
   const report = page.getByLabel('Seed and steps');
-  for (const part of [/unreachable/, /seed=7/, /crash n2/]) await expect(report).toHaveValue(part);
+  for (const part of [/capacity overflow/, /seed=7/, /crash n2/]) await expect(report).toHaveValue(part);
   await page.getByRole('button', { name: 'Start again' }).click();
   await expect(page.getByRole('alertdialog')).toBeHidden();
   await expect(findInRing(page, /^n\d, leader/)).toBeVisible();

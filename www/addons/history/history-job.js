@@ -1,6 +1,7 @@
 // The worker's side of the dialog "Check a history". The history stays open from one job to the next.
 
 import { decodeText } from '../../core/model/decode-text.js';
+import { takePanicText } from '../../core/model/format.js';
 
 /** The bytes, the text and its copy in wasm must fit into a tab, and a text ends at 512 MB in Chrome. */
 const MAX_MEGABYTES = 256;
@@ -21,6 +22,7 @@ export function historyJobs(JudgedHistory, readBytes) {
       if (findsConflict) history.find_conflict();
     } catch (cause) {
       if (!(cause instanceof WebAssembly.RuntimeError || cause instanceof RangeError)) throw cause;
+      if (takePanicText(cause)) throw cause;
       throw new Error('The check stopped, probably because it ran out of memory. Try `raft-playground check`.', {
         cause,
       });

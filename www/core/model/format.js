@@ -27,11 +27,30 @@ export function formatDuration(micros) {
 export const formatCount = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
 /**
+ * A panic arrives as a trap that says only "unreachable", and src/panics.rs leaves its text in a global. This moves the
+ * text into the error, so that a later trap with another cause does not get it too.
+ *
+ * @param {Error} error
+ * @returns {boolean} whether there was a text for this error
+ */
+export function takePanicText(error) {
+  const scope = /** @type {{ __raftPlaygroundPanic?: string }} */ (globalThis);
+  if (error.name !== 'RuntimeError' || !scope.__raftPlaygroundPanic) return false;
+  error.message = scope.__raftPlaygroundPanic;
+  delete scope.__raftPlaygroundPanic;
+  return true;
+}
+
+/**
  * The message of whatever was thrown.
  *
  * @param {unknown} error
  */
-export const errorMessage = (error) => (error instanceof Error ? error.message : String(error));
+export function errorMessage(error) {
+  if (!(error instanceof Error)) return String(error);
+  takePanicText(error);
+  return error.message;
+}
 
 /**
  * `election-safety` as `election safety`.
