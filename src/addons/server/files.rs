@@ -11,7 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::record::{self, HEADER_BYTES};
-use super::remedies::{self, REPLACE};
+use super::remedies::{self, REPLACE_DISK, RESTART, USE_LAST_DIRECTORY, advise};
 
 /// The disk format. docs/CONTRIBUTING/releasing.md says what a change needs.
 const FORMAT: u32 = 1;
@@ -151,11 +151,14 @@ impl Reader {
                 Ok(Some(Reader { path, bytes, position: line.len(), modified }))
             }
             Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(lost(&path, "is truncated")),
-            Ok(_) => Err(format!(
-                "{path} does not begin with `{}`, so it is damaged, comes from a newer release, or is not a node's \
-                 file: check --data and the release, or {REPLACE}",
-                line.trim_end()
-            )),
+            Ok(_) => {
+                let observation = format!(
+                    "{path} does not begin with `{}`, so it is damaged, comes from a newer release, or is not a \
+                     node's file",
+                    line.trim_end()
+                );
+                Err(advise(observation, USE_LAST_DIRECTORY))
+            }
         }
     }
 
@@ -222,7 +225,12 @@ impl Reader {
 
 /// The error message for a file whose content is lost, so that the node has to be replaced.
 pub(super) fn lost(path: &str, what: &str) -> String {
-    format!("{path} {what}: {REPLACE}")
+    advise(format!("{path} {what}"), REPLACE_DISK)
+}
+
+/// The error message for a file that is missing or the wrong one, so that the right one may still exist.
+pub(super) fn misplaced(path: &str, what: &str) -> String {
+    advise(format!("{path} {what}"), USE_LAST_DIRECTORY)
 }
 
 /// Why a file of a running node has failed its check.
@@ -243,16 +251,17 @@ impl From<io::Error> for Mismatch {
 }
 
 impl Mismatch {
-    /// The error message for the file `name`. `remedy` applies if it was changed.
-    pub(super) fn message(&self, folder: &dyn Folder, name: &str, remedy: &str) -> String {
-        let path = folder.path(name);
+    /// The error message for the file `name`, which the next start writes anew.
+    pub(super) fn restart_message(&self, folder: &dyn Folder, name: &str) -> String {
         match self {
-            Mismatch::Changed(evidence) => {
-                format!("{path} was deleted, moved or changed while the node was running ({evidence}): {remedy}")
-            }
+            Mismatch::Changed(evidence) => format!("{}: {RESTART}", describe_change(folder, name, evidence)),
             Mismatch::Unreadable(error) => cannot_read(folder, name, error),
         }
     }
+}
+
+pub(super) fn describe_change(folder: &dyn Folder, name: &str, evidence: &str) -> String {
+    format!("{} was deleted, moved or changed while the node was running ({evidence})", folder.path(name))
 }
 
 pub(super) fn cannot_read(folder: &dyn Folder, name: &str, error: &io::Error) -> String {

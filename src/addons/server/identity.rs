@@ -12,6 +12,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::joining::Floor;
 use super::machine::{ID_KEY, Machine};
+use super::remedies::{FIND_RIGHT_DATA, advise};
 use crate::kv::{Command, Request};
 use crate::raft::{Entry, Log};
 use crate::types::{LogIndex, NodeId, excerpt};
@@ -38,12 +39,12 @@ impl Identity {
             return Err(format!("that is the address of {node}: check --peers"));
         }
         if self.began_differently(from) {
-            let remedy = "check --peers; if a node was first started with the wrong list or without --join, remove it \
-                          from the cluster, then add it with --join and an empty directory";
-            return Err(format!(
-                "{node} started in a cluster of size {founders}, but {} in one of size {}: {remedy}",
+            let observation = format!(
+                "{node} started in a cluster of size {founders}, but {} in one of size {}, and either may have the \
+                 only copy of your data",
                 from.node, from.founders
-            ));
+            );
+            return Err(advise(observation, FIND_RIGHT_DATA));
         }
         Ok(())
     }
@@ -54,6 +55,14 @@ impl Identity {
         let is_peer = self.cluster == other.cluster && self.node != other.node;
         is_peer && are_both_founders && self.founders != other.founders
     }
+}
+
+/// The message about two nodes with different cluster IDs. Both may print it, and neither knows which one is right.
+pub(super) fn different_ids(node: NodeId, own: impl fmt::Display, peer: NodeId, theirs: impl fmt::Display) -> String {
+    let observation = format!(
+        "{peer} has the cluster ID {theirs} and {node} has {own}, and either may have the only copy of your data"
+    );
+    advise(observation, FIND_RIGHT_DATA)
 }
 
 /// What a node learns once, and must remember besides the state of Raft.

@@ -1,20 +1,47 @@
-//! The advice that several messages share.
+//! All advice about a node's data.
 //!
-//! Operators follow it literally, so it must agree with docs/real-cluster/operations.md. Above all, a member that
-//! starts from an empty directory has forgotten its promises, so no message suggests one without removal and `--join`.
+//! Operators follow advice literally, and one node can't tell which directories are right, or whether a majority is
+//! left. So a message never says what to remove or to start. It says what this node saw, says to keep every directory,
+//! and names one [`Procedure`]. Only failures that leave the data intact, such as a full disk, get a direct remedy.
 
+use std::fmt::Display;
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
-/// The remedy for a node that has lost something.
-pub(super) const REPLACE: &str =
-    "remove this node from the cluster, then add it again with --join and an empty directory";
+/// The title of a section in docs/real-cluster/operations.md. tests/addons/server/remedies.rs follows each one.
+#[derive(Clone, Copy)]
+pub(super) struct Procedure(&'static str);
+
+pub(super) const ADD_NODE: Procedure = Procedure("Add a node");
+/// For a node that hasn't started, and whose files may be intact elsewhere.
+pub(super) const USE_LAST_DIRECTORY: Procedure = Procedure("Restart from the last directory");
+/// For a node whose own files are damaged.
+pub(super) const REPLACE_DISK: Procedure = Procedure("Replace a disk");
+/// For a directory that `cluster` misses.
+pub(super) const REPAIR_LOCAL_CLUSTER: Procedure = Procedure("Repair a local cluster");
+/// For nodes that contradict each other. Either side may be right.
+pub(super) const FIND_RIGHT_DATA: Procedure = Procedure("Find the right data");
+pub(super) const RECOVER_WITHOUT_MAJORITY: Procedure = Procedure("Recover without a majority");
+pub(super) const RESOLVE_STOP: Procedure = Procedure("When a node stays stopped");
+
 /// The remedy if a file was changed that the next start writes anew.
 pub(super) const RESTART: &str = "the node does not need that file to recover, so start it again";
 
-/// Refers to a procedure that is too long for a message.
-pub(super) fn see(section: &str) -> String {
-    format!("see \"{section}\" in the manual (docs/real-cluster/operations.md)")
+/// The whole message for an `observation`, which has no final period.
+pub(super) fn advise(observation: impl Display, Procedure(title): Procedure) -> String {
+    let anchor = title.to_lowercase().replace(' ', "-");
+    format!(
+        "{observation}. Keep every data directory, and follow \"{title}\" in the manual \
+         (docs/real-cluster/operations.md#{anchor})"
+    )
+}
+
+/// The observation in the reason of a `stopped` file. Release 0.1.5 stored advice after it, which could lose writes.
+pub(super) fn without_former_advice(reason: &str) -> &str {
+    const OPENINGS: [&str; 4] =
+        [": if it was only moved", ": start it with its up-to-date", ": to add n", ". Keep this node's data directory"];
+    let parts = OPENINGS.iter().find_map(|opening| reason.rsplit_once(opening));
+    parts.map_or(reason, |(observation, _)| observation)
 }
 
 /// How to fix a file system error while keeping the node's data.

@@ -9,9 +9,8 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
-use super::files::{File, Folder, Mismatch, OTHER_CONTENT, lost};
+use super::files::{File, Folder, Mismatch, OTHER_CONTENT, lost, misplaced};
 use super::record;
-use super::remedies::{REPLACE, see};
 
 pub(super) const NAME: &str = "synced";
 const FORMAT: u8 = 1;
@@ -29,9 +28,7 @@ impl Mark {
     /// Checks the log at `path`, which is intact up to `found`, against this mark.
     pub(super) fn check(self, path: &str, found: Mark) -> Result<(), String> {
         if found.generation < self.generation {
-            // In a backup made of hard links, `synced` keeps changing with the original, while the log doesn't.
-            let restore = see("Restore a backup");
-            Err(format!("{path} is an old copy: if you are restoring all nodes, {restore}; otherwise {REPLACE}"))
+            Err(misplaced(path, "is an old copy"))
         } else if found.generation == self.generation && found.length < self.length {
             let problem = format!("is damaged or truncated near byte {} (it had {} bytes)", found.length, self.length);
             Err(lost(path, &problem))

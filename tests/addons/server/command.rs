@@ -62,6 +62,10 @@ fn a_killed_node_starts_again_as_printed_and_data_stays() {
     let address = ask(&mut node, "n2", "GET /v1/keys/x → 200 \"7\"");
     let mut watcher = shell(folder.path(), &format!("cluster --watch n2={address} --secret-file secret"));
     let mut page = client(&mut watcher, "Watch");
+    for process in [&mut cluster, &mut watcher] {
+        process.line_after("Ctrl-C ends").unwrap();
+        assert!(process.stdout().contains("any program on this computer can read keys and values"));
+    }
     wait_for("all nodes", || {
         (page.insist("GET", "/cluster/nodes.json", None).1["nodes"][2]["state"] == "up").then_some(())
     });
@@ -111,14 +115,61 @@ fn was_started_to_join(cluster: &mut Process, id: &str) -> bool {
     cluster.line_after(&format!("{id} has exited")).unwrap().contains("--join")
 }
 
+fn stop(mut cluster: Process) {
+    cluster.signal(Signal::Term);
+    cluster.wait_for_end();
+}
+
+#[test]
+fn a_node_stays_down_while_its_folder_is_away_so_putting_it_back_loses_nothing() {
+    let folder = temporary_folder();
+    let mut cluster = shell(folder.path(), "cluster --data demo");
+    client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=old {"value":"old"} → 200"#);
+    stop(cluster);
+    let data = folder.path().join("demo/n1");
+    let moved = folder.path().join("moved");
+    std::fs::rename(&data, &moved).unwrap();
+
+    let mut cluster = shell(folder.path(), "cluster --data demo");
+    client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=new&overwrite=true {"value":"new"} → 200"#);
+    stop(cluster);
+    assert!(!data.exists(), "a stand-in has run");
+
+    std::fs::rename(&moved, &data).unwrap();
+    let mut cluster = shell(folder.path(), "cluster --data demo");
+    client(&mut cluster, "n1 listens").expect("GET /v1/keys/x → 200 new");
+}
+
+#[test]
+fn no_new_cluster_takes_the_place_of_one_whose_folders_are_all_away() {
+    let folder = temporary_folder();
+    let mut cluster = shell(folder.path(), "cluster --data demo --nodes 1");
+    cluster.line_after("Read with:").unwrap();
+    stop(cluster);
+    std::fs::rename(folder.path().join("demo/n1"), folder.path().join("moved")).unwrap();
+    let (status, why) = shell(folder.path(), "cluster --data demo --nodes 1").line_after("listens").unwrap_err();
+    assert!(status == Some(2) && why.contains(&advice("Repair a local cluster")), "{why}");
+}
+
+#[test]
+fn a_founding_file_of_another_program_or_release_is_kept() {
+    for content in [r#"{"year":1999}"#, r#"{"format":2,"nodes":3,"started":3}"#] {
+        let folder = temporary_folder();
+        let file = folder.path().join("founding.json");
+        std::fs::write(&file, content).unwrap();
+        let (status, why) = shell(folder.path(), "cluster --data .").line_after("listens").unwrap_err();
+        assert!(status == Some(2) && why.contains("founding.json"), "{why}");
+        assert_eq!(std::fs::read_to_string(file).unwrap(), content);
+    }
+}
+
 #[test]
 fn a_node_whose_folder_is_lost_waits_to_be_added_again() {
     for (id, other, is_emptied) in [("n1", "n2", true), ("n3", "n1", false)] {
         let folder = temporary_folder();
         let mut cluster = shell(folder.path(), "cluster --data demo");
         client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
-        cluster.signal(Signal::Term);
-        cluster.wait_for_end();
+        stop(cluster);
         let data = folder.path().join("demo").join(id);
         std::fs::remove_dir_all(&data).unwrap();
         if is_emptied {
@@ -126,9 +177,15 @@ fn a_node_whose_folder_is_lost_waits_to_be_added_again() {
         }
         let mut cluster = shell(folder.path(), "cluster --data demo");
         let mut member = client(&mut cluster, &format!("{other} listens"));
-        let advice = format!("curl -X DELETE {}/v1/members/{id}", member.address);
-        wait_for(&advice, || cluster.stderr().contains(&advice).then_some(()));
-        member.expect(&format!("DELETE /v1/members/{id} → 200\nPUT /v1/members/{id} → 200"));
+        member.expect("GET /v1/health → 200");
+        assert!(!cluster.stdout().contains(&format!("{id} listens")));
+        cluster.wait_for_warning(&advice("Repair a local cluster"));
+        member.expect(&format!("DELETE /v1/members/{id} → 200"));
+        // A script adds the node again at once, while a person takes longer than `cluster` does.
+        if is_emptied {
+            cluster.line_after(&format!("{id} listens")).unwrap();
+        }
+        member.expect(&format!("PUT /v1/members/{id} → 200"));
         client(&mut cluster, &format!("{id} listens")).expect("GET /v1/keys/x → 200 \"7\"");
         assert!(was_started_to_join(&mut cluster, id));
     }
@@ -139,8 +196,7 @@ fn a_node_whose_log_is_missing_leaves_the_others_running() {
     let folder = temporary_folder();
     let mut cluster = shell(folder.path(), "cluster --data demo");
     client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
-    cluster.signal(Signal::Term);
-    cluster.wait_for_end();
+    stop(cluster);
     let wal = |id: &str| folder.path().join("demo").join(id).join("wal");
     let moved = folder.path().join("moved");
     std::fs::rename(wal("n1"), &moved).unwrap();
@@ -149,17 +205,16 @@ fn a_node_whose_log_is_missing_leaves_the_others_running() {
     let mut member = client(&mut cluster, "n2 listens");
     assert!(cluster.line_after("Read with:").unwrap().contains(&member.address.to_string()));
     member.expect("GET /v1/keys/x → 200 \"7\"");
-    cluster.wait_for_warning("wal is missing");
-    cluster.wait_for_warning(&format!("`curl -X DELETE {}/v1/members/n1`, then move demo/n1 away", member.address));
+    cluster.wait_for_warning(&format!("wal is missing{}", advice("Restart from the last directory")));
+    cluster.wait_for_warning("n1 could not start");
 
     std::fs::rename(moved, wal("n1")).unwrap();
-    let advice = cluster.stderr();
-    let again = advice.lines().find_map(|line| line.split_once("start it with: ")).unwrap().1;
+    let warnings = cluster.stderr();
+    let again = warnings.lines().find_map(|line| line.split_once("start it with: ")).unwrap().1;
     let mut node = Process::spawn(command("sh").args(["-c", &format!("exec {again}")]));
     client(&mut node, "n1 listens").expect("GET /v1/keys/x → 200 \"7\"");
     node.kill();
-    cluster.signal(Signal::Term);
-    cluster.wait_for_end();
+    stop(cluster);
 
     ["n1", "n2", "n3"].into_iter().for_each(|id| std::fs::remove_file(wal(id)).unwrap());
     let (status, error) = shell(folder.path(), "cluster --data demo").wait_for_end();

@@ -30,6 +30,15 @@ pub(crate) fn wait_for<T>(what: &str, mut find: impl FnMut() -> Option<T>) -> T 
     }
 }
 
+/// How a message names a procedure of the manual.
+pub(crate) fn advice(procedure: &str) -> String {
+    let anchor = procedure.to_lowercase().replace(' ', "-");
+    format!(
+        ". Keep every data directory, and follow \"{procedure}\" in the manual \
+         (docs/real-cluster/operations.md#{anchor})"
+    )
+}
+
 pub(crate) fn temporary_folder() -> tempfile::TempDir {
     tempfile::Builder::new().prefix("cluster-").tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap()
 }

@@ -19,7 +19,7 @@ fn a_folder_of_format_1_opens_whole_and_only_for_its_node() {
         assert!(status == Some(2) && why.contains(sentence) && why.lines().count() == 1, "{status:?}: {why}");
     };
     refuses("n2", &["--peers", "n2=127.0.0.1:0"], "belongs to n1 of the cluster `default`");
-    refuses("n1", &[ALONE, &["--cluster", "other"]].concat(), "pass --id n1 --cluster default");
+    refuses("n1", &[ALONE, &["--cluster", "other"]].concat(), "`default`, but this node has --id n1 --cluster other");
     let mut node = Node::start("n1", data, ALONE).unwrap();
     refuses("n1", ALONE, "another node is running in");
     // The IDs 1 to 4 are in the snapshot. Each retry gets its first answer, and changes nothing.
@@ -39,6 +39,29 @@ fn a_folder_of_format_1_opens_whole_and_only_for_its_node() {
     let bytes = fs::read(&wal).unwrap();
     fs::write(&wal, [&bytes[..80], &[!bytes[80]], &bytes[81..]].concat()).unwrap();
     refuses("n1", ALONE, "wal is damaged near byte");
+}
+
+#[test]
+fn a_node_deletes_and_overwrites_only_its_own_files() {
+    let folder = temporary_folder();
+    let own = ["wal.raft-partial", "snapshot-7.raft-partial"];
+    let foreign = ["notes.raft-partial", "copy-of-snapshot-7.raft-partial", "snapshot-07.raft-partial", "lock"];
+    for name in own.iter().chain(&foreign) {
+        fs::write(folder.path().join(name), "mine").unwrap();
+    }
+    let mut node = Node::start("n1", folder.path(), &[ALONE, &["--join"]].concat()).unwrap();
+    node.kill();
+    assert!(own.iter().all(|name| !folder.path().join(name).exists()));
+    for name in foreign {
+        assert_eq!(fs::read_to_string(folder.path().join(name)).expect(name), "mine");
+    }
+
+    for name in ["wal", "snapshot", "synced", "has-wal", "stopped"] {
+        let folder = temporary_folder();
+        fs::write(folder.path().join(name), "mine").unwrap();
+        assert!(Node::start("n1", folder.path(), ALONE).is_err(), "{name}");
+        assert_eq!(fs::read_to_string(folder.path().join(name)).unwrap(), "mine");
+    }
 }
 
 #[test]
@@ -146,9 +169,7 @@ fn the_folder_of_another_cluster_with_the_same_name_serves_nobody() {
     second.nodes[2].data.clone_from(&first.nodes[2].data);
     second.nodes.iter_mut().for_each(Node::restart);
     (0..2).for_each(|node| second.client(node).expect("GET /v1/keys/x → 200 tuesday"));
-    wait_for("a warning", || {
-        second.nodes[2].stderr().contains("whose data directory has the cluster ID").then_some(())
-    });
+    wait_for("a warning", || second.nodes[2].stderr().contains("has the cluster ID").then_some(()));
     let (status, answer) = second.client(2).call("GET", "/v1/health", None).unwrap();
     assert!(status == 503 && answer.to_string().contains("have data directories from different clusters"), "{answer}");
     assert!(second.nodes[2].status()["problem"].as_str().unwrap().contains("different clusters"));

@@ -78,12 +78,12 @@ fn a_folder_is_refused_with_options_that_mean_another_cluster() {
     let start = |arguments: &str| Node::start("n1", folder.path(), &arguments.split(' ').collect::<Vec<_>>()).map(drop);
     let two = format!("--peers=n1=127.0.0.1:0,n2={}", ports[0].address);
     assert_eq!((start("--peers=n1=127.0.0.1:0"), start(&two)), (Ok(()), Ok(())));
-    for (arguments, remedy) in [
-        (format!("{two} --join"), ": omit --join"),
-        (format!("{two},n3={}", ports[1].address), "omit n2 n3 from --peers"),
+    for (arguments, observation) in [
+        (format!("{two} --join"), "but this node has --join"),
+        (format!("{two},n3={}", ports[1].address), "but --peers also lists n2 n3"),
     ] {
         let (status, why) = start(&arguments).unwrap_err();
-        assert!(status == Some(2) && why.contains(remedy) && !why.contains("delete"), "{why}");
+        assert!(status == Some(2) && why.contains(observation) && !why.contains("delete"), "{why}");
     }
 }
 
@@ -99,8 +99,7 @@ fn a_node_that_lacks_join_stops_instead_of_founding_a_second_cluster() {
         let mut node = Node::start(id, data.path(), &[&format!("--peers=n1={n1},n2={n2},n3={n3}")]).unwrap();
         let (status, why) = node.wait_for_end();
         let sentence = format!(
-            "{id} would create a new cluster of size 3, but n1 already belongs to one that started with size 1: \
-             to add {id} to that cluster, remove it first if it is a member, then start it with --join"
+            "{id} would create a new cluster of size 3, but n1 already belongs to one that started with size 1."
         );
         assert!(status == Some(2) && why.contains(&sentence), "{why}");
     };
@@ -131,8 +130,7 @@ fn a_removed_founder_with_an_empty_folder_stops_instead_of_founding_a_second_clu
     std::fs::remove_dir_all(&n2.data).unwrap();
     n2.restart();
     let (status, why) = n2.wait_for_end();
-    let sentence =
-        "n2 would create a new cluster of size 3, but n1 already belongs to one whose members are n1: to add n2";
+    let sentence = "n2 would create a new cluster of size 3, but n1 already belongs to one whose members are n1.";
     assert!(status == Some(2) && why.contains(sentence), "{why}");
 }
 

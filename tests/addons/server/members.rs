@@ -23,7 +23,7 @@ fn members_and_leaders_change_at_any_node_while_a_client_writes() {
         .count()
     });
     cluster.client(1).expect(
-        "PUT /v1/members/n4 → 409 n4 has not contacted this node: start it with --join first
+        "PUT /v1/members/n4 → 409 n4 has not contacted this node. Keep every data directory, and follow \\\"Add a node
         PUT /v1/members/n17 → 400 expected n1 to n16
         PUT /v1/leader/n1 → 200",
     );

@@ -30,7 +30,7 @@ fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {
     let stopped = cluster.nodes.iter_mut().position(|node| node.ended().is_some()).unwrap();
     assert!(cluster.nodes[stopped].try_restart().unwrap_err().1.contains("its log differs"));
 
-    // The manual's procedure for keeping the minority's data. Another node than n3 may have been the one to stop.
+    // "Find the right data", with n1 and n2 as the suspects. Another node than n3 may have been the one to stop.
     cluster.nodes.iter_mut().for_each(|node| node.kill());
     drop(std::fs::remove_file(cluster.nodes[2].data.join("stopped")));
     cluster.nodes[2].restart();
@@ -47,5 +47,5 @@ fn a_cluster_of_one_is_refused_with_three_peers_after_a_snapshot_too() {
     node.client().expect("PUT /v1/keys/x?id=1 {\"value\":\"1\"} → 200\nPOST /v1/snapshot → 200");
     node.arguments = vec![format!("--peers=n1=127.0.0.1:0,n2={},n3={}", n2.address, n3.address)];
     let (status, why) = node.try_restart().unwrap_err();
-    assert!(status == Some(2) && why.contains("omit n2 n3 from --peers"), "{why}");
+    assert!(status == Some(2) && why.contains("but --peers also lists n2 n3"), "{why}");
 }

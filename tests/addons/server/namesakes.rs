@@ -38,8 +38,8 @@ fn wait_for_connection(node: &Node, to: &Node) {
 /// Waits until `node` has refused `other` in favor of `real`, and both have said so.
 fn expect_refusal(node: &Node, real: &Node, other: &Node, reason: &str) {
     let sentence = format!(
-        "two processes are running as {}, so {} keeps the one at {}, {reason}, and rejects the one at {}: \
-         stop one of them",
+        "two processes are running as {}, so {} keeps the one at {}, {reason}, and rejects the one at {}. \
+         Keep every data directory, and follow \"Find the right data\"",
         real.id, node.id, real.address, other.address
     );
     other.wait_for_warning(&sentence);
@@ -121,8 +121,7 @@ fn a_namesake_or_a_node_of_another_cluster_teaches_no_address() {
     let old_release = json!({ "addresses": { "n2": own, "n9": third } });
     assert_eq!(greet(&cluster.nodes[0], "n2", old_release).1, "409");
     assert_eq!(greet(&cluster.nodes[0], "n3", foreign("n3")).1, "409");
-    cluster.nodes[0]
-        .wait_for_warning(&format!("n1 rejected n3 at {own}, whose data directory has the cluster ID 0, not"));
+    cluster.nodes[0].wait_for_warning(&format!("n1 rejected n3 at {own}: n3 has the cluster ID 0 and n1 has"));
     cluster.nodes[1].kill();
     assert_eq!(greet(&cluster.nodes[0], "n2", foreign("n2")).1, "101");
     assert_eq!(known_peers(&cluster.nodes[0]), ["n2"]);

@@ -1,22 +1,30 @@
-//! What nodes advise is safe, and the procedures in docs/real-cluster/operations.md work.
+//! What nodes advise is safe, and the procedures in docs/real-cluster/operations.md work. `command.rs` follows
+//! the one for a local cluster.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::common::*;
 
 const WRITE_OLD: &str = r#"PUT /v1/keys/x?id=old {"value":"old"} → 200"#;
 const WRITE_NEW: &str = r#"PUT /v1/keys/x?id=new&overwrite=true {"value":"new"} → 200"#;
+/// A write to a cluster that was founded by mistake.
+const WRITE_STRAY: &str = r#"PUT /v1/keys/y?id=stray {"value":"stray"} → 200"#;
+const READ_STRAY: &str = "GET /v1/keys/y → 200 stray";
+const EITHER_SIDE: &str = "either may have the only copy of your data";
 
-/// The code in `folder` without tests and comments. A string that spans several lines becomes one line.
+/// The code in `folder` without tests, comments and remedies. A string that spans several lines becomes one line.
 fn code_lines(folder: &Path) -> Vec<String> {
     let mut lines = Vec::new();
     for path in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+        if path.ends_with("tests") || path.ends_with("remedies.rs") {
+            continue;
+        }
         if path.is_file() {
             let source = fs::read_to_string(path).unwrap();
             let code: Vec<_> = source.lines().map(str::trim).filter(|line| !line.starts_with("//")).collect();
             lines.extend(code.join("\n").replace("\\\n", "").lines().map(String::from));
-        } else if !path.ends_with("tests") {
+        } else {
             lines.extend(code_lines(&path));
         }
     }
@@ -25,18 +33,33 @@ fn code_lines(folder: &Path) -> Vec<String> {
 
 /// This reads the source, so that it also covers messages that no test provokes.
 #[test]
-fn no_message_suggests_an_empty_directory_without_removal_and_join() {
-    let mut phrases = vec!["choose another".to_string(), "change --data".to_string(), "} away".to_string()];
+fn no_message_has_its_own_advice_about_directories_or_members() {
+    let mut phrases = vec!["choose another", "change --data", "} away", "put it back", "up-to-date", "the manual"];
+    phrases.extend(["remove it", "remove this", "with --join", "omit --join", "-X DELETE"]);
+    let mut phrases: Vec<_> = phrases.into_iter().map(String::from).collect();
     for adjective in ["another", "empty", "a new", "a different", "fresh"] {
         phrases.extend(["directory", "data directory", "folder"].map(|noun| format!("{adjective} {noun}")));
     }
-    let mut suggestions = code_lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/addons/server"));
-    suggestions.retain(|line| phrases.iter().any(|phrase| line.contains(phrase)));
-    assert!(!suggestions.is_empty());
+    let mut lines = code_lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/addons/server"));
+    assert!(!lines.is_empty());
+    lines.retain(|line| phrases.iter().any(|phrase| line.contains(phrase)));
+    assert!(lines.is_empty(), "{lines:#?}");
+}
 
-    let removes_first = |line: &str| line.split_once("remove ").is_some_and(|(_, rest)| rest.contains("--join"));
-    suggestions.retain(|line| !removes_first(line));
-    assert!(suggestions.is_empty(), "{suggestions:#?}");
+#[test]
+fn every_procedure_is_a_heading_in_the_manual_and_has_a_test() {
+    let read = |path| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
+    let source = read("src/addons/server/remedies.rs");
+    let manual = read("docs/real-cluster/operations.md");
+    let tests = read("tests/addons/server/remedies.rs") + &read("tests/addons/server/command.rs");
+    let titles: Vec<_> = source.split("Procedure(\"").skip(1).map(|rest| rest.split_once('"').unwrap().0).collect();
+    assert!(!titles.is_empty());
+    for title in titles {
+        // Punctuation or a second heading of that name would change the anchor.
+        assert!(title.chars().all(|c| c.is_ascii_alphabetic() || c == ' '), "{title}");
+        assert_eq!(manual.matches(&format!("## {title}\n")).count(), 1, "{title}");
+        assert!(tests.contains(&format!("advice(\"{title}\")")), "{title}");
+    }
 }
 
 #[track_caller]
@@ -50,6 +73,7 @@ fn expect_refusal(node: &mut Node, text: &str) {
 fn expect_to_stay_stopped(node: &mut Node, reason: &str) {
     let (status, why) = node.wait_for_end();
     assert!(status == Some(2) && why.contains(reason), "{why}");
+    assert!(why.contains(&advice("When a node stays stopped")), "{why}");
     expect_refusal(node, reason);
     expect_refusal(node, node.data.join("stopped").to_str().unwrap());
 }
@@ -66,6 +90,197 @@ fn add_node(member: &Node, id: &str, peers: &str) -> Node {
     wait_for("its greeting", || member.status()["peers"].get(id).map(drop));
     member.client().expect(&format!("PUT /v1/members/{id} → 200"));
     node
+}
+
+/// "Replace a disk", through `member`.
+fn replace_disk(node: &mut Node, member: &Node, peers: &str) {
+    node.kill();
+    member.client().expect(&format!("DELETE /v1/members/{} → 200", node.id));
+    node.data.set_extension("replaced");
+    node.arguments = vec!["--peers".into(), peers.into(), "--join".into()];
+    node.restart();
+    member.client().expect(&format!("PUT /v1/members/{} → 200", node.id));
+    node.client().expect("GET /v1/health → 200");
+}
+
+/// Restarts a node with an empty directory, and returns its original one.
+fn start_stand_in(node: &mut Node) -> PathBuf {
+    let original = node.data.clone();
+    node.data.set_extension("stand-in");
+    node.restart();
+    original
+}
+
+/// A cluster that n1 has founded alone and that has grown to three, and its current `--peers`.
+fn grown_cluster() -> (Cluster, String) {
+    let mut cluster = Cluster::start(1, &[]);
+    cluster.ports.extend([reserve_port(), reserve_port()]);
+    let n1 = &cluster.nodes[0];
+    let peers = format!("n1={},n2={},n3={}", n1.address, cluster.ports[1].address, cluster.ports[2].address);
+    n1.client().expect(WRITE_OLD);
+    let added = ["n2", "n3"].map(|id| add_node(n1, id, &peers));
+    cluster.nodes.extend(added);
+    // With a snapshot, each node has the members and the cluster ID on its disk.
+    expect_everywhere(&cluster, "GET /v1/keys/x → 200 old\nPOST /v1/snapshot → 200");
+    (cluster, peers)
+}
+
+#[track_caller]
+fn expect_everywhere(cluster: &Cluster, script: &str) {
+    for node in &cluster.nodes {
+        node.client().expect(script);
+    }
+}
+
+#[track_caller]
+fn expect_error(node: &Node, method: &str, path: &str, ending: &str) {
+    let (_, response) = node.client().call(method, path, None).unwrap();
+    assert!(response["error"].as_str().unwrap().ends_with(ending), "{response}");
+}
+
+fn damage_log(node: &mut Node) {
+    node.kill();
+    fs::write(node.data.join("wal"), "").unwrap();
+    expect_refusal(node, &advice("Replace a disk"));
+}
+
+#[test]
+fn a_write_that_a_stand_in_has_acknowledged_survives() {
+    let mut cluster = Cluster::start(3, &[]);
+    cluster.client(2).expect(WRITE_OLD);
+    cluster.client(2).expect("POST /v1/snapshot → 200");
+    stop_all(&mut cluster);
+    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
+    let original = start_stand_in(n1);
+    n3.restart();
+    n3.client().expect(WRITE_NEW);
+
+    // "Find the right data". With its original directory, n1 could now elect n2, and neither has the write.
+    n1.kill();
+    n3.kill();
+    n2.restart();
+    n3.restart();
+    replace_disk(n1, n2, &n2.arguments[1]);
+    expect_everywhere(&cluster, "GET /v1/keys/x → 200 new");
+
+    // Omitting `--join` would get past this refusal, and start an old copy.
+    cluster.nodes[0].data = original;
+    expect_refusal(&mut cluster.nodes[0], &advice("Restart from the last directory"));
+}
+
+#[test]
+fn the_writes_of_both_sides_survive_after_two_added_nodes_have_founded_a_cluster() {
+    let (mut cluster, peers) = grown_cluster();
+    stop_all(&mut cluster);
+    for node in &mut cluster.nodes {
+        node.arguments = vec!["--peers".into(), peers.clone()];
+    }
+    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
+    let original = start_stand_in(n2);
+    start_stand_in(n3);
+    n2.client().expect(WRITE_STRAY);
+    n3.client().expect(READ_STRAY);
+    n1.restart();
+    for node in [&n1, &n2, &n3] {
+        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Find the right data")));
+    }
+
+    // The suspects are the majority, so that procedure leads to "Recover without a majority".
+    n2.client().expect(READ_STRAY);
+    n2.kill();
+    n3.kill();
+    n1.restart();
+    n2.data = original;
+    n2.restart();
+    n2.client().expect("GET /v1/health → 200");
+    replace_disk(n3, n1, &peers);
+    n1.client().expect(WRITE_STRAY);
+    expect_everywhere(&cluster, &format!("GET /v1/keys/x → 200 old\n{READ_STRAY}"));
+}
+
+#[test]
+fn the_writes_of_both_sides_survive_after_the_only_founder_was_wiped() {
+    let (mut cluster, peers) = grown_cluster();
+    stop_all(&mut cluster);
+    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
+    start_stand_in(n1);
+    n1.client().expect(WRITE_STRAY);
+    n2.restart();
+    n3.restart();
+    n2.client().expect(WRITE_NEW);
+    for node in [&n1, &n2, &n3] {
+        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Find the right data")));
+    }
+
+    n1.client().expect(READ_STRAY);
+    n1.kill();
+    n3.kill();
+    n2.restart();
+    n3.restart();
+    replace_disk(n1, n2, &peers);
+    n2.client().expect(WRITE_STRAY);
+    expect_everywhere(&cluster, &format!("GET /v1/keys/x → 200 new\n{READ_STRAY}"));
+}
+
+#[test]
+fn a_write_survives_damage_to_one_of_the_two_nodes_that_have_it() {
+    let mut cluster = Cluster::start(3, &[]);
+    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
+    n1.kill();
+    n2.client().expect(WRITE_NEW);
+    damage_log(n3);
+    n1.restart();
+    replace_disk(n3, n1, &n1.arguments[1]);
+    expect_everywhere(&cluster, "GET /v1/keys/x → 200 new");
+}
+
+#[test]
+fn a_cluster_of_two_recovers_from_damage_to_one() {
+    let mut cluster = Cluster::start(2, &[]);
+    let [n1, n2] = &mut cluster.nodes[..] else { unreachable!() };
+    n2.client().expect(WRITE_NEW);
+    damage_log(n2);
+    expect_error(n1, "DELETE", "/v1/members/n2", &advice("Recover without a majority"));
+    n1.restart();
+    start_stand_in(n2);
+    expect_everywhere(&cluster, "GET /v1/keys/x → 200 new");
+}
+
+#[test]
+fn a_stop_marker_of_release_0_1_5_counts_but_its_advice_is_not_repeated() {
+    let replace = "otherwise remove this node from the cluster, then add it again with --join and an empty directory";
+    let reasons = [
+        (
+            "n1 has acknowledged entries that are missing from its data directory",
+            format!(": start it with its up-to-date directory if that still exists; {replace}"),
+        ),
+        (
+            "/a: b/wal was deleted, moved or changed while the node was running (it no longer exists)",
+            format!(
+                ": if it was only moved, put it back (a moved directory must replace the one that the node leaves in \
+                 its place); {replace}"
+            ),
+        ),
+        (
+            "n1 would create a new cluster of size 3, but n2 already belongs to one whose members are n2",
+            ": to add n1 to that cluster, remove it first if it is a member, then start it with --join and an empty \
+             directory; otherwise check --peers"
+                .into(),
+        ),
+        (
+            "n1 is stopping, because its log differs from that of the leader n2 at or before entry 4",
+            ". Keep this node's data directory, which may have the only copy of a write, and see \"When logs differ\""
+                .into(),
+        ),
+    ];
+    for (observation, former_advice) in reasons {
+        let folder = temporary_folder();
+        let marker = format!("raft-playground stopped 1\n{observation}{former_advice}\n");
+        fs::write(folder.path().join("stopped"), marker).unwrap();
+        let (status, why) = Node::start("n1", folder.path(), &["--peers=n1=127.0.0.1:0"]).err().unwrap();
+        let ending = format!("{observation}{}\n", advice("When a node stays stopped"));
+        assert!(status == Some(2) && why.ends_with(&ending), "{why}");
+    }
 }
 
 #[test]
@@ -90,9 +305,10 @@ fn a_node_whose_directory_is_moved_stays_stopped_until_it_is_back() {
     fs::rename(&node.data, &moved).unwrap();
     expect_to_stay_stopped(node, "wal was deleted, moved or changed");
     fs::remove_file(node.data.join("stopped")).unwrap();
-    expect_refusal(node, "wal is missing");
+    expect_refusal(node, &format!("wal is missing{}", advice("Restart from the last directory")));
 
-    copy_folder(&moved, &node.data);
+    fs::rename(&node.data, node.data.with_extension("aside")).unwrap();
+    fs::rename(&moved, &node.data).unwrap();
     node.restart();
     node.client().expect("GET /v1/keys/x → 200 old");
 }
@@ -117,7 +333,7 @@ fn a_backup_of_hard_links_is_restored_without_its_marks() {
     stop_all(&mut cluster);
     for node in &mut cluster.nodes {
         copy_folder(&node.data.with_extension("backup"), &node.data);
-        expect_refusal(node, "Restore a backup");
+        expect_refusal(node, "wal is an old copy");
         fs::remove_file(node.data.join("synced")).unwrap();
         node.restart();
     }
@@ -143,7 +359,7 @@ fn the_backup_of_one_node_is_restored_after_the_cluster_has_grown() {
     n1.kill();
     copy_folder(&backup, &n1.data);
     n1.arguments[1].clone_from(&grown);
-    expect_refusal(n1, "Restore a backup");
+    expect_refusal(n1, "but --peers also lists n2 n3");
     n1.arguments[1] = alone;
     n1.restart();
     let added = ["n2", "n3"].map(|id| add_node(n1, id, &grown));
@@ -162,6 +378,7 @@ fn a_founder_that_first_starts_with_the_peers_of_a_grown_cluster_stays_stopped_a
     let n1 = start("n1", &founders);
     let _n2 = start("n2", &founders);
     n1.client().expect(WRITE_OLD);
+    expect_error(&n1, "PUT", "/v1/members/n4", &advice("Add a node"));
     let _n4 = add_node(&n1, "n4", &grown);
 
     expect_to_stay_stopped(&mut start("n3", &grown), "n3 would create a new cluster of size 4");

@@ -1,13 +1,14 @@
 //! The folder of `cluster`, with one for each node. A node whose folder is lost must not begin anew as a member, since
 //! it has forgotten its votes. A small file tells such a node from one that an interrupted first run has never started.
 
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::addons::server::node::folder;
-use crate::addons::server::remedies::cannot_use;
+use crate::addons::server::remedies::{REPAIR_LOCAL_CLUSTER, advise, cannot_use};
 use crate::host::private_files;
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
@@ -25,18 +26,22 @@ struct Founding {
 }
 
 impl Founding {
-    /// Reads the file in the directory `path`, where `last` is the highest node that has run. If the file is
-    /// unusable, assumes that the nodes up to `last` are the cluster, and have all been started.
-    fn read_or_infer(path: &Path, last: u8) -> Founding {
-        // Earlier releases wrote no such file, and somebody may have put the directory of an added node here.
-        if let Ok(bytes) = std::fs::read(path.join(FOUNDING))
-            && let Ok(stored) = serde_json::from_slice::<Founding>(&bytes)
-            && stored.format == FORMAT
-            && stored.nodes >= last
-        {
-            return stored;
+    /// Reads the file in `directory`, if there is one. Rejects any other content, which saving would overwrite.
+    fn read(directory: &Path) -> Result<Option<Founding>, Refused> {
+        let path = directory.join(FOUNDING);
+        let bytes = match std::fs::read(&path) {
+            Ok(bytes) => bytes,
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+            Err(error) => return Err(Refused(cannot_use(&path, &error))),
+        };
+        match serde_json::from_slice::<Founding>(&bytes) {
+            Ok(stored) if stored.format == FORMAT => Ok(Some(stored)),
+            _ => {
+                let observation =
+                    format!("{} is damaged, comes from a newer release, or is not a cluster's file", path.display());
+                Err(Refused(advise(observation, REPAIR_LOCAL_CLUSTER)))
+            }
         }
-        Founding { format: FORMAT, nodes: last, started: last }
     }
 }
 
@@ -55,13 +60,19 @@ impl Folders {
     /// Opens or creates the directory for a cluster of `nodes`. If it was used before, the number must fit: with more
     /// nodes, the new ones would found a second cluster, and with fewer, a majority may be missing.
     pub(super) fn open(path: &Path, nodes: u8) -> Result<Folders, Refused> {
-        // In a directory that can't be searched, every possible node would count as used.
-        path.join(FOUNDING).try_exists().map_err(|error| Refused(cannot_use(path, &error)))?;
+        let stored = Founding::read(path)?;
         let last_used = NodeId::all(MAX_NODES).rfind(|id| is_used(path, *id));
         let founding = match last_used {
+            None if stored.as_ref().is_some_and(|stored| stored.started > 0) => {
+                let observation =
+                    format!("a cluster has run in {}, but all its nodes' files are missing", path.display());
+                return Err(Refused(advise(observation, REPAIR_LOCAL_CLUSTER)));
+            }
             None => Founding { format: FORMAT, nodes, started: 0 },
             Some(NodeId(last)) => {
-                let founding = Founding::read_or_infer(path, last);
+                // Earlier releases wrote no file, and somebody may have put the directory of an added node here.
+                let inferred = Founding { format: FORMAT, nodes: last, started: last };
+                let founding = stored.filter(|stored| stored.nodes >= last).unwrap_or(inferred);
                 if nodes != founding.nodes && nodes != last {
                     let path = path.display();
                     let count = founding.nodes;

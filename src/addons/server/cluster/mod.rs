@@ -8,12 +8,15 @@
 //! | --- | --- |
 //! | `processes.rs` | starts the nodes, passes on what they print, and ends them |
 //! | `folders.rs` | their folders, and which of them are lost |
+//! | `lost.rs` | keeps a node without its folder down until it is removed |
 //! | `relay.rs` | serves the site, and asks the nodes on behalf of the page |
 
 mod folders;
+mod lost;
 mod processes;
 mod relay;
 
+use std::convert::Infallible;
 use std::ffi::OsString;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -24,12 +27,14 @@ use tokio::net::{TcpListener, TcpSocket};
 
 use crate::addons::server::node::access::{self, Addresses, Secret, SecretArgs};
 use crate::addons::server::node::{self, Tuning, failed, log, number_in};
+use crate::addons::server::remedies::{REPAIR_LOCAL_CLUSTER, advise};
 use crate::host::site::compressed::{Site, read_site};
 use crate::host::site::{Files, page};
 use crate::host::{net, output};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 use folders::Folders;
+use lost::LostNodes;
 use processes::{Processes, Start};
 
 const EXAMPLES: &str = "\
@@ -67,6 +72,17 @@ fn loopback(port: u16) -> SocketAddr {
     (Ipv4Addr::LOCALHOST, port).into()
 }
 
+/// Reports the nodes that end, and starts the lost ones once that is safe.
+async fn supervise(processes: &mut Processes, mut lost: LostNodes, secret: &Secret) -> Infallible {
+    loop {
+        let removed = tokio::select! {
+            never = processes.report() => match never {},
+            id = lost.next_removed(secret) => id,
+        };
+        lost.start_joining(removed, processes);
+    }
+}
+
 impl Cluster {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         node::block_on(self.serve())
@@ -85,6 +101,7 @@ impl Cluster {
         // Locals are dropped in reverse order, so the processes end before their temporary directory is removed.
         let temporary;
         let mut processes = Processes::default();
+        let mut lost = LostNodes::default();
         if self.watch.is_none() {
             let folder = match &self.data {
                 Some(folder) => folder,
@@ -93,38 +110,44 @@ impl Cluster {
                     temporary.path()
                 }
             };
-            self.start_nodes(&mut processes, folder, &addresses, &secret)?;
+            lost = self.start_nodes(&mut processes, folder, &addresses, &secret)?;
         }
         tokio::select! {
             // Ctrl-C also makes a running build of the page fail. The signal goes first so that this isn't reported.
             biased;
             () = signal => Ok(()),
-            never = processes.report() => match never {},
-            ended = self.serve_page(listener, given_site, addresses, secret) => ended,
+            never = supervise(&mut processes, lost, &secret) => match never {},
+            ended = self.serve_page(listener, given_site, addresses, secret.clone()) => ended,
         }
     }
 
-    /// Starts one process per node, with its directory inside `folder`, and prints how to use the cluster.
+    /// Starts one process per node, with its directory inside `folder`, and prints how to use the cluster. Returns the
+    /// nodes that it leaves down because their directories are missing.
     fn start_nodes(
         &self,
         processes: &mut Processes,
         folder: &Path,
         addresses: &Addresses,
         secret: &Secret,
-    ) -> Result<(), Refused> {
-        let shared = self.shared_arguments(addresses)?;
+    ) -> Result<LostNodes, Refused> {
+        let arguments = self.shared_arguments(addresses)?;
         let mut folders = Folders::open(folder, self.nodes)?;
-        // Decide this up front, because starting a lost node gives it a log again.
-        let lost: Vec<_> = NodeId::all(self.nodes).filter(|id| folders.is_lost(*id)).collect();
+        let mut lost = LostNodes { arguments: arguments.clone(), ..LostNodes::default() };
 
         let mut running = Vec::new();
         let mut not_started = Vec::new();
         for id in NodeId::all(self.nodes) {
-            let mut arguments = shared.clone();
-            // A node that has forgotten its votes must not come back as a member.
-            if lost.contains(&id) {
-                arguments.push("--join".into());
+            if folders.is_lost(id) {
+                let directory = folders.of(id);
+                let observation = format!(
+                    "{id} stays down while it is a voter, because its files in {} are missing",
+                    directory.display()
+                );
+                log::warn(advise(observation, REPAIR_LOCAL_CLUSTER));
+                lost.directories.insert(id, directory);
+                continue;
             }
+            lost.witnesses.push(addresses[&id].clone());
 
             let has_run_before = folders.has_run_before(id);
             match processes.start(id, &folders.of(id), &arguments)? {
@@ -135,7 +158,7 @@ impl Cluster {
             }
             folders.note_start(id)?;
         }
-        let Some(member) = running.iter().find(|id| !lost.contains(id)).or(running.first()) else {
+        let Some(member) = running.first() else {
             return Err(Refused("no node could start: see the messages above".into()));
         };
 
@@ -147,27 +170,15 @@ impl Cluster {
         };
         for (id, restart_command) in not_started {
             log::warn(format!(
-                "{id} could not start, so the others are running without it. Follow its message above. If you have to \
-                 replace it, first remove it with `{curl} -X DELETE {address}/v1/members/{id}`, then move {} away and \
-                 rerun this command, which will start it with --join. If you can fix the problem instead, start it \
-                 with: {restart_command}",
-                folders.of(id).display()
-            ));
-        }
-        for id in lost {
-            let folder = folders.of(id);
-            let route = format!("{address}/v1/members/{id}");
-            log::warn(format!(
-                "{id} has lost its log in {}, so it was started with --join and is waiting: if the other nodes form a \
-                 majority, remove it with `{curl} -X DELETE {route}`, then add it again with `{curl} -X PUT {route}`",
-                folder.display()
+                "{id} could not start, so the others are running without it. Follow its message before you start \
+                 it with: {restart_command}"
             ));
         }
 
         let body = output::quoted(r#"{"value":"7"}"#);
         log::plain(format!("Write with: {curl} -X PUT {address}/v1/keys/x -d {body}"));
         log::plain(format!("Read with:  {curl} {address}/v1/keys/x"));
-        Ok(())
+        Ok(lost)
     }
 
     /// Loads or builds the page, and serves it. Building can take minutes or fail, but the nodes don't depend on it, so
@@ -186,6 +197,9 @@ impl Cluster {
                 log::warn(format!("the nodes keep running, but the web app is unavailable: {why}"));
             }
             Err(_) => return files.map(drop),
+        }
+        if files.is_ok() && secret.exists() {
+            log::plain("The web app needs no secret: any program on this computer can read keys and values there.");
         }
         let ended = if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" };
         log::plain(format!("Ctrl-C ends {ended}."));

@@ -1,5 +1,5 @@
 //! Serves the site, and passes the page's questions on to the nodes. So the page outlives any node, and never has the
-//! secret.
+//! secret. In return, any local program can read the reports, which `cluster` points out when it starts.
 
 use std::io::ErrorKind;
 use std::sync::{Arc, Mutex};

@@ -89,6 +89,7 @@ impl SecretArgs {
 }
 
 /// The secret that nodes and clients share, if there is one. Without one, everything stays on loopback.
+#[derive(Clone)]
 pub(in crate::addons::server) struct Secret(Option<String>);
 
 /// Why there is no connection to a node.

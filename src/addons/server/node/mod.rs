@@ -39,7 +39,7 @@ use std::time::Instant;
 use clap::Args;
 use tokio::net::TcpListener;
 
-use crate::addons::server::remedies::{REPLACE, see};
+use crate::addons::server::remedies::{USE_LAST_DIRECTORY, advise};
 use crate::addons::server::{Identity, Replica, Settings, Storage};
 use crate::host::net;
 use crate::sim::Refused;
@@ -205,8 +205,8 @@ impl NodeCommand {
 
         let folder = self.data.display();
         if self.join {
-            let remedy = format!("omit --join to keep its data, or {REPLACE}");
-            return Err(Refused(format!("{folder} belongs to a founding member of a cluster: {remedy}")));
+            let observation = format!("{folder} belongs to a founding member of a cluster, but this node has --join");
+            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
         }
 
         // A cluster of one or two can't change its membership without this node. In a larger one, or after a change,
@@ -216,11 +216,10 @@ impl NodeCommand {
         let others = peers.minus(members);
         let could_elect_own_leader = 2 * others.len() > peers.len();
         if could_elect_own_leader {
-            return Err(Refused(format!(
-                "{folder} belongs to an existing cluster whose members are {members}: if it is a copy from before the \
-                 cluster grew, {}; otherwise omit {others} from --peers until you have added them with --join",
-                see("Restore a backup")
-            )));
+            let observation = format!(
+                "{folder} belongs to an existing cluster whose members are {members}, but --peers also lists {others}"
+            );
+            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
         }
         Ok(())
     }
@@ -230,12 +229,12 @@ impl NodeCommand {
         if folder::is_new(&self.data)
             && let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id))
         {
-            return Err(Refused(format!(
+            let observation = format!(
                 "--peers is missing {missing}: number the nodes of a new cluster without gaps. If the cluster exists \
-                 already, check --data, because {} has no log. Pass --join only if this node is not a member, or \
-                 after you have removed it",
+                 already, the problem is that {} has no log",
                 self.data.display()
-            )));
+            );
+            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
         }
         Ok(())
     }

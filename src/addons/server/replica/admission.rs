@@ -2,8 +2,7 @@
 //! that would make it count as a former member of its name ([`joining`](crate::addons::server::joining)).
 
 use super::Replica;
-use crate::addons::server::identity::{ClusterId, Facts};
-use crate::addons::server::remedies::see;
+use crate::addons::server::identity::{ClusterId, Facts, different_ids};
 use crate::addons::server::wire::{Frame, Trailer};
 use crate::protocol::Input;
 use crate::rng::{Purpose, Rng};
@@ -99,12 +98,8 @@ impl Replica {
                 let is_newly_foreign = self.status.foreign.insert(from);
                 if is_newly_foreign {
                     let id = self.id;
-                    self.output.warnings.push(format!(
-                        "{id} is ignoring {from}, whose data directory has the cluster ID {theirs}, not {own}: check \
-                         --data and --peers on both. Either side may have the only copy of your data, so keep both \
-                         directories, and {}",
-                        see("When cluster IDs differ")
-                    ));
+                    let difference = different_ids(id, own, from, theirs);
+                    self.output.warnings.push(format!("{id} is ignoring {from}: {difference}"));
                 }
                 false
             }

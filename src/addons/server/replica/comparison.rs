@@ -3,7 +3,7 @@
 
 use super::Replica;
 use crate::addons::server::digests::{self, Follower};
-use crate::addons::server::remedies::see;
+use crate::addons::server::remedies::{FIND_RIGHT_DATA, advise};
 use crate::addons::server::wire::{Extension, Frame, Prefix};
 use crate::types::{LogIndex, NodeId, Term};
 
@@ -42,19 +42,19 @@ impl Replica {
         let peer = &mut self.peers[follower.index()];
         if peer.reported_difference_in < term {
             peer.reported_difference_in = term;
-            self.output.warnings.push(format!(
-                "{} is telling {follower} to stop, because their logs differ at or before entry {}. {CAUSE}.",
+            let observation = format!(
+                "{} is telling {follower} to stop, because their logs differ at or before entry {}. {CAUSE}",
                 self.id, prefix.last
-            ));
+            );
+            self.output.warnings.push(advise(observation, FIND_RIGHT_DATA));
         }
     }
 
     fn stop_for_difference(&mut self, leader: NodeId, index: LogIndex) {
         self.output.stop = Some(format!(
             "{} is stopping, because its log differs from that of the leader {leader} at or before entry {index}. \
-             {CAUSE}. Keep this node's data directory, which may have the only copy of a write, and {}",
-            self.id,
-            see("When logs differ")
+             {CAUSE}",
+            self.id
         ));
     }
 }

@@ -35,9 +35,7 @@ impl Replica {
             let id = self.id;
             let founders = self.status.identity.founders;
             self.output.stop = Some(format!(
-                "{id} would create a new cluster of size {founders}, but {peer} already belongs to one {description}: \
-                 to add {id} to that cluster, remove it first if it is a member, then start it with --join and an \
-                 empty directory; otherwise check --peers"
+                "{id} would create a new cluster of size {founders}, but {peer} already belongs to one {description}"
             ));
         }
     }

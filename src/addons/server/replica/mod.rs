@@ -36,7 +36,6 @@ use super::identity::Facts;
 use super::joining::FloorRequests;
 use super::machine::Machine;
 use super::reads::{Query, Reads};
-use super::remedies::REPLACE;
 use super::settings::Settings;
 use super::snapshots::{SnapshotJob, Snapshots, TakenSnapshot};
 use super::status::Status;
@@ -67,7 +66,7 @@ pub(crate) struct Output {
     /// For the operator.
     pub notices: Vec<String>,
     pub warnings: Vec<String>,
-    /// Why the node must stop and stay stopped. A restart would forget the evidence.
+    /// Why the node must stop and stay stopped, without advice. A restart would forget the evidence.
     pub stop: Option<String>,
 }
 
@@ -262,11 +261,8 @@ impl Replica {
                 // A node that has broken its promise to keep entries must not go on voting.
                 if !self.is_for_former_member(trailer) && self.core.lacks_acknowledged(from, term, index) {
                     let id = self.id;
-                    let remedy =
-                        format!("start it with its up-to-date directory if that still exists; otherwise {REPLACE}");
-                    self.output.stop = Some(format!(
-                        "{id} has acknowledged entries that are missing from its data directory: {remedy}"
-                    ));
+                    self.output.stop =
+                        Some(format!("{id} has acknowledged entries that are missing from its data directory"));
                 }
             }
             Frame::LogDiffers(term, prefix) => self.stop_if_still_different(from, term, prefix),

@@ -23,7 +23,6 @@ use std::time::Instant;
 
 use super::files::{Fingerprint, Folder, Writer, cannot_read};
 use super::identity::{Facts, Identity};
-use super::remedies::RESTART;
 use super::synced::{self, Mark, Marker};
 use crate::protocol::Durable;
 use crate::raft::{Disk, Receipt, Snapshot, Write};
@@ -86,7 +85,7 @@ impl Storage {
             recovery::recover(&mut files, &names, mark)?;
 
         // Nothing was changed up to here, so a directory that is rejected stays as it was.
-        for leftover in names.iter().filter(|name| name.ends_with(PARTIAL)) {
+        for leftover in names.iter().filter(|name| new_files::is_partial(name)) {
             files.folder.remove(leftover).map_err(|error| files.cannot_write(leftover, &error))?;
         }
         // Release 0.1.2 writes logs without a generation, so the mark can be ahead of the log. The new log must be
@@ -201,6 +200,6 @@ impl Storage {
         if let Some(snapshot) = &mut self.snapshot_file {
             snapshot.check(folder, SNAPSHOT).map_err(|mismatch| self.files.stop_for_mismatch(SNAPSHOT, &mismatch))?;
         }
-        self.marker.check(folder).map_err(|mismatch| mismatch.message(folder, synced::NAME, RESTART))
+        self.marker.check(folder).map_err(|mismatch| mismatch.restart_message(folder, synced::NAME))
     }
 }

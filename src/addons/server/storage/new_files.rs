@@ -9,7 +9,6 @@ use super::{DIRECTORY, HAS_WAL, PARTIAL, SNAPSHOT, WAL};
 use crate::addons::server::files::{Fingerprint, Folder, Writer, cannot_write};
 use crate::addons::server::identity::{Facts, Identity};
 use crate::addons::server::record;
-use crate::addons::server::remedies::RESTART;
 use crate::addons::server::synced::{self, Mark, Marker};
 use crate::raft::{Disk, Snapshot, Write};
 use crate::types::LogIndex;
@@ -19,6 +18,16 @@ const PART_BYTES: usize = 2 << 20;
 
 fn partial_snapshot(index: LogIndex) -> String {
     format!("{SNAPSHOT}-{index}{PARTIAL}")
+}
+
+fn partial_log() -> String {
+    format!("{WAL}{PARTIAL}")
+}
+
+/// Whether a node gives exactly this name to a file that it is writing. A similar name may be the user's.
+pub(super) fn is_partial(name: &str) -> bool {
+    let digits = name.trim_matches(|c: char| !c.is_ascii_digit());
+    name == partial_log() || digits.parse().is_ok_and(|index| name == partial_snapshot(LogIndex(index)))
 }
 
 /// A folder with its owner: all that another thread needs to write a snapshot.
@@ -95,7 +104,7 @@ impl Files {
     /// Writes and syncs a new log under a temporary name. It holds the term, the vote, and the entries after the
     /// snapshot.
     pub(super) fn prepare_log(&self, disk: &Disk, generation: u64, facts: Facts) -> io::Result<Writer> {
-        let name = format!("{WAL}{PARTIAL}");
+        let name = partial_log();
         let base = disk.snapshot().map(Snapshot::base).unwrap_or_default();
         let header = (&self.identity, base, generation, facts);
         let mut writer = Writer::create(&*self.folder, &name, WAL, &header)?;
@@ -116,13 +125,13 @@ impl Files {
 
     /// Durably replaces the current log with the prepared one.
     pub(super) fn replace_log(&self, prepared: &mut Writer) -> Result<(), String> {
-        self.replace(WAL, &format!("{WAL}{PARTIAL}"), &mut prepared.written)
+        self.replace(WAL, &partial_log(), &mut prepared.written)
     }
 
     fn replace(&self, name: &str, partial_name: &str, partial: &mut Fingerprint) -> Result<(), String> {
         // Up to the rename, damage to the new file costs nothing, because the old one is still there.
         let folder = &*self.folder;
-        partial.check(folder, partial_name).map_err(|mismatch| mismatch.message(folder, partial_name, RESTART))?;
+        partial.check(folder, partial_name).map_err(|mismatch| mismatch.restart_message(folder, partial_name))?;
         self.folder.rename(partial_name, name).map_err(|error| self.cannot_write(name, &error))?;
         self.folder.sync().map_err(|error| self.cannot_write(name, &error))
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{Files, SNAPSHOT, USED_FOLDER_FILES, WAL};
-use crate::addons::server::files::{Fingerprint, Reader, lost};
+use crate::addons::server::files::{Fingerprint, Reader, lost, misplaced};
 use crate::addons::server::identity::{Facts, Identity};
 use crate::addons::server::synced::Mark;
 use crate::protocol::Durable;
@@ -31,7 +31,7 @@ pub(super) fn recover(files: &mut Files, names: &[String], mark: Mark) -> Result
     let mut recovered = match Reader::open(&*files.folder, WAL)? {
         Some(reader) => read_log(reader, &mut files.identity, mark)?,
         // Starting with an empty log would forget votes and entries that other nodes rely on.
-        None if was_used => return Err(lost(&files.folder.path(WAL), "is missing")),
+        None if was_used => return Err(misplaced(&files.folder.path(WAL), "is missing")),
         None => Recovered::default(),
     };
     restore_snapshot(files, &mut recovered)?;
@@ -46,8 +46,11 @@ fn read_log(mut reader: Reader, identity: &mut Identity, mark: Mark) -> Result<R
     let ((owner, base), extension) = reader.extended_value::<(Identity, Base), (u64, Facts)>()?;
     let Identity { node, cluster, founders } = owner;
     if node != identity.node || cluster != identity.cluster {
-        let remedy = format!("check --data, or pass --id {node} --cluster {cluster} if you meant that node");
-        return Err(format!("{} belongs to {node} of the cluster `{cluster}`: {remedy}", reader.path));
+        let problem = format!(
+            "belongs to {node} of the cluster `{cluster}`, but this node has --id {} --cluster {}",
+            identity.node, identity.cluster
+        );
+        return Err(misplaced(&reader.path, &problem));
     }
     identity.founders = founders;
 
@@ -110,7 +113,7 @@ fn restore_snapshot(files: &Files, recovered: &mut Recovered) -> Result<(), Stri
         }
         // A log that was never compacted needs no snapshot.
         None if log_base.index == LogIndex::ZERO => Ok(()),
-        _ => Err(lost(&files.folder.path(SNAPSHOT), "is missing or does not match the log")),
+        _ => Err(misplaced(&files.folder.path(SNAPSHOT), "is missing or does not match the log")),
     }
 }
 
@@ -119,7 +122,7 @@ fn read_snapshot(files: &Files) -> Result<Option<(Snapshot, Fingerprint)>, Strin
     let Some(mut reader) = Reader::open(&*files.folder, SNAPSHOT)? else { return Ok(None) };
     let (owner, base, members, length): (Identity, Base, Members, usize) = reader.value()?;
     if owner != files.identity {
-        return Err(lost(&reader.path, "belongs to another node"));
+        return Err(misplaced(&reader.path, "belongs to another node"));
     }
     let mut data = Vec::new();
     while let Some(part) = reader.content() {

@@ -9,12 +9,11 @@
 use std::io::{self, ErrorKind};
 
 use super::{Files, HAS_WAL, WAL};
-use crate::addons::server::files::{Folder, Mismatch};
-use crate::addons::server::remedies::{REPLACE, see};
+use crate::addons::server::files::{Folder, Mismatch, cannot_read, describe_change};
+use crate::addons::server::remedies::{RESOLVE_STOP, advise, without_former_advice};
 
 pub(super) const NAME: &str = "stopped";
 const FORMAT_LINE: &str = "raft-playground stopped 1\n";
-const MANUAL_SECTION: &str = "When a node stays stopped";
 
 /// Fails if the directory, which holds the files `names`, has a marker.
 pub(super) fn check(folder: &dyn Folder, names: &[String]) -> Result<(), String> {
@@ -24,24 +23,27 @@ pub(super) fn check(folder: &dyn Folder, names: &[String]) -> Result<(), String>
     let bytes = folder.read(NAME).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
     let reason = text.strip_prefix(FORMAT_LINE).and_then(|rest| rest.lines().next());
-    Err(format!(
-        "this node stopped to protect the cluster's data, and will not start while {} exists: {} before you delete \
-         that file. The reason was: {}",
+    let observation = format!(
+        "this node stopped to protect the cluster's data, and will not start while {} exists. The reason was: {}",
         folder.path(NAME),
-        see(MANUAL_SECTION),
-        reason.unwrap_or("unknown, because the file is unreadable")
-    ))
+        reason.map_or("unknown, because the file is unreadable", without_former_advice)
+    );
+    Err(advise(observation, RESOLVE_STOP))
 }
 
 fn write(folder: &dyn Folder, reason: &str) -> io::Result<()> {
     // If the whole directory is gone, the next start would create it and take the node for a new one.
     folder.create_if_missing()?;
-    let mut file = folder.create(NAME)?;
-    // The name comes first, because it is what counts, and a full disk may have no room for the text.
-    folder.sync()?;
-    let text = format!("{FORMAT_LINE}{reason}\nBefore you delete this file, {}.\n", see(MANUAL_SECTION));
-    file.write_all(text.as_bytes())?;
-    file.sync()?;
+    // A file that somebody else has put here keeps the node stopped just as well.
+    if folder.stat(NAME).is_err() {
+        let mut file = folder.create(NAME)?;
+        // The name comes first, because it is what counts, and a full disk may have no room for the text.
+        folder.sync()?;
+        // The advice has its own line, so that a later release repeats only the reason.
+        let advice = advise("Do not delete this file yet", RESOLVE_STOP);
+        file.write_all(format!("{FORMAT_LINE}{reason}\n{advice}.\n").as_bytes())?;
+        file.sync()?;
+    }
     // Without this, deleting the marker could leave a directory that passes for a new one.
     folder.create(HAS_WAL)?;
     folder.sync()
@@ -53,26 +55,20 @@ impl Files {
     pub(crate) fn stay_stopped(&self, reason: &str) -> String {
         let path = self.folder.path(NAME);
         let message = self.stop_message.get_or_init(|| match write(&*self.folder, reason) {
-            Ok(()) => format!("{reason}. The node will not start while {path} exists: {}.", see(MANUAL_SECTION)),
+            Ok(()) => format!("{reason}. The node will not start while {path} exists"),
             Err(error) => format!(
                 "{reason}. The node could not write {path} ({error}), so it may not stay stopped: turn off automatic \
-                 restarts now, and {}.",
-                see(MANUAL_SECTION)
+                 restarts now"
             ),
         });
-        message.clone()
+        advise(message, RESOLVE_STOP)
     }
 
     /// Returns the node's last message after the log or the snapshot in use has failed its check.
     pub(super) fn stop_for_mismatch(&self, name: &str, mismatch: &Mismatch) -> String {
-        let remedy = format!(
-            "if it was only moved, put it back (a moved directory must replace the one that the node leaves in its \
-             place); otherwise {REPLACE}"
-        );
-        let message = mismatch.message(&*self.folder, name, &remedy);
         match mismatch {
-            Mismatch::Changed(_) => self.stay_stopped(&message),
-            Mismatch::Unreadable(_) => message,
+            Mismatch::Changed(evidence) => self.stay_stopped(&describe_change(&*self.folder, name, evidence)),
+            Mismatch::Unreadable(error) => cannot_read(&*self.folder, name, error),
         }
     }
 

@@ -163,7 +163,7 @@ fn folder(count: usize) -> Memory {
 /// Opens a copy of the directory in which the file `name` has these bytes, or is missing. Returns the recovered state
 /// and whether there was a warning, or `None` if the directory is rejected.
 fn opened(memory: &Memory, name: &str, bytes: Option<&[u8]>) -> Option<(Disk, bool)> {
-    let is_clear = |why: &String| why.starts_with("data/") && (why.contains("--join") || why.contains("it is damaged"));
+    let is_clear = |why: &String| why.starts_with("data/") && why.contains("Keep every data directory");
     let opened = memory.with(name, bytes).open(NodeId(1), 3).inspect_err(|why| assert!(is_clear(why), "{why}"));
     opened.ok().map(|(storage, warning)| (storage.disk, warning.is_some()))
 }
@@ -281,7 +281,7 @@ fn a_storage_stops_when_its_files_are_gone() {
         memory.remove(name).unwrap();
         let vote = storage.disk.term_and_vote();
         for why in [storage.seal(), store(&mut storage, &[vote], Instant::now())].map(Result::unwrap_err) {
-            assert!(why.starts_with(&format!("data/{name} was deleted")) && why.contains("put it back"), "{why}");
+            assert!(why.starts_with(&format!("data/{name} was deleted")) && why.contains("stays stopped"), "{why}");
         }
     }
 }
@@ -319,7 +319,7 @@ fn a_storage_acknowledges_nothing_after_a_file_was_changed_in_place() {
                     let why = store_or_seal(&mut storage, next).unwrap_err();
                     assert!(why.starts_with(&format!("data/{name} was deleted, moved or changed")), "{why}");
                     let can_start = memory.after_kill(None).open(NodeId(1), 3).is_ok();
-                    assert_eq!(can_start, !why.contains("--join"), "{why}");
+                    assert_eq!(can_start, why.ends_with("start it again"), "{why}");
                 }
             }
         }
@@ -359,6 +359,14 @@ fn a_stop_marker_counts_whatever_it_contains_and_before_anything_is_written() {
         assert!(why.contains("data/stopped"), "{why}");
         assert_eq!(memory.state().fails_after, Some(0));
     }
+}
+
+#[test]
+fn a_stop_marker_does_not_overwrite_a_file_with_its_name() {
+    let (memory, storage) = running(3);
+    memory.create("stopped").unwrap().write_all(b"a note").unwrap();
+    storage.files.stay_stopped("a reason");
+    assert_eq!(memory.read("stopped").unwrap(), b"a note");
 }
 
 #[test]

@@ -8,6 +8,7 @@ use axum::http::header::{CONTENT_TYPE, WWW_AUTHENTICATE};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
 
+use crate::addons::server::remedies::{RECOVER_WITHOUT_MAJORITY, advise};
 use crate::addons::server::{REQUEST_TIME, RequestError};
 use crate::kv::KvError;
 
@@ -68,6 +69,14 @@ impl Error {
     pub(super) fn of_conditional_write(self) -> Error {
         let is_from_store = matches!(self.status, StatusCode::CONFLICT | StatusCode::NOT_FOUND);
         if is_from_store { Error { status: StatusCode::PRECONDITION_FAILED, ..self } } else { self }
+    }
+
+    /// For the removal of a member. If the majority depends on a node that has lost its data, no retry will succeed.
+    pub(super) fn of_removal(self) -> Error {
+        if self.status != StatusCode::SERVICE_UNAVAILABLE {
+            return self;
+        }
+        Error { message: advise(&self.message, RECOVER_WITHOUT_MAJORITY), ..self }
     }
 
     /// The response for a failure. `obstacle` is why the node cannot serve, if it knows; it explains a timeout.

@@ -31,6 +31,7 @@ use tokio::time::timeout;
 
 use super::peers::PROTOCOL;
 use super::running::Node;
+use crate::addons::server::remedies::{ADD_NODE, advise};
 use crate::addons::server::{Goal, IfExists, Replica, Reply, RequestError, RequestKind};
 use crate::kv::Command;
 use crate::types::{NodeId, excerpt};
@@ -96,7 +97,9 @@ async fn respond(node: &Node, request: Request<Incoming>, remote: IpAddr) -> Res
         (Method::PUT, "/v1/keys/") => put_key(node, name, query, request).await,
         (Method::DELETE, "/v1/keys/") => delete_key(node, name, query, request.headers()).await,
         (Method::PUT, "/v1/members/") => pursue(node, membership_goal(node, name, query)?).await,
-        (Method::DELETE, "/v1/members/") => pursue(node, Goal::Removed(node_without_parameters(name, query)?)).await,
+        (Method::DELETE, "/v1/members/") => {
+            pursue(node, Goal::Removed(node_without_parameters(name, query)?)).await.map_err(Error::of_removal)
+        }
         (Method::PUT, "/v1/leader/") => pursue(node, Goal::Leader(node_without_parameters(name, query)?)).await,
         (Method::POST, "/v1/snapshot") => ask(node, |replica, reply, _| replica.take_snapshot(reply)).await,
         (Method::GET, "/v1/status") => Ok(status(node)),
@@ -149,9 +152,7 @@ fn membership_goal(node: &Node, name: &str, query: &str) -> Result<Goal, Error> 
     let id: NodeId = name.parse().map_err(invalid)?;
     let [learner] = parameters(query, ["learner"])?;
     if !node.peers.addresses().contains_key(&id) {
-        return Err(
-            RequestError::Refused(format!("{id} has not contacted this node: start it with --join first")).into()
-        );
+        return Err(RequestError::Refused(advise(format!("{id} has not contacted this node"), ADD_NODE)).into());
     }
     Ok(if flag(learner)? { Goal::Learner(id) } else { Goal::Voter(id) })
 }

@@ -16,7 +16,9 @@ use super::Peers;
 use super::frames::receive_frames;
 use super::greeting::{Hello, PROTOCOL, Refuser};
 use super::links::{Caller, Source};
+use crate::addons::server::identity::different_ids;
 use crate::addons::server::node::log;
+use crate::addons::server::remedies::{FIND_RIGHT_DATA, advise};
 use crate::host::net::lock;
 use crate::types::excerpt;
 
@@ -119,13 +121,10 @@ impl Peers {
         if is_given {
             return Ok(());
         }
-        let why = format!(
-            "{} rejected {id} at {}, whose data directory has the cluster ID {}, not {}: check its --data and --peers",
-            self.own.identity.node,
-            location(hello, remote),
-            excerpt(hello.cluster_id.as_deref().unwrap_or_default()),
-            self.cluster_id().unwrap_or_default(),
-        );
+        let node = self.own.identity.node;
+        let theirs = excerpt(hello.cluster_id.as_deref().unwrap_or_default());
+        let difference = different_ids(node, self.cluster_id().unwrap_or_default(), id, theirs);
+        let why = format!("{node} rejected {id} at {}: {difference}", location(hello, remote));
         self.warn_once(why.clone());
         Err(why)
     }
@@ -169,11 +168,12 @@ impl Peers {
         if other == address {
             other = format!("another port or host (connecting from {remote})");
         }
-        let why = format!(
+        let observation = format!(
             "two processes are running as {id}, so {} keeps the one at {address}, {reason}, and rejects the one at \
-             {other}: stop one of them, and keep the one with the up-to-date data directory",
+             {other}",
             self.own.identity.node
         );
+        let why = advise(observation, FIND_RIGHT_DATA);
         self.warn_once(why.clone());
         why
     }
