@@ -181,7 +181,7 @@ test('an address with an unknown view, scene or story says so', async ({ page, p
   for (const [query, sentence] of [
     ['?view=labb', 'Unknown view “labb”. Choose one of stage, lab, break.'],
     ['?story=election&scene=99', 'This story has no such scene, so its last scene is shown.'],
-    ['?story=electon', /no story named “electon”\. Did you mean .election.\?/],
+    ['?story=electon', /no story named “electon”\. Did you mean election\?/],
   ]) {
     await openPage(page, query);
     await expect(page.getByRole('status')).toContainText(sentence);

@@ -22,26 +22,26 @@ test('a dropped scenario and a dropped lecture open, and say what looks like a m
 
   await drop(page, Buffer.from('\ufefftitle = “Mine”\n  [[part]]\n  scenario = "election"\n  notes = {}', 'utf16le'));
   await expect(page.getByLabel('Story').getByRole('heading', { name: 'Mine' })).toBeVisible();
-  await expect(page.getByText('Did you mean `note`?')).toBeVisible();
+  await expect(page.getByText('Did you mean note?').locator('code')).toHaveText(['notes', 'note']);
 });
 
 test('the fields of the Lab say what looks like a mistake', async ({ page }) => {
   await openPage(page, '?view=lab&picture=ring');
   await page.keyboard.press('c');
-  await page.getByLabel('Request', { exact: true }).fill('x>=1');
+  await page.getByLabel('Request', { exact: true }).fill('<b>x>=1');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('is read as the request')).toBeVisible();
+  await expect(page.getByText('is read as the request').locator('code').first()).toHaveText('<b>x>=1');
 
   await openSection(page, 'Network');
   await page.locator('input[name=latency]').fill('10,20ms');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('means exactly 10.2ms')).toBeVisible();
+  await expect(page.getByText('means exactly 10.2ms').locator('code').first()).toHaveText('10,20ms');
 });
 
 test('a misspelt story gets a suggestion', async ({ page, pageErrors }) => {
   pageErrors.allow(/elektion\.toml/);
   await openPage(page, '?view=stage&story=elektion');
-  await expect(page.getByText('Did you mean `election`?')).toBeVisible();
+  await expect(page.getByText('Did you mean election?').locator('code')).toHaveText('election');
 });
 
 test('an element reads its file in the same way', async ({ page }) => {

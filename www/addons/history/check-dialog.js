@@ -169,6 +169,7 @@ class CheckDialog {
       picker.value = '';
     };
     const { verdict = '' } = report ?? {};
+    const error = this.#job.error.replace(/use --model (\w+)$/, 'choose the model $1');
     render(
       html`<div class="row">
           ${button('Open a file…', () => this.#body.querySelector('input')?.click())}
@@ -179,7 +180,7 @@ class CheckDialog {
           ${report ? html`<p class="judgement ${verdict}">${MARKS[report.verdict]} ${withCode(capitalize(report.sentence))}</p>` : nothing}
           <p class="muted">${this.#work}</p>
         </div>
-        <p class="error" role="alert">${this.#job.error.replace(/use --model (\w+)$/, 'choose the model $1')}</p>
+        <p class="error" role="alert">${withCode(error)}</p>
         ${report && !this.#work && !this.#isCancelled && !this.#job.error ? this.#windowTemplate(report) : nothing}
         ${report?.notes.map((note) => html`<p>${withCode(note)}</p>`)}
         <p class="muted" role="status">${this.#message}</p>

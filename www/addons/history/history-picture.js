@@ -1,6 +1,7 @@
 // The chart of a history file as an SVG file that needs no style sheet, with the verdict above and the reasons below.
 
 import { oneLine, showControls } from '../../core/model/control-characters.js';
+import { plainText } from '../../core/texts/languages.js';
 import { describeWindow } from './history-window.js';
 import { copyStyles } from '../../views/stage/export.js';
 import { textWidth } from '../../views/stage/text.js';
@@ -45,7 +46,7 @@ export function historyPicture(root, name, report, chart) {
     for (const text of [report.heading ?? '', ...report.requests.map(({ text }) => text)]) write(text);
     write(report.why ?? '', 15, { 'font-weight': 700 });
   }
-  for (const note of report.notes) write(note);
+  for (const note of report.notes) write(plainText(note));
   const height = Math.ceil(y + MARGIN);
   const picture = createSvg(
     'svg',

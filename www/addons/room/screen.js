@@ -20,6 +20,7 @@ import { TalkWindow } from '../../teaching/lecture/windows.js';
 import { ENGLISH, loadFormerSentences, loadLanguage, plainText } from '../../core/texts/languages.js';
 import { screenTexts } from './texts/screen.js';
 import { actionBar } from '../../core/widgets/action-bar.js';
+import { withCode } from '../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
 import { focusContextOf } from '../../core/widgets/keyboard.js';
 import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
@@ -138,7 +139,7 @@ class RoomScreen {
   }
 
   get #noticeTemplate() {
-    return html`<p class="room-notice" role="alert">${this.#notice.text}</p>`;
+    return html`<p class="room-notice" role="alert">${withCode(this.#notice.text)}</p>`;
   }
 
   get #maySteer() {
@@ -242,7 +243,7 @@ class RoomScreen {
     try {
       const result = await this.#master.send(command);
       const warning = command.do === 'step' && result;
-      this.#say(warning ? plainText(String(warning)) : '');
+      this.#say(warning ? String(warning) : '');
       return { result };
     } catch (error) {
       return this.#say(plainText(this.#language.translate(errorMessage(error))));

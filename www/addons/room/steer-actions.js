@@ -2,6 +2,7 @@
 
 import { html } from 'lit-html';
 import { errorMessage } from '../../core/model/format.js';
+import { withCode } from '../../core/widgets/code.js';
 
 export class Actions {
   /** @type {{ place: string, text: string, isError: boolean } | undefined} */
@@ -40,6 +41,8 @@ export class Actions {
   outcome(place) {
     const { text = '', isError = false } = this.#outcome?.place === place ? this.#outcome : {};
     const classes = `outcome ${isError ? 'error' : 'ok'} ${text.includes('\n') ? 'has-lines' : ''}`;
-    return html`<p role="status" class=${classes} .textContent=${text}></p>`;
+    // The lines below an error quote the file, and a mark points at one of its columns.
+    const content = isError && text.includes('\n') ? text : withCode(text);
+    return html`<p role="status" class=${classes}>${content}</p>`;
   }
 }

@@ -1,6 +1,7 @@
 // The presenter's start page: it lists, starts, steers and stops rooms, as `raft-playground steer` does in a terminal.
 
 import { html, nothing, render } from 'lit-html';
+import { withCode } from '../../core/widgets/code.js';
 import { listenToDrops } from '../../core/widgets/drop.js';
 import { applyTheme } from '../../core/widgets/theme.js';
 import { Connection } from './connection.js';
@@ -62,7 +63,7 @@ function overviewTemplate(overview) {
     tree.find(target.value);
     draw();
   };
-  return html`${overview.warnings.map((text) => html`<p class="warning" role="alert">${text}</p>`)}
+  return html`${overview.warnings.map((text) => html`<p class="warning" role="alert">${withCode(text)}</p>`)}
     <div class="columns">
       <section class="rooms" aria-labelledby="rooms-title" ?hidden=${overview.rooms.length === 0}>
         <h2 id="rooms-title">Rooms</h2>

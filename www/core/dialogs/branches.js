@@ -13,6 +13,7 @@ import {
 import { formatMoment } from '../model/format.js';
 import { rewordValue } from '../model/names.js';
 import { displayName } from '../model/selectors.js';
+import { withCode } from '../widgets/code.js';
 import { openDialog } from '../widgets/dialog.js';
 
 /** @typedef {import('../session/app.js').App} App */
@@ -76,7 +77,7 @@ class BranchesDialog {
       html`<p class="muted">A change in the past starts a new branch. The original run is kept.</p>
         <div class="branch-tree">${this.#tree(buildBranchTree(branches), titles, longest)}</div>
         <p class="note" role="status" tabindex="-1">${this.#note}</p>
-        <p class="error" role="alert">${this.#app.feedback('branches')}</p>
+        <p class="error" role="alert">${withCode(this.#app.feedback('branches'))}</p>
         ${branches.length > 1 ? this.#comparisonForm(branches, titles) : nothing}`,
       this.#body,
     );

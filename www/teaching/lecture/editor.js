@@ -13,6 +13,7 @@ import { copyText } from '../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
 import { icon } from '../../core/widgets/icons.js';
 import { pageUrl } from '../../core/widgets/address.js';
+import { withCode } from '../../core/widgets/code.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 import { Drafts, readForEditing } from './drafts.js';
 import { MAX_PARTS, findUnmarkedQuestion, writeLecture } from './lecture-file.js';
@@ -285,7 +286,7 @@ class LectureEditor {
     // Messages come first, so that no button moves when one appears.
     return html`<div class="lecture-actions">
       ${this.#drafts.hasFailedToStore ? html`<p class="error" role="alert">${words.notStored}</p>` : nothing}
-      <p role="status">${this.#result}</p>
+      <p role="status">${withCode(this.#result)}</p>
       <div class="row">
         <button type="button" class="primary" @click=${start}>${words.start}</button>
         <button type="button" @click=${save}>${words.save}</button>

@@ -10,6 +10,7 @@ import { button } from '../../views/story/controls.js';
 import { lectureTexts } from './texts/lecture.js';
 import { pageTexts } from '../../core/texts/page.js';
 import { pageUrl, replaceOptions } from '../../core/widgets/address.js';
+import { withCode } from '../../core/widgets/code.js';
 import { randomId } from '../../core/widgets/random-id.js';
 import { watchSize } from '../../core/widgets/resize.js';
 import { joinGroups, stepActions, windowActions } from './actions.js';
@@ -217,7 +218,7 @@ class LectureWindow {
     if (talk?.place === 'title') {
       return html`<h1>${translate(lecture.title)}</h1>
         <p>${translate(lecture.subtitle)}</p>
-        ${lecture.warnings?.map((warning) => html`<small role="alert">${warning}</small>`)}
+        ${lecture.warnings?.map((warning) => html`<small role="alert">${withCode(warning)}</small>`)}
         ${this.#cardButtons('title')}`;
     }
     return html`<h1>${translate(lecture.end)}</h1>

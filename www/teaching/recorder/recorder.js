@@ -12,6 +12,7 @@ import { thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
 import { shortenMenu } from '../../core/model/short-menu.js';
 import { actionsFor, translateAction } from '../../core/model/thing-actions.js';
+import { withCode } from '../../core/widgets/code.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { recorderTexts } from './texts.js';
 import { icon } from '../../core/widgets/icons.js';
@@ -309,7 +310,7 @@ class Recorder {
             @blur=${() => this.#showCaption()}
           ></textarea>
           <div class="stage"></div>
-          <p class="record-message" role="status">${this.#message || problem || nothing}</p>
+          <p class="record-message" role="status">${withCode(this.#message || problem || '')}</p>
           <p class="visually-hidden" aria-live="polite">${scene && `${draft.current + 1}: ${scene.caption}`}</p>
         </div>
         <div class="record-tools action-bar">${scene ? this.#tools() : nothing}</div>

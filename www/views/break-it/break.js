@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { replaceOptions } from '../../core/widgets/address.js';
+import { withCode } from '../../core/widgets/code.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { loadBreakStyles } from '../../core/widgets/styles.js';
 import { continueWithout, restartWithout } from './bug-runs.js';
@@ -213,7 +214,7 @@ class BreakView {
     const search = this.#search;
     const runChooser = this.#runChooser;
     const error = this.#app.feedback('bugs');
-    if (error) return html`<span class="error" role="alert">${error}</span>`;
+    if (error) return html`<span class="error" role="alert">${withCode(error)}</span>`;
 
     // The search has the strip to itself, unless the run on the stage needs a label.
     const runLabel = this.#describeShownRun();

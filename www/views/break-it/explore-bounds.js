@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { readableName } from '../../core/model/format.js';
+import { withCode } from '../../core/widgets/code.js';
 import { SEARCH_ORDERS, STATE_LIMITS } from './explore-text.js';
 import { MAX_SEED } from './search.js';
 import { inPageWords } from './words.js';
@@ -113,7 +114,7 @@ const extraStepsRow = (form) =>
         ?disabled=${form.isDisabled}
         @input=${changeListener(form, 'may')}
     /></label>
-    ${description(form, 'may', form.stepWarning ?? 'Steps as in scripts, separated by semicolons.')}
+    ${description(form, 'may', 'Steps as in scripts, separated by semicolons.', form.stepWarning)}
   </div>`;
 
 /** @param {Form} form */
@@ -180,9 +181,10 @@ function select(form, name, choices) {
  * @param {Form} form
  * @param {string} name of the field that it describes
  * @param {string} text
+ * @param {string} [warning] replaces the text. It quotes the user's words, so it is not reworded.
  */
-const description = (form, name, text) =>
-  html`<span class="muted" id=${descriptionId(form, name)}>${inPageWords(text)}</span>`;
+const description = (form, name, text, warning) =>
+  html`<span class="muted" id=${descriptionId(form, name)}>${warning ? withCode(warning) : inPageWords(text)}</span>`;
 
 /**
  * @param {Form} form

@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit-html';
 import { formatCount } from '../../core/model/format.js';
+import { withCode } from '../../core/widgets/code.js';
 import { describeBounds, describeProgress, describeResult } from './explore-text.js';
 
 /** @typedef {import('./search.js').Search} Search */
@@ -51,7 +52,7 @@ function explorerPhases({ explorer: { status }, isRunning, subject }) {
  * @param {Search} search
  */
 export function searchProgress(search) {
-  if (search.error) return html`<span class="error" role="alert">${search.error}</span>`;
+  if (search.error) return html`<span class="error" role="alert">${withCode(search.error)}</span>`;
   if (!search.subject) return nothing;
   const phases = search.subject.method === 'fuzz' ? swarmPhases(search) : explorerPhases(search);
   const isFull = search.subject.method !== 'fuzz' && !search.isRunning && search.explorer.status?.status === 'full';

@@ -3,6 +3,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../../core/model/format.js';
+import { withCode } from '../../core/widgets/code.js';
 import { ClusterView } from './cluster-view.js';
 import { Comparison } from './compare.js';
 import { handOverToClock, handOverToStage } from './model/hand-over.js';
@@ -208,7 +209,7 @@ export class LabView {
       html`<div class="pictures" role="group" aria-label="Picture" ?hidden=${pictures.length === 0}>
           ${pictures.map(button)}
         </div>
-        <p class="error" role="alert">${app.feedback('header')}</p>
+        <p class="error" role="alert">${withCode(app.feedback('header'))}</p>
         <p class="refusal" aria-live="polite">${page && describeRefusal(app)}</p>`,
       this.#find('lab-top'),
     );

@@ -1,6 +1,7 @@
 // What stands around the figure of a story: the sentence or a question above it, and a message and the buttons below.
 
 import { html, nothing, render } from 'lit-html';
+import { withCode } from '../../core/widgets/code.js';
 import { watchSize } from '../../core/widgets/resize.js';
 import { renderButtons, storyButtons } from './buttons.js';
 import { annotate, fitSentence, layOutAnswer, meaningOf, taskTitle } from './controls.js';
@@ -116,7 +117,7 @@ export class Surroundings {
     const refusal = source.live?.app.session.refusalOf(error);
     const message = language.translate(error, refusal) || meaningOf(this.#word, language) || this.facts;
     renderButtons(
-      html`${message ? html`<p class="stage-message" role="status">${message}</p>` : nothing}
+      html`${message ? html`<p class="stage-message" role="status">${withCode(message)}</p>` : nothing}
       ${quiz ? this.#quizButtons(quiz) : storyButtons({ ...this.#parts, controls: this.controls, own: this.own, task })}`,
       this.#find('stage-controls'),
     );

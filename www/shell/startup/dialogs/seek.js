@@ -3,6 +3,7 @@
 import { html, render } from 'lit-html';
 import { errorMessage } from '../../../core/model/format.js';
 import { readMoment } from '../../../core/model/moment.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -23,7 +24,7 @@ export function openSeek(host, app) {
     try {
       moment = readMoment(text, app.session.wasm);
     } catch (error) {
-      return draw(`${errorMessage(error).replaceAll('`', '')}.`);
+      return draw(`${errorMessage(error)}.`);
     }
     const isDone = await ('time' in moment ? app.seekTime(moment.time) : app.seekStep(moment.step));
     if (!isDone) return draw(app.feedback('caption'));
@@ -45,7 +46,7 @@ export function openSeek(host, app) {
             autofocus
         /></label>
         <button type="submit" class="primary">Go</button>
-        <p id="seek-error" class="error" role="alert">${error}</p>
+        <p id="seek-error" class="error" role="alert">${withCode(error)}</p>
         <p class="muted">You are at ${seconds(now)}, event #${steps}.</p>
         <p class="muted">The run so far ends at ${seconds(timeline.end)}, event #${timeline.end_steps}.</p>
       </form>`,

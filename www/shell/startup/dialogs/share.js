@@ -7,6 +7,7 @@ import { copyText } from '../../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { saveFile } from '../../../core/widgets/save-file.js';
 import { fileName, findHistory, readScenarioFile } from '../../../core/dialogs/files.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { runPage } from './links.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -240,7 +241,7 @@ function openForm(app, body, draw, showsDraft) {
         <button type="button" @click=${() => check({})}>Check a history…</button>
       </div>
       <div id="share-open-error" role="alert">
-        <p class="error">${error}</p>
+        <p class="error">${withCode(error)}</p>
         ${
           errorLines.length > 0
             ? html`<pre tabindex="0" class="scroll" aria-label="The line with the error">${errorLines.join('\n')}</pre>`

@@ -1,6 +1,7 @@
 // The rules of Break it, whose switches inject bugs into the run of the Lab.
 
 import { html, nothing, render } from 'lit-html';
+import { withCode } from '../../../core/widgets/code.js';
 import { continueWithout, restartWithout, suggestionFor } from '../../break-it/bug-runs.js';
 import { RuleList } from '../../break-it/rule-list.js';
 import { listRules, rulesOffIn } from '../../break-it/rules.js';
@@ -44,7 +45,7 @@ export class BugsPanel {
     const allOn = html`<button type="button" class="link" @click=${() => app.injectBugs([])}>Switch all on</button>`;
     const error = app.feedback('bugs');
     return html`<div class="break-panel">
-      ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
+      ${error ? html`<p class="error" role="alert">${withCode(error)}</p>` : nothing}
       ${this.#list.template({ rules, off, onSwitch, buttons: (rule) => this.#buttons(rule, off) }, off.length > 0 ? allOn : nothing)}
     </div>`;
   }

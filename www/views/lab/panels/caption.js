@@ -126,7 +126,7 @@ export class CaptionPanel {
         <span>${event ? wordEvent(session, event) : reword(vocabulary.sentence)}</span>
         ${citation(event?.section ?? '')} ${isStuck ? recoverButton : nothing}
       </p>
-      <p class="feedback" role="status">${error}</p>
+      <p class="feedback" role="status">${withCode(error)}</p>
       <p class="visually-hidden" aria-live="polite">
         ${this.#announced.map((each) => wordEvent(session, each)).join(' ')}
       </p>`;

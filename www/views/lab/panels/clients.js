@@ -5,6 +5,7 @@ import { findFreeClient } from '../../../core/model/clients.js';
 import { commandText, contentText } from '../../../core/model/commands.js';
 import { clientName } from '../../../core/model/names.js';
 import { displayName, findLastKey, suggestWrite } from '../../../core/model/selectors.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { describeStore } from './store.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -116,7 +117,7 @@ export class ClientsPanel {
           Random traffic
         </button>
       </div>
-      <p class="error" role="alert">${this.#app.feedback('clients')}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('clients'))}</p>
     </form>`;
   }
 
@@ -153,8 +154,12 @@ export class ClientsPanel {
     const by = request.by ?? (chosenRead || undefined);
     const { warning, ...parts } = request;
     if (!this.#app.submit({ ...parts, client, to, by })) return;
-    const readWarning = by && this.#app.session.stepWarning(`get ${client} ${request.key} by ${by}`);
-    this.#app.setFeedback('clients', warning ?? readWarning);
+    // Other warnings depend on the run. Only a text with a verb means the same in a script, where `t=2s` is suspect.
+    const { session } = this.#app;
+    const keyWarning = /^(put|get|delete) /i.test(text('request')) ? session.stepWarning(text('request')) : undefined;
+    const readStep = `get ${client} ${request.key}${by ? ` by ${by}` : ''}`;
+    const readWarning = request.operation === 'get' ? session.stepWarning(readStep) : undefined;
+    this.#app.setFeedback('clients', warning ?? keyWarning ?? readWarning);
     if (request.operation === 'put' && text('request') === this.#suggestion) this.#suggest();
   };
 }

@@ -8,6 +8,7 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { capitalize } from '../../../core/model/format.js';
 import { reword } from '../../../core/model/names.js';
 import { keptSettings } from '../../../core/model/selectors.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { focusedElement } from '../../../core/widgets/focus.js';
 import { sizesBeside } from '../model/compared-sizes.js';
 
@@ -56,7 +57,7 @@ export class ClusterPanel {
           <button type="button" @click=${this.#chooseRandomSeed}>Random seed</button>
           <button type="submit">Start over</button>
         </div>
-        <p id="${this.#app.id}-settings-error" class="error" role="alert">${this.#error?.text}</p>
+        <p id="${this.#app.id}-settings-error" class="error" role="alert">${withCode(this.#error?.text ?? '')}</p>
         <p class="note">${reword(vocabulary.sentence)} ${compared.length > 0 ? COMPARISON_NOTE : nothing}</p>
       </form>`,
       this.#host,

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { openAsBranch } from '../../../core/session/open-as-branch.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { scenarioOf, seekVerdict } from '../../break-it/counterexample.js';
 import { listRules, rulesOffIn } from '../../break-it/rules.js';
 import { METHODS, methodSelect, searchButton, searchOptions } from '../../break-it/search-form.js';
@@ -84,7 +85,7 @@ export class FindPanel {
       <button type="button" class="primary" @click=${() => (isBranch ? this.#openBranch(found) : this.#open(found))}>
         ${isBranch ? 'Open as a branch' : 'Open this run'}
       </button>
-      ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
+      ${error ? html`<p class="error" role="alert">${withCode(error)}</p>` : nothing}
     </section>`;
   }
 

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { thingName } from '../../../core/model/labels.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { readPreference, savePreference } from '../../../core/widgets/preferences.js';
 import { appsOnScreen } from '../model/compared-apps.js';
 import { SelectionView } from './selection.js';
@@ -44,7 +45,7 @@ export class InspectorPanel {
       .flatMap((app) => this.#comparedTemplate(app) ?? []);
     render(
       html`${own || others.length > 0 ? [own, others] : [invitation, this.#hint()]}
-        <p class="error" role="alert">${this.#app.feedback('inspector')}</p>`,
+        <p class="error" role="alert">${withCode(this.#app.feedback('inspector'))}</p>`,
       this.#host,
     );
   }
@@ -57,7 +58,7 @@ export class InspectorPanel {
     this.#otherSelections.set(app, view);
     return html`<h3 class="cluster-name">${session.vocabulary.title}: ${thingName(selection, session.view)}</h3>
       ${view.template(selection)}
-      <p class="error" role="alert">${app.feedback('inspector')}</p>`;
+      <p class="error" role="alert">${withCode(app.feedback('inspector'))}</p>`;
   }
 
   /** Three things to try, until the user hides them. */

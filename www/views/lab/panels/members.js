@@ -12,6 +12,7 @@ import {
 import { reword } from '../../../core/model/names.js';
 import { startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader, nodeProblem } from '../../../core/model/selectors.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { NO_LEADER } from '../model/resize-cluster.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -73,7 +74,7 @@ export class MembersPanel {
         </tbody>
       </table>
       ${isChanging ? this.#changeInProgress(leader, observer) : this.#buttons(leader, wanted, steps)}
-      <p class="error" role="alert">${this.#app.feedback('members')}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('members'))}</p>
       ${isChanging ? nothing : html`<p class="note">${this.#describeSteps(leader, steps)}</p>`}`;
   }
 

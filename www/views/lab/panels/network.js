@@ -4,6 +4,7 @@
 import { html, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { displayName, partitionStep } from '../../../core/model/selectors.js';
+import { withCode } from '../../../core/widgets/code.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
@@ -79,7 +80,7 @@ export class NetworkPanel {
       </fieldset>
       <button type="submit" ?disabled=${step === undefined}>Cut</button>
       <button type="button" title="Heals every link" @click=${heal}>Heal all</button>
-      <p class="error" role="alert">${this.#app.feedback('partition')}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('partition'))}</p>
     </form>`;
   }
 
@@ -103,7 +104,7 @@ export class NetworkPanel {
           /></label>`,
       )}
       <div class="row"><button type="submit">Apply to all links</button></div>
-      <p class="error" role="alert">${this.#app.feedback('network')}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('network'))}</p>
     </form>`;
   }
 

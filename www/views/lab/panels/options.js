@@ -8,6 +8,7 @@ import { live } from 'lit-html/directives/live.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { reword } from '../../../core/model/names.js';
 import { overwrites } from '../../../core/model/selectors.js';
+import { withCode } from '../../../core/widgets/code.js';
 import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
 import { switchStore } from './store.js';
 import { applyTyped } from './typed-step.js';
@@ -174,7 +175,7 @@ export class OptionsPanel {
         ${reword(sentence)} <cite>${section}</cite> ${value === defaultValue ? nothing : reset}
         ${nodeValues ? html`<strong>Different on ${nodeValues.replace(/\w+/g, readableValue)}.</strong>` : nothing}
       </p>
-      <p class="error" role="alert">${error}</p>
+      <p class="error" role="alert">${withCode(error)}</p>
     </div>`;
   }
 
