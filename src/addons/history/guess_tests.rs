@@ -100,9 +100,34 @@ fn a_violation_that_rests_on_an_ignored_argument_is_no_verdict() {
 }
 
 #[test]
+fn an_ignored_part_that_suggests_no_other_operation_keeps_the_violation() {
+    let own = |middle| sequence(&[("'op':'write','value':1", OK), middle, ("'op':'read'", "'ok':true,'value':1")]);
+    let in_each = |text: String, field: &str| text.replace("\"op\"", &format!("{field},\"op\""));
+    let stale_read = request(LOG, "write", "1") + &request(LOG, "write", "2") + &exchange(LOG, "read", "nil", "1");
+    let mut texts = vec![
+        in_each(own(("'op':'delete','value':0", OK)), r#""key":"x""#),
+        in_each(own(("'op':'remove','value':3", OK)), r#""key":"x""#),
+        in_each(own(("'op':'write','value':2", "'ok':false")), r#""from":"n1""#),
+        own(("'op':'delete','value':0", OK)),
+        own(("'op':'delete','value':1", OK)),
+        own(("'op':'delete','from':1", OK)),
+        stale_read.replace('\n', " n1\n"),
+        stale_read.replace('\n', " ; checked\n"),
+    ];
+    for pattern in [EDN, JSON, LOG] {
+        let requests = [("write", "[7,1]"), ("delete", "[7,3]"), ("read", "[7,1]")];
+        texts.push(requests.map(|(f, value)| request(pattern, f, value)).concat());
+        texts.push(request(pattern, "write", "1") + &exchange(pattern, "get", "0", "2"));
+    }
+    for text in texts {
+        refusal(&text);
+    }
+}
+
+#[test]
 fn another_violation_is_reported_without_the_request_in_doubt() {
-    let requests = [("write", "[:a 1]"), ("remove", "[:a 3]"), ("read", "[:a 1]"), ("read", "[:b 9]")];
-    let text = failed_write("[:a 5]") + &requests.map(|(f, value)| request(EDN, f, value)).concat();
+    let requests = [("write", "1"), ("remove", "3"), ("read", "1"), ("read", "9")];
+    let text = failed_write("5") + &requests.map(|(f, value)| request(EDN, f, value)).concat();
     assert_eq!(refusal(&text).conflict.requests, [3]);
 }
 

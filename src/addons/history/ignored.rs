@@ -1,8 +1,8 @@
 //! The parts of a request that no model has a use for, such as the 3 in `:remove 3`.
 //!
-//! Each kind draws a warning. Some also put their request in doubt, because they suggest another operation: the 3 may
-//! be a key, a condition or an element of a set. A violation counts only if it remains when the requests in doubt are
-//! treated as unanswered, so that each may have taken effect or not.
+//! Each kind draws a warning. Some also put their request in doubt, because they suggest another operation: without
+//! a key, the 3 may be the key or an element of a set. A violation counts only if it remains when the requests
+//! in doubt are treated as unanswered, so that each may have taken effect or not.
 
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -52,6 +52,47 @@ impl<'a> Source<'a> {
 }
 
 impl HistoryFile<'_> {
+    /// Takes back the doubts that the file as a whole refutes.
+    pub(super) fn dismiss_doubts(&mut self) {
+        let is_value_harmless = self.are_unused_values_harmless();
+        let is_from_harmless = self.has_from_in_read();
+        for ignored in self.sources.iter_mut().filter_map(|source| source.ignored.as_mut()) {
+            let is_harmless = match ignored.part {
+                Part::Value | Part::InvocationValue => is_value_harmless,
+                Part::From => is_from_harmless,
+                Part::TrailingText => self.has_extra_column,
+                Part::CompletionValue => false,
+            };
+            ignored.raises_doubt &= !is_harmless;
+        }
+    }
+
+    /// Whether each value in doubt is a placeholder, such as Go's zero value, or the value that its delete removes.
+    fn are_unused_values_harmless(&self) -> bool {
+        let mut last_written = None;
+        for (request, source) in self.operations.iter().zip(&self.sources) {
+            if let Action::Put(value) = &request.op {
+                last_written = Some(&**value);
+            }
+            let Some(Ignored { part: Part::Value | Part::InvocationValue, form, .. }) = source.doubt() else {
+                continue;
+            };
+            let is_placeholder = matches!(*form, "0" | "0.0" | "-1" | "false");
+            let is_removed_value = request.op == Action::Delete && last_written == Some(form.trim_matches('"'));
+            if !is_placeholder && !is_removed_value {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// A `from` that even a read has is no condition, but a placeholder or the sender.
+    fn has_from_in_read(&self) -> bool {
+        self.operations.iter().zip(&self.sources).any(|(request, source)| {
+            request.op == Action::Get && source.ignored.as_ref().is_some_and(|ignored| ignored.part == Part::From)
+        })
+    }
+
     /// One warning for each kind of part in each kind of operation.
     pub(super) fn ignored_warnings(&self) -> Vec<String> {
         let mut warned = Vec::new();

@@ -123,6 +123,8 @@ pub struct HistoryFile<'a> {
     /// tags and quotation marks.
     kept_apart: Option<Ambiguity>,
     run_hint: Option<RunHint>,
+    /// Whether a log has text even after `:read nil`, which shows that such text is no argument.
+    has_extra_column: bool,
     /// Where the file may have been misread, or why its verdict says less than it seems to.
     pub(crate) warnings: Vec<String>,
     /// Whether the user has chosen the model, and not the file.
@@ -205,6 +207,7 @@ impl<'a> HistoryFile<'a> {
         let read = events::read(name, text).unwrap_or_else(|| requests::read(name, text));
         let mut file = read.map_err(|why| Refused(prefix::before_maps(name, text).unwrap_or(why)))?;
         file.choose_store(name, model).map_err(Refused)?;
+        file.dismiss_doubts();
         file.warnings.extend(file.ignored_warnings());
         if file.operations.iter().all(|request| request.returned.is_none()) {
             let what = if file.failed > 0 { "succeeded" } else { "got a response" };
@@ -263,6 +266,7 @@ impl<'a> HistoryFile<'a> {
             skipped: Skipped::default(),
             kept_apart: None,
             run_hint: None,
+            has_extra_column: false,
             warnings: Vec::new(),
             is_model_named: false,
             says_overwrite: false,

@@ -119,19 +119,22 @@ impl<'a> Row<'a> {
 
     /// The argument that the operation has no use for, if the request in this line has one.
     pub(super) fn ignored(&self, line: usize) -> Option<Ignored<'a>> {
-        if self.op == Action::Delete
-            && let Some(Json(form)) = self.value
-        {
-            return Some(Ignored { part: Part::Value, form, line, raises_doubt: true });
-        }
         let raises_doubt = match self.op {
             Action::CompareAndSet { .. } => return None,
             Action::Get => false,
-            Action::Delete => true,
             // A write that has succeeded has the same effect with and without a condition.
-            Action::Put(_) | Action::Append(_) => matches!(self.returned, Some((_, Outcome::Exists))),
+            Action::Put(_) | Action::Append(_) | Action::Delete => {
+                self.returned.as_ref().is_some_and(|(_, outcome)| *outcome != Outcome::Done)
+            }
         };
-        self.from.map(|Json(form)| Ignored { part: Part::From, form, line, raises_doubt })
+        let from = self.from.map(|Json(form)| Ignored { part: Part::From, form, line, raises_doubt });
+        let may_be_conditional = raises_doubt && from.is_some();
+        match self.value {
+            Some(Json(form)) if self.op == Action::Delete && !may_be_conditional => {
+                Some(Ignored { part: Part::Value, form, line, raises_doubt: !self.has_key })
+            }
+            _ => from,
+        }
     }
 }
 

@@ -163,9 +163,9 @@ fn check_json(test: &str, history: &str, options: &[&str]) -> (i32, Value, Strin
 
 #[test]
 fn json_has_the_warnings_and_a_violation_in_doubt_is_an_error() {
-    let history = sequential_history(&[("put 1", "ok"), ("remove 3", "ok"), ("get", "1")]);
+    let history = sequential_history(&[("put 1", "ok"), ("remove 3", "ok"), ("get", "1")]).replace(r#""key":"x","#, "");
     let (status, json, errors) = check_json("check_warnings", &history, &[]);
-    assert_eq!((status, &json["keys"]), (2, &json!({ "x": "undecided" })));
+    assert_eq!((status, &json["keys"]), (2, &json!({ "": "undecided" })));
     let warning = json["warnings"][0].as_str().expect("a warning");
     assert!(errors.contains(warning) && errors.contains("history.jsonl:2: cannot decide"), "{errors}");
 }

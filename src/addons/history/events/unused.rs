@@ -11,9 +11,11 @@ impl<'a> Reader<'a> {
         let source = &mut self.file.sources[place];
         let line = self.line;
         if name == OpName::Delete && !is_empty(argument) {
-            source.ignore(Ignored { part: Part::InvocationValue, form: argument, line, raises_doubt: true });
+            let raises_doubt = self.has_keys == Some(false);
+            source.ignore(Ignored { part: Part::InvocationValue, form: argument, line, raises_doubt });
         }
         if !trailing.is_empty() {
+            self.file.has_extra_column |= matches!(name, OpName::Get | OpName::Read) && is_empty(argument);
             source.ignore(Ignored { part: Part::TrailingText, form: trailing, line, raises_doubt: false });
         }
     }
@@ -33,14 +35,18 @@ impl<'a> Reader<'a> {
             }
             OpName::Delete if !is_empty(result()) => {
                 // A delete that answers `false` may have done nothing.
-                let raises_doubt = result() == "false";
+                let raises_doubt = result() == "false" && argument != "false";
                 source.ignore(Ignored { part: Part::CompletionValue, form: result(), line, raises_doubt });
             }
             _ => {}
         }
         if !event.trailing.is_empty() {
             // Both events have an argument, whereas a timestamp or a latency changes.
-            let raises_doubt = event.trailing == invocation.trailing;
+            let is_repeated = event.trailing == invocation.trailing;
+            // In `:write y 3`, what was read as the value may be the key.
+            let may_follow_key = self.has_keys == Some(false) && !is_empty(argument);
+            let is_remark = event.trailing.starts_with([';', '#', '/', '(']) || event.trailing.contains('=');
+            let raises_doubt = is_repeated && may_follow_key && !is_remark;
             source.ignore(Ignored { part: Part::TrailingText, form: event.trailing, line, raises_doubt });
         }
     }

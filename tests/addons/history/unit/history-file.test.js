@@ -128,13 +128,13 @@ test('a note names the model that fits', () => {
 
 test('a guess is among the notes, and a violation that rests on it is an error', () => {
   const requests = [
-    ['put', 'x', 1],
-    ['remove', 'x', 3],
+    ['put', undefined, 1],
+    ['remove', undefined, 3],
   ];
   const [{ verdict, notes }] = open(inSequence(requests));
   assert.equal(verdict, 'linearizable');
   assert.match(notes.join(), /^h\.jsonl:2: the value `3` is ignored/);
-  assert.throws(() => open(inSequence([...requests, ['get', 'x', 1]])), /h\.jsonl:2: cannot decide/);
+  assert.throws(() => open(inSequence([...requests, ['get', undefined, 1]])), /h\.jsonl:2: cannot decide/);
 });
 
 test('without enough steps the verdict is undecided, and the requests have no numbers', () => {
