@@ -39,6 +39,7 @@
 //! | `services.rs`, `applied.rs` | what the nodes apply, if the adapter for MIT's course reports that; its check |
 //! | `suspects.rs`, `suspect_notes.rs` | the messages that may have set off a mistake |
 //! | `hint.rs`, `vote_causes.rs`, `commit_causes.rs` | a finding's likely mistake, and how it is chosen from them |
+//! | `former_hints.rs` | the injected bug for a likely mistake that an earlier release saved |
 //! | `clients.rs` | the linearizability check of the clients' history |
 //! | `rule.rs` | the name, description and lesson of each rule |
 //! | `chronology.rs` | the evidence of a finding in order of delivery; which messages were late |
@@ -55,6 +56,7 @@ mod dialect;
 mod dispatch;
 mod evidence;
 mod fields;
+mod former_hints;
 mod hint;
 mod judge;
 mod leader_terms;

@@ -263,6 +263,9 @@ impl Record {
         if version == 1 {
             record.add_statuses_of_version_1();
         }
+        for finding in record.findings.iter_mut().filter(|finding| finding.bug.is_none()) {
+            finding.bug = finding.bug_of_former_hint().map(str::to_string);
+        }
         Ok(record)
     }
 
