@@ -66,6 +66,9 @@ func dispatch(kind string, m message) {
 		initialize(m)
 	case kind == "lost":
 		failLostCall(m)
+	case kind == "next_step":
+		now := time.Now()
+		lastStep.Store(&now)
 	case kind == "crashed":
 		failCallsToCrashedNode(m)
 	case kind == "take_snapshots":

@@ -19,6 +19,9 @@ import (
 // A call whose messages the network is holding back returns false after this time. The CLI replaces it in init.
 var callTimeout = 2 * time.Second
 
+// When the test last moved on. The timeout starts again then, because the solution is evidently not stuck in a call.
+var lastStep atomic.Pointer[time.Time]
+
 const (
 	// A call whose request or reply is lost returns false within this time, as in labrpc without its long delays.
 	maxLossDelay = 100 * time.Millisecond
@@ -55,21 +58,33 @@ func callerOf(dest string) console.Call {
 		id, answer := addCall(dest)
 		request["msg_id"] = id
 		send(dest, request)
-		timeout := time.NewTimer(callTimeout)
-		defer timeout.Stop()
-		select {
-		case encoded, hasArrived := <-answer:
-			if hasArrived {
-				decode(method, encoded, result)
-				return true
-			}
-			others := failingCalls.Add(1) - 1
-			defer failingCalls.Add(-1)
-			time.Sleep(time.Duration(rand.Int63n(int64(maxLossDelay))) + time.Duration(others)*lossDelayPerCall)
-		case <-timeout.C:
-			takeCall(id)
+		encoded, hasArrived := awaitAnswer(id, answer)
+		if hasArrived {
+			decode(method, encoded, result)
+			return true
 		}
+		others := failingCalls.Add(1) - 1
+		defer failingCalls.Add(-1)
+		time.Sleep(time.Duration(rand.Int63n(int64(maxLossDelay))) + time.Duration(others)*lossDelayPerCall)
 		return false
+	}
+}
+
+func awaitAnswer(id int64, answer chan []byte) (encoded []byte, hasArrived bool) {
+	timeout := time.NewTimer(callTimeout)
+	defer timeout.Stop()
+	for {
+		select {
+		case encoded, hasArrived = <-answer:
+			return encoded, hasArrived
+		case <-timeout.C:
+		}
+		if step := lastStep.Load(); step != nil && time.Since(*step) < callTimeout {
+			timeout.Reset(callTimeout - time.Since(*step))
+		} else if takeCall(id) != nil {
+			notify("call_expired", body{"call": id})
+			return nil, false
+		}
 	}
 }
 

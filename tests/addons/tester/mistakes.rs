@@ -61,11 +61,11 @@ fn a_sound_raft_passes_all_tests_whatever_its_habits() {
         let ended = folder.test_raft(&["--json", "--crashes", "--seconds", "3", "--junit", "all.xml"], &switches);
         ended.expect(0, &[]);
         let report = ended.json();
-        assert_eq!(report["tests"].as_array().unwrap().len(), 28);
+        assert_eq!(report["tests"].as_array().unwrap().len(), 30);
         assert_eq!(report["judged"].as_object().unwrap().len(), 12, "{report}");
         assert_eq!(report["saved"], Value::Null);
         let is_unchecked = |name: &str| ended.stdout.contains(&format!("{name} (used, not checked)"));
         assert_eq!([is_unchecked("pre-vote"), is_unchecked("snapshots")], [habits.contains("pre_vote"); 2]);
-        assert!(folder.read("all.xml").contains(r#"tests="28" failures="0" errors="0""#));
+        assert!(folder.read("all.xml").contains(r#"tests="30" failures="0" errors="0""#));
     }
 }

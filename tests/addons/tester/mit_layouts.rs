@@ -34,8 +34,18 @@ fn both_layouts_pass_and_are_crashed_without_the_flag() {
 }
 
 #[test]
+fn no_output_replaces_a_source_file() {
+    let folder = Folder::new();
+    std::fs::write(folder.path("raft.go"), "func Make(").unwrap();
+    for option in ["--save", "--junit"] {
+        folder.test(&["--mit", ".", option, "raft.go"]).expect(2, &["would overwrite the input"]);
+    }
+}
+
+#[test]
 fn a_harmless_design_is_never_accused() {
-    let designs: [(&str, &[&str], i32, &str); 6] = [
+    let designs: [(&str, &[&str], i32, &str); 7] = [
+        ("one_append_at_a_time", &["--only", "falling-leader"], 0, "falling-leader"),
         ("cond_install_snapshot", &["--only", "snapshot-late", "--only", "snapshot-restart"], 0, "3 tests passed"),
         ("empty_snapshot", &["--only", "snapshot-install"], 0, "Snapshot saves nothing in the Persister"),
         ("empty_heartbeats", &["--only", "stale-commit"], 0, "2 tests passed"),
@@ -50,7 +60,8 @@ fn a_harmless_design_is_never_accused() {
 
 #[test]
 fn each_mistake_is_found_and_explained() {
-    let mistakes: [(&str, &str, &[&str]); 8] = [
+    let mistakes: [(&str, &str, &[&str]); 9] = [
+        ("match_position_on_reply", "snapshot-commit", &["rule: majority-to-commit", "in the shortened log"]),
         ("forget_vote", "restart-voter", &["one-vote-per-term", "is killed, and started again", "not on disk"]),
         ("commit_stale_tail", "stale-commit", &["rule: same-commands", "not to the end of your own log"]),
         ("skip_index", "calm", &["rule: same-commands", "applies index 3", "lastApplied jumps"]),

@@ -18,6 +18,7 @@ MISTAKES = """
     late_vote_refusal late_append_refusal winner_clears_vote count_own_after_write count_acks_twice append_twice
     heartbeat_commits_tail forget_own_vote save_previous_vote forget_leader_term forget_replaced_entries
     save_before_storing commit_if_acked_is_own clear_vote_late_no_op clear_vote_unsaved_no_op
+    adopt_vote_term adopt_append_term
 """.split()
 HABITS = [
     *"pre_vote no_op no_ids snapshots campaigns_once".split(),
@@ -134,8 +135,13 @@ class Node:
             self.term, self.vote = body["term"], None
         is_term_to_come = body["type"] == "pre_vote" or (body["type"] == "pre_vote_res" and body["vote_granted"])
         if body.get("term", 0) > self.term and not is_term_to_come:
-            self.step_down(body["term"], None)
+            self.step_down(body["of"] if self.adopts_term_of_request(body) else body["term"], None)
         getattr(self, "on_" + body["type"])(message, body)
+
+    def adopts_term_of_request(self, body):
+        if MISTAKE == "adopt_vote_term":
+            return body["type"] == "request_vote_res" and self.role == "candidate"
+        return MISTAKE == "adopt_append_term" and body["type"] == "append_entries_res" and self.role == "leader"
 
     # Elections
 

@@ -1,9 +1,9 @@
 //! What the adapters for MIT's course have told the CLI during one test, and what that means for a finding.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::setup::Stop;
-use crate::addons::tester::referee::{Finding, Rule};
+use crate::addons::tester::referee::{Finding, Kind, Rule};
 
 const SNAPSHOT_BLOCKS: &str = "A call of Snapshot has not returned. It comes from the goroutine that reads applyCh, \
     so it waits forever if Raft holds its lock while it sends on applyCh. Release the lock before each send.";
@@ -22,9 +22,35 @@ pub(super) struct Adapters {
     /// The nodes whose call of `Snapshot` has not returned yet.
     pub(super) nodes_in_snapshot: BTreeSet<usize>,
     pub(super) shared_variable: Option<String>,
+    /// By the ID of the request.
+    pub(super) expired_calls: BTreeMap<u64, ExpiredCall>,
+    /// For each group of held replies that the test has released, the IDs of their requests.
+    pub(super) released_calls: Vec<Vec<u64>>,
+}
+
+pub(super) struct ExpiredCall {
+    pub(super) kind: Kind,
+    /// Whether the caller had sent its next such request by then, which shows that it wasn't waiting for this one.
+    pub(super) was_overtaken: bool,
 }
 
 impl Adapters {
+    /// A test has missed its situation if it has released replies of which the solution saw none.
+    pub(super) fn require_released_replies_seen(&self) -> Result<(), Stop> {
+        let has_expired = |call: &u64| self.expired_calls.contains_key(call);
+        let was_in_vain = |group: &Vec<u64>| !group.is_empty() && group.iter().all(has_expired);
+        if !self.released_calls.iter().any(was_in_vain) {
+            return Ok(());
+        }
+        // A solution that waits for one kind of call would hold up every further attempt in the same way.
+        let expired = || self.expired_calls.values();
+        let waits_for = |kind| !expired().any(|call| call.kind == kind && call.was_overtaken);
+        if expired().any(|call| waits_for(call.kind)) {
+            return Err(Stop::NotApplicable("a node sent no newer request while one was held".to_string()));
+        }
+        Err(Stop::Missed("a held reply to arrive before its call timed out".to_string()))
+    }
+
     pub(super) fn has_make_returned(&self, node: usize) -> bool {
         self.made_nodes.contains(&node)
     }
@@ -76,6 +102,18 @@ impl Adapters {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_test_does_not_pass_if_all_replies_of_a_group_came_after_their_calls_had_expired() {
+        let end_after = |released: &[u64], was_overtaken| {
+            let expired_calls = BTreeMap::from([(1, ExpiredCall { kind: Kind::Append, was_overtaken })]);
+            let released_calls = vec![vec![], vec![3], released.to_vec()];
+            Adapters { expired_calls, released_calls, ..Adapters::default() }.require_released_replies_seen()
+        };
+        assert!(end_after(&[1, 2], true).is_ok());
+        assert!(matches!(end_after(&[1], true), Err(Stop::Missed(_))));
+        assert!(matches!(end_after(&[1], false), Err(Stop::NotApplicable(_))));
+    }
 
     #[test]
     fn before_a_snapshot_is_saved_only_a_panic_or_a_blocked_call_is_reported() {

@@ -116,7 +116,10 @@ fn play(case: Case, network: &mut Network<'_>, lessons: &mut Lessons) -> Result<
     started?;
     match case.steps {
         Steps::Calm => calm::calm(network, lessons),
-        Steps::Directed(steps) => steps(network),
+        Steps::Directed(steps) => {
+            steps(network)?;
+            network.adapter.require_released_replies_seen()
+        }
         Steps::Random(time) => random::random(network, time),
     }
 }

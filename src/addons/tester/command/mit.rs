@@ -93,6 +93,13 @@ pub(super) fn build(dir: &Path, work: &Path) -> Result<PathBuf, Refused> {
     }))
 }
 
+/// The Go files of the Raft package in `dir`. There are none if it can't be found, which [`build`] reports.
+pub(super) fn source_files(dir: &Path) -> Vec<PathBuf> {
+    let mut files = find_raft(dir).map(|raft| entries(&raft)).unwrap_or_default();
+    files.retain(|file| file.extension().is_some_and(|end| end == "go"));
+    files
+}
+
 /// The folder with `Make`: `dir` itself, or the nearest `raft` or `raft1` below it.
 fn find_raft(dir: &Path) -> Result<PathBuf, Refused> {
     let start = dir.canonicalize().map_err(|error| cannot("open", dir, &error))?;

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `process.rs`, `network.rs` | one copy of the program; the messages between all of them |
 //! | `packet.rs`, `steps.rs` | what a test sees of a message; what it can do and wait for |
+//! | `situation.rs` | whether it has brought its situation about |
 //! | `case.rs`, `calm.rs`, `directed/`, `random.rs` | what a test consists of; the tests |
 //! | `timeout.rs`, `probe.rs`, `inference/`, `usual_flags.rs` | what the calm test learns about the program |
 //! | `gap.rs`, `gap_search.rs`, `field_option.rs` | what it can't read; what the user says about that |
@@ -42,6 +43,7 @@ mod rerun;
 mod result;
 mod retry;
 mod setup;
+mod situation;
 mod status_line;
 mod steps;
 mod suite;
@@ -146,7 +148,10 @@ impl Test {
         if cfg!(not(unix)) {
             return Err(Refused("`test` needs WSL on Windows: install and run raft-playground inside WSL".into()));
         }
-        let mut outputs = Outputs::new(&self.command);
+        let mut outputs = match &self.mit {
+            Some(solution) => Outputs::new(mit::source_files(solution)),
+            None => Outputs::new(&self.command),
+        };
         let save = outputs.optional(&self.save)?;
         let junit = outputs.optional(&self.junit)?;
         let dialect = field_option::dialect_of(&self.field)?;

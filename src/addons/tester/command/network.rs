@@ -235,6 +235,7 @@ impl<'a> Network<'a> {
     /// Replaces the filter for all messages that are sent from now on. Messages that are already held stay held.
     pub(super) fn set_filter(&mut self, filter: impl FnMut(&Packet) -> Delivery + 'static) {
         self.filter = Box::new(filter);
+        self.extend_held_calls();
     }
 
     /// Removes the filter. A partition still applies.
@@ -249,6 +250,7 @@ impl<'a> Network<'a> {
     /// Cuts these nodes off from all others. This replaces any earlier partition.
     pub(super) fn cut_off(&mut self, nodes: &[usize]) -> Result<(), Stop> {
         self.cut_off = nodes.to_vec();
+        self.extend_held_calls();
         let (inside, outside): (Vec<_>, Vec<_>) = (0..self.nodes.len()).partition(|node| nodes.contains(node));
         let names = |side: Vec<usize>| side.into_iter().map(|node| self.name(node)).collect();
         let groups = if nodes.is_empty() { Vec::new() } else { vec![names(inside), names(outside)] };
@@ -262,7 +264,12 @@ impl<'a> Network<'a> {
 
     /// Delivers the held messages that are wanted, in the order of sending. They cross any partition.
     pub(super) fn release(&mut self, is_wanted: impl Fn(&Packet) -> bool) -> Result<(), Stop> {
-        for flight in self.take_flights(|flight| flight.due.is_none() && is_wanted(&flight.packet)) {
+        let flights = self.take_flights(|flight| flight.due.is_none() && is_wanted(&flight.packet));
+        if self.setup.is_mit {
+            let replies = flights.iter().filter_map(|flight| flight.packet.meaning.reply_to);
+            self.adapter.released_calls.push(replies.map(|reply| reply.request).collect());
+        }
+        for flight in flights {
             self.arrive(flight)?;
         }
         Ok(())

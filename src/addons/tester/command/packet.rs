@@ -52,6 +52,17 @@ impl Packet {
         self.is_reply_to(request) && !self.meaning.is_rejection()
     }
 
+    /// Whether it is a later request of the same kind, from the same sender to the same receiver.
+    pub(super) fn follows(&self, request: &Packet) -> bool {
+        let is_on_same_link = self.from == request.from && self.to == request.to;
+        is_on_same_link && self.id > request.id && self.is_request(request.meaning.kind)
+    }
+
+    /// The term in a reply itself, whereas `meaning.term` is that of its request.
+    pub(super) fn reply_term(&self) -> Option<i64> {
+        self.meaning.reply_to?.term
+    }
+
     /// Whether it accepts an AppendEntries that reaches beyond `index`.
     pub(super) fn acknowledges_beyond(&self, index: i64) -> bool {
         self.is_positive_reply(Kind::Append) && self.meaning.end_index > index

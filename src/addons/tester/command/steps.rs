@@ -126,6 +126,12 @@ impl Network<'_> {
 
     /// Waits a while for the next reply to a request. Earlier ones don't count, since they belong to earlier copies.
     pub(super) fn await_reply(&mut self, request: Packet) -> Result<(), Stop> {
+        // A handler behind the adapter can't stay silent, so a missing reply means that it has not run yet.
+        let are_replies_recognized = self.packets.iter().any(|packet| packet.is_reply(request.meaning.kind));
+        if self.setup.is_mit && are_replies_recognized {
+            self.await_next("the reply to a held request", |packet| packet.is_reply_to(&request))?;
+            return Ok(());
+        }
         let already_sent = self.packets.len();
         self.run_while(self.timeout, |network| {
             !network.packets[already_sent..].iter().any(|packet| packet.is_reply_to(&request))
@@ -215,6 +221,7 @@ impl Network<'_> {
     /// Sends a leader `count` writes, at least one, and gives it a moment to append them. The caller must already have
     /// kept the leader from reaching a majority.
     pub(super) fn give_uncommittable_writes(&mut self, leader: Leader, count: usize) -> Result<(), Stop> {
+        self.require_in_office(leader)?;
         let last_before = self.last_index(leader.term);
         let first_write = self.next_request_number();
         for _ in 0..count {

@@ -15,6 +15,10 @@ const LATE_REFUSAL: Hint<'_> = Hint::new(
     "A late refusal lowered the node's term or cleared its vote. Compare the term of a reply with currentTerm, not \
      with the term of the request, and step down only if it is higher.",
 );
+const TERM_OF_REQUEST: Hint<'_> = Hint::new(
+    "After a reply with a higher term, the node took over the term of its own request. Set currentTerm to the term of \
+     the reply. Or the handler does not begin by refusing a term below currentTerm.",
+);
 
 const VOTE_NOT_STORED: Hint<'_> =
     Hint::new("votedFor is not on disk before the node answers, or is not read after a restart.").like("forget_vote");
@@ -77,6 +81,7 @@ impl Referee {
             causes.push(Cause::new(TERM_NOT_STORED, []));
         }
         causes.extend(self.late_refusals(node, pending.min_term.value, pending.request.term));
+        causes.extend(self.higher_refusals(node, pending.min_term.value, pending.request.term));
 
         let is_append = pending.request.kind() == Kind::Append;
         let fallback = if is_append { TERM_UNCHECKED.like("accept_old_term_appends") } else { TERM_UNCHECKED };
@@ -106,6 +111,7 @@ impl Referee {
             causes.push(Cause::new(likely, []));
         }
         causes.extend(self.late_refusals(node, term, term));
+        causes.extend(self.higher_refusals(node, term, term));
 
         if candidate == node {
             causes.push(Cause::new(FOREIGN_TERM, []));
@@ -151,6 +157,15 @@ impl Referee {
         let refusals = evidence.suspects.refusals.iter().filter(refuses_this_campaign).take(self.majority());
         causes.extend(refusals.map(|refusal| Cause::new(MISCOUNT, refusal.exchange)));
         Cause::likeliest_of(causes, MISCOUNT)
+    }
+
+    /// The refusals that should have taken `node` beyond `reached_term`, but whose requests lead back to `acted_term`.
+    fn higher_refusals(&self, node: usize, reached_term: i64, acted_term: i64) -> impl Iterator<Item = Cause> {
+        let suspects = self.evidence[node].suspects.refusals.iter().filter(move |refusal| {
+            let is_higher = refusal.term > Some(refusal.receiver_term);
+            is_higher && refusal.receiver_term >= reached_term && refusal.request.term <= acted_term
+        });
+        first_and_last(suspects).map(|refusal| Cause::new(TERM_OF_REQUEST, refusal.exchange))
     }
 
     /// The refusals that may have taken `node` from `reached_term` back to `acted_term`, or cleared its vote there.

@@ -4,6 +4,7 @@ use super::{hold_if, lose_if, settle_three};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
+use crate::addons::tester::command::situation::require;
 use crate::addons::tester::command::steps::FILLER_KEY;
 use crate::addons::tester::referee::{Kind, Leader};
 
@@ -144,6 +145,7 @@ pub(super) fn figure_8_five(network: &mut Network<'_>) -> Result<(), Stop> {
     let last_before = network.last_index(new.term);
     network.give_uncommittable_writes(new, 1)?;
     network.await_sent("one follower to store a new write", |packet| packet.acknowledges_beyond(last_before))?;
+    network.require_in_office(new)?;
     network.linger()
 }
 
@@ -188,12 +190,14 @@ pub(super) fn stale_heartbeat(network: &mut Network<'_>) -> Result<(), Stop> {
     // Only a leader that is elected now begins with a `prevLogIndex` among the leftover entries.
     network.heal()?;
     let third = network.elect(follower)?;
+    let elected_at = network.last_packet_id();
     network.set_filter(move |packet| {
         let would_repair = packet.to == old.node && packet.is_request(Kind::Append) && packet.meaning.has_entries();
         let is_own_campaign = packet.from == old.node && packet.is_campaign();
         lose_if(would_repair || is_own_campaign)
     });
     network.linger()?;
+    network.require_following(old.node, elected_at)?;
 
     // A leader that takes the follower to be up to date repairs it only when there is a new entry.
     network.ask(third.node, ClientOp::Write, FILLER_KEY)?;
@@ -206,6 +210,8 @@ pub(super) fn stale_heartbeat(network: &mut Network<'_>) -> Result<(), Stop> {
 /// A leader loses entries that one follower has acknowledged, and is elected again. Those acknowledgments say nothing
 /// about its new log, so they must not count toward a majority for a new entry.
 pub(super) fn reelected_leader(network: &mut Network<'_>) -> Result<(), Stop> {
+    /// They must outnumber the no-ops and writes that replace them.
+    const LOST_WRITES: u8 = 10;
     let old = network.settle()?;
     let followers = network.others(old.node);
     let partner = followers[0];
@@ -215,9 +221,11 @@ pub(super) fn reelected_leader(network: &mut Network<'_>) -> Result<(), Stop> {
     // The partner acknowledges several writes, which raises its `matchIndex`. A further acknowledgment is held.
     network.cut_off(&[old.node, partner])?;
     network.set_filter(|packet| lose_if(packet.is_campaign()));
-    network.give_uncommittable_writes(old, 6)?;
-    network.pause(network.timeout / 2)?;
+    network.give_uncommittable_writes(old, LOST_WRITES.into())?;
+    let has_sent_all = |network: &Network<'_>| network.last_index(old.term) >= last_committed + i64::from(LOST_WRITES);
+    network.run_while(network.timeout / 2, |network| !has_sent_all(network))?;
     network.catch_up(partner)?;
+    network.require_in_office(old)?;
     network.set_filter(move |packet| hold_if(packet.from == partner && packet.acknowledges_beyond(last_committed)));
     network.ask(old.node, ClientOp::Write, FILLER_KEY)?;
 
@@ -235,9 +243,15 @@ pub(super) fn reelected_leader(network: &mut Network<'_>) -> Result<(), Stop> {
         packet.meaning.term == reelected.term && packet.acknowledges_beyond(last_before)
     })?;
     // If the leader commits before the held replies arrive, the report can tell that they are not the cause.
-    network.pause(network.timeout / 2)?;
+    network.pause(network.timeout / 3)?;
+    network.require_in_office(reelected)?;
+    let covers_new_write = network.held().any(|held| held.to == old.node && held.acknowledges_beyond(last_before));
     network.release(|_| true)?;
-    network.linger()
+    network.linger()?;
+    if !covers_new_write && !has_sent_all(network) {
+        return Err(Stop::NotApplicable("the leader sent too few uncommitted entries".to_string()));
+    }
+    require(covers_new_write, "an old acknowledgment that reaches as far as a new write")
 }
 
 /// Two nodes are no majority of four or five, so they must neither commit an entry nor elect a leader.
@@ -259,6 +273,7 @@ pub(super) fn minority(network: &mut Network<'_>) -> Result<(), Stop> {
     network.give_uncommittable_writes(leader, 1)?;
     if network.can_follow_replication() {
         network.await_sent("one follower to store a write", |packet| packet.acknowledges_beyond(last_before))?;
+        network.require_in_office(leader)?;
     }
     network.linger()?;
 
@@ -276,8 +291,9 @@ pub(super) fn minority(network: &mut Network<'_>) -> Result<(), Stop> {
         }
         if packet.is_positive_reply(Kind::Vote) { positive_reply_delivery } else { Delivery::Pass }
     });
-    network.await_next("one node to vote for another", |packet| {
+    let vote = network.await_next("one node to vote for another", |packet| {
         packet.is_positive_reply(Kind::Vote) && packet.involves(voter)
     })?;
+    network.require_in_term(vote.to, vote.meaning.term)?;
     network.linger()
 }

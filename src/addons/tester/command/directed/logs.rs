@@ -2,8 +2,9 @@
 
 use super::{hold_if, lose_if, settle_three};
 use crate::addons::tester::command::network::{ClientOp, Network};
-use crate::addons::tester::command::packet::Delivery;
+use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
+use crate::addons::tester::command::situation::require;
 use crate::addons::tester::referee::{Kind, Leader};
 
 /// Lets `candidate` ask `voter` in a term above the voter's, so that only the logs can decide the vote. The caller's
@@ -17,26 +18,26 @@ fn ask_in_later_term(network: &mut Network<'_>, candidate: usize, voter: usize) 
             asks_voter && (is_in_later_term || held.is_request(Kind::PreVote))
         })
     };
-    let request = network.await_condition("a campaign in a later term", find_request)?;
+    let what = "a campaign in a later term";
+    let request = network.await_condition(what, find_request)?;
     network.deliver_and_await_answer(request)?;
     let reply = network.last_sent(|packet| packet.is_reply_to(&request));
-    let voter_term = reply.and_then(|reply| reply.meaning.reply_to?.term);
+    let voter_term = reply.and_then(|reply| reply.reply_term());
     if voter_term >= Some(request.meaning.term) {
-        return Ok(());
+        let was_outdated = request.is_request(Kind::Vote) && voter_term > Some(request.meaning.term);
+        return require(!was_outdated, what);
     }
 
     // The voter may disregard candidates while it hears from a leader (dissertation, §4.2.3). So ask again once it has
-    // stopped waiting for that leader. If its own campaigns keep it ahead of the candidate, the first answer stands.
+    // stopped waiting for that leader.
     network.set_filter(
         move |packet| {
             if packet.from == candidate && packet.is_campaign() { Delivery::Hold } else { Delivery::Lose }
         },
     );
     network.await_next("a voter to miss its leader", |packet| packet.from == voter && packet.is_campaign())?;
-    match network.run_until(network.timeout * 3, find_request)? {
-        Some(request) => network.deliver_and_await_answer(request),
-        None => Ok(()),
-    }
+    let request = network.await_condition(what, find_request)?;
+    network.deliver_and_await_answer(request)
 }
 
 /// A candidate that has missed a committed entry asks for a vote.
@@ -91,6 +92,9 @@ pub(super) fn late_append(network: &mut Network<'_>) -> Result<(), Stop> {
     let late = network.await_held("an AppendEntries with entries", |held| held.meaning.has_entries())?;
     network.commit(&network.all())?;
     network.catch_up(follower)?;
+    if network.may_have_left(follower, late.meaning.term) {
+        return Err(stop_for_outdated_append(network, late));
+    }
     // Cut off from the leader, the follower can't get back any entries that it deletes.
     network.cut_off(&[follower])?;
     network.release(|held| held.id != late.id)?;
@@ -99,6 +103,17 @@ pub(super) fn late_append(network: &mut Network<'_>) -> Result<(), Stop> {
     network.heal()?;
     network.elect(follower)?;
     network.await_success(&network.all(), ClientOp::Read)
+}
+
+/// Why the test ends if the term of the held AppendEntries is over. That happens in every attempt if the leader waits
+/// for each reply, because its follower then hears nothing and campaigns.
+fn stop_for_outdated_append(network: &Network<'_>, late: Packet) -> Stop {
+    let mut within_term = network.packets.iter().take_while(|packet| packet.meaning.term <= late.meaning.term);
+    if within_term.any(|packet| packet.follows(&late)) {
+        Stop::Missed("a leader to stay in office".to_string())
+    } else {
+        Stop::NotApplicable("the leader sent no newer AppendEntries while one was held".to_string())
+    }
 }
 
 /// A leader's entry of an earlier term must replace a follower's entry of a later one. This is the step from (b) to (c)
@@ -145,6 +160,9 @@ pub(super) fn late_refusals(network: &mut Network<'_>) -> Result<(), Stop> {
         packet.id > last_before && packet.from == behind && packet.is_reply(Kind::Append)
     })?;
     network.run_while(network.timeout * 3, |network| network.held().count() < REFUSALS)?;
+    if let Some(last) = network.held().nth(REFUSALS - 1) {
+        network.require_in_term(last.to, last.meaning.term)?;
+    }
     network.pass_all();
     network.release(|_| true)?;
     network.commit(&[behind, next_leader])?;

@@ -8,6 +8,7 @@ mod commits;
 mod logs;
 mod restarts;
 mod rivals;
+mod terms;
 mod votes;
 
 use super::case::{Case, Need};
@@ -59,6 +60,10 @@ pub(super) const CASES: &[Case] = &[
     Case::directed("restart-follower", restarts::restart_follower, "a follower restarts right after it accepts")
         .needing(&[Need::Crashes]),
     Case::directed("restart-all", restarts::restart_all, "all nodes restart after a commit").needing(&[Need::Crashes]),
+    Case::directed("falling-candidate", terms::falling_candidate, "an old RequestVote is refused with a new term")
+        .needing(&[Need::Votes]),
+    Case::directed("falling-leader", terms::falling_leader, "an old AppendEntries is refused with a new term")
+        .needing(&[Need::Entries]),
     Case::directed("falling-term", votes::falling_term, "refusals arrive after their terms have passed")
         .needing(&[Need::Votes]),
     Case::directed("stale-heartbeat", commits::stale_heartbeat, "a follower with old entries hears of a commit"),

@@ -29,6 +29,7 @@ pub(super) fn two_candidates(network: &mut Network<'_>) -> Result<(), Stop> {
     }
     rivals.await_win(network)?;
 
+    network.require_in_term(rivals.second.to, rivals.second.meaning.term)?;
     network.deliver_and_await_answer(rivals.second)?;
     match request_to_winner {
         Some(request) => network.deliver_and_await_answer(request),

@@ -7,7 +7,7 @@ use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::steps::FILLER_KEY;
-use crate::addons::tester::referee::{Finding, Kind, NO_TERM, Rule};
+use crate::addons::tester::referee::{ClientAnswer, Finding, Happening, Kind, NO_TERM, Rule};
 
 pub(in crate::addons::tester::command) const CASES: &[Case] = &[
     Case::directed("stale-commit", stale_commit, "a follower with old entries hears of a later commit")
@@ -16,6 +16,10 @@ pub(in crate::addons::tester::command) const CASES: &[Case] = &[
         .taking_snapshots()
         .needing(&[Need::Adapter]),
     Case::directed("snapshot-late", snapshot_late, "a snapshot arrives again after newer entries")
+        .taking_snapshots()
+        .needing(&[Need::Adapter]),
+    Case::directed("snapshot-commit", snapshot_commit, "a leader with a snapshot reaches only a minority")
+        .among(5)
         .taking_snapshots()
         .needing(&[Need::Adapter]),
     Case::directed("snapshot-restart", snapshot_restart, "nodes restart from their snapshots")
@@ -46,8 +50,10 @@ fn stale_commit(network: &mut Network<'_>) -> Result<(), Stop> {
         if is_repair || is_own_campaign { Delivery::Lose } else { Delivery::Pass }
     });
     network.heal()?;
+    let healed_at = network.last_packet_id();
     // Nothing need arrive: a leader that always sends all missing entries can't bring this situation about.
     network.pause(network.timeout * 3)?;
+    network.require_following(old.node, healed_at)?;
     network.pass_all();
     network.await_success(&network.all(), ClientOp::Read)
 }
@@ -88,6 +94,7 @@ fn let_campaign_alone(network: &mut Network<'_>, candidate: usize) -> Result<(),
     });
     network.heal()?;
     let first_packet = network.packets.len();
+    network.await_next("a follower to campaign", |packet| packet.from == candidate && packet.is_campaign())?;
     // With pre-votes, no such reply need come.
     network.run_while(network.timeout * 3, |network| {
         !network.packets[first_packet..].iter().any(|packet| packet.to == candidate && packet.is_reply(Kind::Vote))
@@ -125,6 +132,54 @@ fn snapshot_late(network: &mut Network<'_>) -> Result<(), Stop> {
     network.await_success(&all, ClientOp::Read)
 }
 
+/// A leader whose log begins after a snapshot gets a write that reaches two of five nodes. Among three nodes, it would
+/// either have a majority, or get no reply that makes it count.
+fn snapshot_commit(network: &mut Network<'_>) -> Result<(), Stop> {
+    take_first_snapshot(network)?;
+    let leader = network.commit(&network.all())?;
+    let followers = network.others(leader.node);
+    let partner = followers[0];
+    network.cut_off(&[leader.node, partner])?;
+    let write = network.next_request_number();
+    network.give_uncommittable_writes(leader, 1)?;
+    // The test stops at the answer, because a finding belongs to the latest event.
+    let written_at = network.last_packet_id();
+    network.await_condition("one follower to reply", |network| {
+        let reply = network.last_sent(|packet| packet.id > written_at && packet.from == partner);
+        (reply.is_some() || network.answers[&write].is_some()).then_some(())
+    })?;
+    let stayed_in_office = network.require_in_office(leader);
+    network.await_answers(&[write])?;
+
+    // The referee doesn't judge messages after a snapshot, but the partition alone proves this answer wrong.
+    let is_confirmed = network.answers[&write] == Some(ClientAnswer::Written);
+    if is_confirmed && !network.setup.ignored.contains(&Rule::MajorityToCommit) {
+        return Err(network.accuse(leader.node, minority_commit_finding(network, leader.node, partner, write)));
+    }
+    // If that rule is left out, the mistake still shows when the others apply another command at the same index.
+    apply_new_write(network, &followers[1..])?;
+    stayed_in_office
+}
+
+/// The finding for a leader that has confirmed the client request `write` while it could reach only `partner`.
+fn minority_commit_finding(network: &Network<'_>, leader: usize, partner: usize, write: u64) -> Finding {
+    let text = format!(
+        "{} applies a write and confirms it, although it could reach only {} since that write arrived. So at most 2 of \
+         the 5 nodes store the entry.",
+        network.name(leader),
+        network.name(partner)
+    );
+    let likely = "After a snapshot, the leader compares matchIndex with a position in the shortened log. Add the \
+                  snapshot's last index to that position first. If `two-of-five` fails too, the count is wrong even \
+                  without a snapshot.";
+    let client = format!("c{write}");
+    let exchange = network.record.events.iter().filter_map(|event| match &event.what {
+        Happening::Send { id, from, to, .. } if *from == client || *to == client => Some(*id),
+        _ => None,
+    });
+    Finding::new(Rule::MajorityToCommit, text, likely).proved_by(exchange)
+}
+
 /// All nodes restart: two from snapshots that they have taken, and one from a snapshot that it has installed.
 fn snapshot_restart(network: &mut Network<'_>) -> Result<(), Stop> {
     let all = network.all();
@@ -142,9 +197,8 @@ fn snapshot_restart(network: &mut Network<'_>) -> Result<(), Stop> {
     network.await_success(&all, ClientOp::Read)
 }
 
-/// Cuts a follower off, and has the other nodes apply the index `goal`, so that they take a snapshot of entries that
-/// it lacks. Returns that follower.
-fn leave_follower_behind_snapshot(network: &mut Network<'_>, goal: i64) -> Result<usize, Stop> {
+/// Has all nodes take a snapshot, and apply an entry after it.
+fn take_first_snapshot(network: &mut Network<'_>) -> Result<(), Stop> {
     let all = network.all();
     network.start_taking_snapshots();
     apply_up_to(network, &all, FIRST_SNAPSHOT)?;
@@ -157,10 +211,16 @@ fn leave_follower_behind_snapshot(network: &mut Network<'_>, goal: i64) -> Resul
     if !network.adapter.has_saved_snapshot {
         return Err(Stop::NotApplicable(network.adapter.why_nothing_is_saved()));
     }
-    // The follower needs an entry after its snapshot. Otherwise a solution that forgets the term of a snapshot would
+    // A follower needs an entry after its snapshot. Otherwise a solution that forgets the term of a snapshot would
     // forget it on both sides of a comparison of logs.
-    apply_new_write(network, &all)?;
-    let leader = network.commit(&all)?;
+    apply_new_write(network, &all)
+}
+
+/// Cuts a follower off, and has the other nodes apply the index `goal`, so that they take a snapshot of entries that
+/// it lacks. Returns that follower.
+fn leave_follower_behind_snapshot(network: &mut Network<'_>, goal: i64) -> Result<usize, Stop> {
+    take_first_snapshot(network)?;
+    let leader = network.commit(&network.all())?;
     let behind = network.others(leader.node)[0];
     network.cut_off(&[behind])?;
     apply_up_to(network, &network.others(behind), goal)?;

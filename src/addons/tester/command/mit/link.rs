@@ -6,6 +6,7 @@
 //! | --- | --- |
 //! | `lost` | the request or the reply of the call with the ID `call` will never arrive |
 //! | `crashed` | no call to `node` that is waiting will get a reply |
+//! | `next_step` | the timeout of each waiting call starts again |
 //! | `take_snapshots` | call `Snapshot` from now on |
 
 use std::time::Duration;
@@ -13,13 +14,14 @@ use std::time::Duration;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use crate::addons::tester::command::adapters::ExpiredCall;
 use crate::addons::tester::command::network::Network;
 use crate::addons::tester::command::proof::one_line;
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::referee::{Applied, Happening, SnapshotStep, SnapshotUse};
 
-/// A call whose request or reply is held waits for this many election timeouts. Tests hold a reply that matters for up
-/// to 10, and wait 15 for the next step of a solution, which may not go on until its call has returned.
+/// A call whose request or reply is held waits for this many election timeouts after the test's last step. Tests wait
+/// 15 for the next step of a solution, which may not go on until its call has returned.
 const CALL_TIMEOUT_FACTOR: u32 = 13;
 const MIN_CALL_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -36,6 +38,10 @@ enum Notice {
         name: String,
     },
     MakeReturned,
+    /// The call with this `msg_id` has timed out, so the solution will never see its reply.
+    CallExpired {
+        call: u64,
+    },
     Apply(Applied),
     /// Raft has left out commands, and the adapter doesn't know what they were.
     MissedCommands,
@@ -72,6 +78,7 @@ impl Network<'_> {
             }
             Notice::SharedVariable { name } => self.adapter.shared_variable = Some(name),
             Notice::MakeReturned => _ = self.adapter.made_nodes.insert(node),
+            Notice::CallExpired { call } => self.note_expired_call(node, call),
             Notice::SnapshotsOptional => self.adapter.are_snapshots_optional = true,
             Notice::Apply(applied) => self.record_event(Happening::Apply(applied))?,
             Notice::Snapshot(snapshot) => {
@@ -85,6 +92,26 @@ impl Network<'_> {
             Notice::SnapshotSaved => self.adapter.has_saved_snapshot = true,
         }
         Ok(())
+    }
+
+    fn note_expired_call(&mut self, caller: usize, call: u64) {
+        let name = self.name(caller);
+        let id = self.record.events.iter().rev().find_map(|event| match &event.what {
+            Happening::Send { id, from, body, .. } if *from == name && body["msg_id"] == call => Some(*id),
+            _ => None,
+        });
+        let Some(request) = self.last_sent(|packet| Some(packet.id) == id) else { return };
+        let was_overtaken = self.packets.iter().any(|packet| packet.follows(&request));
+        self.adapter.expired_calls.insert(request.id, ExpiredCall { kind: request.meaning.kind, was_overtaken });
+    }
+
+    /// Keeps the calls alive whose messages are held, since the test has moved on and may yet deliver them.
+    pub(in crate::addons::tester::command) fn extend_held_calls(&self) {
+        if self.held().next().is_some() {
+            for node in self.all() {
+                self.tell_adapter(node, json!({ "type": "next_step" }));
+            }
+        }
     }
 
     /// Makes the call fail to which a lost message between two nodes belongs.

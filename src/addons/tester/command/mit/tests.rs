@@ -39,6 +39,11 @@ struct Node {
 
 impl Node {
     fn start(program: &Path, folder: &Path, ids: &[&str]) -> Self {
+        // No call times out during a test.
+        Self::with_call_timeout(program, folder, ids, 600_000)
+    }
+
+    fn with_call_timeout(program: &Path, folder: &Path, ids: &[&str], millis: u64) -> Self {
         let mut command = Command::new(program);
         command.current_dir(folder).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();
@@ -46,8 +51,7 @@ impl Node {
         let stdout = BufReader::new(child.stdout.take().unwrap());
         std::thread::spawn(move || stdout.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
         let mut node = Self { child, lines };
-        // No call times out during a test.
-        node.send(json!({"type": "init", "msg_id": 1, "node_id": "n1", "node_ids": ids, "call_timeout_ms": 600_000}));
+        node.send(json!({"type": "init", "msg_id": 1, "node_id": "n1", "node_ids": ids, "call_timeout_ms": millis}));
         assert_eq!(node.receive()["type"], "init_ok");
         node
     }
@@ -239,7 +243,7 @@ fn a_changed_harness_works_as_in_the_course() {
 }
 
 #[test]
-fn a_lost_call_fails_long_before_the_call_timeout() {
+fn a_lost_call_fails_long_before_the_call_timeout_and_an_expired_one_is_reported() {
     let report = "{\n\t\t\tr.peers[peer].Call(\"Raft.HasFailed\", args, reply)\n";
     let solution = edited(&[(".Call(method, args, reply) {\n", &format!(".Call(method, args, reply) {report}"))]);
     let work = tempdir().unwrap();
@@ -254,6 +258,12 @@ fn a_lost_call_fails_long_before_the_call_timeout() {
     node.send(json!({"type": "crashed", "node": "n2"}));
     let mut failed_terms = std::iter::repeat_with(|| node.receive_one_of(&["HasFailed"])["Term"].take());
     assert!(failed_terms.any(|term| term == request["Term"]));
+
+    let other_folder = tempdir().unwrap();
+    let impatient = Node::with_call_timeout(&program, other_folder.path(), &["n1", "n2"], 1);
+    let request = impatient.receive();
+    let mut expired_calls = std::iter::repeat_with(|| impatient.receive_one_of(&["call_expired"])["call"].take());
+    assert!(expired_calls.by_ref().take(200).any(|call| call == request["msg_id"]));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::run::Run;
-use crate::addons::tester::referee::{Happening, Rule};
+use crate::addons::tester::referee::{Happening, Record, Rule};
 
 #[test]
 fn the_proof_includes_the_late_request_that_has_changed_the_log() {
@@ -121,6 +121,33 @@ fn an_injected_bug_is_offered_only_if_it_is_the_likely_mistake() {
         }
         run.ask("n2", "n3", 2, (1, 1));
         assert_eq!(run.record.findings[0].bug.as_deref(), bug);
+    }
+}
+
+#[test]
+fn a_run_of_an_earlier_release_gets_an_injected_bug_only_if_its_hint_determines_one() {
+    let read = |path| std::fs::read_to_string(format!("tests/released/{path}")).unwrap();
+    let bug_in = |text: &str| Record::parse("run", text).unwrap().findings.remove(0).bug;
+    let late_append = read("69c3f533/test-runs/late-append.json");
+    assert_eq!(bug_in(&late_append).as_deref(), Some("always_truncate"));
+    assert_eq!(bug_in(&late_append.replace("other term.", "other term. Or it crashed.")), None);
+    assert_eq!(bug_in(&read("6cf05d4b/test-runs/restart-voter.json")).as_deref(), Some("forget_vote"));
+    assert_eq!(bug_in(&read("69c3f533/test-runs/snapshot-install.json")), None);
+}
+
+#[test]
+fn the_proof_includes_the_higher_refusal_whose_request_has_lowered_the_term() {
+    for (rival_term, rule) in [(2, Rule::CurrentTerm), (3, Rule::OneVotePerTerm)] {
+        let mut run = Run::new();
+        let outdated = run.ask("n1", "n2", 1, (0, 0));
+        run.ask("n1", "n3", 3, (0, 0));
+        let refusal = run.vote("n2", "n1", outdated, 4, false);
+        let asked = run.ask("n3", "n1", rival_term, (0, 0));
+        run.vote("n1", "n3", asked, rival_term, true);
+        assert_eq!(run.rules(), [rule]);
+        let finding = &run.record.findings[0];
+        assert!(finding.likely.contains("the term of its own request"), "{}", finding.likely);
+        assert!(finding.messages.contains(&refusal));
     }
 }
 

@@ -74,6 +74,8 @@ type Raft struct {
 	deadline              time.Time
 	commitIndex           int
 	nextIndex, matchIndex []int
+	// Only the switch one_append_at_a_time uses this.
+	awaitedPeers sync.Map
 }
 
 func load(peers []*clientEnd, me int, saved []byte, save func(state, snapshot []byte)) *Raft {
@@ -153,16 +155,40 @@ func (r *Raft) call(peer int, method string, args, reply interface{}, replyTerm 
 	if has("call_unknown_method") {
 		method = "Pinger.Ping"
 	}
+	isAppend := method == "Raft.AppendEntries"
+	waitsForReply := isAppend && has("one_append_at_a_time")
+	if waitsForReply {
+		if _, isWaiting := r.awaitedPeers.LoadOrStore(peer, true); isWaiting {
+			return
+		}
+	}
 	go func() {
+		if waitsForReply {
+			defer r.awaitedPeers.Delete(peer)
+		}
 		if !r.peers[peer].Call(method, args, reply) {
 			return
 		}
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if r.seeTerm(*replyTerm); r.Term == term {
+		if *replyTerm > r.Term && r.adoptsTermOfRequest(method) {
+			r.Term, r.isLeader = term, false
+			r.postponeElection()
+			r.persist()
+			return
+		}
+		r.seeTerm(*replyTerm)
+		if r.Term == term || (has("count_acks_of_old_term") && isAppend && r.isLeader) {
 			onReply()
 		}
 	}()
+}
+
+func (r *Raft) adoptsTermOfRequest(method string) bool {
+	if r.isLeader {
+		return method == "Raft.AppendEntries" && has("adopt_append_term")
+	}
+	return method == "Raft.RequestVote" && has("adopt_vote_term")
 }
 
 func (r *Raft) lastIndex() int { return r.Base + len(r.Log) - 1 }
@@ -283,13 +309,25 @@ func (r *Raft) replicate(peer int, entries []Entry) {
 }
 
 func (r *Raft) acknowledge(peer int, index int) {
-	if index > r.matchIndex[peer] {
+	if has("count_acks_of_old_term") && index > r.lastIndex() {
+		index = r.lastIndex()
+	}
+	isNews := index > r.matchIndex[peer]
+	if isNews {
 		r.matchIndex[peer] = index
 	}
 	r.nextIndex[peer] = r.matchIndex[peer] + 1
 	matches := append([]int{}, r.matchIndex...)
 	sort.Ints(matches)
 	onMajority := matches[(len(matches)-1)/2]
+	if has("match_position") || (has("match_position_on_reply") && isNews && peer != r.me) {
+		// This is right as long as Base is 0.
+		for position := range r.Log {
+			if matches[(len(matches)-1)/2] >= position {
+				onMajority = r.Base + position
+			}
+		}
+	}
 	checked := onMajority
 	if has("commit_if_acked_is_own") && peer != r.me {
 		checked = index
