@@ -1,5 +1,7 @@
 // What earlier releases stored opens in the page, and what a newer one stored is refused with a sentence.
 
+import { LECTURES } from '../../www/core/model/lectures.js';
+import { currentName } from '../../www/teaching/course/progress.js';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { expect, test } from './fixtures.js';
 import { openPage, readSession, readView, stepScene, waitUntilReady } from './page.js';
@@ -31,6 +33,45 @@ test('the last session survives the home page, and comes back whole after other 
   expect((await readView(page, 'timeline')).branches).toBe(2);
   expect(await readView(page, 'hash')).toBe(meant.session.hash);
 });
+
+for (const { release, text } of releasedFiles('tab.json')) {
+  test(`a reload keeps the run in a tab of ${release}, and Undo takes back whole actions`, async ({ page }) => {
+    const tab = JSON.parse(text);
+    const readCluster = async () => ({
+      hash: await readView(page, 'hash'),
+      nodes: (await readView(page, 'nodes')).length,
+      disconnected: (await readView(page, 'disconnected_clients')) ?? [],
+    });
+    // This page has no run of its own to save over the stored one.
+    await page.goto('/learn/');
+    await page.evaluate(({ address, state, storage }) => {
+      Object.assign(sessionStorage, storage);
+      history.replaceState(state, '', `/${address}`);
+    }, tab);
+    await page.reload();
+    await waitUntilReady(page);
+    await expect.poll(readCluster).toEqual(tab.afterReload);
+
+    for (const expected of tab.afterEachUndo) {
+      await page.getByRole('button', { name: 'Undo', exact: true }).click();
+      await expect.poll(readCluster).toEqual(expected);
+    }
+  });
+}
+
+for (const { release, text } of releasedFiles('storage.json')) {
+  const { storage, meant } = JSON.parse(text);
+  for (const [lesson, questions] of Object.entries(meant.unfolded ?? {})) {
+    test(`the lesson ${lesson} unfolds only what its reader had opened in ${release}`, async ({ page }) => {
+      await store(page, storage);
+      await page.goto(`/learn/${lesson}.html`);
+      const openFolds = page.locator('.fold:not([hidden])');
+      const readNames = () =>
+        openFolds.evaluateAll((folds) => folds.map(({ dataset }) => dataset.names.split('\n')[0]));
+      await expect.poll(readNames).toEqual(questions.map((name) => currentName(lesson, name)).filter(Boolean));
+    });
+  }
+}
 
 for (const { release, path, text } of releasedFiles('recorded-story.toml', 'stored')) {
   test(`the recorder continues the story of ${release}, from the browser's storage and from its file`, async ({
@@ -94,6 +135,7 @@ const EFFECTS = {
   picture: (page, name) => expect(page.locator('.lab')).toHaveAttribute('data-picture', name),
   tab: (page, name) => expect(page.getByRole('tab', { selected: true })).toHaveId(new RegExp(`-tab-${name}$`)),
   story: (page, name) => expect(page).toHaveTitle(new RegExp(name, 'i')),
+  lecture: (page, name) => expect(page.locator('.lecture-card')).toContainText(LECTURES[name]),
   scene: (page, id) => expect.poll(() => readSceneId(page)).toBe(id),
   event: (page, number) => expect.poll(() => readEventNumber(page)).toBe(Number(number)),
   // It only says how to read the other parameters.

@@ -11,6 +11,8 @@ import { parseOptions } from '../core/session/url-options.js';
 import { parseResult } from '../teaching/course/exam.js';
 import { addressOf, parseAddress } from '../teaching/course/exercise-html.js';
 import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../teaching/course/progress.js';
+import { Drafts } from '../teaching/lecture/drafts.js';
+import { writeLecture } from '../teaching/lecture/lecture-file.js';
 import { NEWER } from '../core/model/formats.js';
 import { PANEL_NAMES } from '../views/lab/panels/index.js';
 import { loadLanguage } from '../core/texts/languages.js';
@@ -51,6 +53,15 @@ for (const { release, storage, meant } of stored) {
       const names = questions.map((/** @type {string} */ name) => currentName(lesson, name));
       assert.deepEqual(wrongAnswers(lesson), new Set(names.filter(Boolean)), lesson);
     }
+  });
+}
+
+for (const { release, storage, meant } of stored.filter((each) => each.meant.previousDraft)) {
+  test(`${release}: the lecture editor has its current draft, and the unfinished one before it`, async () => {
+    useStorage(storage);
+    const { current, previous } = await Drafts.open('', wasm);
+    assertLecture(writeLecture(current), release);
+    assert.deepEqual(previous, meant.previousDraft);
   });
 }
 

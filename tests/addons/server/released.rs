@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::common::{Node, PATIENCE, reserve_port, temporary_folder, wait_for};
+use crate::common::{Node, PATIENCE, copy_folder, reserve_port, temporary_folder, wait_for};
 
 const JOINED: &[&str] = &["--cluster", "test", "--peers", "n2=127.0.0.1:0", "--join"];
 
@@ -65,6 +65,32 @@ fn the_mark_of_each_release_protects_the_end_of_its_log() {
         fs::write(folder.path().join("wal"), &wal[..wal.len() - 1]).unwrap();
         let (status, why) = Node::start("n2", folder.path(), JOINED).err().expect("the node refuses to start");
         assert!(status == Some(2) && why.contains("wal is damaged or truncated"), "{why}");
+    }
+}
+
+/// `tests/released/94e6b0bd/README.md` says why the node has stopped.
+#[test]
+fn a_stopped_node_of_each_release_stays_stopped_and_keeps_its_data() {
+    for stored in released("stopped-node") {
+        let folder = temporary_folder();
+        let data = folder.path().join("n3");
+        copy_folder(&stored, &data);
+        let [n1, n2] = [reserve_port(), reserve_port()];
+        let peers = format!("n1={},n2={},n3=127.0.0.1:0", n1.address, n2.address);
+        let start = || Node::start("n3", &data, &["--cluster", "test", "--peers", &peers]);
+
+        let (status, why) = start().err().expect("the node refuses to start");
+        assert!(status == Some(2) && why.contains("its log differs from that of the leader"), "{why}");
+        for name in ["snapshot", "stopped", "synced", "wal"] {
+            assert_eq!(fs::read(data.join(name)).unwrap(), fs::read(stored.join(name)).unwrap(), "{name}");
+        }
+
+        fs::remove_file(data.join("stopped")).unwrap();
+        let status = start().unwrap().status();
+        let expected = stored_status(&stored);
+        for field in ["cluster_id", "snapshot_index", "keys", "voters"] {
+            assert_eq!(status[field], expected[field], "{field} in {stored:?}");
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 //
 // tests/released/RELEASE/test-runs/opened.json has what the release showed for each run beside it. It leaves out our
 // own captions, which may change. Since 0.1.4, `details` has what depends on the status values and events of format 2.
+// Since 0.1.5, `bugs` has the injected bug that each finding links to, or null.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -33,7 +34,7 @@ function countReplies(views) {
 }
 
 for (const { release, path, text } of releasedFiles('opened.json', 'test-runs')) {
-  for (const [name, { details, ...expected }] of Object.entries(JSON.parse(text))) {
+  for (const [name, { details, bugs, ...expected }] of Object.entries(JSON.parse(text))) {
     test(`${release}: ${name} shows its findings, and plays to its end`, () => {
       const run = new TestRun(name, readFileSync(join(dirname(path), name), 'utf8'));
       const outline = run.outline();
@@ -47,6 +48,8 @@ for (const { release, path, text } of releasedFiles('opened.json', 'test-runs'))
         nodesAtEnd: describeNodes(views.at(-1)),
       };
       assert.deepEqual(opened, expected);
+      const linkedBugs = outline.findings.map(({ rule }) => rule.bug ?? null);
+      if (bugs) assert.deepEqual(linkedBugs, bugs);
       if (!details) return;
       const evidenceSteps = outline.findings.map(({ evidence }) => evidence.map(({ step }) => step));
       assert.deepEqual({ replies: countReplies(views), evidenceSteps }, details);
