@@ -71,7 +71,7 @@ use crate::playground::view::{
 };
 use crate::protocol::Protocol;
 use crate::protocol::view::{Kind, Retry};
-use crate::sim::{Links, Refusal, Refused, Roles, Step, read_as_typed, second_step};
+use crate::sim::{Links, Refusal, Refused, Roles, Step, read_as_typed, split_steps};
 use crate::types::{MessageId, NodeId, Process, Span, Time, read_switch};
 use any_run::AnyRun;
 #[doc(hidden)]
@@ -91,7 +91,7 @@ pub struct Playground {
 ///
 /// If the settings are not valid.
 pub fn open(settings: &Settings) -> Result<Playground, SettingsError> {
-    let run = registry::entry(&settings.protocol)?.runner.open(settings)?;
+    let run = registry::entry(&settings.protocol)?.runner.open(settings).map_err(|error| settings.name_owner(error))?;
     Ok(Playground { settings: settings.clone(), timeline: Timeline::from(run) })
 }
 
@@ -102,7 +102,7 @@ pub fn open(settings: &Settings) -> Result<Playground, SettingsError> {
 /// As [`open`].
 #[doc(hidden)]
 pub fn validate(settings: &Settings) -> Result<(), SettingsError> {
-    registry::entry(&settings.protocol)?.runner.validate(settings)
+    registry::entry(&settings.protocol)?.runner.validate(settings).map_err(|error| settings.name_owner(error))
 }
 
 impl Playground {
@@ -452,9 +452,11 @@ impl Playground {
             self.check_switch(&step)?;
             Ok((step, text.to_string()))
         };
-        let is_step = |part: &str| read_as_typed(part, Vec::new, read).is_ok();
-        read_as_typed(text, Vec::new, read).map_err(|why| match second_step(text, is_step) {
-            Some(second) => format!("one step at a time: enter `{second}` separately"),
+        let read_step = |part: &str| read_as_typed(part, Vec::new, read).ok().map(|(_, text)| text);
+        read_as_typed(text, Vec::new, read).map_err(|why| match split_steps(text, &read_step) {
+            Some(steps) => {
+                format!("one step at a time: enter `{}` separately", steps.rest_with_client().unwrap_or(steps.rest))
+            }
             None => why,
         })
     }

@@ -6,7 +6,7 @@ use crate::playground::settings::{CLIENTS, OVERWRITE, Settings, SettingsError};
 use crate::protocol::NO_BUG;
 use crate::rng::Ratio;
 use crate::sim::{respell_names, respell_value};
-use crate::types::{did_you_mean, fold_name, read_switch};
+use crate::types::{fold_name, read_switch, suggest_setting};
 
 impl Settings {
     /// Sets a setting by its name. Letter case does not matter, and neither does a space before a unit.
@@ -84,11 +84,30 @@ impl Settings {
                 if let Some(index) = kinds.iter().position(|kind| *kind == name) {
                     set_in_order(&mut self.sizes, &kinds, index, number()?);
                 } else if !self.set_option(name, value.trim())? && !self.environment.set(name, value)? {
-                    return Err(SettingsError::UnknownName { name: name.to_string(), expected: expected_names(name) });
+                    return Err(SettingsError::unknown_name(name, &[]));
                 }
             }
         }
         Ok(())
+    }
+
+    /// Completes the error about a setting that exactly one other protocol has.
+    pub(super) fn name_owner(&self, error: SettingsError) -> SettingsError {
+        let SettingsError::InvalidValue { name, why } = &error else { return error };
+        let mut owners = Vec::new();
+        for entry in registry::entries() {
+            let kind = entry.processes.iter().find(|kind| kind.name == name);
+            let has_option = entry.runner.options().iter().any(|(option, _)| option == name);
+            if entry.vocabulary.protocol == self.protocol && (kind.is_some() || has_option) {
+                return error;
+            }
+            // Whoever writes `num_servers = 3` does not want a single server.
+            if has_option || kind.is_some_and(|kind| self.chosen(name) <= Some(kind.max.into())) {
+                owners.push(entry.vocabulary.protocol);
+            }
+        }
+        let [owner] = owners[..] else { return error };
+        SettingsError::value(name, format!("{why}. It belongs to another protocol: `protocol = \"{owner}\"`"))
     }
 
     fn has_own_overwrite(&self) -> bool {
@@ -197,20 +216,21 @@ fn setting_names() -> Vec<&'static str> {
     names
 }
 
-/// The names of all settings, for the error about another one.
-fn expected_names(typed: &str) -> String {
-    let (names, suggestion) = Settings::names_and_suggestion(typed);
-    names + &suggestion
-}
-
-impl Settings {
-    /// The two parts of what an error expects in place of an unknown name: all names, and the most similar one.
-    pub(crate) fn names_and_suggestion(typed: &str) -> (String, String) {
+impl SettingsError {
+    /// The error for an unknown name. `other_names` are valid in its place too, although they are no settings.
+    pub(crate) fn unknown_name(typed: &str, other_names: &[&'static str]) -> SettingsError {
         let tables = "network.latency (loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term \
                       (vote, log, commit, members, snapshot)";
         let in_tables = ["network.latency", "network.loss", "network.duplication", "network.reordering", "disk.all"];
-        let names = setting_names();
-        (format!("{}, {tables}", names.join(", ")), did_you_mean(typed, names.iter().chain(&in_tables)))
+        let names = [&setting_names(), other_names].concat();
+        let suggestion = suggest_setting(typed, &[&names[..], &in_tables].concat());
+        let expected = if suggestion.is_empty() {
+            format!("{}, {tables}", names.join(", "))
+        } else {
+            // The whole list would bury the suggestion.
+            format!("{}, etc{suggestion}", names[..3].join(", "))
+        };
+        SettingsError::UnknownName { name: typed.to_string(), expected }
     }
 }
 
@@ -269,11 +289,14 @@ mod tests {
                 &[("seed", "18446744073709551616")],
                 "`seed = 18446744073709551616` is invalid: expected a whole number from 0 to 18446744073709551615",
             ),
-            (&[("protocol", "multi_paxos"), ("noop", "false")], "multi_paxos has no setting `noop`"),
+            (
+                &[("protocol", "multi_paxos"), ("noop", "false")],
+                "multi_paxos has no setting `noop`. It belongs to another protocol: `protocol = \"raft\"`",
+            ),
             (&[("traffic", "much")], "`traffic = much` is invalid: expected true or false"),
             (&[("num_nodes", "10")], "`num_nodes = 10` is out of range: expected 1 to 9 nodes"),
             (&[("num_nodes", "0")], "`num_nodes = 0` is out of range: expected 1 to 9 nodes"),
-            (&[("num_acceptors", "3")], "raft has no setting `num_acceptors`: expected num_nodes, num_clients"),
+            (&[("num_servers", "3")], "raft has no setting `num_servers`: expected num_nodes, num_clients"),
             (
                 &[("election", "1us..2us")],
                 "`election = 1us..2us` is invalid: expected at least 10ms, since a shorter timer keeps a run from \
@@ -307,13 +330,12 @@ mod tests {
 
     #[test]
     fn an_unknown_setting_is_refused_with_the_names_of_all_settings() {
-        let error = refusal(&[("nodes", "3")]);
-        let names = error.strip_prefix("`nodes` is not a setting: expected ").expect("an unknown name");
+        let error = refusal(&[("color", "3")]);
+        let names = error.strip_prefix("`color` is not a setting: expected ").expect("an unknown name");
         let (names, environment) = names.split_once(", network.latency ").expect("the names of the environment");
         assert_eq!(
             environment,
-            "(loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term (vote, log, commit, members, snapshot). \
-             Did you mean `num_nodes`?"
+            "(loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term (vote, log, commit, members, snapshot)"
         );
         let names: Vec<&str> = names.split(", ").collect();
         for name in &names {

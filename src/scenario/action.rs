@@ -9,14 +9,11 @@ use crate::playground::ProtocolCard;
 use crate::protocol::FullBuild;
 use crate::protocol::view::ANY_MESSAGE;
 use crate::scenario::goal_line::quoted;
+use crate::scenario::keywords::SCRIPT_WORDS;
 use crate::scenario::roles::read_with_roles;
 use crate::scenario::{Ask, Condition, GoalLine};
 use crate::sim::{Links, MessageOp, Roles, Step};
 use crate::types::{Process, did_you_mean, unknown_name};
-
-/// The first words of lines that are no steps.
-const SCRIPT_WORDS: [&str; 11] =
-    ["at", "when", "expect", "settle", "say", "note", "ask", "goal", "limit", "hint", "solution"];
 
 /// What a line of a script does.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -123,6 +120,7 @@ impl ScriptAction {
     pub(super) fn parse_step(words: &[&str], card: &ProtocolCard, roles: Roles) -> Result<ScriptAction, String> {
         match words {
             ["settle"] => Ok(ScriptAction::Settle),
+            ["settle", ..] => Err(format!("`{}` has too many words: expected `settle`", words.join(" "))),
             [verb @ ("deliver" | "drop"), "all", links] => {
                 Ok(ScriptAction::AllMessages { drop: *verb == "drop", links: roles.links(links)? })
             }

@@ -12,7 +12,7 @@ use crate::playground::timeline::Moment;
 use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
 use crate::sim::respell_value;
-use crate::types::{did_you_mean, fold_name};
+use crate::types::{NodeId, did_you_mean, fold_name};
 
 /// The names of a file that are no settings.
 pub(super) const NAMES: [&str; 9] =
@@ -141,7 +141,7 @@ impl Reader<'_> {
         let name = &*entry.name;
         self.scenario.settings.set(name, &entry.value).map_err(|error| match error {
             SettingsError::UnknownName { name: setting, .. } => {
-                EntryError::new(index, ErrorLocation::Name, unknown_name(name, setting))
+                EntryError::new(index, ErrorLocation::Name, unknown_name(name, &setting))
             }
             SettingsError::InvalidValue { why, .. } => EntryError::new(index, ErrorLocation::Value, why),
         })?;
@@ -256,15 +256,23 @@ fn misplaced(name: &str) -> Option<String> {
     if is_known(name) && !plain.starts_with("disk.") && !plain.starts_with("clocks.") {
         return None;
     }
+    if plain.starts_with("disk.") && plain.ends_with(".latency") {
+        return Some(
+            "below `[disk]`, a latency is named after its node: write `all` or a node such as `n3`".to_string(),
+        );
+    }
+    let node = plain.split(['.', '-', '>']).find_map(|part| part.parse::<NodeId>().ok());
     name.match_indices('.').find_map(|(at, _)| {
         let table = &name[..at];
         let own = &name[at + 1..];
+        let loses_node = node.is_some() && !own.contains('.') && !NAMES.contains(&own);
+        let scope = if loses_node { ", where it applies to all nodes" } else { "" };
         let place = if is_known(own) {
-            "above the first table"
+            format!("above the first table{scope}")
         } else if is_known(&format!("network.{own}")) {
-            "below `[network]`"
+            format!("below `[network]`{scope}")
         } else if is_known(&format!("given.n1.{own}")) {
-            "below a node's table header, such as `[given.n1]`"
+            format!("below a node's table header, such as `[given.{}]`", node.unwrap_or(NodeId(1)))
         } else {
             return None;
         };
@@ -274,7 +282,7 @@ fn misplaced(name: &str) -> Option<String> {
 
 /// Completes the error about an unknown setting with the other names that a file can have. `name` is as the file has
 /// it, and `setting` as the settings have read it.
-fn unknown_name(name: &str, setting: String) -> String {
+fn unknown_name(name: &str, setting: &str) -> String {
     let path: Vec<&str> = setting.split('.').collect();
     if let ["given", _node, _field] = path[..]
         && let Some((_, own)) = name.rsplit_once('.')
@@ -288,10 +296,5 @@ fn unknown_name(name: &str, setting: String) -> String {
         let similar = did_you_mean(own, ["term", "vote", "log", "commit", "members", "snapshot"]);
         return format!("cannot set `{own}` in a node's initial state: {advice}{similar}");
     }
-    let (expected, similar) = Settings::names_and_suggestion(&setting);
-    let error = SettingsError::UnknownName { name: setting, expected };
-    let similar_name = did_you_mean(name, NAMES);
-    let suggestion = if similar_name.is_empty() { similar } else { similar_name };
-    let [names @ .., last_name] = NAMES;
-    format!("{error}; or {} or {last_name}{suggestion}", names.join(", "))
+    SettingsError::unknown_name(setting, &NAMES).to_string()
 }

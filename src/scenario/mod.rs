@@ -54,6 +54,7 @@ mod former_texts;
 mod goal;
 mod goal_line;
 mod interactive;
+mod keywords;
 mod line;
 mod parts;
 mod perform;

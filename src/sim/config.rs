@@ -6,7 +6,7 @@ use crate::protocol::{ADDED_RULES, FIXED_RULES, Input, Protocol, Refusal, refusa
 use crate::rng::Rng;
 use crate::sim::clients::ClientContext;
 use crate::sim::{Cluster, SimEvent, Step};
-use crate::types::{NodeId, NodeSet, did_you_mean};
+use crate::types::{NodeId, NodeSet, suggest_setting};
 
 /// `set seed 7` gives the rest of a run another schedule. No protocol has such an option, since it is a setting of all.
 pub(crate) const SEED: &str = "seed";
@@ -63,7 +63,7 @@ impl<P: Protocol> Cluster<P> {
         let bug = if only.is_none() { P::bug_option() } else { None };
         let Some(option) = options.iter().chain(P::preset()).chain(bug).find(|option| option.name == name) else {
             let known: Vec<&str> = options.iter().map(|option| option.name).collect();
-            return Err(unknown_option(name, &known, P::VOCABULARY.title, only));
+            return Err(unknown_option(name, value, &known, P::VOCABULARY.title, only));
         };
         if option.group == ADDED_RULES && FIXED_RULES.contains(&name) {
             let why = format!(
@@ -107,7 +107,7 @@ impl<P: Protocol> Cluster<P> {
 }
 
 /// The refusal for a name that is not among the `known` options of the protocol with this `title`.
-fn unknown_option(name: &str, known: &[&str], title: &'static str, only: Option<NodeId>) -> Refusal {
+fn unknown_option(name: &str, value: &str, known: &[&str], title: &'static str, only: Option<NodeId>) -> Refusal {
     if name == "overwrite" {
         let why = "the store cannot change while a cluster runs: start a run with the setting `overwrite = true`";
         return invalid_value("overwrite", why.to_string());
@@ -116,9 +116,10 @@ fn unknown_option(name: &str, known: &[&str], title: &'static str, only: Option<
     let option = name.to_string();
     // Other stores write with `set x 1`, and no option has so short a name.
     let advice = if name.len() == 1 {
-        format!(". To store a value, write `put c1 {name} 1`")
+        let target = only.map(|node| format!(" to {node}")).unwrap_or_default();
+        format!(". To store a value, write `put c1 {name} {value}{target}`")
     } else {
-        did_you_mean(name, known)
+        suggest_setting(name, known)
     };
     let expected = expected + &advice;
     let when = if only.is_some() { "for one node while" } else { "while" };

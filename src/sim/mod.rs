@@ -45,7 +45,7 @@ pub(crate) use respell::{
     IGNORED_AT_END, INVISIBLE, QUOTES, respell_line, respell_names, respell_value, starts_comment, unquote,
     without_comment,
 };
-pub(crate) use typed_line::{ShortRequest, read_as_typed, second_step, short_request};
+pub(crate) use typed_line::{ShortRequest, read_as_typed, short_request, split_steps};
 #[doc(hidden)]
 pub use {
     clients::{Client, ClientRules, ClientState, LastAnswer, Pending, QueuedRequest},

@@ -129,7 +129,7 @@ fn take_data(context: &[&str], rest: &[&str], kinds: &[&str]) -> Option<Data> {
         [.., "put", client] if is_client(client) => verbatim(2),
         // A key.
         [.., "get" | "delete", client] if is_client(client) => verbatim(1),
-        [.., "no", "kv", _] => verbatim(1),
+        [.., "no", "kv", _] if !rest.get(1).is_some_and(|word| word.starts_with(['=', '!', '≠', '<'])) => verbatim(1),
         // A key, a sign and a value.
         [.., before, "kv", _] if *before != "same" => verbatim(3),
         // Text up to the end of the line.

@@ -105,7 +105,12 @@ impl Step {
             ("tear" | "crash" | "restart" | "pause" | "resume" | "isolate", [first, .., last])
                 if is_node_or_role(first) && is_node_or_role(last) =>
             {
-                return Err(format!("`{verb}` takes one node: write one step per line, such as `{verb} {first}`"));
+                // Nodes that are isolated one by one cannot reach each other either.
+                let for_group =
+                    if verb == "isolate" { ", or use `partition` to keep them connected to each other" } else { "" };
+                return Err(format!(
+                    "`{verb}` takes one node: write one step per line, such as `{verb} {first}`{for_group}"
+                ));
             }
             ("tear" | "crash" | "restart" | "pause" | "resume" | "isolate" | "flush", _) => return usage("n3"),
             ("cut", [links]) => Step::Cut(roles.links(links)?),

@@ -6,7 +6,7 @@
 use crate::sim::Step;
 use crate::sim::request_text::{TypedRequest, is_request_verb};
 use crate::sim::respell::{INVISIBLE, respell, starts_comment};
-use crate::types::read_switch;
+use crate::types::{ClientId, read_switch};
 
 /// How many words of a line are tried as the start of its comment. A key, a value or a sentence can contain `#`, too.
 const COMMENT_TRIES: usize = 8;
@@ -31,7 +31,10 @@ pub(crate) fn read_as_typed<T>(
         match reading.text.and_then(|text| read(&text)) {
             Ok(value) => return Ok(value),
             Err(why) if reading.is_likely && !is_error_final => {
-                error = why;
+                // Respelling lowercases what it takes for grammar, but advice must quote a key or a value as typed.
+                if !why.eq_ignore_ascii_case(&error) {
+                    error = why;
+                }
                 is_error_final = reading.is_rewritten;
             }
             Err(_) => {}
@@ -161,8 +164,29 @@ fn with_plain_switch(mut words: Vec<String>) -> Option<String> {
     Some(words.join(" "))
 }
 
-/// What follows the first step of a line that has several. `is_step` says whether a text is a whole step.
-pub(crate) fn second_step(line: &str, is_step: impl Fn(&str) -> bool) -> Option<String> {
+/// A line that goes on after its first step.
+pub(crate) struct SeveralSteps {
+    /// The first step in its usual spelling.
+    pub(crate) first: String,
+    /// What follows it, as it was typed.
+    pub(crate) rest: String,
+}
+
+impl SeveralSteps {
+    /// The rest with the client of the first request, if `c1` would send it otherwise: `c2 y=2` for `c2 x=1 and y=2`.
+    pub(crate) fn rest_with_client(&self) -> Option<String> {
+        let first: Vec<&str> = self.first.split(' ').collect();
+        let client = TypedRequest::read(&first)?.client.filter(|client| *client != ClientId(1))?;
+
+        // The longest start that is a request, since `get c3` alone would read the key `c3`.
+        let rest: Vec<&str> = self.rest.split(' ').take(MAX_REQUEST_WORDS).collect();
+        let second = (1..=rest.len()).rev().find_map(|end| TypedRequest::read(&rest[..end]))?;
+        second.client.is_none().then(|| format!("{client} {}", self.rest))
+    }
+}
+
+/// Splits a line after its first step. `read_step` returns the usual spelling of a text that is a whole step.
+pub(crate) fn split_steps(line: &str, read_step: &dyn Fn(&str) -> Option<String>) -> Option<SeveralSteps> {
     let is_conjunction =
         |word: &str| ["and", "then", "&", "&&", ";", ","].contains(&word.to_ascii_lowercase().as_str());
     let spaced = with_spaced_separators(line);
@@ -170,18 +194,24 @@ pub(crate) fn second_step(line: &str, is_step: impl Fn(&str) -> bool) -> Option<
     let may_start_step = |at: &usize| {
         let word = words[*at].to_ascii_lowercase();
         let follows_conjunction = is_conjunction(words[*at - 1]) && !is_conjunction(words[*at]);
-        follows_conjunction || Step::is_first_word(&word)
+        // `crash n1 until 2s` and `heal partition n1 | n2` are each meant as one step.
+        let continues_step = word == "until" || Step::is_first_word(&words[*at - 1].to_ascii_lowercase());
+        follows_conjunction || (Step::is_first_word(&word) && !continues_step)
     };
 
     for start in (1..words.len()).filter(may_start_step).take(SECOND_STEP_TRIES) {
         let (first, rest) = words.split_at(start);
         let first_end = first.iter().rposition(|word| !is_conjunction(word))? + 1;
 
+        // The rest comes from the line itself, because a separator in it may be part of a value.
+        let rest_text = first.iter().fold(line, |text, word| &text.trim_start()[word.len()..]);
+        let rest_words: Vec<&str> = rest_text.split_whitespace().take_while(|word| !starts_comment(word)).collect();
+        let rest_text = rest_words.join(" ");
+
         // The rest may be several steps again, so its first word has to do.
-        let rest_text = rest.join(" ");
-        let has_second = Step::is_first_word(&rest[0].to_ascii_lowercase()) || is_step(&rest_text);
-        if has_second && is_step(&first[..first_end].join(" ")) {
-            return Some(rest_text.replace(" ;", ";").replace(" ,", ","));
+        let has_second = Step::is_first_word(&rest[0].to_ascii_lowercase()) || read_step(&rest_text).is_some();
+        if has_second && let Some(first) = read_step(&first[..first_end].join(" ")) {
+            return Some(SeveralSteps { first, rest: rest_text });
         }
     }
     None

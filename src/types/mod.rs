@@ -20,7 +20,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub use ids::{ClientId, MAX_NODES, NodeId, NodeSet, Process};
 pub use message_id::MessageId;
 pub use renaming::Renaming;
-pub(crate) use spelling::{did_you_mean, excerpt, fold_name, unknown_name};
+pub(crate) use spelling::{did_you_mean, excerpt, fold_name, suggest_setting, unknown_name};
 pub use time::{Span, Spread, Time};
 pub(crate) use time_text::TimeUnit;
 pub(crate) use typed_value::{read_decimal, read_switch};

@@ -2,6 +2,21 @@
 
 use std::borrow::Cow;
 
+const LONGEST_NAME: usize = 64;
+
+/// Settings, each with the folded names that other systems have for it.
+const SYNONYMS: [(&str, &str); 9] = [
+    ("election", "timeout timeouts timeoutms leadertimeout followertimeout votetimeout"),
+    ("num_nodes", "servers replicas peers numpeers nodecount servercount clustersize numberofnodes"),
+    ("num_clients", "clientcount numberofclients"),
+    ("snapshot_every", "snapshotinterval snapshotthreshold snapshotcount"),
+    ("reads", "readmode"),
+    ("length", "time duration"),
+    ("network.latency", "delay networkdelay network.delay messagedelay"),
+    ("network.loss", "droprate network.drop network.droprate"),
+    ("disk.all", "disklatency diskdelay writelatency fsynclatency"),
+];
+
 /// A name without what people write in different ways: `Pre-Vote`, `preVote` and `pre_vote` all give `prevote`.
 pub(crate) fn fold_name(name: &str) -> String {
     name.chars().filter(|c| !matches!(c, '-' | '_') && !c.is_whitespace()).map(|c| c.to_ascii_lowercase()).collect()
@@ -9,7 +24,6 @@ pub(crate) fn fold_name(name: &str) -> String {
 
 /// The end of an error about an unknown name, ``. Did you mean `crash`?``, or the empty text if no name is similar.
 pub(crate) fn did_you_mean(typed: &str, names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    const LONGEST_NAME: usize = 64;
     if typed.len() > LONGEST_NAME {
         return String::new();
     }
@@ -25,6 +39,54 @@ fn suggest(typed: &str, names: &[String]) -> String {
     }
 }
 
+/// Like [`did_you_mean`], for settings. Their names share words, so a few differing letters can make quite another
+/// setting: `election_timeout` is `election`, and not `session_timeout`.
+pub(crate) fn suggest_setting(typed: &str, names: &[&str]) -> String {
+    if typed.len() > LONGEST_NAME {
+        return String::new();
+    }
+    let folded = fold_name(typed);
+    let rank = |name: &str| {
+        let errors = distance(&folded, name);
+        let is_synonym = |(own, others): &(&str, &str)| *own == name && others.split(' ').any(|other| other == folded);
+        if SYNONYMS.iter().any(is_synonym) {
+            Some((Likeness::Synonym, 0))
+        } else if let Some(errors @ ..=2) = errors {
+            Some((Likeness::Misspelled, errors))
+        } else if extends_name(typed, name) {
+            Some((Likeness::Extended, LONGEST_NAME.saturating_sub(name.len())))
+        } else if fold_name(name).contains(&folded) {
+            Some((Likeness::Shortened, errors?))
+        } else {
+            None
+        }
+    };
+    match names.iter().filter_map(|name| Some((rank(name)?, name))).min_by_key(|(rank, _)| *rank) {
+        Some((_, name)) => format!(". Did you mean `{name}`?"),
+        None => String::new(),
+    }
+}
+
+/// How a typed name resembles that of a setting, the most telling way first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Likeness {
+    Synonym,
+    Misspelled,
+    Extended,
+    Shortened,
+}
+
+/// Whether `typed` is the name with further words, as `max_batch_size` is. None of them may reverse its meaning.
+fn extends_name(typed: &str, name: &str) -> bool {
+    let key = fold_name(name.strip_prefix("network.").unwrap_or(name));
+    let typed = typed.to_ascii_lowercase();
+    let words: Vec<&str> = typed.split(['_', '-', '.', ' ']).collect();
+    let is_reversed =
+        words.iter().any(|word| matches!(*word, "no" | "off" | "disable" | "disabled" | "skip" | "without"));
+    let is_misspelled_key = |word: &str| key.len() > 6 && distance(word, &key) == Some(1);
+    !is_reversed && (0..words.len()).any(|at| words[at..].concat().starts_with(&key) || is_misspelled_key(words[at]))
+}
+
 /// The error for a name that is not in a list such as `crash, pause or resume`. `what` has its article: `a step`.
 pub(crate) fn unknown_name(typed: &str, what: &str, list: &str) -> String {
     let names = list.split(", ").flat_map(|part| part.split(" or "));
@@ -35,6 +97,11 @@ pub(crate) fn unknown_name(typed: &str, what: &str, list: &str) -> String {
 /// typed.
 fn distance(folded: &str, name: &str) -> Option<usize> {
     let name = fold_name(name);
+    // `unpause` is close to `pause`, and `sync` to `async`, but each means the opposite.
+    let is_negated = matches!(folded.strip_suffix(&name), Some("un" | "no" | "not" | "non" | "de" | "dis"));
+    if is_negated || (folded.starts_with("sync") && name.starts_with("async")) {
+        return None;
+    }
     let errors = strsim::osa_distance(folded, &name);
     let has_few_errors = errors <= folded.len() / 3;
     let is_part_of_name = folded.len() > 3 && name.contains(folded);

@@ -34,7 +34,8 @@ impl Playground {
         })?;
         limits::check_scenario(&candidates[0]).map_err(refuse)?;
         for ScenarioError { line, why, .. } in warnings {
-            warn.call1(&JsValue::UNDEFINED, &format!("Line {line}: {why}.").into())?;
+            let period = if why.ends_with('?') { "" } else { "." };
+            warn.call1(&JsValue::UNDEFINED, &format!("Line {line}: {why}{period}").into())?;
         }
         Playground::from_candidates(candidates)
     }

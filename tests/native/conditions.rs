@@ -98,6 +98,10 @@ fn a_condition_and_its_negation_disagree_and_the_one_that_fails_says_what_is_tru
         ("electable n2", true, "n"),
         ("no leader n2", true, "no node leads"),
         ("no kv n3 a", true, "n3 has no key a"),
+        ("kv n3 a = 1", false, "n3 has no key a"),
+        ("kv n3 a != 1", true, "n3 has no key a"),
+        ("violation election-safety", false, "no guarantee is broken"),
+        ("no violation", true, "no guarantee is broken"),
         ("same kv", true, "no two running nodes have different stores"),
         ("answered c1 > 1", false, "c1 has 1 answer"),
         ("answer c1 != OK", false, "it is OK"),
@@ -106,6 +110,7 @@ fn a_condition_and_its_negation_disagree_and_the_one_that_fails_says_what_is_tru
     ] {
         let (plain, negated) = (check(text, &cluster), check(&format!("not {text}"), &cluster));
         assert_eq!((plain.is_ok(), negated.is_ok()), (holds, !holds), "{text}");
+        assert_eq!(check(&format!("no {text}"), &cluster), negated, "no {text}");
         let said = plain.and(negated).expect_err("one of them fails");
         assert!(said.starts_with(seen), "{text}: {said}");
     }
@@ -131,6 +136,11 @@ fn signs_are_read_as_people_type_them() {
         ("expect term n1>=2 # why", "expect term n1 >= 2"),
         ("When Term S1 ≤ 2 cut S1<->S2", "when term n1 <= 2 cut n1--n2"),
         ("Expect Not Role n1≠leader", "expect not role n1 != leader"),
+        ("Expect No kv n1 A = B", "expect no kv n1 A = B"),
+        ("when no violation Heal", "when no violation heal"),
+        ("when no violation x = 1", "when no violation put c1 x 1"),
+        ("when no violation c2 get x", "when no violation get c2 x"),
+        ("expect no violation # yet", "expect no violation"),
         ("Expect kv n1 A != B", "expect kv n1 A != B"),
     ] {
         assert_eq!(script("", typed), script("", plain));

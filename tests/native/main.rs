@@ -62,6 +62,7 @@ mod swarm;
 mod swarm_reach;
 mod tla;
 mod travel;
+mod typed_advice;
 mod typed_files;
 mod typed_forms;
 mod typed_guesses;

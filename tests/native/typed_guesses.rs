@@ -96,6 +96,77 @@ fn a_form_with_one_plausible_meaning_gets_no_warning() {
 }
 
 #[test]
+fn a_negation_that_cannot_fail_gets_a_warning_and_its_correction_gets_none() {
+    let folder = empty_folder("vacuous_negations");
+    let after_requests = |line: &str| script(&format!("x=1\nput name=Alice\nget y\n{line}"));
+    for (typed, advice, corrected) in [
+        ("expect fact n1 requets held != 0", "`requests held`?", "expect fact n1 requests held != 0"),
+        ("when no fact leader commitindex > 2", "`commitIndex`?", "when no fact leader commitIndex > 2"),
+        ("expect fact n1 lease != true", "`held` or `none`", "expect fact n1 lease != \"held\" # yet"),
+        ("expect fact n1 votedFor != S2", "`n1`", "expect fact n1 votedFor != nobody"),
+        ("expect not fact n1 last entry > 3", "`3 (term 2)`", "expect fact n1 last entry != 10 (term 1)"),
+        ("expect answer c1 != key not found", "`key not found: KEY`", "expect answer c1 != key not found: y"),
+        ("expect answer c1 != key not found: y.", "`y`", "expect answer c1 != key already exists: x"),
+        ("expect answer c1 != OK.", "`OK`", "expect answer c1 != ok"),
+        ("expect answer c1 != NOT_FOUND", "`key not found: KEY`", "expect answer c1 != session expired"),
+        ("expect answer c1 != alice", "`Alice`", "expect answer c1 != Bob"),
+        ("expect answer c2 != OK", "c2 sends no request", "traffic on\nexpect answer c2 != OK"),
+        ("expect state n1 n2 != replicating", "`replicate`", "expect state leader follower != replicate"),
+        ("expect not match n1 n1 > 0", "itself", "expect not match leader n2 > 0"),
+        ("expect term n1 != two", "never `two`", "expect term n1 != 20"),
+        ("expect log n1 != 1 1.", "never `1.`", "expect log n1 != 1 1"),
+        ("expect no kv n1 nmae", "`name`", "expect no kv n1 y"),
+        ("expect kv n1 z != 1", "the key `z`", "expect kv n1 x != 2"),
+        ("expect kv n1 x != 1.", "`1`", "expect kv n1 x != -1"),
+        ("expect kv n1 x != none", "`no kv NODE KEY`", "expect not no kv n1 x"),
+        ("expect refused set pre_vot true", "`pre_vote`?", "expect refused set pre_vot true because unknown-option"),
+    ] {
+        assert_contains(&warnings(&folder, &after_requests(typed)), &["x.toml:5:", advice]);
+        assert_is_clean(&folder, &after_requests(corrected));
+    }
+    let in_paxos = |line: &str| format!("protocol = 'multi_paxos'\n{}", script(line));
+    assert_contains(&warnings(&folder, &in_paxos("expect term n1 != 1")), &["`2.1`"]);
+    assert_is_clean(&folder, &in_paxos("expect term n1 != 1.1\nexpect not term n1 > 1"));
+}
+
+#[test]
+fn the_warnings_know_every_fact_that_a_node_shows() {
+    let folder = empty_folder("known_facts");
+    for (protocol, source) in [
+        ("raft", include_str!("../../src/raft/show/view.rs")),
+        ("multi_paxos", include_str!("../../src/protocols/multi_paxos/view.rs")),
+        ("single_server", include_str!("../../src/protocols/single_server.rs")),
+    ] {
+        let names: Vec<&str> = source.split("Fact::new(\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        assert!(!names.is_empty(), "{protocol}");
+        for name in names {
+            let text = format!("protocol = '{protocol}'\nscript = 'expect fact n1 {name} != 1'");
+            assert!(!warnings(&folder, &text).contains("has no fact"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_other_requests_tell_whether_a_key_is_a_slip() {
+    let folder = empty_folder("keys_in_context");
+    for read in ["get x.", "get c1 x!", "get c2 x… to leader", "delete x.", "expect no kv n1 x."] {
+        assert_contains(&warnings(&folder, &script(&format!("x=1\n{read}"))), &["x.toml:3:", "meant `x`"]);
+    }
+    assert_contains(&warnings(&folder, &script("f = 1\nx=1")), &["scripts have no variables"]);
+    let alphabet: Vec<String> = ('a'..='z').map(|key| format!("{key}=6")).collect();
+    for lines in [
+        &alphabet.join("\n"),
+        "n=3\nget n",
+        "put c1 Inc. 1\nget Inc.",
+        "put status=ok\nput role admin\nput protocol=http",
+        "put state=1\nget state\ndelete state",
+        "latency all 2.50ms\nlatency all 10.50ms\ndisk all 3.20ms",
+    ] {
+        assert_is_clean(&folder, &script(lines));
+    }
+}
+
+#[test]
 fn a_saved_run_gets_warnings_only_for_what_was_edited() {
     let folder = empty_folder("edited_run");
     let typed = format!("reads = 'lease'\n{}", script("t = 2s\nset election 150-300m\nput c2 a: 1\nat 1.234ms heal"));

@@ -6,7 +6,9 @@
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 use crate::scenario::condition::{Condition, NODE_FIELDS, NodeField};
-use crate::sim::{Roles, without_comment};
+use crate::scenario::keywords::SCRIPT_WORDS;
+use crate::scenario::roles::read_with_roles;
+use crate::sim::{Roles, Step, without_comment};
 use crate::types::{NodeId, Span};
 
 /// Each sign, with how the value that is seen may compare with the one that is written. `!=` is a negated `=`.
@@ -24,9 +26,9 @@ pub(in crate::scenario) struct Formula {
     /// The condition without `not`, and with `=` as its sign.
     pub(in crate::scenario) plain: Condition,
     /// Whether there is an odd number of `not` and `!=`.
-    pub(super) is_negated: bool,
+    pub(in crate::scenario) is_negated: bool,
     /// How the numbers must compare. `None` if the plain condition decides.
-    pub(super) accepts: Option<&'static [Ordering]>,
+    pub(in crate::scenario) accepts: Option<&'static [Ordering]>,
     /// Whether it is about the highest value of all nodes. The node in the plain condition means nothing then.
     pub(super) is_highest: bool,
 }
@@ -38,6 +40,14 @@ impl From<Condition> for Formula {
 }
 
 impl Formula {
+    /// The formula of a condition, with any node in place of a role.
+    pub(in crate::scenario) fn of(condition: &Condition) -> Option<Formula> {
+        match condition {
+            Condition::ByRole(text) => read_with_roles(|roles| Formula::read(text, roles)).ok().map(|(_, read)| read),
+            plain => Some(plain.clone().into()),
+        }
+    }
+
     /// Parses the text of a [`Condition::ByRole`].
     pub(in crate::scenario) fn read(text: &str, roles: Roles) -> Result<Formula, String> {
         Formula::parse(&text.split(' ').collect::<Vec<_>>(), roles).map(|(formula, _)| formula)
@@ -97,10 +107,20 @@ impl Formula {
 fn is_negation(words: &[&str]) -> bool {
     match words {
         ["no", "leader", node, ..] => node.parse::<NodeId>().is_ok(),
-        ["no"] | ["no", "no" | "leader" | "violation" | "kv" | "joint", ..] => false,
+        ["no", "violation", next, ..] => may_name_invariant(next),
+        ["no", "kv", _node, _key, sign, ..] => matches!(*sign, "=" | "!="),
+        ["no"] | ["no", "leader" | "violation" | "kv" | "joint", ..] => false,
         ["no" | "not", ..] => true,
         _ => false,
     }
+}
+
+/// `no violation` is complete without a name, so the next word may also begin the rest of the line.
+fn may_name_invariant(word: &str) -> bool {
+    let word = word.to_ascii_lowercase();
+    let is_name = word.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
+    let is_keyword = Step::is_first_word(&word) || SCRIPT_WORDS.contains(&&*word) || word == "and" || word == "because";
+    is_name && !is_keyword
 }
 
 /// Turns `highest term > 2` into `term n1 > 2`. The node is only a placeholder; see [`Formula::is_highest`].

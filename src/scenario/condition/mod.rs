@@ -29,7 +29,7 @@
 //! | `answer c1 = OK` | the last answer of the client, up to the end of the line: `"val_1"`, `key not found: a` |
 //! | `violation election-safety`, `no violation` | this invariant is broken; no invariant is broken |
 //!
-//! `not` negates any condition, `!=` can replace any `=`, and numbers also compare with `<`, `<=`, `>` and `>=`.
+//! `not` or `no` negates any condition, `!=` can replace any `=`, and numbers compare with `<`, `<=`, `>` and `>=`.
 //!
 //! Before `=`, `leader` and `follower` can stand for a node: `last leader = 9`. The condition `leader n2` needs a
 //! number.

@@ -1,9 +1,9 @@
 //! Warns of punctuation and other words that have become part of a key, a value, a term or a caption.
 
+use super::line_parts::{formulas_of, step_in, step_of};
+use super::workload::Workload;
 use crate::playground::settings::Environment;
-use crate::scenario::condition::Formula;
-use crate::scenario::roles::read_with_roles;
-use crate::scenario::{Condition, GoalLine, Line, ScriptAction, Wait};
+use crate::scenario::{Condition, Line, ScriptAction};
 use crate::sim::{IGNORED_AT_END, INVISIBLE, QUOTES, Step, read_command, respell_value, starts_comment, unquote};
 use crate::types::{Span, Text};
 
@@ -39,28 +39,35 @@ fn in_only_term(term: &str, given: &Environment) -> Option<String> {
 }
 
 pub(super) fn in_line(line: &Line, given: &Environment) -> Option<String> {
-    let in_wait = match &line.wait {
-        Some(Wait::For(condition)) => in_condition(condition, given),
-        _ => None,
-    };
-    in_wait.or_else(|| in_action(line.action.as_ref()?, given))
+    let in_conditions = formulas_of(line).iter().find_map(|formula| in_condition(&formula.plain, given));
+    in_conditions.or_else(|| in_action(line.action.as_ref()?))
 }
 
-fn in_action(action: &ScriptAction, given: &Environment) -> Option<String> {
+/// A key may end in a period, so `get x.` is suspect only if the run writes `x` instead.
+pub(super) fn in_read_key(line: &Line, workload: &Workload) -> Option<String> {
+    let in_key = |key: &str| {
+        let written = workload.written_keys.repunctuated(key)?;
+        Some(format!(
+            "punctuation is treated as part of the key, and no request writes `{key}`: you may have meant `{written}`"
+        ))
+    };
+    let in_conditions = formulas_of(line).iter().find_map(|formula| match &formula.plain {
+        Condition::Kv(_, key, _) => in_key(key),
+        _ => None,
+    });
+    in_conditions.or_else(|| match step_of(line)? {
+        Step::Request { command, .. } if command.value().is_none() => in_key(command.key()?),
+        _ => None,
+    })
+}
+
+fn in_action(action: &ScriptAction) -> Option<String> {
+    if let Some(Step::Request { command, .. }) = step_in(action) {
+        return in_data(command.key(), command.value());
+    }
     match action {
-        ScriptAction::Step(Step::Request { command, .. }) => in_data(command.key(), command.value()),
-        ScriptAction::ByRole(text) => match text.split(' ').collect::<Vec<_>>()[..] {
-            ["put", _, key, value, ..] => in_word(Operand::Key, key).or_else(|| in_word(Operand::Value, value)),
-            ["get" | "delete", _, key, ..] => in_word(Operand::Key, key),
-            _ => None,
-        },
-        ScriptAction::Expect(condition) => in_condition(condition, given),
         ScriptAction::ExpectRefused { step, because } => {
-            in_action(step, given).or_else(|| in_end("reason", because.as_ref()?))
-        }
-        ScriptAction::Ask(ask) => in_condition(&ask.first_condition().ok()?, given),
-        ScriptAction::Goal(GoalLine::Goal { conditions, .. }, _) => {
-            conditions.iter().find_map(|condition| in_condition(condition, given))
+            in_action(step).or_else(|| in_end("reason", because.as_ref()?))
         }
         ScriptAction::Say { text, .. } | ScriptAction::Note(text) => {
             let (sentence, comment) = text.split_once("\" #")?;
@@ -76,7 +83,7 @@ fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
     match condition {
         Condition::Kv(_, key, None) if key.trim_matches(COMPARISON_SIGNS).contains(COMPARISON_SIGNS) => Some(format!(
             "this checks that the key `{key}` is missing, and compares nothing: to rule out a value, write \
-             `kv NODE KEY != VALUE`"
+             `no kv NODE KEY = VALUE`, with spaces"
         )),
         Condition::Kv(_, key, value) => in_data(Some(key), value.as_ref()),
         Condition::Answer(_, answer) => in_answer(unquote(answer).unwrap_or(answer)),
@@ -86,20 +93,20 @@ fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
         Condition::Log(_, terms) => {
             terms.iter().find_map(|term| in_end("term", term)).or_else(|| in_only_term(&terms.join(" "), given))
         }
-        Condition::ByRole(text) => {
-            let (_, formula) = read_with_roles(|roles| Formula::read(text, roles)).ok()?;
-            in_condition(&formula.plain, given)
-        }
         _ => None,
     }
 }
 
 fn in_answer(answer: &str) -> Option<String> {
     match answer.split_whitespace().nth(1) {
-        Some(word @ ("and" | "or" | "&&" | "||")) => Some(format!(
+        Some(word @ ("and" | "&&")) => Some(format!(
             "`{word}` is treated as part of the answer `{answer}`, which takes the rest of the line: write one \
-             condition per line"
+             condition per line, each with its own `expect` or `when`, or put the answer last in a goal"
         )),
+        // Separate lines would all have to hold.
+        Some(word @ ("or" | "||")) => {
+            Some(format!("`{word}` is treated as part of the answer `{answer}`: a condition cannot list alternatives"))
+        }
         _ => in_end("answer", answer),
     }
 }
@@ -138,8 +145,8 @@ fn in_word(operand: Operand, word: &str) -> Option<String> {
         Some(format!("`{word}` is treated as the {what}: if it is a comment, write the {what} before it"))
     } else if has_sign_of_request(operand, word) {
         Some(format!(
-            "the `=` is treated as part of the {what} `{word}`: if you didn't mean that, write `put c1 x=1` or `get c1 \
-             x`"
+            "the `=` is treated as part of the {what} `{word}`: if you didn't mean that, write one request per line, \
+             as `put CLIENT KEY VALUE` or `get CLIENT KEY`"
         ))
     } else if operand == Operand::Key && word.len() > 1 && word.ends_with('?') {
         Some(format!("the `?` is treated as part of the key `{word}`: if you didn't mean that, remove it"))

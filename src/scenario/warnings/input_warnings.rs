@@ -16,6 +16,9 @@ pub(crate) fn in_step(typed: &str, cluster: &Playground) -> Option<String> {
         context.leases.set(option.name, &option.value);
     }
     let line = Line::parse(typed, &context.card).ok()??;
+    for recorded in cluster.script() {
+        context.workload.add_step(&recorded.step);
+    }
     let warnings = context.in_line(typed, &line);
     (!warnings.is_empty()).then(|| warnings.join("; "))
 }

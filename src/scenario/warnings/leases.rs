@@ -1,9 +1,9 @@
 //! Warns of reads by lease in a run whose leaders never get one. Raft needs two options for that.
 
+use super::line_parts::step_of;
 use crate::kv::Read;
 use crate::playground::settings::Settings;
-use crate::scenario::roles::read_with_roles;
-use crate::scenario::{Line, ScriptAction};
+use crate::scenario::Line;
 use crate::sim::{Step, respell_value};
 
 /// Which of the options that a lease needs are on.
@@ -67,14 +67,5 @@ impl LeaseOptions {
         self.is_raft.then(|| {
             format!("no lease is used, so `{typed}` waits for a majority, as `index` does: also set {missing}")
         })
-    }
-}
-
-/// The step of a line, with any node in place of a role.
-fn step_of(line: &Line) -> Option<Step> {
-    match line.action.as_ref()? {
-        ScriptAction::Step(step) => Some(step.clone()),
-        ScriptAction::ByRole(text) => read_with_roles(|roles| Step::read(text, &[], roles)).ok().map(|(_, step)| step),
-        _ => None,
     }
 }

@@ -7,15 +7,20 @@ mod data;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
 pub(crate) mod input_warnings;
 mod leases;
+mod line_parts;
+mod negations;
 mod short_forms;
+mod shown_values;
 mod times;
+mod workload;
 
-use crate::playground::settings::{Environment, Settings, TomlString};
+use crate::playground::settings::{Settings, TomlString};
 use crate::playground::{self, ProtocolCard, impossible_states};
 use crate::scenario::entries::script_lines;
 use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
 use crate::types::fold_name;
 use leases::LeaseOptions;
+use workload::Workload;
 
 /// More would hide the output of the run.
 const MAX_WARNINGS: usize = 5;
@@ -23,7 +28,8 @@ const MAX_WARNINGS: usize = 5;
 /// What the meaning of a line or a setting depends on.
 struct Context<'a> {
     card: ProtocolCard,
-    given: &'a Environment,
+    settings: &'a Settings,
+    workload: Workload,
     leases: LeaseOptions,
 }
 
@@ -81,13 +87,20 @@ impl<'a> Context<'a> {
     /// `None` if the protocol is unknown.
     fn new(settings: &'a Settings, script: &[Line]) -> Option<Context<'a>> {
         let card = playground::card(&settings.protocol).ok()?;
-        Some(Context { card, given: &settings.environment, leases: LeaseOptions::of_run(settings, script) })
+        Some(Context {
+            card,
+            settings,
+            workload: Workload::of_run(settings, script),
+            leases: LeaseOptions::of_run(settings, script),
+        })
     }
 
     fn in_setting(&self, name: &str, value: &str) -> Option<String> {
         match fold_name(name).rsplit('.').next()? {
             "title" | "story" | "keywords" => None,
-            "log" => short_forms::in_log(value).or_else(|| data::in_log(value, self.given)),
+            "log" => {
+                short_forms::in_log(value, &self.workload).or_else(|| data::in_log(value, &self.settings.environment))
+            }
             "reads" => self.leases.in_read_mode(value),
             _ => times::in_setting(name, value),
         }
@@ -98,11 +111,14 @@ impl<'a> Context<'a> {
         let short_request = Line::short_request(typed, &self.card);
         let (in_times, in_short_form) = match &short_request {
             // The request itself has no times, whatever its value looks like.
-            Some(request) => (times::in_line(&request.before), short_forms::in_request(request)),
+            Some(request) => (times::in_line(&request.before), short_forms::in_request(request, &self.workload)),
             None => (times::in_line(typed), None),
         };
-        let in_words =
-            in_short_form.or_else(|| short_forms::in_pairs(typed, line)).or_else(|| data::in_line(line, self.given));
+        let in_words = in_short_form
+            .or_else(|| short_forms::in_pairs(typed, line))
+            .or_else(|| data::in_line(line, &self.settings.environment))
+            .or_else(|| data::in_read_key(line, &self.workload))
+            .or_else(|| negations::in_line(line, self));
         [in_times, in_words, self.leases.in_line(line)].into_iter().flatten().collect()
     }
 }

@@ -1,7 +1,9 @@
 //! Warns of text that is valid only as a short form, such as `x=1` or `delete x`, and looks like something else. The
 //! full form, such as `put c1 x 1`, never gets these warnings.
 
+use super::workload::Workload;
 use crate::kv::Command;
+use crate::playground;
 use crate::playground::settings::{Settings, SettingsError};
 use crate::rng::Ratio;
 use crate::scenario::Line;
@@ -17,23 +19,27 @@ const BEFORE_EQUALS: [char; 10] = ['<', '>', '!', '~', '+', '-', '*', '/', '%', 
 const AFTER_EQUALS: [char; 5] = ['<', '>', '!', '~', '='];
 
 /// Looks at a request at the end of a line.
-pub(super) fn in_request(ShortRequest { before, typed }: &ShortRequest) -> Option<String> {
+pub(super) fn in_request(ShortRequest { before, typed }: &ShortRequest, workload: &Workload) -> Option<String> {
     let words: Vec<&str> = typed.split(' ').collect();
     let request = TypedRequest::read(&words)?;
     let command = &request.command;
+    let has_verb = is_request_verb(words[0]);
     let advice = if request.client.is_some() {
         None
-    } else if is_request_verb(words[0]) {
-        advice_for_key(command)
-    } else if before.contains('=') {
-        Some("use a second `when`, because each takes only one condition".to_string())
+    } else if !has_verb && before.contains('=') {
+        Some("wait for it afterwards with a second `when`, because each takes only one condition".to_string())
+    } else if workload.confirms_key(command.key()?) {
+        None
+    } else if has_verb {
+        advice_for_key(command).or_else(|| advice_for_cluster_word(command))
     } else {
-        advice_for_variable(command)
+        advice_for_variable(command, workload)
     };
     Some(sentence(typed, &request, &advice.or_else(|| advice_for_operator(typed, command))?))
 }
 
 /// Looks at the Lab's field for a request. Its text cannot be a setting or a time, but it accepts more than a script.
+/// Whether a word such as `status` is a key depends on the run, so that is left to the warning about the step.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn in_request_field(typed: &str, request: &TypedRequest) -> Option<String> {
     let command = &request.command;
@@ -46,7 +52,7 @@ pub(crate) fn in_request_field(typed: &str, request: &TypedRequest) -> Option<St
 }
 
 /// Looks at the entries of a given log, such as `1 x=1`.
-pub(super) fn in_log(log: &str) -> Option<String> {
+pub(super) fn in_log(log: &str, workload: &Workload) -> Option<String> {
     log.split(',').find_map(|entry| {
         let words: Vec<&str> = entry.split_whitespace().skip(1).collect();
         if Command::read(&words).is_ok() {
@@ -54,7 +60,8 @@ pub(super) fn in_log(log: &str) -> Option<String> {
         }
         let command = read_command(&words)?;
         let typed = words.join(" ");
-        let advice = advice_for_operator(&typed, &command).or_else(|| advice_for_cluster_word(command.key()?))?;
+        let key_advice = if workload.confirms_key(command.key()?) { None } else { advice_for_cluster_word(&command) };
+        let advice = advice_for_operator(&typed, &command).or(key_advice)?;
         Some(sentence(&typed, &command, &advice))
     })
 }
@@ -97,10 +104,13 @@ fn advice_for_operator(typed: &str, command: &Command) -> Option<String> {
 }
 
 /// Papers and lecture notes describe a run with variables: `t = 2s`, `N = 3`, `f = 1`.
-fn advice_for_variable(command: &Command) -> Option<String> {
+fn advice_for_variable(command: &Command, workload: &Workload) -> Option<String> {
     let letter = command.key()?.chars().next()?;
     let value = respell_value(command.value()?);
     let is_time = value.parse::<Spread>().is_ok();
+    if value.parse::<u64>().is_ok() && continues_alphabet(letter, workload) {
+        return None;
+    }
     let is_number = value.starts_with(|c: char| c.is_ascii_digit());
     // Faults, majorities, and read and write quorums.
     let is_size = is_number && "fFqQRW".contains(letter);
@@ -112,6 +122,13 @@ fn advice_for_variable(command: &Command) -> Option<String> {
         _ if is_about_cluster => "use a setting or a step, because scripts have no variables".to_string(),
         _ => return None,
     })
+}
+
+/// Whether a neighbor of the letter is a key too, as `e` is for `f` in a script that counts up from `a=1`.
+fn continues_alphabet(letter: char, workload: &Workload) -> bool {
+    let code = u32::from(letter);
+    let is_key = |code| char::from_u32(code).is_some_and(|other| workload.written_keys.contains(&other.to_string()));
+    is_key(code.saturating_sub(1)) || is_key(code + 1)
 }
 
 /// Without a client, any word after `put`, `get` or `delete` is a key.
@@ -135,17 +152,32 @@ fn advice_for_key(command: &Command) -> Option<String> {
     if resembles_client || starts_with_process(&key) {
         return Some("name the client, the key and the node in this order, as in `get c2 x to n1`".to_string());
     }
-    if command.key()?.trim_end_matches(',').contains(',') {
-        return Some("use one key per request".to_string());
-    }
-    advice_for_cluster_word(&key)
+    command.key()?.trim_end_matches(',').contains(',').then(|| "use one key per request".to_string())
 }
 
-fn advice_for_cluster_word(key: &str) -> Option<String> {
-    let is_setting = || !matches!(Settings::default().set(key, ""), Err(SettingsError::UnknownName { .. }));
+fn advice_for_cluster_word(command: &Command) -> Option<String> {
+    let key = respell_value(command.key()?);
     // No setting has so short a name, and a long log should not look up each of its keys.
-    let is_known = key.len() > 2 && (CLUSTER_WORDS.split(' ').any(|word| word == key) || is_setting());
-    is_known.then(|| format!("use a setting, a step or a condition, because `{key}` is only a key here"))
+    if key.len() <= 2 {
+        return None;
+    }
+    let is_cluster_word = CLUSTER_WORDS.split(' ').any(|word| word == key);
+    let is_about_cluster = match command.value() {
+        None => is_cluster_word || !matches!(Settings::default().set(&key, ""), Err(SettingsError::UnknownName { .. })),
+        // Many of these words are everyday keys, as in `put status=ok`, so the value has to fit the cluster too.
+        Some(value) => match &*key {
+            "term" | "commit" | "snapshot" | "nodes" | "servers" => value.parse::<u64>().is_ok(),
+            "latency" | "loss" => is_valid_setting(&format!("network.{key}"), value),
+            _ if is_cluster_word => starts_with_process(&respell_value(value)),
+            _ => is_valid_setting(&key, value),
+        },
+    };
+    is_about_cluster.then(|| format!("use a setting, a step or a condition, because `{key}` is only a key here"))
+}
+
+fn is_valid_setting(name: &str, value: &str) -> bool {
+    let mut settings = Settings::default();
+    settings.set(name, value).is_ok() && playground::validate(&settings).is_ok()
 }
 
 fn names_in(text: &str) -> impl Iterator<Item = &str> {

@@ -53,7 +53,7 @@ fn takes_range(setting: &str) -> bool {
 fn in_text(typed: &str, find_times: &dyn Fn(&str) -> Vec<TypedTime>) -> Option<String> {
     let in_time = |TypedTime { text, allows_range }: &TypedTime| {
         let in_ends = text.split("..").find_map(|end| in_thousands(end).or_else(|| in_joined_units(end)));
-        if *allows_range { in_ends.or_else(|| in_missing_range(text)) } else { in_ends }
+        if *allows_range { in_missing_range(text).or(in_ends) } else { in_ends }
     };
     in_minutes(typed, find_times).or_else(|| find_times(typed).iter().find_map(in_time))
 }
@@ -128,8 +128,11 @@ fn in_missing_range(time: &str) -> Option<String> {
     let (before, after) = numbers.split_once([',', '.', ':'])?;
     let first: u64 = before.parse().ok()?;
     let second: u64 = after.parse().ok()?;
-    // A period is the usual decimal point, so only a needless last zero makes it suspect, and not that of `1.50s`.
-    let is_plain_decimal = numbers.contains('.') && !(after.ends_with('0') && (2..second).contains(&first));
+    // A period is the usual decimal point, so it is suspect only between two round numbers that make a likely range.
+    let is_round = first.is_multiple_of(5) && second.is_multiple_of(10);
+    let is_half = after == "50";
+    let is_likely_range = is_round && !is_half && first < second && second <= first.saturating_mul(4);
+    let is_plain_decimal = numbers.contains('.') && !is_likely_range;
     if after.starts_with('0') || is_plain_decimal {
         return None;
     }

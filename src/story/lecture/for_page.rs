@@ -173,7 +173,8 @@ impl LecturePart {
             (candidates.remove(0), suspects)
         };
         for ScenarioError { line, why, .. } in suspects {
-            warnings.push(format!("In the text of {place}, line {line}: {why}."));
+            let period = if why.ends_with('?') { "" } else { "." };
+            warnings.push(format!("In the text of {place}, line {line}: {why}{period}"));
         }
 
         let original_scenes = script_scenes(&scenario.script);

@@ -23,12 +23,14 @@
 //! Time only passes in lines with `at` or `when`, so a script can play a protocol message by message. Spaces separate
 //! words, and `#` starts a comment.
 
+mod advice;
+
 use std::fmt;
 
 use crate::playground::ProtocolCard;
 use crate::playground::timeline::Moment;
 use crate::scenario::{Condition, GoalLine, ScriptAction};
-use crate::sim::{ShortRequest, read_as_typed, second_step, short_request, starts_comment};
+use crate::sim::{ShortRequest, read_as_typed, short_request};
 
 /// The parser tries each possible end of a sentence, so a line takes quadratic time.
 const MAX_LINE_BYTES: usize = 10_000;
@@ -78,34 +80,12 @@ impl Line {
             }
             Ok(line)
         };
-        read_as_typed(text, || card.messages(), read)
-            .map_err(|why| Line::misplaced_wait(text, card).or_else(|| Line::several_steps(text, card)).unwrap_or(why))
+        read_as_typed(text, || card.messages(), read).map_err(|why| advice::rewrite(text, card).unwrap_or(why))
     }
 
     /// The request of a line, if it is in a short form such as `x=1`.
     pub(super) fn short_request(text: &str, card: &ProtocolCard) -> Option<ShortRequest> {
         short_request(text, || card.messages(), |text| Line::read_exactly(text, card).is_ok())
-    }
-
-    /// The error for a line that goes on after its step.
-    fn several_steps(text: &str, card: &ProtocolCard) -> Option<String> {
-        let does_something = |part: &str| Line::read_unchecked(part, card).is_some_and(|line| line.action.is_some());
-        Some(format!("one step per line: move `{}` to a line of its own", second_step(text, does_something)?))
-    }
-
-    /// The error for a line that has its wait at the end, or a time without `at`.
-    fn misplaced_wait(text: &str, card: &ProtocolCard) -> Option<String> {
-        let words: Vec<&str> = text.split_whitespace().take_while(|word| !starts_comment(word)).collect();
-        let is_wait = |word: &&str| word.eq_ignore_ascii_case("at") || word.eq_ignore_ascii_case("when");
-        let (cause, ordered) = match words.iter().rposition(is_wait) {
-            Some(0) => return None,
-            Some(at) => ("`at` and `when` must come first on a line", [&words[at..], &words[..at]].concat()),
-            None => ("a time needs `at` before it", [&["at"], &words[..]].concat()),
-        };
-
-        // The advice is only right if the corrected line is valid.
-        let line = Line::read_unchecked(&ordered.join(" "), card)?;
-        Some(format!("{cause}: write `{line}`"))
     }
 
     fn read_unchecked(text: &str, card: &ProtocolCard) -> Option<Line> {
