@@ -251,7 +251,9 @@ impl Protocol for SingleServer {
 
     fn observe_keys(&self, _: &Config, window: Window, keys: ShownKeys<'_>) -> NodeView {
         let first = usize::try_from(window.from.saturating_sub(1)).unwrap_or(usize::MAX);
-        let shown = (window.from.max(1)..).zip(self.log.range(first)).take_while(|(index, _)| window.shows(*index));
+        let last = self.last_slot();
+        let indexes = window.from.max(1)..=last;
+        let shown = indexes.zip(self.log.range(first)).take_while(|(index, _)| window.shows(*index));
         let slots = shown.map(|(index, request)| Slot {
             index,
             epoch: Epoch { number: 0, text: String::new() },
@@ -260,7 +262,6 @@ impl Protocol for SingleServer {
             digest: format!("{:016x}", request.digest()),
             committed: false,
         });
-        let last = self.last_slot();
         NodeView {
             slots: slots.collect(),
             last_slot: last,

@@ -93,7 +93,9 @@ impl Viewstamped {
         self.commit();
         let Disk { view, ref log, committed, .. } = self.disk;
         for (to, from) in context.all().zip(self.stored.clone()) {
-            context.send(to, Message::Prepare { view, from, entries: log[from..].to_vec(), committed });
+            // If this primary has lost its disk, a backup can be ahead of it.
+            let entries = log.get(from..).unwrap_or_default().to_vec();
+            context.send(to, Message::Prepare { view, from, entries, committed });
         }
         self.set_timer(context);
     }

@@ -174,3 +174,13 @@ test('a run whose script has expectations becomes a branch', async () => {
   assert.equal(app.feedback('find'), '');
   assert.notEqual(branch, undefined);
 });
+
+test('a view or a question can name a slot that does not fit into 32 bits', () => {
+  for (const { protocol } of wasm.protocols()) {
+    const session = new Session(wasm, { protocol });
+    session.query((core) => core.tick(500_000));
+    session.query((core) => core.view(2 ** 40));
+    session.query((core) => core.why(`entry ${2 ** 40}`));
+    assert.equal(session.failure, undefined, protocol);
+  }
+});

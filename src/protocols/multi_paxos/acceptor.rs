@@ -27,7 +27,7 @@ impl Acceptor {
     }
 
     /// Answers a leader. The acceptor agrees if the ballot is at least as high as every ballot that it has promised.
-    pub(super) fn receive(&mut self, config: &Config, from: NodeId, message: Message, out: Out<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, message: Message, out: Out<'_>) {
         match message {
             Message::Prepare { ballot } if ballot >= self.promised => {
                 if ballot > self.promised {
@@ -40,9 +40,8 @@ impl Acceptor {
             Message::Accept { ballot, slot, request } if ballot >= self.promised => {
                 // Accepting a command also promises its ballot.
                 self.promised = ballot;
-                let previous = self.accepted.insert(slot, (ballot, request.clone()));
-                let is_newer = previous.is_none_or(|(earlier, _)| earlier <= ballot);
-                assert!(is_newer || config.bugs.any(), "the ballots in a slot never decrease");
+                // This replaces a higher ballot only after a forgotten promise, which `promises-kept` reports.
+                self.accepted.insert(slot, (ballot, request.clone()));
                 out.persist(Write::Accepted(slot, ballot, request));
                 out.note(Note::Accepted { slot, ballot });
                 out.send(from, Message::AcceptOk { ballot, slot });

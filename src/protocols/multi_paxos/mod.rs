@@ -224,7 +224,7 @@ impl Protocol for MultiPaxos {
     fn handle(&mut self, config: &Config, input: Input<Self>, out: &mut Effects<Self>) {
         match (self, input) {
             (MultiPaxos::Acceptor(acceptor), Input::Deliver { from, message }) => {
-                acceptor.receive(config, from, message, out);
+                acceptor.receive(from, message, out);
             }
             (MultiPaxos::Acceptor(acceptor), Input::Flushed(ballot)) => acceptor.flushed = ballot,
             (MultiPaxos::Leader(leader), Input::Deliver { from, message }) => {

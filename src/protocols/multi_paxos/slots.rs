@@ -22,7 +22,9 @@ impl<T> Default for Slots<T> {
 
 impl<T> Slots<T> {
     fn position(slot: SlotId) -> usize {
-        usize::try_from(slot.0).ok().and_then(|n| n.checked_sub(1)).expect("slots are numbered from 1")
+        let position = slot.0.checked_sub(1).expect("slots are numbered from 1");
+        // A user can ask about any slot, and in wasm a `usize` has only 32 bits.
+        usize::try_from(position).unwrap_or(usize::MAX)
     }
 
     /// The value of a slot.
@@ -32,7 +34,7 @@ impl<T> Slots<T> {
 
     /// All slots from `from` on that have a value, in order.
     pub fn range(&self, from: SlotId) -> impl Iterator<Item = (SlotId, &T)> {
-        let values = (from.0..).map(SlotId).zip(self.values.range(Self::position(from)));
+        let values = (from.0..self.last().next().0).map(SlotId).zip(self.values.range(Self::position(from)));
         values.filter_map(|(slot, value)| Some((slot, value.as_ref()?)))
     }
 

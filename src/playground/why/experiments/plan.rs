@@ -129,6 +129,8 @@ pub(super) fn make_plan(original: &Original<'_>, design: &Design, start: &dyn Ex
     };
     let mut plan: Vec<PlannedStep> =
         original.script[original.steps_before(start).len()..].iter().map(planned).collect();
+    // `until` does not count as a step, so it would share its `before` with the next one. Time passes without it.
+    plan.retain(|planned| !matches!(planned.step, Step::Until(_)));
     if let Some(Replay { decided, is_frozen, .. }) = design.replay {
         if is_frozen {
             plan.retain(|planned| planned.before < decided);
