@@ -43,6 +43,7 @@ mod raft_any_input;
 mod raft_cluster;
 mod raft_model;
 mod raft_rules;
+mod random_runs;
 mod random_steps;
 mod released;
 mod round_trips;

@@ -1,12 +1,14 @@
-//! Random steps and texts: a printed step parses to the same step, no text makes a parser panic, no step makes a
-//! cluster panic, and a refused step changes nothing.
+//! Random steps and texts: a printed step parses to the same step, no text makes a parser panic, safe steps break no
+//! invariant, and a refused step changes nothing. `random_runs` searches for panics in clusters.
 
 use std::fmt::{Debug, Display};
 use std::str::FromStr;
 
 use proptest::prelude::*;
+use raft_playground::check::NO_PANIC;
 use raft_playground::kv::Read;
 use raft_playground::playground::Playground;
+use raft_playground::playground::view::View;
 use raft_playground::protocol::AdminCommand;
 use raft_playground::raft::OPTIONS;
 use raft_playground::rng::Ratio;
@@ -181,7 +183,8 @@ proptest! {
                     }
                 }
             }
-            let violation = cluster.view(Some(1)).violation;
+            let View { violation, broken, .. } = cluster.view(Some(1));
+            prop_assert!(!broken.contains(&NO_PANIC), "{}", Scenario::from_run(&cluster));
             prop_assert!(violation.is_none() || !is_safe, "{:?}\n{}", violation, Scenario::from_run(&cluster));
         }
     }
