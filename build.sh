@@ -173,6 +173,7 @@ build() {
 
 site() {
   need_npm test
+  node tools/site/site.mjs --check "$@"
   need_browsers chromium
   build
   node tools/site/site.mjs "$@"

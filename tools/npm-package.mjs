@@ -6,17 +6,18 @@
 // The README is the embedding guide followed by its reference, whose tables also supply the attributes and events in
 // custom-elements.json. The version comes from Cargo.toml.
 import { build } from 'esbuild';
-import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { parse } from 'smol-toml';
 import { pageOf } from './manual/manual.mjs';
+import { OutputDirectory, copyBuiltFiles } from './shared/output-directory.mjs';
 import { findRepository } from './shared/repository.mjs';
 import { copySourceFiles } from './shared/source-files.mjs';
+import { findEarlierBuild } from './site/earlier-builds.mjs';
 
 const GUIDE = 'docs/embedding.md';
 const REFERENCE = 'docs/embedding/reference.md';
 
-const folder = process.argv[2] ?? 'target/npm';
 const cargo = /** @type {{ package: Record<string, string> }} */ (
   /** @type {unknown} */ (parse(await readFile('Cargo.toml', 'utf8')))
 ).package;
@@ -66,16 +67,6 @@ function readTable(text, heading) {
   });
 }
 
-await rm(folder, { recursive: true, force: true });
-await cp('dist', folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
-// Bundlers would warn that the source maps are missing.
-for (const name of (await readdir(folder, { recursive: true })).filter((name) => /\.(js|css)$/.test(name))) {
-  const text = await readFile(join(folder, name), 'utf8');
-  await writeFile(join(folder, name), text.replace(/^\/[/*]# sourceMappingURL=.*\n/m, ''));
-}
-await cp('tools/shared/npx.mjs', join(folder, 'bin/npx.mjs'));
-const server = { entryPoints: ['tools/shared/serve.mjs'], outfile: join(folder, 'bin/serve.mjs') };
-await build({ ...server, bundle: true, platform: 'node', format: 'esm' });
 const guide = await readPage(GUIDE);
 const reference = await readPage(REFERENCE);
 const manifest = {
@@ -125,16 +116,43 @@ const description = {
   types: './raft-playground.d.ts',
   customElements: 'custom-elements.json',
 };
-const write = (/** @type {string} */ name, /** @type {unknown} */ content) =>
-  writeFile(join(folder, name), `${JSON.stringify(content, undefined, 2)}\n`);
-await write('package.json', description);
-await write('custom-elements.json', manifest);
-await copySourceFiles('tools/npm', folder, '.d.ts');
-for (const name of ['raft-playground.d.ts', 'sim.d.ts']) {
-  const types = await readFile(join('tools/npm', name), 'utf8');
-  await writeFile(join(folder, name), types.replace(/\.\.\/\.\.\/src\/wasm(\/wasm)?/g, './wasm'));
+
+/** @param {string} folder an empty one */
+async function writePackage(folder) {
+  copyBuiltFiles('dist', folder, (name) => !name.endsWith('.map'));
+  // Bundlers would warn that the source maps are missing.
+  for (const name of (await readdir(folder, { recursive: true })).filter((name) => /\.(js|css)$/.test(name))) {
+    const text = await readFile(join(folder, name), 'utf8');
+    await writeFile(join(folder, name), text.replace(/^\/[/*]# sourceMappingURL=.*\n/m, ''));
+  }
+
+  await cp('tools/shared/npx.mjs', join(folder, 'bin/npx.mjs'));
+  const server = { entryPoints: ['tools/shared/serve.mjs'], outfile: join(folder, 'bin/serve.mjs') };
+  await build({ ...server, bundle: true, platform: 'node', format: 'esm' });
+
+  const write = (/** @type {string} */ name, /** @type {unknown} */ content) =>
+    writeFile(join(folder, name), `${JSON.stringify(content, undefined, 2)}\n`);
+  await write('package.json', description);
+  await write('custom-elements.json', manifest);
+
+  await copySourceFiles('tools/npm', folder, '.d.ts');
+  for (const name of ['raft-playground.d.ts', 'sim.d.ts']) {
+    const types = await readFile(join('tools/npm', name), 'utf8');
+    await writeFile(join(folder, name), types.replace(/\.\.\/\.\.\/src\/wasm(\/wasm)?/g, './wasm'));
+  }
+  await cp('src/wasm/wasm.d.ts', join(folder, 'wasm.d.ts'));
+  await cp('src/wasm/input.d.ts', join(folder, 'wasm/input.d.ts'));
+  for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) await cp(name, join(folder, name));
+  await writeFile(join(folder, 'README.md'), `${guide}\n${reference}`);
+
+  // npm would otherwise publish whatever else is in the output directory.
+  const published = (await readdir(folder)).map((name) => `!/${name}\n`);
+  await writeFile(join(folder, '.npmignore'), `/*\n${published.join('')}`);
 }
-await cp('src/wasm/wasm.d.ts', join(folder, 'wasm.d.ts'));
-await cp('src/wasm/input.d.ts', join(folder, 'wasm/input.d.ts'));
-for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) await cp(name, join(folder, name));
-await writeFile(join(folder, 'README.md'), `${guide}\n${reference}`);
+
+try {
+  await new OutputDirectory(process.argv[2] ?? 'target/npm', findEarlierBuild).update(writePackage);
+} catch (error) {
+  console.error(`npm package: ${/** @type {Error} */ (error).message}`);
+  process.exitCode = 1;
+}

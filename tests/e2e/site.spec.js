@@ -4,7 +4,9 @@ import { unzipSync } from 'fflate';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join, resolve } from 'node:path';
+import { listFiles } from '../../tools/shared/output-directory.mjs';
 import { staticServer } from '../../tools/shared/serve.mjs';
+import { CHUNK, originalOf, planSite } from '../../tools/site/file-plan.mjs';
 import { addServiceWorker, makeSite, registerServiceWorker } from '../../tools/site/site.mjs';
 import { encodeLink } from '../../www/core/session/share-link.js';
 import { expect, test } from './fixtures.js';
@@ -20,10 +22,10 @@ let upload = Promise.resolve();
 test.beforeAll(async ({ browserName }, { workerIndex }) => {
   const root = `target/e2e-site/${workerIndex}`;
   folder = join(root, 'play');
+  await rm(folder, { recursive: true, force: true });
   if (browserName === 'chromium') await makeSite('dist', folder, { url: ADDRESS, stories: ['election'], level: 1 });
   else {
     // In Firefox only the service worker can differ, and the hundreds of pictures and lessons would show nothing more.
-    await rm(folder, { recursive: true, force: true });
     await cp('dist', folder, { recursive: true, filter: (path) => !/(pictures|learn|\.map)$/.test(path) });
     await registerServiceWorker(folder);
     await addServiceWorker(folder);
@@ -42,6 +44,12 @@ const stopServer = () => {
   return new Promise((done) => server.close(done));
 };
 test.afterAll(stopServer);
+
+test('the check for conflicts knows every file of the site', async () => {
+  const { hasFile } = await planSite();
+  const unplanned = listFiles(folder).filter((name) => !hasFile(name) && !CHUNK.test(originalOf(name)));
+  expect(unplanned).toEqual(['.nojekyll', '.raft-playground-files.json']);
+});
 
 async function writeVersion(title) {
   const index = join(folder, 'index.html');

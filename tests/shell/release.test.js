@@ -77,3 +77,15 @@ test('every job in a container lets git read the checkout before it builds', () 
   assert.ok(jobs.length >= 6);
   for (const job of jobs) assert.match(job.split('./build.sh')[0], /safe\.directory "\$GITHUB_WORKSPACE"/);
 });
+
+test('site stops at a conflict before it installs a browser or builds anything', async (t) => {
+  const system = new System(t);
+  system.write('bin', { node: `exec '${process.execPath}' "$@"` });
+  mkdirSync(join(system.home, 'pages'));
+  writeFileSync(join(system.home, 'pages/404.html'), 'mine');
+  const commands = 'build() { echo slow; }; need_browsers() { echo slow; }; need_npm() { :; }; site ~/pages';
+  const { status, stdout, stderr } = await system.run(commands);
+  assert.equal(status, 1);
+  assert.match(stderr, /pages\/404\.html/);
+  assert.doesNotMatch(stdout, /slow/);
+});

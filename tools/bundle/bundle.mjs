@@ -5,19 +5,21 @@
 // Scripts and styles are bundled and minified. Everything else is copied.
 // `./build.sh dev` uses the same function; see tools/bundle/dev.mjs.
 import { build } from 'esbuild';
-import { chmod, cp, mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { cp, readFile, stat, writeFile } from 'node:fs/promises';
+import { basename, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
 import { makeBook, practiceScript, prepareBook } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
 import { withFirstScreen } from './first-screen.mjs';
+import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { frontPage } from '../site/front-page.mjs';
 import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
 import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
 import { writeSearchIndex } from '../search/search-index.mjs';
 import { writeOverviewPages } from '../site/overview-pages.mjs';
+import { OutputDirectory } from '../shared/output-directory.mjs';
 import { drawScenes } from '../shared/picture.mjs';
 import { withPreview } from '../shared/preview-tags.mjs';
 import { loadSimulation, openWasm } from '../shared/simulation.mjs';
@@ -487,7 +489,7 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
 }
 
 /**
- * Builds the page from the sources in `from`, and puts it in the place of the folder `to`.
+ * Builds the page from the sources in `from`, and replaces the previous build in the folder `to`.
  *
  * @param {string} from
  * @param {string} to
@@ -502,10 +504,7 @@ export async function bundle(from, to, development) {
   const bookIsPrepared = prepareBook(wasm[wasm.length - 1]);
   bookIsPrepared.catch(() => {});
 
-  // The build goes to a temporary folder first, so that an open page never loads half of it.
-  await mkdir('target', { recursive: true });
-  const fresh = await mkdtemp(join('target', 'dist-'));
-  try {
+  await new OutputDirectory(to, findEarlierBuild).update(async (fresh) => {
     await writeLanguageFiles(from);
     if (!development) await (await import('./recordings.mjs')).recordStories(from);
     const isDevelopment = development !== undefined;
@@ -527,13 +526,7 @@ export async function bundle(from, to, development) {
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
     await copySourceFiles(join(from, 'teaching/lecture/lectures'), join(fresh, 'lectures'), '.toml');
     await writeFile(join(fresh, 'scenarios', 'index.json'), JSON.stringify(sources.scenarios));
-    await chmod(fresh, 0o755);
-    await mkdir(dirname(to), { recursive: true });
-    await rm(to, { recursive: true, force: true });
-    await rename(fresh, to);
-  } finally {
-    await rm(fresh, { recursive: true, force: true });
-  }
+  });
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

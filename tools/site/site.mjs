@@ -1,16 +1,19 @@
 // Makes the hosted site from dist/. docs/hosting/reference.md lists its files.
 //
-//   node tools/site/site.mjs [folder] [--url https://example.org/raft/]
+//   node tools/site/site.mjs [folder] [--url https://example.org/raft/] [--check]
+//
+// With --check, it only checks its arguments and looks for conflicts in the folder, which needs no dist/.
 import { zipSync } from 'fflate';
-import { createHash } from 'node:crypto';
-import { statSync } from 'node:fs';
-import { cp, mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { policyFor, policyIn } from '../shared/csp.mjs';
+import { OutputDirectory, copyBuiltFiles, listFiles } from '../shared/output-directory.mjs';
 import { sitePage } from '../shared/site-page.mjs';
+import { findEarlierBuild, integrityOf } from './earlier-builds.mjs';
+import { planSite } from './file-plan.mjs';
 import { addStoryPages } from './story-pages.mjs';
 
 const ZIP = 'raft-playground.zip';
@@ -19,8 +22,7 @@ const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
 /**
  * These files are for developers, hosts, chats, rooms and real clusters: readers without a network do not need them.
  */
-const ONLINE =
-  /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|\.nojekyll|404\.html|service-worker\.js)$/;
+const ONLINE = /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|404\.html|service-worker\.js)$/;
 
 /** The folders that have pages. */
 const FOLDERS = ['s', 'stories', 'teach', 'learn', 'docs', 'room', 'cluster'];
@@ -57,25 +59,12 @@ const notFound = (root) =>
   });
 
 /**
- * The names of all files in a folder, with slashes.
- *
- * @param {string} folder
- */
-async function listFiles(folder) {
-  const names = await readdir(folder, { recursive: true });
-  return names
-    .filter((name) => statSync(join(folder, name)).isFile())
-    .map((name) => name.replaceAll('\\', '/'))
-    .sort();
-}
-
-/**
  * The files that work without a network.
  *
  * @param {string} folder
  */
 async function readOffline(folder) {
-  const names = (await listFiles(folder)).filter((name) => !ONLINE.test(name));
+  const names = listFiles(folder).filter((name) => !ONLINE.test(name));
   return Promise.all(names.map(async (name) => ({ name, bytes: await readFile(join(folder, name)) })));
 }
 
@@ -116,10 +105,9 @@ export async function registerServiceWorker(folder) {
  * @param {{ answer: number, files: number }} [patience] see the worker; tests must not depend on their speed
  */
 export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
-  const checksum = (/** @type {Buffer} */ bytes) => `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
   const files = (await readOffline(folder))
     .filter(({ name }) => !UNCACHED.test(name))
-    .map(({ name, bytes }) => [name, checksum(bytes)]);
+    .map(({ name, bytes }) => [name, integrityOf(bytes)]);
   const code = await readFile('www/site/pages/service-worker.js', 'utf8');
   const list = JSON.stringify(Object.fromEntries(files), undefined, 1);
   await writeFile(
@@ -163,7 +151,7 @@ function headers(index) {
  * @param {number} level
  */
 async function compress(folder, level) {
-  const names = (await listFiles(folder)).filter((name) => !UNCOMPRESSED.test(name));
+  const names = listFiles(folder).filter((name) => !UNCOMPRESSED.test(name));
   // The best level of gzip is 9, that of brotli 11.
   const params = { [constants.BROTLI_PARAM_QUALITY]: level === 9 ? constants.BROTLI_MAX_QUALITY : level };
   await Promise.all(
@@ -190,15 +178,26 @@ function parseUrl(text) {
 
 /**
  * @param {string} from the built page
- * @param {string} to the folder of the site; it is replaced
+ * @param {string} to the folder of the site, in which the user's own files stay
  * @param {{ url?: string, stories?: string[], level?: number }} [options] `url` is the address of the site. Tests make
  *   only some stories, and compress less.
  */
 export async function makeSite(from, to, { url, stories, level = 9 } = {}) {
   const address = url === undefined ? undefined : parseUrl(url);
-  await rm(to, { recursive: true, force: true });
-  await mkdir(dirname(to), { recursive: true });
-  await cp(from, to, { recursive: true });
+  await new OutputDirectory(to, findEarlierBuild).update((fresh) =>
+    writeSite(from, fresh, { address, stories, level }),
+  );
+  // Without this file, GitHub Pages would leave out some files. Its content doesn't matter, so an existing one will do.
+  await appendFile(join(to, '.nojekyll'), '');
+}
+
+/**
+ * @param {string} from the built page
+ * @param {string} to an empty folder
+ * @param {{ address?: string, stories?: string[], level: number }} options
+ */
+async function writeSite(from, to, { address, stories, level }) {
+  copyBuiltFiles(from, to);
   await cp('www/site/pages/open-story.js', join(to, 'open-story.js'));
   await addStoryPages(to, address, stories);
   // The zip has no service worker: at the address of a local server, it would also answer for the user's other pages.
@@ -206,19 +205,26 @@ export async function makeSite(from, to, { url, stories, level = 9 } = {}) {
   await registerServiceWorker(to);
   await writeFile(join(to, '404.html'), notFound(address ? new URL(address).pathname : '/'));
   await writeFile(join(to, '_headers'), headers(await readFile(join(to, 'index.html'), 'utf8')));
-  // Without this file, GitHub Pages would leave out some files.
-  await writeFile(join(to, '.nojekyll'), '');
   await addServiceWorker(to);
   await compress(to, level);
 }
 
 /** @param {string[]} args */
 async function main(args) {
-  const { values, positionals } = parseArgs({ args, options: { url: { type: 'string' } }, allowPositionals: true });
+  const { values, positionals } = parseArgs({
+    args,
+    options: { url: { type: 'string' }, check: { type: 'boolean' } },
+    allowPositionals: true,
+  });
+  if (positionals.length > 1) throw new Error(`expected one directory, but got "${positionals.join('" and "')}"`);
   const [folder = 'target/site'] = positionals;
-  await makeSite('dist', folder, values);
+  const url = values.url === undefined ? undefined : parseUrl(values.url);
+  await new OutputDirectory(folder, findEarlierBuild).check(await planSite());
+  if (values.check) return;
+
+  await makeSite('dist', folder, { url });
   console.log(`The site is in ${folder}/. docs/hosting.md says how to publish it.`);
-  if (!values.url) console.log('Chats show a picture for its links if you add --url with the address of the site.');
+  if (!url) console.log('Chats show a picture for its links if you add --url with the address of the site.');
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
