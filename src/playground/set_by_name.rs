@@ -221,7 +221,8 @@ impl SettingsError {
     pub(crate) fn unknown_name(typed: &str, other_names: &[&'static str]) -> SettingsError {
         let tables = "network.latency (loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term \
                       (vote, log, commit, members, snapshot)";
-        let in_tables = ["network.latency", "network.loss", "network.duplication", "network.reordering", "disk.all"];
+        let in_tables =
+            ["network.latency", "network.loss", "network.duplication", "network.reordering", "disk.all", "clocks.n3"];
         let names = [&setting_names(), other_names].concat();
         let suggestion = suggest_setting(typed, &[&names[..], &in_tables].concat());
         let expected = if suggestion.is_empty() {

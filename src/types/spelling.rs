@@ -5,16 +5,17 @@ use std::borrow::Cow;
 const LONGEST_NAME: usize = 64;
 
 /// Settings, each with the folded names that other systems have for it.
-const SYNONYMS: [(&str, &str); 9] = [
+const SYNONYMS: [(&str, &str); 10] = [
     ("election", "timeout timeouts timeoutms leadertimeout followertimeout votetimeout"),
     ("num_nodes", "servers replicas peers numpeers nodecount servercount clustersize numberofnodes"),
     ("num_clients", "clientcount numberofclients"),
-    ("snapshot_every", "snapshotinterval snapshotthreshold snapshotcount"),
+    ("snapshot_every", "snapshot snapshots snapshotinterval snapshotthreshold snapshotcount"),
     ("reads", "readmode"),
     ("length", "time duration"),
     ("network.latency", "delay networkdelay network.delay messagedelay"),
     ("network.loss", "droprate network.drop network.droprate"),
     ("disk.all", "disklatency diskdelay writelatency fsynclatency"),
+    ("clocks.n3", "drift skew clockdrift clockskew"),
 ];
 
 /// A name without what people write in different ways: `Pre-Vote`, `preVote` and `pre_vote` all give `prevote`.

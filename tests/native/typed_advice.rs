@@ -78,6 +78,7 @@ fn an_unknown_setting_gets_a_short_error_with_the_one_that_was_meant() {
         ("max_batch_size", "batch", "3"),
         ("max_batch_bytes", "batch_bytes", "300"),
         ("servers", "num_nodes", "3"),
+        ("snapshot", "snapshot_every", "5"),
         ("packet_loss", "network.loss", "5%"),
         ("disk_latency", "disk.all", "5ms"),
     ] {
@@ -86,6 +87,7 @@ fn an_unknown_setting_gets_a_short_error_with_the_one_that_was_meant() {
         Scenario::parse(&format!("{meant} = '{value}'")).unwrap();
     }
     assert_contains(&script("set election_timeout 500ms").unwrap_err(), &["Did you mean `election`?"]);
+    assert_contains(&error_of("drift = '5%'"), &["Did you mean `clocks.n3`?"]);
     for typed in ["lease_timeout", "disable_pre_vote", "description"] {
         assert!(!error_of(&format!("{typed} = 1")).contains("Did you mean"), "{typed}");
     }

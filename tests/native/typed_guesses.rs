@@ -116,6 +116,7 @@ fn a_negation_that_cannot_fail_gets_a_warning_and_its_correction_gets_none() {
         ("expect term n1 != two", "never `two`", "expect term n1 != 20"),
         ("expect log n1 != 1 1.", "never `1.`", "expect log n1 != 1 1"),
         ("expect no kv n1 nmae", "`name`", "expect no kv n1 y"),
+        ("expect no kv n1 x:1", "`x`", "expect kv n1 x != 1"),
         ("expect kv n1 z != 1", "the key `z`", "expect kv n1 x != 2"),
         ("expect kv n1 x != 1.", "`1`", "expect kv n1 x != -1"),
         ("expect kv n1 x != none", "`no kv NODE KEY`", "expect not no kv n1 x"),
@@ -127,6 +128,12 @@ fn a_negation_that_cannot_fail_gets_a_warning_and_its_correction_gets_none() {
     let in_paxos = |line: &str| format!("protocol = 'multi_paxos'\n{}", script(line));
     assert_contains(&warnings(&folder, &in_paxos("expect term n1 != 1")), &["`2.1`"]);
     assert_is_clean(&folder, &in_paxos("expect term n1 != 1.1\nexpect not term n1 > 1"));
+}
+
+#[test]
+fn a_key_that_gets_a_warning_is_not_suggested_for_another() {
+    let printed = warnings(&empty_folder("swapped_keys"), &script("put c1 b: 2\nget b\nexpect no kv n1 b"));
+    assert!(printed.contains("write `b`") && !printed.contains("meant `b:`"), "{printed}");
 }
 
 #[test]

@@ -46,7 +46,7 @@ pub(super) fn in_line(line: &Line, given: &Environment) -> Option<String> {
 /// A key may end in a period, so `get x.` is suspect only if the run writes `x` instead.
 pub(super) fn in_read_key(line: &Line, workload: &Workload) -> Option<String> {
     let in_key = |key: &str| {
-        let written = workload.written_keys.repunctuated(key)?;
+        let written = workload.written_keys.repunctuated(key).filter(|written| !has_own_warning(written))?;
         Some(format!(
             "punctuation is treated as part of the key, and no request writes `{key}`: you may have meant `{written}`"
         ))
@@ -127,6 +127,11 @@ fn in_end(what: &str, text: &str) -> Option<String> {
 
 pub(super) fn in_data(key: Option<&Text>, value: Option<&Text>) -> Option<String> {
     key.and_then(|key| in_word(Operand::Key, key)).or_else(|| in_word(Operand::Value, value?))
+}
+
+/// Such a word must not be suggested for another: following both warnings would only swap the two spellings.
+pub(super) fn has_own_warning(word: &str) -> bool {
+    in_word(Operand::Key, word).is_some()
 }
 
 fn in_word(operand: Operand, word: &str) -> Option<String> {

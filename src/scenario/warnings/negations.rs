@@ -1,6 +1,7 @@
 //! Warns of negated expectations that cannot fail. A mistake in any other expectation shows when the run fails.
 
 use super::Context;
+use super::data::has_own_warning;
 use super::line_parts::{formulas_of, step_in};
 use super::shown_values::{NEVER, ShownValues, fits};
 use super::workload::{Words, Workload};
@@ -83,7 +84,8 @@ fn is_among(value: &str, words: &str) -> bool {
 }
 
 fn in_spelling(usage: &str, typed: &str, used: &Words) -> Option<String> {
-    Some(format!("no request {usage} `{typed}`: you may have meant `{}`", used.respelled(typed)?))
+    let meant = used.respelled(typed).filter(|meant| !has_own_warning(meant))?;
+    Some(format!("no request {usage} `{typed}`: you may have meant `{meant}`"))
 }
 
 /// Why no node ever shows what the condition compares with.

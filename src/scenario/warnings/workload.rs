@@ -123,6 +123,10 @@ impl Words {
 }
 
 fn is_slip(typed: &str, word: &str) -> bool {
+    // `x:1` is a key with its value.
+    if typed.split_once(':').is_some_and(|(key, _)| key == word) {
+        return true;
+    }
     let bare = typed.trim_matches(|c: char| !c.is_alphanumeric() && c != '-');
     // Short words and numbered ones, such as `val_1` and `val_2`, differ in one character on purpose.
     let is_long = typed.chars().count() > 3 || word.chars().count() > 3;
