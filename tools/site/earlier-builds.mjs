@@ -1,7 +1,7 @@
 // Recognizes the files of a site, a dist/ or an npm package from the releases up to 0.1.5, which wrote no manifest.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { withUnixLineEndings } from '../shared/output-directory.mjs';
 import { CHUNK, originalOf, planSite } from './file-plan.mjs';
@@ -35,7 +35,8 @@ export async function findEarlierBuild(folder, names) {
   if (!names.includes('raft_bg.wasm')) return [];
   const textOf = (/** @type {string} */ name) => (names.includes(name) ? readFileSync(join(folder, name), 'utf8') : '');
   const { hasFile } = await planSite();
-  const hasOurName = (/** @type {string} */ name) => hasFile(name) || CHUNK.test(originalOf(name));
+  const chunks = findImportedChunks(names.filter(hasFile), textOf);
+  const hasOurName = (/** @type {string} */ name) => hasFile(name) || chunks.has(originalOf(name));
 
   const [, list] = /^self\.files = (\{[^}]*\});/.exec(textOf('service-worker.js')) ?? [];
   if (list) {
@@ -46,11 +47,28 @@ export async function findEarlierBuild(folder, names) {
   // Without our page, this is someone's own site, into which they have copied the files of a figure.
   const index = textOf('index.html');
   if (!index.includes('<title>Raft Playground</title>') || !index.includes('./main.js')) return [];
+  // These builds kept no checksums, so an edit to one of their files cannot be noticed.
   const isPackage = textOf('package.json').includes('"name": "raft-playground"');
   return names.filter((name) => {
     if (ONLY_IN_PACKAGE.some((pattern) => pattern.test(name))) return isPackage;
     return hasOurName(name) && !ONLY_IN_SITE.test(name);
   });
+}
+
+/**
+ * The chunks that our scripts load, directly or not. A name alone proves nothing: `notes-SEMESTER.js` looks like one.
+ *
+ * @param {string[]} names of our other files
+ * @param {(name: string) => string} textOf
+ */
+function findImportedChunks(names, textOf) {
+  const scripts = new Set(names.filter((name) => name.endsWith('.js')));
+  for (const script of scripts) {
+    for (const [, file] of textOf(script).matchAll(/"\.\/([\w.-]+)"/g)) {
+      if (CHUNK.test(file)) scripts.add(posix.join(posix.dirname(script), file));
+    }
+  }
+  return new Set([...scripts].filter((name) => CHUNK.test(name)));
 }
 
 /**

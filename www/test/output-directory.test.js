@@ -16,6 +16,8 @@ const OWN = {
   CNAME: 'raft.example',
   'README.md': 'My course',
   'docs/syllabus.html': 'Week 1',
+  'notes-SEMESTER.js': 'Looks like a chunk',
+  'room/notes-SEMESTER.js': 'So does this',
   'room/plan.html': 'Room 101',
   's/photo.png': 'A photo',
   'scenarios/mine.toml': 'title = "Mine"',
@@ -52,6 +54,7 @@ function earlierSite() {
     ...listed,
     'service-worker.js': `self.files = ${JSON.stringify(checksums, undefined, 1)};\n`,
     '404.html': 'Not found',
+    'room/phone.js': 'import("./team-BBBBBBBB.js")',
     'room/team-BBBBBBBB.js': 'old',
   };
   for (const [name, text] of Object.entries(files)) files[`${name}.gz`] = gzipSync(text);
@@ -126,7 +129,8 @@ test('a build that was interrupted while it wrote can be repeated', async (t) =>
 });
 
 test('a site or a dist/ of an earlier release is rebuilt, and keeps what the user has added', async (t) => {
-  for (const earlier of [earlierSite(), { 'index.html': PAGE, 'raft_bg.wasm': '', 'chunk-AAAAAAAA.js': '' }]) {
+  const scripts = { 'main.js': 'import"./chunk-AAAAAAAA.js"', 'chunk-AAAAAAAA.js': '' };
+  for (const earlier of [earlierSite(), { 'index.html': PAGE, 'raft_bg.wasm': '', ...scripts }]) {
     const folder = folderWith(t, { ...earlier, ...OWN });
     await check(folder);
     await build(folder, { 'index.html': '2' });
