@@ -1,7 +1,7 @@
 // Recognizes the files of a site, a dist/ or an npm package from the releases up to 0.1.5, which wrote no manifest.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { withUnixLineEndings } from '../shared/output-directory.mjs';
 import { CHUNK, originalOf, planSite } from './file-plan.mjs';
@@ -16,6 +16,8 @@ const ONLY_IN_PACKAGE = [
   /^(raft-playground|react|sim|wasm|wasm\/input)\.d\.ts$/,
   /^bin\/(npx|serve)\.mjs$/,
 ];
+/** A chunk imports or exports something, unless the bundler has left nothing of its code. */
+const MINIFIED_MODULE = /\b(import|export)[{"]|^(\/\/# sourceMappingURL=.*)?\s*$/;
 /** The lines of their `_headers`. */
 const HEADER_LINES = [
   /^\/(\*|index\.html|frame(\.html)?|chunk-\*|\w+_bg\.wasm|(s|stories|teach|learn|docs|room|cluster)\/\*)?$/,
@@ -35,7 +37,8 @@ export async function findEarlierBuild(folder, names) {
   if (!names.includes('raft_bg.wasm')) return [];
   const textOf = (/** @type {string} */ name) => (names.includes(name) ? readFileSync(join(folder, name), 'utf8') : '');
   const { hasFile } = await planSite();
-  const chunks = findImportedChunks(names.filter(hasFile), textOf);
+  // A name alone proves too little: `notes-SEMESTER.js` looks like a chunk.
+  const chunks = new Set(names.filter((name) => CHUNK.test(name) && MINIFIED_MODULE.test(textOf(name))));
   const hasOurName = (/** @type {string} */ name) => hasFile(name) || chunks.has(originalOf(name));
 
   const [, list] = /^self\.files = (\{[^}]*\});/.exec(textOf('service-worker.js')) ?? [];
@@ -53,22 +56,6 @@ export async function findEarlierBuild(folder, names) {
     if (ONLY_IN_PACKAGE.some((pattern) => pattern.test(name))) return isPackage;
     return hasOurName(name) && !ONLY_IN_SITE.test(name);
   });
-}
-
-/**
- * The chunks that our scripts load, directly or not. A name alone proves nothing: `notes-SEMESTER.js` looks like one.
- *
- * @param {string[]} names of our other files
- * @param {(name: string) => string} textOf
- */
-function findImportedChunks(names, textOf) {
-  const scripts = new Set(names.filter((name) => name.endsWith('.js')));
-  for (const script of scripts) {
-    for (const [, file] of textOf(script).matchAll(/"\.\/([\w.-]+)"/g)) {
-      if (CHUNK.test(file)) scripts.add(posix.join(posix.dirname(script), file));
-    }
-  }
-  return new Set([...scripts].filter((name) => CHUNK.test(name)));
 }
 
 /**

@@ -54,8 +54,7 @@ function earlierSite() {
     ...listed,
     'service-worker.js': `self.files = ${JSON.stringify(checksums, undefined, 1)};\n`,
     '404.html': 'Not found',
-    'room/phone.js': 'import("./team-BBBBBBBB.js")',
-    'room/team-BBBBBBBB.js': 'old',
+    'room/team-BBBBBBBB.js': 'var a;export{a};',
   };
   for (const [name, text] of Object.entries(files)) files[`${name}.gz`] = gzipSync(text);
   return { ...files, 'chunk-AAAAAAAA.js.map': '{}', _headers: '/*\n  Access-Control-Allow-Origin: *\n' };
@@ -129,7 +128,7 @@ test('a build that was interrupted while it wrote can be repeated', async (t) =>
 });
 
 test('a site or a dist/ of an earlier release is rebuilt, and keeps what the user has added', async (t) => {
-  const scripts = { 'main.js': 'import"./chunk-AAAAAAAA.js"', 'chunk-AAAAAAAA.js': '' };
+  const scripts = { 'main.js': 'old', 'chunk-AAAAAAAA.js': 'var a;export{a};' };
   for (const earlier of [earlierSite(), { 'index.html': PAGE, 'raft_bg.wasm': '', ...scripts }]) {
     const folder = folderWith(t, { ...earlier, ...OWN });
     await check(folder);
