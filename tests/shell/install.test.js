@@ -24,7 +24,7 @@ const UBUNTU = {
   26.04: { ...COMMON, ...empty('libgtk-3-0t64 libasound2t64'), 'webkitgtk-webdriver': { WebKitWebDriver: '' } },
 };
 const NEED_ALL = 'need_browsers chromium chromedriver firefox webkit; echo "$CHROMIUM_BIN $FIREFOX_BIN"';
-const SITE = 'need_npm() { :; }; build() { :; }; node() { echo "$CHROMIUM_BIN"; }; site';
+const SITE = 'need_npm() { :; }; build() { :; }; node() { [ "${2:-}" = --check ] || echo "$CHROMIUM_BIN"; }; site';
 const [, FIREFOX_VERSION] = /FIREFOX_VERSION=(.*)/.exec(readFileSync('tools/shell/install.sh', 'utf8'));
 
 /** Puts the archives of the browsers' makers where the system's curl finds them. */
