@@ -17,13 +17,15 @@ usage: ./build.sh COMMAND
   npm              pack the npm package into target/
   site [dir] [--url https://...]
                    build a static site for hosting, by default in target/site/ (see docs/hosting.md)
-  test             run the Rust tests, the wasm tests in Firefox, the JavaScript unit tests and a short browser tour:
-                     native build-local unit tour wasm-firefox
-  test all         run those tests against the release build, plus the linters, packaging tests and all browser tests:
-                     build sizes crates released smoke e2e webkit wasm-chrome wasm-node shell
+  test             test the playground natively and as wasm in Firefox, with JavaScript unit tests and a short browser tour:
+                     native-main build-local unit-main tour wasm-firefox
+  test all         run the whole suite against the release build. It adds the add-ons' tests, the longest tests, the
+                   library's unit tests and doctests, the linters, the packaging tests and all browser tests:
+                     native-rest unit-rest build sizes crates released smoke e2e webkit wasm-chrome wasm-node shell
                      clippy clippy-wasm doc fmt tsc eslint prettier shellcheck workflows go python
   test rest        run the stages that `test all` adds to `test`, except crates, webkit, wasm-chrome and wasm-node
-  test STAGE...    run the given stages in order, with full output. Five pre-release stages run only when named:
+  test STAGE...    run the given stages in order, with full output. `native` and `unit` each run both of their halves.
+                   Five pre-release stages run only when named:
                      hosts       test the recipes in docs/embedding/ with the real tools
                      git         install the latest commit with `cargo install --git`, and serve its web app
                      faults      inject 1,000 faults into a real cluster, and check the client history
@@ -65,6 +67,8 @@ die() {
 . tools/shell/processes.sh
 # shellcheck source=tools/shell/dependency-cache.sh
 . tools/shell/dependency-cache.sh
+# shellcheck source=tools/shell/test-halves.sh
+. tools/shell/test-halves.sh
 # shellcheck source=tools/shell/test-stages.sh
 . tools/shell/test-stages.sh
 # shellcheck source=tools/shell/test.sh

@@ -1,7 +1,7 @@
 // Which stages `./build.sh test` runs, what it installs for them, and how it reports them.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { System } from './system.js';
@@ -25,9 +25,13 @@ test('`test` and `test rest` together run the stages of `test all` once, except 
   const first = await listStages(t, '');
   const rest = await listStages(t, 'rest');
   const all = await listStages(t, 'all');
-  assert.deepEqual(first, ['build-local', 'native', 'tour', 'unit', 'wasm-firefox']);
+  assert.deepEqual(first, ['build-local', 'native-main', 'tour', 'unit-main', 'wasm-firefox']);
   const onlyInAll = ['crates', 'wasm-chrome', 'wasm-node', 'webkit'];
   assert.deepEqual([...first, ...rest, ...onlyInAll].sort(), [...all, 'build-local'].sort());
+});
+
+test('`native` and `unit` each stand for both of their halves', async (t) => {
+  assert.deepEqual(await listStages(t, 'native unit'), ['native-main', 'native-rest', 'unit-main', 'unit-rest']);
 });
 
 test('the help names every stage', async (t) => {
@@ -45,7 +49,7 @@ test('CI runs `test` and `test rest`, and the hosted workflows run all stages', 
     assert.match(readFileSync(`.github/workflows/${workflow}.yml`, 'utf8'), /run: \.\/build.sh test all$/m);
 });
 
-test('`test` installs one browser and no linter', async (t) => {
+test('`test` installs one browser, but no linter and nothing for the add-ons', async (t) => {
   const system = new System(t, {
     'firefox-esr': { firefox: 'echo Mozilla Firefox 153.1esr' },
     'fonts-dejavu-core': {},
@@ -57,7 +61,7 @@ test('`test` installs one browser and no linter', async (t) => {
   const recorders = 'need_node() { :; }; need_npm() { echo "npm $1" >>~/added; }; need_tool() { echo "$1" >>~/added; }';
   const { status, stderr } = await system.run(`${recorders}; need_test_tools`);
   assert.equal(status, 0, stderr);
-  assert.deepEqual(system.list('installed'), ['firefox-esr', 'fonts-dejavu-core', 'golang-go', 'python3', 'tmux']);
+  assert.deepEqual(system.list('installed'), ['firefox-esr', 'fonts-dejavu-core']);
   assert.deepEqual(system.list('added'), [
     'geckodriver',
     'npm test',
@@ -86,10 +90,11 @@ function runWithStages(t, functions, ...args) {
   const { home } = new System(t);
   for (const path of ['Cargo.lock', 'tools/shell']) cpSync(path, join(home, path), { recursive: true });
   const replacements = `
-    need_test_tools() { :; }; need_npm() { :; }; restore_dependencies() { :; }; save_dependencies() { :; }
+    need_test_tools() { :; }; need_ci_tools() { :; }; need_npm() { :; }
+    restore_dependencies() { :; }; save_dependencies() { :; }
     passes() { echo 'test result: ok. 2 passed; 0 failed'; echo 'ℹ pass 3'; echo '  4 passed (1s)'; }
-    stage_native() { passes; }; stage_wasm-firefox() { passes; }; stage_unit() { passes; }; stage_tour() { passes; }
-    stage_build-local() { :; }
+    stage_native-main() { passes; }; stage_wasm-firefox() { passes; }; stage_unit-main() { passes; }
+    stage_tour() { passes; }; stage_build-local() { :; }
     SECONDS_BETWEEN_REPORTS=0
     ${functions}\n`;
   // After all definitions, and before the script reads its arguments.
@@ -107,8 +112,8 @@ function runWithStages(t, functions, ...args) {
 test('a run reports the progress of two stages at once, and adds up their tests', async (t) => {
   const stages = `
     await_report() { until grep -q "$1" output; do sleep 0.1; done; }
-    stage_native() { echo 'test a ... ok'; await_report 'build-local: compiling Rust'; passes; }
-    stage_build-local() { echo '   Compiling'; await_report 'native: 1 passed so far'; }`;
+    stage_native-main() { echo 'test a ... ok'; await_report 'build-local: compiling Rust'; passes; }
+    stage_build-local() { echo '   Compiling'; await_report 'native-main: 1 passed so far'; }`;
   const { status, output } = await runWithStages(t, stages);
   assert.equal(status, 0, output);
   assert.match(output, /\n11 passed, 0 failed\n$/);
@@ -129,10 +134,10 @@ test('the table starts with the stage whose processes have used the most CPU tim
 });
 
 test('a failure ends the other stage, and prints its log and the command that repeats it', async (t) => {
-  const stages = 'stage_native() { sleep 600; }; stage_unit() { echo "the reason"; false; echo "goes on"; }';
+  const stages = 'stage_native-main() { sleep 600; }; stage_unit-main() { echo "the reason"; false; echo "goes on"; }';
   const { status, output } = await runWithStages(t, stages);
   assert.equal(status, 1, output);
-  assert.match(output, /the reason\n.*"unit" failed .*: \.\/build.sh test build-local unit\n/s);
+  assert.match(output, /the reason\n.*"unit-main" failed .*: \.\/build.sh test build-local unit-main\n/s);
   assert.doesNotMatch(output, /goes on|all stages passed/);
 });
 
@@ -144,34 +149,90 @@ test('the last stage can fail the run, and so can a stage that runs no tests', a
 
 test('named stages share a build of the page, which is the published one unless build-local comes first', async (t) => {
   const stages = `build_page() { echo "builds $1"; }; stage_build-local() { need_page local; }
-    stage_unit() { need_page "$TEST_PAGE"; passes; }`;
+    stage_unit-main() { need_page "$TEST_PAGE"; passes; }`;
   const builds = async (...args) => (await runWithStages(t, stages, ...args)).output.match(/(?<=builds )\w+/g);
-  assert.deepEqual(await builds('unit', 'build'), ['published']);
-  assert.deepEqual(await builds('build-local', 'unit', 'build'), ['local', 'published']);
+  assert.deepEqual(await builds('unit-main', 'build'), ['published']);
+  assert.deepEqual(await builds('build-local', 'unit-main', 'build'), ['local', 'published']);
 });
 
-/** Runs the stage native with this script in place of cargo. */
-async function runNative(t, cargo) {
+test('a stage gets a lower priority only while the tests with real processes may run beside it', async (t) => {
+  const stages = `remaining_stages() { echo native-rest build fmt; }
+    nice() { NICENESS=$2 "\${@:3}"; }
+    report() { echo "$1 $NICENESS" >>priorities; }
+    await_report() { until grep -qs "$1" priorities; do sleep 0.1; done; }
+    stage_native-rest() { await_report build; report native-rest; passes; }
+    stage_build() { report build; await_report fmt; }
+    stage_fmt() { report fmt; }
+    save_dependencies() { cat priorities; }`;
+  const { output } = await runWithStages(t, stages, 'rest');
+  assert.match(output, /^build 5\nnative-rest 0\nfmt 0$/m);
+});
+
+/** Runs a stage with this script in place of cargo, whose list of tests has one for each filter by default. */
+async function runNative(t, stage, cargo, listed = '${NATIVE_REST_FILTERS[*]}') {
   const system = new System(t);
-  system.write('bin', { cargo });
-  const script = 'need_tmux() { :; }; need_go() { :; }; use_python_directly() { :; }; TEST_RUN=~; stage_native';
+  system.write('bin', { cargo: `if [[ $* = *--list ]]; then echo "$LISTED"; else ${cargo}; fi` });
+  const script = `need_tmux() { :; }; need_go() { :; }; use_python_directly() { :; }
+    export LISTED="${listed}"; TEST_RUN=~; stage_${stage}`;
   return system.run(script, { PATH: `${system.home}/bin:${process.env.PATH}` });
 }
 
-test('native runs each test target that cargo knows exactly once', async (t) => {
+/** Each test target that a stage runs, with the arguments that choose its tests. */
+async function listCargoRuns(t, stage) {
+  const { stdout } = await runNative(t, stage, 'echo "$@"');
+  return stdout.split('\n').flatMap((call) => {
+    const [flags, selection = ''] = call.split(' -- ');
+    return (flags.match(/--(doc|lib|test \w+)/g) ?? []).map((target) => ({ target, selection }));
+  });
+}
+
+test('native-rest runs exactly what native-main leaves out, in each test target that cargo knows', async (t) => {
   const { packages } = JSON.parse(execFileSync('cargo', ['metadata', '--no-deps', '--format-version=1']));
   const { targets } = packages.find(({ name }) => name === 'raft-playground');
   const flagOf = ({ kind, name }) => (kind.includes('rlib') ? '--lib' : `--${kind[0]} ${name}`);
   const expected = ['--doc', ...targets.filter((target) => target.test).map(flagOf)];
-  const { stdout } = await runNative(t, 'echo "$@"');
-  assert.deepEqual(stdout.match(/--(doc|lib|test \w+)/g).sort(), expected.sort());
+  const main = await listCargoRuns(t, 'native-main');
+  const rest = await listCargoRuns(t, 'native-rest');
+  assert.deepEqual(rest.map(({ target }) => target).sort(), expected.sort());
+
+  const filtered = rest.filter(({ selection }) => selection !== '');
+  const invert = ({ target, selection }) => ({ target, selection: selection.replace(/\S+/g, '--skip=$&') });
+  assert.deepEqual(main, filtered.map(invert));
 });
 
-test('native fails if any of its groups of tests fails', async (t) => {
-  for (const failing of ['referee', '--lib', '--doc']) {
-    const { status, stdout } = await runNative(t, `[[ $* != *${failing}* ]] || { echo broken; exit 101; }`);
+test("native-main does not even compile the library's unit tests or the add-ons' targets", async (t) => {
+  const { stdout } = await runNative(t, 'native-main', 'echo "$@"');
+  assert.match(stdout, /^test --locked( --test \w+)+ -- .*\n$/);
+  assert.doesNotMatch(stdout, /--test (cluster|referee|room)/);
+});
+
+test('native-rest fails if any of its groups of tests fails', async (t) => {
+  for (const failing of ['referee', 'native', '--lib', '--doc']) {
+    const cargo = `[[ $* != *${failing}* ]] || { echo broken; exit 101; }`;
+    const { status, stdout } = await runNative(t, 'native-rest', cargo);
     assert.deepEqual([status, stdout], [101, 'broken\n'], failing);
   }
+});
+
+test('native-rest fails if a filter no longer matches a test', async (t) => {
+  const { status, stderr } = await runNative(t, 'native-rest', ':', '${NATIVE_REST_FILTERS[*]:1}');
+  assert.equal(status, 1);
+  assert.match(stderr, /no test matches "cli::check::"/);
+});
+
+test('unit-main and unit-rest together run each file of unit tests once', async (t) => {
+  const listFiles = async (stage) => {
+    const standIns = 'need_page() { :; }; nproc() { :; }; node() { echo "$@"; }; TEST_PAGE=local';
+    const { stdout } = await new System(t).run(`${standIns}; stage_${stage}`);
+    return stdout.match(/\S+\.js/g);
+  };
+  const main = await listFiles('unit-main');
+  const rest = await listFiles('unit-rest');
+  const expected = ['www/test', 'tests/addons']
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
+    .filter((path) => path.endsWith('.test.js') && !path.includes('/webkit/'));
+  assert.deepEqual([...main, ...rest].sort(), expected.sort());
+  assert.ok(main.every((path) => path.startsWith('www/test/')));
 });
 
 test('an unknown stage is rejected, and so is `all` among stages', async (t) => {

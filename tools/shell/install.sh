@@ -302,14 +302,6 @@ install_in_parallel() {
   done
 }
 
-need_runtimes() {
-  need_rust
-  need_node
-  need_tmux
-  need_go
-  need_python
-}
-
 need_wasm_test_runners() {
   need_geckodriver
   need_wasm_pack
@@ -317,14 +309,19 @@ need_wasm_test_runners() {
 
 # Installs what `./build.sh test` needs, which is one browser and no linter.
 need_test_tools() {
-  need_runtimes
+  need_rust
+  need_node
   install_in_parallel 'need_browsers firefox' 'need_npm test' need_wasm_bindgen need_wasm_test_runners
   note "all tools are ready after $SECONDS s"
 }
 
 # need_ci_tools [BROWSER...]: installs what `./build.sh test rest` needs, and these browsers.
 need_ci_tools() {
-  need_runtimes
+  need_rust
+  need_node
+  need_tmux
+  need_go
+  need_python
   need_download_tools
   need_shellcheck
   need_musl

@@ -2,8 +2,6 @@
 # Defines the stages of `./build.sh test`. tools/shell/test.sh runs each in a shell of its own, often beside another one, and
 # gives them the directory $TEST_RUN to share.
 
-readonly UNIT_TESTS=(www/test/*.test.js tests/addons/*/unit/*.test.js)
-
 # ---------------------------------------------------------------------------------------------- shared steps
 
 # need_page published|local: builds the page, unless another stage of this run has done so. Waits if one is doing so now.
@@ -31,7 +29,7 @@ need_npm_package() {
 }
 
 # Builds the command line. With an example, the dependencies get the features that they have in tests, so this is the
-# build of the stage native. Once is enough: cargo would wait for the other stage even if it had nothing to do.
+# build of the native stages. Once is enough: cargo would wait for the other stage even if it had nothing to do.
 need_program() {
   [ ! -f "$TEST_RUN/program" ] || return 0
   cargo build --locked --bins --examples
@@ -59,13 +57,6 @@ reuse_dependencies() {
   cp -a "$1"/{deps,build,.fingerprint} "$2"
 }
 
-# Prints the names of the playground's integration tests, which cargo finds in the same way. Cargo.toml lists those of the
-# add-ons.
-list_test_targets() {
-  local path
-  for path in tests/*.rs tests/*/main.rs; do basename "${path%/main.rs}" .rs; done
-}
-
 # Gives cargo another target directory for the rest of a stage. In the usual one, a build for wasm and a native build
 # would wait for each other's lock, although they share almost nothing.
 use_wasm_directory() { export CARGO_TARGET_DIR=$TARGET_DIR/wasm-dev; }
@@ -85,6 +76,12 @@ wasm_tests() {
   use_wasm_directory
   cargo build --locked --tests --target "$WASM_TARGET"
   WASM_BINDGEN_TEST_TIMEOUT=900 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=120 guard 1000 wasm-pack test "$@" --locked
+}
+
+# unit_tests FILE...
+unit_tests() {
+  need_page "$TEST_PAGE"
+  node --test --test-concurrency="$(nproc)" --test-reporter=spec "$@"
 }
 
 # browser_tests SECONDS FILE...: tests in Node that open the page. SECONDS is for `guard`.
@@ -185,32 +182,36 @@ stage_doc() {
   use_wasm_directory
   cargo doc --locked --no-deps --lib --document-private-items --target "$WASM_TARGET"
 }
-stage_native() {
+stage_native-main() {
+  # shellcheck disable=SC2046 # two words for each target
+  cargo test --locked $(list_playground_targets) -- "${NATIVE_REST_FILTERS[@]/#/--skip=}"
+}
+stage_native-rest() {
+  local status=0
   need_tmux
   need_go
   use_python_directly
   cargo test --locked --no-run
   touch "$TEST_RUN/program"
+  check_native_filters
   # The tests with real processes mostly wait for timeouts, so the others run beside them. Those get a lower priority, or
   # their simulations would delay the heartbeats.
-  local waiting=(--test cluster --test referee --test room) computing=(--lib) name status=0
-  for name in $(list_test_targets); do
-    computing+=(--test "$name")
-  done
-  cargo test --locked "${waiting[@]}" >"$TEST_RUN/waiting.log" 2>&1 &
+  cargo test --locked --test cluster --test referee --test room >"$TEST_RUN/waiting.log" 2>&1 &
   # A failure in the foreground ends them, so that its message is the last thing in the log.
   trap 'end_tree $(jobs -rp) 2>/dev/null' EXIT
-  nice -n 5 cargo test --locked "${computing[@]}"
-  cargo test --locked --doc
+  nice -n 5 cargo test --locked --lib
+  # shellcheck disable=SC2046 # two words for each target
+  nice -n 5 cargo test --locked $(list_playground_targets) -- "${NATIVE_REST_FILTERS[@]}"
+  nice -n 5 cargo test --locked --doc
   wait $! || status=$?
   cat "$TEST_RUN/waiting.log"
   return "$status"
 }
-# The stage native runs the same tests, with each kind of fault but few of them.
+# The stage native-rest runs the same tests, with each kind of fault but few of them.
 stage_faults() {
   FAULTS=${FAULTS:-1000} cargo test --locked --test cluster -- --nocapture
 }
-# The stage native runs the first seeds of the same simulation.
+# The stage native-rest runs the first seeds of the same simulation.
 stage_simulation() {
   cargo test --locked --lib server::tests::simulation -- --ignored --nocapture
 }
@@ -256,10 +257,14 @@ stage_prettier() {
   need_npm all
   prettier --check '**/*.{js,mjs,ts,css,html,json}'
 }
-stage_unit() {
-  need_page "$TEST_PAGE"
-  node --test --test-concurrency="$(nproc)" --test-reporter=spec "${UNIT_TESTS[@]}"
+stage_unit-main() {
+  local file files=()
+  for file in "${UNIT_TESTS[@]}"; do
+    is_in "$file" "${UNIT_REST_TESTS[@]}" || files+=("$file")
+  done
+  unit_tests "${files[@]}"
 }
+stage_unit-rest() { unit_tests "${UNIT_REST_TESTS[@]}"; }
 stage_tour() {
   need_browsers firefox
   need_page "$TEST_PAGE"
@@ -287,7 +292,7 @@ stage_crates() {
   browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm}.test.js
 }
 # What earlier releases offered, in the published web app, the npm package and the CLI's servers. The unit tests here
-# also run in the stage unit, but usually against the local build, whose wasm exports more.
+# also run in the unit stages, but mostly against the local build, whose wasm exports more.
 stage_released() {
   local unit_tests
   need_npm_package

@@ -7,10 +7,12 @@ SECONDS_BETWEEN_REPORTS=20
 
 # Two workers share a list, because many steps use only one core. The expensive stages start first, so that the cheap ones
 # fill the gaps at the end. e2e is the exception: it keeps two cores busy alone, and its browsers should not have to share.
-readonly DEFAULT_STAGES=(native build-local wasm-firefox unit tour)
+readonly DEFAULT_STAGES=(native-main build-local wasm-firefox unit-main tour)
+# native-rest holds cargo's lock while it compiles, so the next stages are some that don't need it. Browsers start late,
+# so that they don't compete with its real processes.
 readonly ALL_STAGES=(
-  native build clippy crates wasm-firefox clippy-wasm unit doc smoke released webkit wasm-chrome wasm-node
-  tsc eslint prettier tour shell go fmt shellcheck python sizes workflows e2e
+  native-rest build unit-rest unit-main clippy-wasm native-main clippy doc crates wasm-firefox smoke released
+  webkit wasm-chrome wasm-node tsc eslint prettier tour shell go fmt shellcheck python sizes workflows e2e
 )
 # `test rest` leaves these out, so that .ci/run keeps a safe margin to its time limit.
 readonly ONLY_IN_ALL=(crates webkit wasm-chrome wasm-node)
@@ -28,6 +30,18 @@ remaining_stages() {
   done
 }
 
+# choose_named_stages NAME...: sets STAGES. `native` and `unit` each stand for both of their halves.
+choose_named_stages() {
+  local name
+  STAGES=()
+  for name in "$@"; do
+    case $name in
+    native | unit) STAGES+=("$name-main" "$name-rest") ;;
+    *) STAGES+=("$name") ;;
+    esac
+  done
+}
+
 # choose_stages [all | rest | STAGE...]: sets STAGES, and TEST_PAGE to the build of the page that unit and tour use.
 choose_stages() {
   local stage
@@ -36,7 +50,7 @@ choose_stages() {
   '') STAGES=("${DEFAULT_STAGES[@]}") ;;
   all) STAGES=("${ALL_STAGES[@]}") ;;
   rest) STAGES=($(remaining_stages)) ;;
-  *) STAGES=("$@") ;;
+  *) choose_named_stages "$@" ;;
   esac
   for stage in "${STAGES[@]}"; do
     ! is_in "$stage" all rest || unknown "test $stage takes no further arguments"
@@ -48,15 +62,18 @@ choose_stages() {
 
 # ---------------------------------------------------------------------------------------------- one stage
 
+# is_running STAGE: whether a worker has taken it, and has not finished it yet.
+is_running() { [ -d "$TEST_RUN/$1.taken" ] && [ ! -f "$TEST_RUN/$1.row" ]; }
+
 # count_tests STAGE: prints the numbers of passed and failed tests in the log of a stage, or `- -` if it has no tests.
 count_tests() {
   local log=$LOGS/$1.log
   case $1 in
-  native | faults | simulation | upgrade | wasm-*)
+  native-* | faults | simulation | upgrade | wasm-*)
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;
-  shell | unit | webkit | crates | released | smoke | hosts | git)
+  shell | unit-* | webkit | crates | released | smoke | hosts | git)
     awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log"
     ;;
   e2e | tour)
@@ -82,11 +99,17 @@ find_problem() {
 
 # rerun_command STAGE: prints the command that repeats a stage with the same build of the page.
 rerun_command() {
-  if [ "$TEST_PAGE" = local ] && is_in "$1" unit tour; then
+  if [ "$TEST_PAGE" = local ] && is_in "$1" unit-main unit-rest tour; then
     echo "./build.sh test build-local $1"
   else
     echo "./build.sh test $1"
   fi
+}
+
+# niceness_of STAGE: a stage that starts beside native-rest gets a lower priority, or it would delay the heartbeats of the
+# real processes there.
+niceness_of() {
+  if [ "$1" != native-rest ] && is_running native-rest; then echo 5; else echo 0; fi
 }
 
 # execute_stage live|quiet STAGE: runs a stage and writes its log. It runs in another shell, because `set -e` has no effect
@@ -97,7 +120,7 @@ execute_stage() {
     say "$stage"
     bash build.sh --stage "$stage" 2>&1 | tee "$log"
   else
-    bash build.sh --stage "$stage" >"$log" 2>&1
+    nice -n "$(niceness_of "$stage")" bash build.sh --stage "$stage" >"$log" 2>&1
   fi
 }
 
@@ -151,7 +174,7 @@ report_progress() {
   local stage clock
   clock=$(printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60)))
   for stage in "${STAGES[@]}"; do
-    if [ -d "$TEST_RUN/$stage.taken" ] && [ ! -f "$TEST_RUN/$stage.row" ]; then
+    if is_running "$stage"; then
       note "$clock $stage: $(describe_activity "$stage")"
     fi
   done
