@@ -1,16 +1,17 @@
 // The hosted site that `./build.sh site` makes, in a folder of a plain server.
 
 import { unzipSync } from 'fflate';
-import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { appendFile, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join, resolve } from 'node:path';
 import { listFiles } from '../../tools/shared/output-directory.mjs';
 import { staticServer } from '../../tools/shared/serve.mjs';
 import { CHUNK, originalOf, planSite } from '../../tools/site/file-plan.mjs';
-import { addServiceWorker, makeSite, registerServiceWorker } from '../../tools/site/site.mjs';
+import { addServiceWorker, registerServiceWorker } from '../../tools/site/service-worker.mjs';
+import { makeSite } from '../../tools/site/site.mjs';
 import { encodeLink } from '../../www/core/session/share-link.js';
-import { expect, test } from './fixtures.js';
-import { findInRing, readView } from './page.js';
+import { expect, expectAccessible, test } from './fixtures.js';
+import { findInRing, readView, waitUntilReady } from './page.js';
 
 const ADDRESS = 'https://raft.example/play';
 
@@ -18,6 +19,7 @@ let server;
 let [folder, url] = ['', ''];
 /** Requests wait for this. A browser checks for updates whenever it likes, and must not read a half-written version. */
 let upload = Promise.resolve();
+let isOffline = false;
 
 test.beforeAll(async ({ browserName }, { workerIndex }) => {
   const root = `target/e2e-site/${workerIndex}`;
@@ -33,7 +35,8 @@ test.beforeAll(async ({ browserName }, { workerIndex }) => {
   const files = staticServer(root);
   server = createServer(async (request, response) => {
     await upload;
-    files.emit('request', request, response);
+    if (isOffline) response.destroy();
+    else files.emit('request', request, response);
   });
   await new Promise((done) => server.listen(0, '127.0.0.1', () => done(undefined)));
   url = `http://127.0.0.1:${server.address().port}/play/`;
@@ -44,12 +47,17 @@ const stopServer = () => {
   return new Promise((done) => server.close(done));
 };
 test.afterAll(stopServer);
+test.afterEach(() => {
+  isOffline = false;
+});
 
 test('the check for conflicts knows every file of the site', async () => {
   const { hasFile } = await planSite();
   const unplanned = listFiles(folder).filter((name) => !hasFile(name) && !CHUNK.test(originalOf(name)));
   expect(unplanned).toEqual(['.nojekyll', '.raft-playground-files.json']);
 });
+
+const checkForUpdate = (page) => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
 
 async function writeVersion(title) {
   const index = join(folder, 'index.html');
@@ -129,6 +137,53 @@ test('the page of a room says that it needs a master, and is not stored for late
   expect(await readFile(join(folder, 'service-worker.js'), 'utf8')).not.toMatch(/"(room|cluster)\//);
 });
 
+test('the service worker starts only when the app is ready', async ({ page }) => {
+  await page.addInitScript(() => {
+    navigator.serviceWorker.register = () => (window.name ||= `ready: ${document.documentElement.dataset.ready}`);
+  });
+  await page.goto(url);
+  await page.waitForFunction(() => window.name);
+  expect(await page.evaluate(() => window.name)).toBe('ready: true');
+});
+
+test('a lesson rejects a picture of a newer version and offers a reload, and each language works offline', async ({
+  page,
+  pageErrors,
+}) => {
+  pageErrors.allow(/ERR_FAILED.*\/play\/pictures\//);
+  await writeVersion('Raft Playground');
+  await page.goto(`${url}?story=election&scene=100`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+
+  const picture = 'pictures/duel-1.svg';
+  const canLoadPicture = () =>
+    page.evaluate(async (address) => Boolean(await fetch(address).catch(() => undefined)), url + picture);
+  await page.goto(`${url}learn/de/election.html`);
+  await checkForUpdate(page);
+  upload = appendFile(join(folder, picture), '\n').then(() => writeVersion('Raft Playground'));
+  expect(await canLoadPicture()).toBe(false);
+  await expect(page.locator('.reload-offer')).toContainText('Die Website hat sich geändert');
+  await expectAccessible(page, { include: '.reload-offer' });
+  await page.getByRole('button', { name: 'Neu laden' }).click();
+  await expect(page.locator('body:not(:has(.reload-offer)) h1')).toBeVisible();
+  expect(await canLoadPicture()).toBe(true);
+
+  isOffline = true;
+  expect(await canLoadPicture()).toBe(true);
+  for (const lesson of ['learn/partition.html', 'learn/de/partition.html']) {
+    await page.goto(url + lesson);
+    await page.locator('#figure-1').scrollIntoViewIfNeeded();
+    await expect(page.locator('#figure-1 .stage .head').first()).toBeVisible();
+  }
+  await page.goto(`${url}docs/hosting.html`);
+  await expect(page.locator('h1')).toContainText('Host your own site');
+  await page.goto(`${url}?lecture=ten_minutes&lang=de`);
+  await waitUntilReady(page);
+  await expect(page.locator('.lecture-card')).toContainText('Raft in zehn Minuten');
+  await page.goto(`${url}s/election-2.html`);
+  await expect(page.locator('.stage-controls')).toContainText('2 of 6');
+});
+
 test(
   'after the first visit the page works without a network, and a reload or the next visit shows an update',
   { tag: '@firefox' },
@@ -145,15 +200,14 @@ test(
     await expect.poll(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller))).toBe(true);
 
     const version = () => page.locator('meta[property="og:title"]');
-    const checkForUpdate = () => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     const publish = async (title) => {
       // A check that has already read the old version must end first, or it would answer for the next one.
-      await checkForUpdate();
+      await checkForUpdate(page);
       upload = writeVersion(title);
       await upload;
     };
     await publish('New Raft Playground');
-    await checkForUpdate();
+    await checkForUpdate(page);
     const hasUpdate = () => page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
     await expect.poll(hasUpdate).toBe(true);
     // A page that is open keeps its version.

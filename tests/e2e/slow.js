@@ -10,7 +10,7 @@ const PARTS = {
   files: (context) =>
     context.route(/^http/, async (route) => {
       const [byte] = createHash('sha256').update(new URL(route.request().url()).pathname).digest();
-      // The service worker loads hundreds of files, a few at a time.
+      // The service worker loads dozens of files, a few at a time.
       if (!route.request().serviceWorker()) await sleep(1000 + 8 * byte);
       await route.fallback();
     }),

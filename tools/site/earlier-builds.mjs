@@ -9,7 +9,8 @@ import { CHUNK, originalOf, planSite } from './file-plan.mjs';
 /** What the service workers of those releases did not list. */
 const UNLISTED = /^(room\/|cluster\/|all_protocols)|^s\/.*\.(png|json)$|^(404\.html|service-worker\.js|.*\.zip)$/;
 /** What a site has beyond dist/. */
-const ONLY_IN_SITE = /^s\/|^(404\.html|_headers|(open-story|register-worker|service-worker)\.js|.*\.zip)$/;
+const ONLY_IN_SITE =
+  /^(s\/|pack-|reload-offer\.)|^(404\.html|_headers|(open-story|register-worker|service-worker)\.js|.*\.zip)$/;
 /** What the npm package has beyond dist/. */
 const ONLY_IN_PACKAGE = [
   /^(package\.json|custom-elements\.json|README\.md|LICENSE-APACHE|LICENSE-MIT)$/,

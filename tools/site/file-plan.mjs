@@ -57,6 +57,8 @@ export async function planSite() {
     '(main|first-paint|worker|theme|footer|gallery|test|raft-playground|frame|frame-error|sim).js',
     `(learn|results|sliders|practice|practice-${language}).js`,
     '(open-story|register-worker|service-worker).js',
+    'reload-offer.(js|css)',
+    'pack-[0-9a-f]{16}.json',
     '(raft|fast|all_protocols)(.js|_bg.wasm)',
     `(front|offers)-${language}.json`,
     'LICENSES.txt|_headers|raft-playground.zip',

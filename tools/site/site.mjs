@@ -12,23 +12,18 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import { policyFor, policyIn } from '../shared/csp.mjs';
 import { OutputDirectory, copyBuiltFiles, listFiles } from '../shared/output-directory.mjs';
 import { sitePage } from '../shared/site-page.mjs';
-import { findEarlierBuild, integrityOf } from './earlier-builds.mjs';
+import { findEarlierBuild } from './earlier-builds.mjs';
 import { planSite } from './file-plan.mjs';
+import { readOfflineFiles } from './offline-files.mjs';
+import { addServiceWorker, registerServiceWorker } from './service-worker.mjs';
 import { addStoryPages } from './story-pages.mjs';
 
 const ZIP = 'raft-playground.zip';
 /** Pictures would not become smaller, and only developers load source maps. */
 const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
-/**
- * These files are for developers, hosts, chats, rooms and real clusters: readers without a network do not need them.
- */
-const ONLINE = /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|404\.html|service-worker\.js)$/;
 
 /** The folders that have pages. */
 const FOLDERS = ['s', 'stories', 'teach', 'learn', 'docs', 'room', 'cluster'];
-
-/** Only other people's programs load this copy of the workers' package, so no visitor stores it. */
-const UNCACHED = /^all_protocols/;
 
 const HOW_TO_START = `Raft Playground, for a computer without a network
 
@@ -59,21 +54,11 @@ const notFound = (root) =>
   });
 
 /**
- * The files that work without a network.
- *
- * @param {string} folder
- */
-async function readOffline(folder) {
-  const names = listFiles(folder).filter((name) => !ONLINE.test(name));
-  return Promise.all(names.map(async (name) => ({ name, bytes: await readFile(join(folder, name)) })));
-}
-
-/**
  * @param {string} folder
  * @param {number} level from 0 to 9
  */
 async function addZip(folder, level) {
-  const files = (await readOffline(folder)).map(({ name, bytes }) => [`raft-playground/${name}`, bytes]);
+  const files = (await readOfflineFiles(folder)).map(({ name, bytes }) => [`raft-playground/${name}`, bytes]);
   const text = new TextEncoder().encode(HOW_TO_START);
   const zip = zipSync(
     {
@@ -84,36 +69,6 @@ async function addZip(folder, level) {
     { level: /** @type {9} */ (level) },
   );
   await writeFile(join(folder, ZIP), zip);
-}
-
-/**
- * Lets the page start the service worker.
- *
- * @param {string} folder
- */
-export async function registerServiceWorker(folder) {
-  await cp('www/site/pages/register-worker.js', join(folder, 'register-worker.js'));
-  const index = await readFile(join(folder, 'index.html'), 'utf8');
-  const script = '  <script async src="./register-worker.js"></script>\n  </body>';
-  await writeFile(join(folder, 'index.html'), index.replace('</body>', script));
-}
-
-/**
- * Writes the service worker with the checksums of all files.
- *
- * @param {string} folder
- * @param {{ answer: number, files: number }} [patience] see the worker; tests must not depend on their speed
- */
-export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
-  const files = (await readOffline(folder))
-    .filter(({ name }) => !UNCACHED.test(name))
-    .map(({ name, bytes }) => [name, integrityOf(bytes)]);
-  const code = await readFile('www/site/pages/service-worker.js', 'utf8');
-  const list = JSON.stringify(Object.fromEntries(files), undefined, 1);
-  await writeFile(
-    join(folder, 'service-worker.js'),
-    `self.files = ${list};\nself.patience = ${JSON.stringify(patience)};\n\n${code}`,
-  );
 }
 
 /**

@@ -1,16 +1,23 @@
-// Keeps all files of the hosted page, so that it works without a network after the first visit.
+// Stores the files of the hosted site, so that it works without a network after the first visit.
 //
-// tools/site/site.mjs writes the list of files before this text. Each file is stored under its name and its checksum.
-// So an update loads only what has changed, and a page that is open never gets a file of another version.
+// tools/site/service-worker.mjs writes the lists of files before this text. Each file is stored under its name and its
+// checksum. So an update keeps what hasn't changed, and a page that is open never gets a file of another version.
+
+/** @typedef {{ names: string[], pack?: string }} Download one file, or several and the pack that contains them */
 
 const worker = /** @type {any} */ (self);
 /** The checksum of each file, as in the attribute `integrity`. @type {Record<string, string>} */
 const files = worker.files;
+/** The files to store in advance. The others are stored when a page uses them. @type {Download[]} */
+const downloads = worker.downloads;
 const scope = worker.registration.scope;
 /** Pages of other folders have caches of their own. */
 const CACHE = `raft-playground ${scope}`;
 /** How long a reload waits for the host to say that it has a new version, and then for its files, in milliseconds. */
 const PATIENCE = worker.patience;
+/** This leaves connections for the page, and a whole class may be sharing the network. */
+const PARALLEL_DOWNLOADS = 3;
+const PREVIEW_PAGE = /^s\/(?<story>\w+)(-(?<scene>\w+))?\.html$/;
 
 /** @param {string} name */
 const keyOf = (name) => `${scope}${name}?${encodeURIComponent(files[name])}`;
@@ -26,19 +33,60 @@ function nameOf(url) {
   return names.find((name) => path !== undefined && Object.hasOwn(files, name ?? ''));
 }
 
+/**
+ * Browsers reject a response for a page if it was redirected, and a copy doesn't show that.
+ *
+ * @param {Response} response
+ */
+const copyOf = (response) => new Response(response.body, { headers: response.headers });
+
+/**
+ * Fails if the file has another checksum, for example while the host is being updated.
+ *
+ * @param {string} name
+ */
+async function fetchVerified(name) {
+  const response = await fetch(scope + name, { cache: 'no-cache', integrity: files[name], priority: 'low' });
+  if (!response.ok) throw new Error(`${name} is missing`);
+  return response;
+}
+
+/**
+ * @param {Cache} cache
+ * @param {Download} download
+ */
+async function store(cache, { names, pack }) {
+  if (!pack || names.length === 1) {
+    await cache.put(keyOf(names[0]), copyOf(await fetchVerified(names[0])));
+    return;
+  }
+
+  const response = await fetchVerified(pack);
+  const { files: packed } = await response.json();
+  const unpack = (/** @type {string} */ name) => {
+    // The security headers that the host adds to every file must also apply to these.
+    const headers = new Headers(response.headers);
+    for (const header of ['content-length', 'content-encoding', 'etag']) headers.delete(header);
+    headers.set('content-type', packed[name].type);
+    return new Response(packed[name].text, { headers });
+  };
+  await Promise.all(names.map((name) => cache.put(keyOf(name), unpack(name))));
+}
+
+/** After an error the worker is not installed, and the next visit downloads the rest. */
 async function install() {
   const cache = await caches.open(CACHE);
   const stored = new Set((await cache.keys()).map(({ url }) => url));
-  const load = async (/** @type {string} */ name) => {
-    // The browser refuses a file with another checksum, for example while the host is being updated. Then the worker is
-    // not installed, and the next visit tries again.
-    const response = await fetch(scope + name, { cache: 'no-cache', integrity: files[name] });
-    if (!response.ok) throw new Error(`${name} is missing`);
-    // A copy, because a browser refuses a stored page that was redirected.
-    await cache.put(keyOf(name), new Response(response.body, { headers: response.headers }));
+  const queue = downloads
+    .map(({ names, pack }) => ({ names: names.filter((name) => !stored.has(keyOf(name))), pack }))
+    .filter(({ names }) => names.length > 0);
+  const drainQueue = async () => {
+    for (let next = queue.shift(); next; next = queue.shift()) await store(cache, next);
   };
-  const missing = Object.keys(files).filter((name) => !stored.has(keyOf(name)));
-  await Promise.all(missing.map(load));
+  // A failed installation ends the worker, so the downloads that can still succeed finish first.
+  const loops = Array.from({ length: PARALLEL_DOWNLOADS }, drainQueue);
+  await Promise.allSettled(loops);
+  await Promise.all(loops);
 }
 
 async function activate() {
@@ -85,17 +133,70 @@ workers.oncontrollerchange = reload;
 ask();
 </script>`;
 
+/** @param {Response} response */
+async function checksumOf(response) {
+  const hash = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
+  return `sha256-${btoa(String.fromCharCode(...new Uint8Array(hash)))}`;
+}
+
 /**
- * @param {Request} request
+ * Leads to the same place as a preview page; see open-story.js. Shared links and QR codes point to those pages.
+ *
+ * @param {Record<string, string>} preview the groups of `PREVIEW_PAGE`
+ * @param {string} link
+ */
+function redirectToStory({ story, scene }, link) {
+  const url = new URL(`?view=stage&story=${story}`, scope);
+  if (scene) url.searchParams.set('scene', scene);
+  for (const [option, value] of new URL(link).searchParams) {
+    if (['format', 'scene', 'event'].includes(option)) url.searchParams.set(option, value);
+  }
+  return Response.redirect(url);
+}
+
+/**
+ * Loads a file that is not in the cache, and keeps it if it belongs to this version.
+ *
+ * @param {{ request: Request, clientId: string }} event
+ * @param {string} name
+ * @param {Cache} cache
+ */
+async function loadLate({ request, clientId }, name, cache) {
+  // With the option `integrity`, another checksum would look the same as a missing network.
+  const response = await fetch(scope + name, { cache: 'no-cache' }).catch(() => Response.error());
+  if (response.ok && (await checksumOf(response)) === files[name]) {
+    // If the storage is full, the page still gets its file.
+    await cache.put(keyOf(name), copyOf(response.clone())).catch(() => {});
+    return copyOf(response);
+  }
+
+  if (request.mode === 'navigate') {
+    // No page is open yet that could offer a reload.
+    const preview = PREVIEW_PAGE.exec(name)?.groups;
+    return preview ? redirectToStory(preview, request.url) : fetch(request);
+  }
+
+  const hasChanged = response.ok || response.status === 404;
+  if (!hasChanged) return response;
+  // reload-offer.js listens for this.
+  const page = await worker.clients.get(clientId);
+  page?.postMessage('outdated');
+  return Response.error();
+}
+
+/**
+ * @param {{ request: Request, clientId: string }} event
  * @param {string} name
  */
-async function answer(request, name) {
+async function answer(event, name) {
+  const { request } = event;
   const isReload = request.mode === 'navigate' && ['no-cache', 'reload'].includes(request.cache);
   // A new version waits until no page is open. A reload of the only page counts as that.
   if (isReload && (await worker.clients.matchAll()).length <= 1 && (await hasUpdate())) {
     return new Response(HAND_OVER, { headers: { 'content-type': 'text/html' } });
   }
-  return (await (await caches.open(CACHE)).match(keyOf(name))) ?? fetch(request);
+  const cache = await caches.open(CACHE);
+  return (await cache.match(keyOf(name))) ?? loadLate(event, name, cache);
 }
 
 worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(install()));
@@ -103,5 +204,5 @@ worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUnti
 worker.addEventListener('message', () => worker.skipWaiting());
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
   const name = event.request.method === 'GET' ? nameOf(event.request.url) : undefined;
-  if (name) event.respondWith(answer(event.request, name));
+  if (name) event.respondWith(answer(event, name));
 });

@@ -129,5 +129,7 @@ export const texts = {
     copied: 'Kopiert.',
     selected: 'Markiert: Kopiere es jetzt.',
   },
+  outdated:
+    'Die Website hat sich geändert, daher wurde ein Teil dieser Seite nicht geladen. Schließe die anderen Tabs der Website und lade neu, um die neue Version zu erhalten.',
   footer: { source: 'Quellcode', or: 'oder', changelog: 'Änderungen', theme: 'Hell oder dunkel' },
 };

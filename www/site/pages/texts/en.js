@@ -124,5 +124,7 @@ export const texts = {
     copied: 'Copied.',
     selected: 'Selected: copy it now.',
   },
+  outdated:
+    'The site has changed, so a part of this page was not loaded. To get the new version, close the site’s other tabs and reload.',
   footer: { source: 'Source code', or: 'or', changelog: 'Changelog', theme: 'Light or dark' },
 };
