@@ -47,6 +47,9 @@ class FakeElement extends EventTarget {
 let requests = [];
 let now = 0;
 
+/** The callback of each observed element's `IntersectionObserver`. */
+const viewObservers = new WeakMap();
+
 export const media = { matches: false };
 
 Object.assign(globalThis, {
@@ -56,6 +59,12 @@ Object.assign(globalThis, {
   matchMedia: () => media,
   getComputedStyle: ({ room }) => ({ paddingTop: room.top, paddingBottom: room.bottom }),
   requestAnimationFrame: (callback) => requests.push(callback),
+  IntersectionObserver: class {
+    constructor(onChange) {
+      this.observe = (element) => viewObservers.set(element, onChange);
+    }
+    disconnect() {}
+  },
   ResizeObserver: class {
     constructor(onResize) {
       this.observe = () => onResize([{}]);
@@ -73,6 +82,12 @@ export function advance(duration) {
     for (const callback of due) callback(now);
   }
 }
+
+/** Whether anything waits for an animation frame. */
+export const isAnimating = () => requests.length > 0;
+
+/** Scrolls an element into view, or out of it. */
+export const setInView = (element, isIntersecting) => viewObservers.get(element)?.([{ isIntersecting }]);
 
 /** The element of a stage with this room. */
 export const fakeHost = (room) =>

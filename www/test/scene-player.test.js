@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { mock, test } from 'node:test';
 import { ScenePlayer } from '../views/stage/scene-player.js';
 import { ENGLISH } from '../core/texts/languages.js';
-import { advance, fakeHost, media, send } from './fake-figure.js';
+import { advance, fakeHost, isAnimating, media, send, setInView } from './fake-figure.js';
 import { ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';
 
@@ -14,7 +14,7 @@ const WRITE = writeTo('n1');
 const copiesIn = ({ messages }) => messages.filter(({ kind, isLost }) => kind === 'entry' && !isLost);
 const SENT = WRITE.findIndex((frame) => copiesIn(frame).length === 4);
 
-function open(t, frames, room = ROOMS.laptop) {
+function open(t, frames, room = ROOMS.laptop, options = {}) {
   const host = fakeHost(room);
   const calls = [];
   const handlers = {
@@ -25,7 +25,7 @@ function open(t, frames, room = ROOMS.laptop) {
   };
   const controller = new AbortController();
   const callbacks = { onChange: () => calls.push('change'), onRest: () => calls.push('rest') };
-  const player = new ScenePlayer(host, handlers, controller.signal, { language: ENGLISH, ...callbacks });
+  const player = new ScenePlayer(host, handlers, controller.signal, { language: ENGLISH, ...callbacks, ...options });
   t.after(() => controller.abort());
   player.show(frames, 'term');
   const elements = (prefix = '') =>
@@ -51,6 +51,58 @@ function assertSamePlaces(actual, expected) {
     );
   }
 }
+
+test('out of view, a scene ends without animation frames, and the next one waits until the stage is back', (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const { host, player, calls } = open(t, WRITE);
+  const waitAMinute = () => {
+    for (let second = 0; second < 60; second += 1) {
+      t.mock.timers.tick(1000);
+      assert.equal(isAnimating(), false);
+    }
+  };
+  player.isPlaying = true;
+  player.rests = false;
+  player.cue(SENT, 0, () => calls.push('cue'));
+  setInView(host, false);
+  advance(20);
+  waitAMinute();
+  assert.deepEqual([player.frame, calls], [WRITE.at(-1), ['cue', 'change']]);
+
+  // A key, a script or a room can still bring another scene.
+  player.show(WRITE, 'term');
+  waitAMinute();
+  assert.deepEqual(calls, ['cue', 'change', 'change']);
+
+  const timers = t.mock.method(globalThis, 'setTimeout');
+  waitAMinute();
+  assert.equal(timers.mock.callCount(), 0);
+  timers.mock.restore();
+
+  setInView(host, true);
+  advance(20);
+  assert.equal(calls.at(-1), 'rest');
+});
+
+test('a scene that comes back into view goes on at once, without a jump', (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const { host, player } = open(t, WRITE);
+  setInView(host, false);
+  advance(500);
+  setInView(host, true);
+  t.mock.timers.tick(1000);
+  advance(120);
+  assert.equal(player.position.time, 100);
+});
+
+test('a stage that something else follows plays on out of view', (t) => {
+  const { host, player, calls } = open(t, WRITE, ROOMS.laptop, { isFollowed: () => true });
+  player.isPlaying = true;
+  setInView(host, false);
+  player.finish();
+  advance(2000);
+  assert.equal(calls.at(-1), 'rest');
+});
 
 test('a frozen scene stands still, in its motion and in its rest, and goes on from there', (t) => {
   const { player, calls, places, playTo } = open(t, WRITE);

@@ -3,6 +3,7 @@
 //
 // SVG's own animations would need no script, but they begin only when the whole page has loaded.
 
+import { watchInView } from '../../core/widgets/in-view.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 
 /**
@@ -55,8 +56,10 @@ function play(recording) {
   }));
   let time = 0;
   let last = performance.now();
+  let request = 0;
+  const watching = new AbortController();
   const tick = () => {
-    if (!recording.isConnected) return;
+    if (!recording.isConnected) return watching.abort();
     const now = performance.now();
     if (!document.documentElement.hasAttribute('data-paused')) {
       time = (time + Math.min(MAX_FRAME, now - last)) % Number(recording.dataset.duration);
@@ -64,9 +67,13 @@ function play(recording) {
       recording.dataset.time = String(time);
     }
     last = now;
-    requestAnimationFrame(tick);
+    request = requestAnimationFrame(tick);
   };
   tick();
+  watchInView(/** @type {Element} */ (recording.closest('.stage')), watching.signal, (isInView) => {
+    cancelAnimationFrame(request);
+    if (isInView) tick();
+  });
 }
 
 export function playRecording() {

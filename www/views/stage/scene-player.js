@@ -3,6 +3,7 @@
 // It knows only frames. A live run or a file can produce them.
 
 import { withTexts } from '../../core/texts/languages.js';
+import { watchInView } from '../../core/widgets/in-view.js';
 import { animate } from './animation.js';
 import { describesPicture } from './position.js';
 import { Stage } from './stage.js';
@@ -20,6 +21,11 @@ const REST_MS = 1100;
 const MAX_CUE_MS = 3200;
 /** One animation frame advances the scene by at most this much, so that it does not jump after the page has stalled. */
 const MAX_TICK_MS = 50;
+/**
+ * A scene that nobody watches goes on to its end in ticks of this length. It must not just stop, because a caption, a
+ * question or a phone's reply may be waiting for that end.
+ */
+const UNWATCHED_TICK_MS = 1000;
 
 export class ScenePlayer {
   #host;
@@ -29,6 +35,7 @@ export class ScenePlayer {
   #onChange;
   #onRest;
   #onFrame;
+  #isFollowed;
   /** The frame that `onFrame` got last. @type {Frame | undefined} */
   #shown;
   #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -40,8 +47,11 @@ export class ScenePlayer {
   /** Whether the picture moves to the frame of `showFrame`, which it does even while it is frozen. */
   #isStepping = false;
   #isVisible = true;
+  #isInView = true;
   /** The ID of the animation frame that is requested, or 0. */
   #tickRequest = 0;
+  /** The timer that takes its place while nobody watches. @type {ReturnType<typeof setTimeout> | undefined} */
+  #tickTimer;
   /** The timestamp of the last animation frame, or 0 if the clock has stood still since then. */
   #lastTickAt = 0;
   /** @type {Frame[]} */
@@ -66,10 +76,12 @@ export class ScenePlayer {
    * @param {import('../../core/texts/languages.js').Language} options.language
    * @param {() => void} options.onChange when the motion of a scene has ended
    * @param {() => void} options.onRest when the next scene can come, while scenes play. It is called in every animation
-   *   frame until one does.
+   *   frame until one does, but not while the stage is out of view.
    * @param {(frame: Frame) => void} [options.onFrame] when another step is on screen
+   * @param {() => boolean} [options.isFollowed] whether something else, such as another window, follows this stage, so
+   *   that it must play on out of view
    */
-  constructor(host, handlers, signal, { language, onChange, onRest, onFrame }) {
+  constructor(host, handlers, signal, { language, onChange, onRest, onFrame, isFollowed = () => false }) {
     this.#host = host;
     this.#stage = new Stage(host, handlers, signal);
     this.#stage.translate = language.translate;
@@ -78,6 +90,13 @@ export class ScenePlayer {
     this.#onChange = onChange;
     this.#onRest = onRest;
     this.#onFrame = onFrame;
+    this.#isFollowed = isFollowed;
+    watchInView(host, signal, (isInView) => {
+      this.#isInView = isInView;
+      clearTimeout(this.#tickTimer);
+      this.#tickTimer = undefined;
+      this.#startClock();
+    });
   }
 
   /** Whether the current scene has yet to reach its end, also while it is frozen. */
@@ -363,16 +382,35 @@ export class ScenePlayer {
     this.#onFrame?.(frame);
   }
 
-  get #needsClock() {
-    if (!this.#isVisible) return false;
-    return this.#isFrozen ? this.#isStepping : this.#isMoving || this.#isPlaying;
+  get #isWatched() {
+    return this.#isInView || this.#isFollowed();
   }
 
-  /** Starts the animation frames, unless they run already or nothing needs them. */
+  get #needsClock() {
+    if (!this.#isVisible) return false;
+    if (this.#isFrozen) return this.#isStepping;
+    return this.#isMoving || (this.#isPlaying && this.#isWatched);
+  }
+
+  /** Starts the ticks, unless they run already or nothing needs them. */
   #startClock() {
-    if (!this.#needsClock || this.#tickRequest !== 0) return;
-    this.#lastTickAt = 0;
-    this.#tickRequest = requestAnimationFrame((now) => this.#tick(now));
+    if (this.#tickRequest === 0) this.#lastTickAt = 0;
+    this.#requestTick();
+  }
+
+  #requestTick() {
+    const isRequested = this.#tickRequest !== 0 || this.#tickTimer !== undefined;
+    if (isRequested || !this.#needsClock) return;
+    if (this.#isWatched) this.#tickRequest = requestAnimationFrame((now) => this.#onAnimationFrame(now));
+    else this.#tickTimer = setTimeout(() => this.#tick(UNWATCHED_TICK_MS), UNWATCHED_TICK_MS);
+  }
+
+  /** @param {number} now its timestamp */
+  #onAnimationFrame(now) {
+    const isFirstTick = this.#lastTickAt === 0;
+    const elapsed = isFirstTick ? 0 : Math.min(MAX_TICK_MS, now - this.#lastTickAt);
+    this.#lastTickAt = now;
+    this.#tick(elapsed);
   }
 
   /** How much faster than usual the scene plays, so that it reaches its cue within `MAX_CUE_MS`. */
@@ -397,17 +435,15 @@ export class ScenePlayer {
   }
 
   /**
-   * Advances the scene by one animation frame. The callbacks that this calls may show another scene or stop playing, so
-   * each step reads the state anew.
+   * Advances the scene. The callbacks that this calls may show another scene or stop playing, so each step reads the
+   * state anew.
    *
-   * @param {number} now the timestamp of the animation frame
+   * @param {number} elapsed milliseconds since the last tick
    */
-  #tick(now) {
+  #tick(elapsed) {
     this.#tickRequest = 0;
+    this.#tickTimer = undefined;
     if (!this.#needsClock || this.#signal.aborted) return;
-    const isFirstTick = this.#lastTickAt === 0;
-    const elapsed = isFirstTick ? 0 : Math.min(MAX_TICK_MS, now - this.#lastTickAt);
-    this.#lastTickAt = now;
     const wasMoving = this.#isMoving;
     if (wasMoving) this.#continueScene();
     this.#time += this.speed * elapsed * this.#cueSpeedup();
@@ -418,10 +454,7 @@ export class ScenePlayer {
       this.#onChange();
     }
     const hasRested = !this.#isMoving && this.#time >= this.#stage.duration + this.#restTime();
-    if (this.#isPlaying && hasRested && !this.#isFrozen) this.#onRest();
-
-    // A callback that showed another scene has requested the next animation frame already.
-    const needsTick = this.#needsClock && this.#tickRequest === 0;
-    if (needsTick) this.#tickRequest = requestAnimationFrame((next) => this.#tick(next));
+    if (this.#isPlaying && hasRested && !this.#isFrozen && this.#isWatched) this.#onRest();
+    this.#requestTick();
   }
 }

@@ -13,6 +13,7 @@ import { ScenePlayer } from '../stage/scene-player.js';
  * @property {(frame: Frame) => void} onFrame when another step is on screen
  * @property {() => void} onMotionEnd
  * @property {() => void} onRest see `ScenePlayer`
+ * @property {() => boolean} isFollowed see `ScenePlayer`
  * @property {(scene: ShownScene, number: number) => import('../stage/verdicts.js').Hidden} hiddenIn
  */
 
@@ -60,6 +61,7 @@ export class SceneDisplay {
       language,
       onChange: listener.onMotionEnd,
       onRest: listener.onRest,
+      isFollowed: listener.isFollowed,
       onFrame: (frame) => {
         if (frame.step >= this.#cueStep) this.#reachCue();
         listener.onFrame(frame);

@@ -141,8 +141,19 @@ export class StoryPlayer {
         this.#render();
       },
       onRest: () => this.#playback.playOn(),
+      isFollowed: () => this.#isFollowed,
       hiddenIn: (scene, number) => this.sequence?.hiddenIn?.(scene, number) ?? questions.hiddenIn(scene),
     });
+  }
+
+  /**
+   * Whether something that may be in view depends on the stage: a lecture's other window, the Lab's panels, or the page
+   * that gets an embedded figure's events. Such a figure stops by `setVisible` once it is far from the viewport.
+   *
+   * @returns {boolean}
+   */
+  get #isFollowed() {
+    return this.sequence !== undefined || this.#playhead.sessionFollows || this.#host.send !== undefined;
   }
 
   // ------------------------------------------------------------------------------------------------ the source
