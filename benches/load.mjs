@@ -1,14 +1,13 @@
 // How long a first visit takes on a slow phone: until the picture moves, until the invited click has crashed the
-// leader, and until another one is elected; and, in a visit of its own, until a first action that needs the simulation
-// has happened.
+// leader, and until another one is elected; and, in visits of their own, until each of the three buttons has answered,
+// and until a first action that needs the simulation has happened.
 //
 //   node benches/load.mjs [folder of the built page] [visits] [fast]
 //
 // Chromium loads the page with a processor that is 4 times slower, over "Fast 3G" (1.44 Mbit/s, 562 ms for each
 // request), without a cache; with `fast`, nothing is slowed down. The server compresses with gzip, as hosts do. The
-// visitor clicks once, as soon as the picture moves: on the leader, or on "Write".
-// Prints the median of the visits: the seconds, with the
-// goals of the project as peers, and the bytes of all files that have arrived by then.
+// visitor clicks as soon as the picture moves. Prints the median of the visits: the seconds, with the goals of the
+// project as peers, and the bytes of all files that have arrived by then.
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, resolve } from 'node:path';
@@ -22,10 +21,33 @@ const VISITS = Number(process.argv[3] ?? (IS_SMOKE ? 1 : 5));
 const NETWORK = { offline: false, latency: 562.5, downloadThroughput: 180_000, uploadThroughput: 84_375 };
 const SLOWDOWN = 4;
 const IS_SLOW = process.argv[4] !== 'fast' && !IS_SMOKE;
-const GOALS = { first_moving_picture: 1.5, invited_click: 3.2, second_leader: 15, other_first_action: 5 };
+const GOALS = {
+  first_moving_picture: 1.5,
+  invited_click: 3.2,
+  second_leader: 15,
+  crash_button: 3.2,
+  write_button: 3.2,
+  split_button: 3.2,
+  other_first_action: 5,
+};
 
 /** @typedef {keyof typeof GOALS} Goal */
 /** @typedef {{ seconds: number, bytes: number }} Cost */
+/**
+ * A kind of visit: the selectors of what the visitor clicks, and the goal that is reached once the caption has `words`.
+ *
+ * @typedef {{ goal: Goal, clicks: string[], words: string }} Visitor
+ */
+
+/** @type {Visitor[]} */
+const VISITORS = [
+  // No recording covers an action on a paused stage.
+  { goal: 'other_first_action', clicks: ['[data-do="play"]', '[data-do="write"]'], words: 'to store' },
+  { goal: 'crash_button', clicks: ['button[data-do="crash"]'], words: 'crashes' },
+  { goal: 'write_button', clicks: ['button[data-do="write"]'], words: 'to store' },
+  { goal: 'split_button', clicks: ['button[data-do="split"]'], words: 'splits' },
+  { goal: 'invited_click', clicks: ['.stage .head.crown'], words: 'crashes' },
+];
 
 const base = resolve(process.argv[2] ?? 'dist');
 /** @type {Map<string, Buffer>} */
@@ -41,9 +63,9 @@ const server = createServer(async (request, response) => {
 /**
  * Runs in the page, and sets `window.costs` when the last goal is on screen.
  *
- * @param {'crash' | 'write'} action
+ * @param {Visitor} visitor
  */
-function pursue(action) {
+function pursue(visitor) {
   const find = (/** @type {string} */ selector) =>
     [...document.querySelectorAll(selector)].find((element) => element.getBoundingClientRect().width > 0);
   let picture = '';
@@ -54,15 +76,14 @@ function pursue(action) {
       picture = find('.stage .message')?.getAttribute('transform') ?? '';
       // The frame before this one has been painted.
       if (before === '' || picture === '' || before === picture) return false;
-      const target = find(action === 'crash' ? '.stage .head.crown' : '[data-do="write"]');
-      return target?.dispatchEvent(new MouseEvent('click', { bubbles: true })) !== undefined;
+      if (!visitor.clicks.every(find)) return false;
+      for (const selector of visitor.clicks) find(selector)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      return true;
     },
-    ...(action === 'crash'
-      ? {
-          invited_click: () => find('.sentence')?.textContent?.includes('crashes'),
-          second_leader: () => find('.stage .head.crashed') && find('.stage .head.crown'),
-        }
-      : { other_first_action: () => document.documentElement.dataset.frontPage === 'told' }),
+    [visitor.goal]: () => find('.sentence')?.textContent?.includes(visitor.words),
+    ...(visitor.goal === 'invited_click' && {
+      second_leader: () => find('.stage .head.crashed') && find('.stage .head.crown'),
+    }),
   };
   const open = Object.entries(goals);
   /** @type {Record<string, Cost>} */
@@ -86,10 +107,10 @@ function pursue(action) {
 /**
  * @param {import('@playwright/test').Browser} browser
  * @param {string} url
- * @param {'crash' | 'write'} action
+ * @param {Visitor} visitor
  * @returns {Promise<Record<Goal, Cost>>}
  */
-async function measure(browser, url, action) {
+async function measure(browser, url, visitor) {
   const page = await openPage(browser, { viewport: { width: 390, height: 844 } });
   if (IS_SLOW) {
     const cdp = await page.context().newCDPSession(page);
@@ -97,7 +118,7 @@ async function measure(browser, url, action) {
     await cdp.send('Network.emulateNetworkConditions', NETWORK);
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
   }
-  await page.addInitScript(pursue, action);
+  await page.addInitScript(pursue, visitor);
   await page.goto(url, { waitUntil: 'commit' });
   const read = () => /** @type {any} */ (window).costs;
   const costs = await (await page.waitForFunction(read, undefined, { polling: 500 })).jsonValue();
@@ -107,8 +128,11 @@ async function measure(browser, url, action) {
 
 await visit(server, async (browser, url) => {
   const visits = [];
-  for (let i = 0; i < VISITS; i += 1)
-    visits.push({ ...(await measure(browser, url, 'write')), ...(await measure(browser, url, 'crash')) });
+  for (let i = 0; i < VISITS; i += 1) {
+    const costs = /** @type {Record<Goal, Cost>} */ ({});
+    for (const visitor of VISITORS) Object.assign(costs, await measure(browser, url, visitor));
+    visits.push(costs);
+  }
   for (const [goal, peer] of Object.entries(GOALS)) {
     const costs = visits.map((each) => each[/** @type {Goal} */ (goal)]);
     const { seconds, bytes } = costs.sort((a, b) => a.seconds - b.seconds)[Math.floor(VISITS / 2)];

@@ -20,8 +20,8 @@ import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
  */
 const LIMITS = {
   'until the front page moves': 17_800,
-  'until the invited click plays': 79_000,
-  'until the first story moves': 80_700,
+  'until the three buttons answer': 81_400,
+  'until the first story moves': 83_100,
   'until any other first action': 842_000,
   'until the last scene on a phone': 146_000,
   'the largest lesson with its figures': 119_500,
@@ -146,7 +146,7 @@ if (!existsSync(join(folder, 'index.html'))) {
   const first = printFiles(firstPaint);
   check('until the front page moves', first);
   const second = first + printFiles(player);
-  check('until the invited click plays', second);
+  check('until the three buttons answer', second);
   check('until the first story moves', second + printFiles(story));
   check('until any other first action', second + printFiles(simulation));
   check('the package of the page', printFiles(['raft_bg.wasm']));

@@ -51,9 +51,9 @@ test('it moves without its modules, keeps a click, and elects a leader by itself
 });
 
 /** Opens the page while only the simulation is on its way. The returned function lets it arrive. */
-async function openRecorded(page) {
+async function openRecorded(page, url = '/') {
   const release = await holdFiles(page, '**/*.wasm');
-  await page.goto('/', { waitUntil: 'commit' });
+  await page.goto(url, { waitUntil: 'commit' });
   await expect(node(page, 'n3')).toBeVisible();
   return () => (release(), waitUntilReady(page));
 }
@@ -75,15 +75,83 @@ test('the invited click plays without the simulation, and the run goes on live a
   await expect(callout(page)).toHaveText('Click n3 to restart it');
 });
 
-test('other actions wait for the simulation, say so, and happen once and in their order', async ({ page }) => {
+/** The first word of each step that the visitor has added to the run. */
+async function readActions(page) {
+  const script = await page.evaluate(() => window.raftPlayground.session.script());
+  return [...script.matchAll(/^at \S+ (put|crash|partition)/gm)].map(([, word]) => word);
+}
+
+test('later actions wait for the simulation, say so, and happen once and in their order', async ({ page }) => {
   const arrive = await openRecorded(page);
+  await button(page, 'Split the network').click();
+  await expect(page.locator('.sentence')).toContainText('The network splits');
+  await expect(page.locator('button:focus'), 'the next key is a shortcut').toHaveCount(0);
   await button(page, 'Write a value').dblclick();
   await expect(page.getByRole('status')).toHaveText('One moment…');
   await button(page, 'Crash the leader').click();
   await arrive();
-  await expect.poll(() => readCrashed(page)).toEqual(['n3']);
-  const script = await page.evaluate(() => window.raftPlayground.session.script());
-  expect(script.match(/^at \S+ (put|crash)/gm).map((line) => line.split(' ')[2])).toEqual(['put', 'crash']);
+  await expect.poll(() => readActions(page)).toEqual(['partition', 'put', 'crash']);
+});
+
+test('a recorded write works by keyboard and in German, and Undo takes it back', async ({ page }) => {
+  const arrive = await openRecorded(page, '/?lang=de');
+  const write = page.locator('[data-do="write"]');
+  await write.press('Enter');
+  await expect(page.locator('.sentence')).toContainText(/Client 1 .*a=4/);
+  await expect(write).toBeFocused();
+  await page.locator('[data-do="undo"]').press('Enter');
+  await arrive();
+  await expect.poll(() => readView(page, 'timeline')).toMatchObject({ redo: expect.anything() });
+  expect(await readActions(page)).toEqual([]);
+});
+
+test('after Back, the live run takes over the recording that was chosen last', async ({ page }) => {
+  const arrive = await openRecorded(page);
+  await button(page, 'Crash the leader').click();
+  // On a slow machine, consequences may have followed already.
+  await page.evaluate(async () => {
+    while (document.documentElement.dataset.frontPage === 'told') {
+      document.querySelector('[data-do="back"]').click();
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  await button(page, 'Write a value').click();
+  await expect(page.locator('.sentence')).toContainText('a=4');
+  await arrive();
+  expect(await readActions(page)).toEqual(['put']);
+});
+
+/** Whether the page asks for an animation frame during the next three. */
+const isAnimating = (page) =>
+  page.evaluate(async () => {
+    const request = window.requestAnimationFrame;
+    let count = 0;
+    window.requestAnimationFrame = (callback) => {
+      count += 1;
+      return request(callback);
+    };
+    for (let i = 0; i < 3; i += 1) await new Promise((done) => request(done));
+    window.requestAnimationFrame = request;
+    return count > 0;
+  });
+
+test('out of view, neither the first picture nor the live stage animates, but keys work', async ({ page }) => {
+  const scrollAndExpect = async (top, animates) => {
+    await page.evaluate((y) => window.scrollTo(0, y), top);
+    await expect.poll(() => isAnimating(page)).toBe(animates);
+  };
+  const arrive = await openEarly(page);
+  // The text below the stage has not loaded yet.
+  await page.evaluate(() => (document.querySelector('.front').style.minHeight = '300vh'));
+  await scrollAndExpect(1200, false);
+  await scrollAndExpect(0, true);
+
+  await arrive();
+  await scrollAndExpect(1200, false);
+  await page.keyboard.press('c');
+  await expect(page.locator('.sentence')).toContainText('to store a=4');
+  await scrollAndExpect(0, true);
+  await expect(page.locator('.sentence')).not.toContainText('to store');
 });
 
 test('Next before the simulation has arrived does not block later steps', async ({ page }) => {

@@ -68,7 +68,7 @@ async function buildPage() {
           setup(build) {
             build.onResolve({ filter: /\/pkg\/recordings\// }, ({ path }) => ({ path, namespace: 'recordings' }));
             build.onLoad({ filter: /.*/, namespace: 'recordings' }, () => ({
-              contents: `export const recordings = {}; export const recording = undefined; export const settingNames = ${JSON.stringify(names)};`,
+              contents: `export const recordings = {}; export const settingNames = ${JSON.stringify(names)};`,
             }));
           },
         },

@@ -8,6 +8,7 @@ import { layoutScene } from '../../www/views/stage/layout.js';
 import { paintHints } from '../../www/views/stage/paint-hints.js';
 import { LAYERS, drawPicture } from '../../www/views/stage/picture.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
+import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
 import { frontPageTexts } from '../../www/shell/front-page/texts.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
 import { LANGUAGES } from '../shared/languages.mjs';
@@ -138,7 +139,7 @@ function drawPiece({ mark, shapes, spans, tracks }) {
  * @returns {Promise<string>} HTML with a picture for wide screens, and one for tall ones
  */
 export async function recordFirstPicture(from) {
-  const { scenes, epoch } = await recordFrontPage(await openWasm(from));
+  const { scenes, epoch } = await recordFrontPage(await openWasm(from), FIRST_ACTIONS[0]);
   const [{ frames }] = scenes;
   const look = { paintMore: paintHints, isSteady: true, showsClient: true, hasLabels: true };
   const animation = animate(frames, look);

@@ -1,6 +1,7 @@
 // What index.html shows before its modules have loaded, once for each language: the header, and the hero section around
 // its figure.
 import { nothing } from 'lit-html';
+import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
 import { frontPageTexts } from '../../www/shell/front-page/texts.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { speedChoices } from '../../www/views/story/buttons.js';
@@ -42,7 +43,7 @@ async function heroIn(tag) {
   const { texts } = await loadLanguage(tag);
   const words = frontPageTexts(tag);
   const run = () => {};
-  const actions = /** @type {const} */ (['crash', 'write', 'split']).map((name) => {
+  const actions = FIRST_ACTIONS.map((name) => {
     const [label, short] = texts.things[name];
     return { name, label, short, run };
   });

@@ -4,9 +4,13 @@
 // A recording is plain JSON: the frames of each scene, as www/views/stage/frame.js describes them.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { LiveScenes } from '../../www/views/story/live-scenes.js';
 import { Scenes } from '../../www/views/story/scenes.js';
+import { App } from '../../www/core/session/app.js';
+import { SessionPlayer } from '../../www/core/session/session-player.js';
 import { Session } from '../../www/core/session/session.js';
-import { RUN, playCrashScene, playRound } from '../../www/shell/front-page/run.js';
+import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
+import { RUN, playActionScene, playRound } from '../../www/shell/front-page/run.js';
 import { textsOf } from '../../www/views/story/recorded-texts.js';
 import { ENGLISH, loadLanguage } from '../../www/core/texts/languages.js';
 import { pageNames } from '../../www/core/texts/names.js';
@@ -68,10 +72,13 @@ export const importSteps = () => import('./steps/${name}.steps.json');\n`,
   const module = `export const recordings = {\n${loaders}};
 export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n`;
   await writeFile(join(to, 'index.js'), module);
-  await writeFile(
-    join(to, 'front-page.js'),
-    `export const recording = ${packRecording(await recordFrontPage(wasm))};\n`,
-  );
+
+  // Each begins with the same round of heartbeats, which costs little once the file is compressed.
+  const entries = [];
+  for (const action of FIRST_ACTIONS) {
+    entries.push(`  ${action}: ${packRecording(await recordFrontPage(wasm, action))},\n`);
+  }
+  await writeFile(join(to, 'front-page.js'), `export const recordings = {\n${entries.join('')}};\n`);
 }
 
 /** What the player needs of a scene that no script has told. */
@@ -91,19 +98,20 @@ const FRONT_PAGE_FIELDS = /** @type {const} */ ([
 ]);
 
 /**
- * A round of heartbeats, the crash of the leader, and its consequences.
+ * A round of heartbeats, an action, and its consequences.
  *
  * @param {Wasm} wasm
+ * @param {import('../../www/shell/front-page/first-actions.js').FirstAction} action
  * @returns {Promise<Recording>}
  */
-export async function recordFrontPage(wasm) {
+export async function recordFrontPage(wasm, action) {
   const session = new Session(wasm, {});
-  const live = new Scenes(session);
+  const live = new LiveScenes(new App(session, new SessionPlayer(session, false)));
   /** @type {any[]} */
   const scenes = [];
   let error = await session.open(RUN);
   while (error === undefined && (scenes.length < 2 || !live.isSettled)) {
-    error = await (scenes.length === 0 ? playRound(live) : playCrashScene(session, live));
+    error = await (scenes.length === 0 ? playRound(live) : playActionScene(live, action));
     scenes.push(Object.fromEntries(FRONT_PAGE_FIELDS.map((name) => [name, live.current?.[name]])));
   }
   if (error !== undefined || !scenes[0].isIdle)

@@ -133,7 +133,7 @@ test('so it does for a link to its end', async (t) => {
 });
 
 test('the front page waits until the election after the crash has been told', async () => {
-  const scenes = new RecordedScenes(await recordFrontPage(wasm));
+  const scenes = new RecordedScenes(await recordFrontPage(wasm, 'crash'));
   for (; !scenes.isOver; scenes.next()) assert.equal(isCalmAfterElection(resting(scenes)), false);
   assert.equal(isCalmAfterElection(resting(scenes)), true);
 });

@@ -5,25 +5,26 @@
 // sources in turn:
 //
 // 1. index.html alone plays a round of heartbeats, and keeps the visitor's clicks (recording.js).
-// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and the crash of the
-//    leader with the election after it. So the click that the front page invites needs no simulation. Every other
-//    action waits for it.
+// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and each of the bar's
+//    three actions with its consequences. So a first click on one of them, or on the leader, needs no simulation. Every
+//    other action waits for it.
 // 3. The live run plays the same steps up to the scene on screen, and takes over.
 //
 // The front page ends when another run opens. styles/front-page.css reads its state from `data-front-page` of the root:
 // `loading` or `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
 
-import { recording } from '../../pkg/recordings/front-page.js';
+import { recordings } from '../../pkg/recordings/front-page.js';
 import { paintHints } from '../../views/stage/paint-hints.js';
 import { fitSentence } from '../../views/story/controls.js';
 import { RecordedScenes } from '../../views/story/recorded-scenes.js';
-import { unpackRecording } from '../../views/story/recording.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
+import { FIRST_ACTIONS, unpackRun } from './first-actions.js';
 import { Hints } from './hints.js';
-import { RUN, playCrashScene, playRound } from './run.js';
 import { frontPageTexts } from './texts.js';
 
 /** @typedef {import('../../views/story/live-scenes.js').LiveScenes} LiveScenes */
+/** @typedef {import('./first-actions.js').FirstAction} FirstAction */
+/** @typedef {typeof import('./run.js').frontPageRun} Run */
 
 const root = document.documentElement;
 
@@ -32,10 +33,17 @@ const isPaused = () => root.hasAttribute('data-paused');
 
 const hasTouch = () => matchMedia('(pointer: coarse)').matches;
 
+/** @param {FirstAction} action */
+const recordedScenesOf = (action) => new RecordedScenes(unpackRun(/** @type {any} */ (recordings[action])));
+
 export class FrontPage {
   #stage;
   /** Set once the live run is on the stage. @type {LiveScenes | undefined} */
   #live;
+  /** Whose recording is on the stage. All begin with the same round, so any will do at first. @type {FirstAction} */
+  #recordedAction = FIRST_ACTIONS[0];
+  /** Whether the live run has begun to follow that recording, so that it is too late to choose another. */
+  #isActionFixed = false;
   #controller = new AbortController();
   /** Undefined while the front page opens its run. @type {number | undefined} */
   #runId;
@@ -59,8 +67,8 @@ export class FrontPage {
    * recordings.
    */
   async playRecording() {
-    if (!recording) return;
-    const scenes = new RecordedScenes(unpackRecording(/** @type {any} */ (recording)));
+    if (!recordings[this.#recordedAction]) return;
+    const scenes = recordedScenesOf(this.#recordedAction);
     const picture = /** @type {HTMLElement | null} */ (document.querySelector('.hero-recording'));
     this.#stage.look = { ...this.#lookOf(scenes), startsAt: Number(picture?.dataset.time ?? 0) };
     // Reduced motion needs no pause, which would also keep the consequences of a click from playing.
@@ -74,21 +82,25 @@ export class FrontPage {
    * Puts the live run on the stage, in place of the recording if that plays.
    *
    * @param {LiveScenes} live
-   * @param {{ isRestored: boolean }} run whether a reload has restored it
+   * @param {Run} run
+   * @param {{ isRestored: boolean }} state whether a reload has restored it
    */
-  async goLive(live, { isRestored }) {
+  async goLive(live, run, { isRestored }) {
     const stage = this.#stage;
     const { session } = live.app;
     if (!isRestored) {
-      await this.#openRun(live);
-      await playRound(live);
+      await this.#openRun(live, run);
+      await run.playRound(live);
     }
     this.#runId = session.runId;
+    this.#isActionFixed = true;
     const isRecorded = stage.scenes !== live;
     if (isRecorded) {
       // The recording plays on meanwhile.
       let error;
-      while (error === undefined && live.number < stage.scenes.number) error = await playCrashScene(session, live);
+      while (error === undefined && live.number < stage.scenes.number) {
+        error = await run.playActionScene(live, this.#recordedAction);
+      }
       await stage.continueWith(live);
     } else {
       stage.look = this.#lookOf(live);
@@ -102,8 +114,11 @@ export class FrontPage {
     else await this.#takeClicks();
   }
 
-  /** @param {LiveScenes} live */
-  async #openRun({ app }) {
+  /**
+   * @param {LiveScenes} live
+   * @param {Run} run
+   */
+  async #openRun({ app }, { RUN }) {
     this.#runId = undefined;
     await app.open('caption', RUN, { isPaused: true });
     this.#runId = app.session.runId;
@@ -179,7 +194,7 @@ export class FrontPage {
     event.preventDefault();
     event.stopPropagation();
     if (isRepeated || !step) return;
-    if (this.#canPlayCrash) this.#playCrash();
+    if (this.#canPlayRecordedAction) this.#playRecordedAction('crash');
     else this.#stage.whenLive(({ app }) => app.apply('caption', step), true, step);
   }
 
@@ -199,18 +214,23 @@ export class FrontPage {
   }
 
   /**
-   * Whether the recording has what a crash of the leader leads to: nothing else has changed the run, or is about to.
-   * Its crash comes at the end of the round of heartbeats, so a visitor who has paused inside that needs the live run.
+   * Whether the recordings have what a first action leads to: nothing else has changed the run, or is about to. Their
+   * actions come at the end of the round of heartbeats, so a visitor who has paused inside that needs the live run.
    */
-  get #canPlayCrash() {
+  get #canPlayRecordedAction() {
     const stage = this.#stage;
     const isUnchanged = stage.scenes.number === 1 && !stage.hasWaitingChange;
-    return stage.scenes instanceof RecordedScenes && isUnchanged && !stage.isPaused;
+    return !this.#isActionFixed && isUnchanged && !stage.isPaused;
   }
 
-  #playCrash() {
+  /** @param {FirstAction} action */
+  #playRecordedAction(action) {
+    this.#recordedAction = action;
     root.removeAttribute('data-paused');
-    return this.#stage.nextScene();
+    const scenes = recordedScenesOf(action);
+    // The visitor has seen the round of heartbeats.
+    scenes.next();
+    this.#stage.open(scenes);
   }
 
   /**
@@ -222,16 +242,17 @@ export class FrontPage {
     const stage = this.#stage;
     const action = /** @type {Element} */ (event.target).closest('[data-do]')?.getAttribute('data-do');
     if (this.#live) return;
+    const firstAction = FIRST_ACTIONS.find((name) => name === action);
     if (action === 'play' || action === 'back') {
       root.toggleAttribute('data-paused', action === 'back' || stage.isRunning);
     } else if (action === 'next' && stage.scenes.number === 1) {
       event.stopPropagation();
-      // The next scene of the recording is the crash, which only the visitor may cause. A step waits until all
+      // The next scene of the recording is an action, which only the visitor may cause. A step waits until all
       // that `whenLive` has is done, so that must not wait for the step in turn.
       stage.whenLive(() => void stage.next(), true, action);
-    } else if (action === 'crash' && this.#canPlayCrash) {
+    } else if (firstAction && this.#canPlayRecordedAction) {
       event.stopPropagation();
-      this.#playCrash();
+      this.#playRecordedAction(firstAction);
     }
   }
 
@@ -251,9 +272,12 @@ export class FrontPage {
     return this.isChanged || root.dataset.view !== 'stage' ? frontPageTexts(root.lang).title : '';
   }
 
-  /** @param {LiveScenes} live */
-  async startOver(live) {
-    await this.#openRun(live);
+  /**
+   * @param {LiveScenes} live
+   * @param {Run} run
+   */
+  async startOver(live, run) {
+    await this.#openRun(live, run);
     await this.#stage.whenReady();
     this.#stage.keepsRunning = true;
   }

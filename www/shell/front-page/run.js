@@ -1,6 +1,9 @@
 // The run of the front page. The build records its scenes, and the page makes the same ones live, with the same
 // functions.
 
+import { ENGLISH } from '../../core/texts/languages.js';
+import { suggestChanges } from '../../views/story/suggestions.js';
+
 /**
  * The heartbeat is half of the shortest election timeout, as in Raft §9.3, so that the timers drain visibly. A client
  * sends one request at a time, so there are spare ones, which the stage hides until they are needed.
@@ -36,10 +39,22 @@ say "n3 leads, and all five servers hold the same log."
 export const playRound = async (scenes) => (await scenes.next()) ?? scenes.idle();
 
 /**
- * Makes the next scene after that: the crash of the leader, and then one consequence.
+ * Makes the next scene after that: what a button does at the end of the round, and then one consequence at a time.
  *
- * @param {import('../../core/session/session.js').Session} session
- * @param {Scenes} scenes
+ * @param {import('../../views/story/live-scenes.js').LiveScenes} live
+ * @param {import('./first-actions.js').FirstAction} action
  */
-export const playCrashScene = async (session, scenes) =>
-  scenes.number === 1 ? (session.apply('crash n3') ?? scenes.catchUp()) : scenes.next();
+export async function playActionScene(live, action) {
+  if (live.number > 1) return live.next();
+
+  const frame = live.current?.frames.at(-1);
+  const change = frame && suggestChanges(frame, ENGLISH).find(({ name }) => name === action)?.change;
+  if (change) {
+    live.setClock();
+    live.interrupt(() => change(live));
+  }
+  return live.isBehind ? live.catchUp() : `“${action}” has not changed the run`;
+}
+
+/** front-page.js gets this as an argument, so that it loads with the simulation, and does not delay the recordings. */
+export const frontPageRun = { RUN, playRound, playActionScene };

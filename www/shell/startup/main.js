@@ -52,10 +52,10 @@ async function openPage() {
   if (!dataset.frontPage) for (const hero of document.querySelectorAll('.hero')) hero.remove();
   recedeWhenIdle(() => dataset.lecture === 'projector' || isFullScreen());
   // A button that was clicked gives the focus back, as core/widgets/keyboard.js has it later: the next key is a
-  // shortcut.
+  // shortcut. A click that the front page answers from a recording does not bubble.
   const leaveButton = (/** @type {MouseEvent} */ { detail, target }) =>
     detail > 0 && /** @type {Element} */ (target).closest('button')?.blur();
-  document.addEventListener('click', leaveButton, { signal: earlyKeys.signal });
+  document.addEventListener('click', leaveButton, { signal: earlyKeys.signal, capture: true });
   const loaded = import('./live-page.js')
     .then(withTexts)
     .then(async ({ load, start }) => ({ wasm: await load(), start }));

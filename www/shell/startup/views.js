@@ -3,6 +3,7 @@
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { NEWER, isNewer } from '../../core/model/formats.js';
 import { withTexts } from '../../core/texts/languages.js';
+import { frontPageRun } from '../front-page/run.js';
 import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';
 import { moreMenu, shareMenu } from './menus.js';
@@ -151,7 +152,7 @@ export class Views {
 
   /** @param {boolean} isFresh */
   async #openAddress(isFresh) {
-    if (this.#frontPage) return this.#frontPage.goLive(this.#scenes, { isRestored: !isFresh });
+    if (this.#frontPage) return this.#frontPage.goLive(this.#scenes, frontPageRun, { isRestored: !isFresh });
     const story = this.#query.get('story');
     if (this.#stage.scenes !== this.#scenes) return this.#continueRecording(story ?? FIRST_STORY);
     const view = this.#current;
@@ -355,7 +356,7 @@ export class Views {
 
   async #startOver() {
     const { session } = this.#app;
-    if (this.#frontPage?.isOpen) await this.#frontPage.startOver(this.#scenes);
+    if (this.#frontPage?.isOpen) await this.#frontPage.startOver(this.#scenes, frontPageRun);
     else if (this.#story?.runId === session.runId) await this.#openStory(this.#story.name);
     else if (session.scenario.lines.length === 0) await this.#app.start(session.settings);
     else if (this.#stage.isVisible) await this.#stage.showScene();

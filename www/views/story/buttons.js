@@ -86,7 +86,7 @@ function undoButton({ player, source, host, own, task }) {
   if (!host.isInteractive || hasOwnUndo) return undefined;
 
   const app = source.live?.app;
-  // The front page plays the visitor's first crash from its recording.
+  // The front page plays the visitor's first action from a recording.
   const canUndo = app ? app.canUndo : player.keepsRunning && player.scenes.number > 1;
   if (!canUndo && !app?.session.view.timeline.redo) return undefined;
   const run = () => player.whenLive((live) => live.app.run('undo'), true, 'undo');

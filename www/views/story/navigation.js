@@ -253,7 +253,7 @@ export class Navigation {
   async #enterNextScene() {
     const player = this.#player;
     const before = this.#display.scene;
-    // The recording of the front page would go on with the crash, which only the visitor may cause.
+    // The recording of the front page would go on with an action, which only the visitor may cause.
     if (player.keepsRunning && player.scenes.canIdle) await this.#source.move(() => player.scenes.idle());
     else if (!player.isAtEnd) {
       this.#entersByEvent = true;
