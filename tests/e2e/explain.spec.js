@@ -3,7 +3,7 @@
 import { expect, expectAccessible, test } from './fixtures.js';
 import { button, findInRing, openPage, openPaused, openScenarioText, openTab, readView } from './page.js';
 
-const FIRST_REASON = '.explanation .reasons li >> nth=0';
+const FIRST_REASON = '.explanation:not(.is-pending) .reasons li >> nth=0';
 
 test('an explanation lists its causes, and a click goes to their moments', async ({ page }) => {
   const leader = await openPaused(page);
@@ -29,6 +29,39 @@ test('an explanation lists its causes, and a click goes to their moments', async
   await expect(reason).toHaveText(text);
   await page.getByRole('button', { name: 'Go there' }).click();
   await expect.poll(() => readView(page, 'steps')).toBe(before);
+});
+
+test('stepping marks the answer as outdated, and keeps the layout and the focus', async ({ page }) => {
+  await openPaused(page);
+  await openTab(page, 'Why?');
+  const panel = page.locator('.explanation');
+  const marks = page.locator('.track circle.cause');
+  const cause = panel.locator('.causes button').first();
+  await cause.focus();
+  await expect(marks).not.toHaveCount(0);
+  const { height } = await panel.boundingBox();
+
+  // The pause never ends while it is held, however slow this computer is.
+  await page.evaluate(() => {
+    const { setTimeout } = window;
+    window.isHeld = true;
+    window.setTimeout = (run, pause) => setTimeout(run, window.isHeld && pause >= 500 ? 1e9 : pause);
+  });
+  // The Lab's keys don't step while this button has the focus, and a click would take it away.
+  await page.evaluate(() => window.raftPlayground.player.nextEvent());
+  await expect(panel.getByRole('status')).toContainText('Outdated. New answer coming…');
+  await expect(marks).toHaveCount(0);
+  await expect(cause).toBeFocused();
+  expect((await panel.boundingBox()).height).toBeCloseTo(height);
+  await expectAccessible(page, { include: '.explanation' });
+
+  // Nothing has led to the start, so its answer lacks the focused button.
+  await page.evaluate(() => {
+    window.isHeld = false;
+    return window.raftPlayground.player.travel((session) => session.seekStep(0));
+  });
+  await expect(panel.locator('.moment')).toContainText('event 0:');
+  await expect(page.locator('.panel-causes')).toBeFocused();
 });
 
 test('a click on an entry explains it, and selecting something else ends the highlights', async ({ page }) => {

@@ -34,7 +34,7 @@ test('the causes follow the scene and lead to their events, and the last rule st
   await openPage(page, '?story=figure_8_overwritten&scene=4');
   const why = page.getByRole('button', { name: 'Why?', exact: true });
   await why.click();
-  const verdict = page.locator('.explanation .reasons li').first();
+  const verdict = page.locator('.explanation:not(.is-pending) .reasons li').first();
   await expect(verdict).toContainText('y=2 from term 2, is not committed');
   await expectAccessible(page, { include: '.stage-side' });
   // A crash fires no rule.

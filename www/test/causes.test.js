@@ -19,10 +19,21 @@ async function openAt(story, scene) {
   return stage;
 }
 
+/** Elapses as soon as it starts. answer-delay.test.js tests the real delay. */
+class InstantDelay {
+  hasElapsed = false;
+  start() {
+    this.hasElapsed = true;
+  }
+  cancel() {
+    this.hasElapsed = false;
+  }
+}
+
 /** What the panel shows after an update: the label of its question, and the reasons that are not folded away. */
 function read(inquiry) {
   inquiry.notice();
-  inquiry.update();
+  inquiry.update(new InstantDelay());
   if (inquiry.isWaiting) return undefined;
   const { question, offered, worded } = inquiry.reply;
   const reasons = worded.reasons.filter(({ isDetail }) => !isDetail).map(({ text }) => text);

@@ -4,8 +4,10 @@ import { html, nothing, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { formatMoment } from '../../core/model/format.js';
 import { withCode } from '../../core/widgets/code.js';
+import { focusedElement } from '../../core/widgets/focus.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { momentLabels } from './answer.js';
+import { AnswerDelay } from './answer-delay.js';
 import { citation } from './citation.js';
 import { Inquiry } from './inquiry.js';
 import { entryOf, entryQuestion } from './questions.js';
@@ -15,7 +17,7 @@ import { rulesTexts } from './texts.js';
 /** @import { AnswerClaim } from '../../core/model/types.js' */
 /** @import { Cause, Reason, WordedAnswer } from './answer.js' */
 /** @import { Future } from './future.js' */
-/** @import { Reply } from './inquiry.js' */
+/** @import { Menu } from './inquiry.js' */
 
 /**
  * @typedef {object} CausesOptions
@@ -58,6 +60,7 @@ export class Causes {
   #options;
   #words;
   #inquiry;
+  #delay = new AnswerDelay(() => this.update());
 
   /**
    * @param {HTMLElement} host
@@ -75,6 +78,7 @@ export class Causes {
     // The next scene can begin as soon as one ends, so only a watcher sees that end.
     const stops = [app.subscribe(update), stage?.subscribe(update), stage?.watch(update)];
     signal.addEventListener('abort', () => stops.forEach((stop) => stop?.()));
+    signal.addEventListener('abort', () => this.#delay.cancel());
   }
 
   get #isVisible() {
@@ -85,10 +89,24 @@ export class Causes {
   update() {
     this.#inquiry.notice();
     if (this.#isVisible) {
-      this.#inquiry.update();
-      render(this.#template(), this.#host);
+      this.#inquiry.update(this.#delay);
+      this.#render();
+    } else {
+      this.#delay.cancel();
     }
     this.#options.onUpdate?.(this.#inquiry);
+  }
+
+  /** A new answer may lack the control that has the focus, which then stays in the panel. */
+  #render() {
+    const host = this.#host;
+    const hadFocus = host.contains(focusedElement());
+    render(this.#template(), host);
+    if (!hadFocus || host.contains(focusedElement())) return;
+    // The list of questions would swallow the keys for stepping. So might a panel that every click could focus.
+    host.tabIndex = -1;
+    host.addEventListener('blur', () => host.removeAttribute('tabindex'), { once: true });
+    host.focus({ preventScroll: true });
   }
 
   /**
@@ -133,23 +151,28 @@ export class Causes {
 
   // ------------------------------------------------------------------------------------------------ templates
 
+  get #isPlaying() {
+    return this.#options.stage?.isPlaying || this.#app.player.isPlaying;
+  }
+
+  /** The old answer stays in place while a new one is pending, which preserves the layout and the focus. */
   #template() {
-    const { reply, isWaiting } = this.#inquiry;
-    const worded = isWaiting ? undefined : reply?.worded;
+    const { reply, menu, isPending } = this.#inquiry;
+    const worded = reply?.worded;
     // Screen readers would otherwise read a whole answer after each scene that plays by itself.
-    const isQuiet = this.#options.stage?.isPlaying || this.#app.player.isPlaying;
+    const politeness = this.#isPlaying ? 'off' : 'polite';
     return html`<p class="causes-withheld">${this.#words.withheld}</p>
-      <div class="explanation">
-        ${reply ? this.#questions(reply) : nothing} ${this.#futureNote()}
-        <div role="status" aria-atomic="false" aria-live=${isQuiet ? 'off' : 'polite'}>${this.#answer()}</div>
+      <div class="explanation ${isPending ? 'is-pending' : ''}">
+        ${menu ? this.#questions(menu) : nothing} ${this.#futureNote()}
+        <div role="status" aria-atomic="false" aria-live=${politeness}>${this.#answer()}</div>
         ${worded ? this.#events(worded) : nothing}
       </div>`;
   }
 
-  /** @param {Reply} reply */
+  /** @param {Menu} menu */
   #questions({ question: asked, offered }) {
     const choose = (/** @type {Event} */ { target }) => this.#ask(/** @type {HTMLSelectElement} */ (target).value);
-    const option = (/** @type {Reply['offered'][number]} */ { question, label }) =>
+    const option = (/** @type {Menu['offered'][number]} */ { question, label }) =>
       html`<option value=${question} .selected=${live(question === asked)}>${label}</option>`;
     const entry = entryOf(asked);
     return html`<div class="questions">
@@ -188,9 +211,9 @@ export class Causes {
   }
 
   #answer() {
-    const { reply, isWaiting, isOutdated } = this.#inquiry;
+    const { reply, menu, isPending } = this.#inquiry;
     const words = this.#words;
-    if (isWaiting) return html`<p class="muted">${words.waiting}</p>`;
+    if (isPending && !reply?.answer) return html`<p class="muted">${menu ? words.coming : words.waiting}</p>`;
     if (!reply?.answer || !reply.worded) return html`<p class="error">${withCode(reply?.error ?? '')}</p>`;
 
     const { claims, origin } = reply.answer;
@@ -207,14 +230,24 @@ export class Causes {
       ${list(details)}
     </details>`;
 
+    return html`${this.#statusLine(origin)} ${list(mainReasons)} ${details.length > 0 ? folded : nothing}`;
+  }
+
+  /**
+   * Says which moment the answer is about, or that another answer is coming.
+   *
+   * @param {import('../../core/session/explain.js').Origin} origin
+   */
+  #statusLine({ at, steps }) {
+    const { isPending, isWaiting, isOutdated } = this.#inquiry;
+    const words = this.#words;
     const wordMoment = isOutdated ? words.trueAt : words.at;
-    const goBack = html`<button type="button" @click=${() => this.#inquiry.visit(origin.steps)}>
-      ${words.goThere}
+    const moment = wordMoment(formatMoment(at), steps);
+    const notice = this.#isPlaying && !isWaiting ? words.outdatedUntilPause : words.outdated;
+    const goBack = html`<button type="button" title=${moment} @click=${() => this.#inquiry.visit(steps)}>
+      ${isPending ? words.goBack : words.goThere}
     </button>`;
-    return html`<p class="moment muted">
-        ${wordMoment(formatMoment(origin.at), origin.steps)} ${isOutdated ? goBack : nothing}
-      </p>
-      ${list(mainReasons)} ${details.length > 0 ? folded : nothing}`;
+    return html`<p class="moment muted">${isPending ? notice : moment} ${isOutdated ? goBack : nothing}</p>`;
   }
 
   /**

@@ -1,6 +1,6 @@
 // What "Why?" asks, and when: the question that fits the moment on screen, unless the reader has chosen another.
 //
-// It answers again whenever the run rests at another moment, except while the reader looks at an event or a future of
+// It answers again once the run has paused at another moment, except while the reader looks at an event or a future of
 // the answer. It knows no DOM; causes.js draws it.
 
 import { explain } from '../../core/session/explain.js';
@@ -14,6 +14,7 @@ import { rulesTexts } from './texts.js';
 /** @import { Origin } from '../../core/session/explain.js' */
 /** @import { Answer, AnswerClaim } from '../../core/model/types.js' */
 /** @import { StoryPlayer } from '../story/player.js' */
+/** @import { AnswerDelay } from './answer-delay.js' */
 
 /**
  * @typedef {object} Reply
@@ -23,6 +24,10 @@ import { rulesTexts } from './texts.js';
  * @property {import('./answer.js').WordedAnswer} [worded]
  * @property {string} [error] why there is no answer
  */
+/** @typedef {Pick<Reply, 'question' | 'offered'>} Menu */
+
+/** In milliseconds. A held key usually starts to repeat after half a second, and that gap must not count as a pause. */
+const STEPPING_PAUSE = 600;
 
 /** @param {App['session']} session */
 const momentOf = ({ runId, view }) => `${runId} ${view.timeline.branch} ${view.steps} ${view.hash}`;
@@ -64,9 +69,13 @@ export class Inquiry {
   #visit;
   /** What "Show me" has opened, by `futureKey`. @type {Map<string, Future>} */
   #futures = new Map();
+  /** The question that is about to be answered. @type {Menu | undefined} */
+  #upcoming;
+  /** Whether the last update found that the run had left the reply behind. */
+  #isSuperseded = false;
   /** @type {Reply | undefined} */
   reply;
-  /** Whether a question waits until the picture has caught up with the run. */
+  /** Whether a new question has yet to be answered. */
   isWaiting = true;
 
   /**
@@ -103,7 +112,7 @@ export class Inquiry {
    */
   takeOver(question, answer) {
     this.choose(question);
-    this.#answer(question, answer);
+    this.#answer(this.#buildMenu(question), answer);
   }
 
   /** Takes a new selection or a clicked entry as a question, and forgets what belongs to another run. */
@@ -113,6 +122,7 @@ export class Inquiry {
       this.#runId = session.runId;
       this.#chosen = undefined;
       this.#futures.clear();
+      this.#upcoming = undefined;
       this.reply = undefined;
       this.isWaiting = true;
     }
@@ -155,6 +165,8 @@ export class Inquiry {
     const { session } = this.#app;
     if (!this.#chosen) return false;
     const { question, moment, lasts } = this.#chosen;
+    // A playing run can move on in the frame between a question and its answer.
+    if (question === this.#upcoming?.question) return true;
     return moment === momentOf(session) || (lasts && makesSense(question, session.view));
   }
 
@@ -171,34 +183,79 @@ export class Inquiry {
     const stage = this.#stage;
     if (session.isTravelling) return 'behind';
     if (!stage?.isVisible) return player.isPlaying ? 'moving' : 'resting';
-    /** @type {{ frames?: { step: number }[], isIdle?: boolean }} */
-    const { frames = [], isIdle } = stage.scenes.current ?? {};
+    /** @type {{ frames?: { step: number }[] }} */
+    const { frames = [] } = stage.scenes.current ?? {};
     const { steps } = session.view;
     const isAtEnd = steps === frames.at(-1)?.step;
     const isOnScreen = steps === stage.frame?.step;
-    if (isIdle && stage.isRunning) return isAtEnd || isOnScreen ? 'idling' : 'behind';
+    if (this.#isStageIdling) return isAtEnd || isOnScreen ? 'idling' : 'behind';
     if (!isOnScreen) return 'behind';
     return isAtEnd || !stage.isRunning ? 'resting' : 'moving';
   }
 
-  /** Answers, if a question waits or the run rests at another moment. */
-  update() {
-    const { session } = this.#app;
-    const picture = this.#picture;
-    if (picture === 'behind') return;
-    const hasMoved = this.#answered.moment !== momentOf(session) && !this.#isExploring;
-    const hasNews = hasMoved && this.#answered.news !== newsOf(session);
-    const isDue = this.isWaiting || (picture === 'resting' && hasMoved) || (picture === 'idling' && hasNews);
-    if (!isDue) return;
+  get #isStageIdling() {
+    const stage = this.#stage;
+    if (!stage?.isVisible || !stage.isRunning) return false;
+    /** @type {{ isIdle?: boolean }} */
+    const { isIdle = false } = stage.scenes.current ?? {};
+    return isIdle;
+  }
+
+  /** Each of the reader's steps calls for a new answer, but heartbeats that play by themselves do not. */
+  get #needsNewAnswer() {
+    const { session, player } = this.#app;
+    if (this.#isExploring) return false;
+    if (player.isPlaying || this.#isStageIdling) return this.isOutdated;
+    return this.#answered.moment !== momentOf(session);
+  }
+
+  /** Whether another reply is coming, so that the present one must not be shown as current. */
+  get isPending() {
+    return this.isWaiting || this.#isSuperseded;
+  }
+
+  /** @returns {Menu | undefined} */
+  get menu() {
+    return this.#upcoming ?? this.reply;
+  }
+
+  /**
+   * Answers, if an answer is pending and its delay has elapsed.
+   *
+   * @param {AnswerDelay} delay must cause another update when it elapses
+   */
+  update(delay) {
+    this.#isSuperseded = this.#needsNewAnswer;
+    this.#schedule(delay);
+    if (this.#picture === 'behind') return;
+    if (!this.isWaiting && !delay.hasElapsed) return;
+
     if (!this.#isChoiceValid) this.#chosen = undefined;
-    this.#answer(this.#chosen?.question);
+    this.#upcoming = this.#buildMenu(this.#chosen?.question);
+    if (!delay.hasElapsed) return;
+    delay.cancel();
+    this.#answer(this.#upcoming);
+  }
+
+  /**
+   * A new question waits only for a paint. An idling stage never pauses, so there it is enough that the news does.
+   *
+   * @param {AnswerDelay} delay
+   */
+  #schedule(delay) {
+    const { session } = this.#app;
+    if (!this.isPending) delay.cancel();
+    else if (this.isWaiting) delay.start('question', 0);
+    else if (this.#isStageIdling) delay.start(newsOf(session), STEPPING_PAUSE);
+    else if (this.#picture === 'resting') delay.start(momentOf(session), STEPPING_PAUSE);
+    else delay.cancel();
   }
 
   /**
    * @param {string} [chosen]
-   * @param {Reply['answer']} [known] its answer
+   * @returns {Menu}
    */
-  #answer(chosen, known) {
+  #buildMenu(chosen) {
     const { session, selection } = this.#app;
     const { view } = session;
     const suggested = this.#followsEvents
@@ -214,9 +271,22 @@ export class Inquiry {
     const isFitting = question === suggested[0];
     const earlier = this.#answered.news === newsOf(session) ? this.reply?.offered[0] : undefined;
     if (!isFitting && earlier?.question === suggested[0]) offered[0] = earlier;
+    return { question, offered };
+  }
 
+  /**
+   * @param {Menu} menu
+   * @param {Reply['answer']} [known] the answer to its question
+   */
+  #answer({ question, offered }, known) {
+    const { session } = this.#app;
+    const { view } = session;
+    const words = rulesTexts(this.#language.tag).why;
+    const isFitting = question === offered[0].question;
     this.#answered = { moment: momentOf(session), news: newsOf(session) };
     this.#visit = undefined;
+    this.#upcoming = undefined;
+    this.#isSuperseded = false;
     this.isWaiting = false;
     try {
       const answer = known ?? explain(session, question);

@@ -33,12 +33,12 @@ export class CausesPanel {
   }
 
   /**
-   * Only the events that the visible branch has, and none while another question waits.
+   * Only the events that the visible branch has, and none while another answer is pending.
    *
    * @param {Inquiry} inquiry
    */
-  #highlight({ reply, isWaiting, sharedSteps }) {
-    const chain = isWaiting ? undefined : reply?.answer?.chain;
+  #highlight({ reply, isPending, sharedSteps }) {
+    const chain = isPending ? undefined : reply?.answer?.chain;
     if (chain === this.#highlighted.chain && sharedSteps === this.#highlighted.sharedSteps) return;
     this.#highlighted = { chain, sharedSteps };
     this.#app.causes = chain && findCauses(chain.filter(({ steps }) => steps <= sharedSteps));

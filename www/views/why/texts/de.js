@@ -57,6 +57,10 @@ export const texts = {
     retrySkipped: 'Warum wurde die Wiederholung übersprungen?',
 
     waiting: 'Die Antwort folgt am Ende dieser Szene, oder wenn du anhältst.',
+    coming: 'Die Antwort folgt …',
+    outdated: 'Veraltet. Neue Antwort folgt …',
+    outdatedUntilPause: 'Veraltet bis zur nächsten Pause.',
+    goBack: 'Zurückkehren',
     withheld: 'Beantworte zuerst die Frage.',
     at: (time, steps) => `Bei ${time}, Ereignis ${steps}:`,
     trueAt: (time, steps) => `Galt bei ${time}, Ereignis ${steps}.`,

@@ -64,6 +64,11 @@ export const texts = {
     retrySkipped: 'Why was the retry skipped?',
 
     waiting: 'The answer follows at the end of this scene, or when you pause.',
+    coming: 'The answer is coming…',
+    /** These two share one line with `goBack`, even on a phone. A second line would shift the answer. */
+    outdated: 'Outdated. New answer coming…',
+    outdatedUntilPause: 'Outdated until the next pause.',
+    goBack: 'Return',
     withheld: 'Answer the question first.',
     at: (/** @type {string} */ time, /** @type {number} */ steps) => `At ${time}, event ${steps}:`,
     trueAt: (/** @type {string} */ time, /** @type {number} */ steps) => `True at ${time}, event ${steps}.`,
