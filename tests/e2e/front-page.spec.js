@@ -142,7 +142,7 @@ test('out of view, neither the first picture nor the live stage animates, but ke
   };
   const arrive = await openEarly(page);
   // The text below the stage has not loaded yet.
-  await page.evaluate(() => (document.querySelector('.front').style.minHeight = '300vh'));
+  await page.locator('.front').evaluate((front) => (front.style.minHeight = '300vh'));
   await scrollAndExpect(1200, false);
   await scrollAndExpect(0, true);
 
