@@ -17,7 +17,7 @@ import { CHUNK } from './file-plan.mjs';
 
 const ONLINE_ONLY = [
   // For developers, hosts and chats.
-  /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(_headers|404\.html)$/,
+  /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(_headers|404\.html)$|^\./,
   // These pages need their server.
   /^(room|cluster)\//,
   // These are made from the other files.
