@@ -36,6 +36,8 @@ pub use {
     tree::{BranchScript, NextStep},
 };
 
+use std::sync::Arc;
+
 use crate::check::Violation;
 use crate::protocol::Protocol;
 use crate::sim::{Cluster, Refusal, Refused, Setup, Step};
@@ -48,6 +50,9 @@ use branch::{Branch, Position};
 pub struct Timeline<M> {
     /// The run at the moment that is shown.
     present: M,
+    /// A snapshot from shortly before the target of the last long seek, because the next target is usually close by.
+    /// It always lies in the past of `present`, so no new step can outdate it.
+    recent_checkpoint: Option<Arc<M>>,
     /// In the order in which they were created; never empty.
     branches: Vec<Branch<M>>,
     /// The index of the current branch.
@@ -96,7 +101,16 @@ impl<P: Protocol> Timeline<ObservedRun<P>> {
 impl<M: RunState> From<M> for Timeline<M> {
     fn from(present: M) -> Self {
         let branches = vec![Branch::new(&present)];
-        Timeline { present, branches, current: 0, replayed: 0, undone: Vec::new(), last_id: 1, interruption: None }
+        Timeline {
+            present,
+            recent_checkpoint: None,
+            branches,
+            current: 0,
+            replayed: 0,
+            undone: Vec::new(),
+            last_id: 1,
+            interruption: None,
+        }
     }
 }
 
@@ -109,6 +123,7 @@ impl<M: RunState> Timeline<M> {
     /// Turns on something in the run that does not change how it continues; see [`ObservedRun::record`].
     pub fn record(&mut self, record: impl FnOnce(&mut M)) {
         record(&mut self.present);
+        self.recent_checkpoint = None;
         // Otherwise it would be off again after a return to the start.
         self.branches[self.current].replace_start(&self.present);
     }

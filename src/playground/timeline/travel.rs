@@ -1,5 +1,7 @@
 //! Moving through a run: seek, step back, undo and redo.
 
+use std::sync::Arc;
+
 use crate::playground::timeline::branch::{Branch, PlayedLine, Position, RecordedStep};
 use crate::playground::timeline::observed_run::RunState;
 use crate::playground::timeline::{Moment, RedoPoint, Timeline};
@@ -11,6 +13,9 @@ use crate::types::{Span, Time};
 const LOGGED_STEPS: u64 = 512;
 /// The same for a seek to a time.
 const LOGGED_SPAN: Span = Span::secs(1);
+/// A seek leaves a checkpoint this many steps before its target. That also serves a somewhat earlier target, such as
+/// the start of a scene.
+const RECENT_CHECKPOINT_DISTANCE: u64 = LOGGED_STEPS + 256;
 
 impl<M: RunState> Timeline<M> {
     pub(super) fn branch(&self) -> &Branch<M> {
@@ -42,12 +47,25 @@ impl<M: RunState> Timeline<M> {
 
     /// Restores the last checkpoint before the target, unless the target is ahead and the present is nearer to it.
     fn restore_checkpoint(&mut self, is_ahead: bool, is_early_enough: impl Fn(&M) -> bool) {
-        let checkpoint = self.branch().latest_checkpoint(is_early_enough);
+        let regular = self.branch().latest_checkpoint(&is_early_enough);
+        let recent =
+            self.recent_checkpoint.clone().filter(|kept| kept.steps() > regular.steps() && is_early_enough(kept));
+        let checkpoint = recent.as_ref().unwrap_or(&regular);
         if is_ahead && self.present.steps() >= checkpoint.steps() {
             return;
         }
         self.replayed = self.branch().recorded_before(checkpoint.steps());
         self.present = checkpoint.snapshot();
+        self.recent_checkpoint = recent;
+    }
+
+    /// Makes the present the recent checkpoint, if it is at the right distance from the target of a seek.
+    fn keep_recent_checkpoint(&mut self, target: u64) {
+        let is_due = self.present.steps() + RECENT_CHECKPOINT_DISTANCE == target;
+        // A replay logs a violation however early it is, and a snapshot would drop it from the event list.
+        if is_due && !self.present.has_violation() {
+            self.recent_checkpoint = Some(Arc::new(self.present.snapshot()));
+        }
     }
 
     /// Goes to the moment after this number of steps. Beyond the end of the branch the simulation continues.
@@ -75,6 +93,7 @@ impl<M: RunState> Timeline<M> {
                 let done = self.present.steps();
                 return Err(Refused(format!("this run ends after {done} steps: there is no step {steps}")));
             }
+            self.keep_recent_checkpoint(steps);
         }
         Ok(self.present.steps() >= steps)
     }
@@ -240,6 +259,7 @@ impl<M: RunState> Timeline<M> {
     /// Goes to the start of the current branch.
     pub(super) fn restart(&mut self) {
         self.present = self.branch().start().snapshot();
+        self.recent_checkpoint = None;
         self.replayed = 0;
     }
 
@@ -266,5 +286,47 @@ impl<M: RunState> Timeline<M> {
     /// The present moment, always with its number of steps.
     pub fn exact_moment(&self) -> Moment {
         Moment { at: self.present.now(), steps: Some(self.present.steps()) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RECENT_CHECKPOINT_DISTANCE;
+    use crate::playground::timeline::{ObservedRun, Timeline};
+    use crate::raft::{Config, Raft};
+    use crate::sim::{Setup, Step};
+    use crate::types::NodeId;
+
+    fn run_of(steps: u64) -> Timeline<ObservedRun<Raft>> {
+        let mut timeline = Timeline::new(Setup::new(1, Config::new(3)));
+        timeline.seek(steps).expect("the cluster runs");
+        timeline
+    }
+
+    #[test]
+    fn a_seek_near_the_last_target_replays_few_steps() {
+        let mut timeline = run_of(4_000);
+        timeline.seek(3_000).expect("an earlier step");
+
+        assert_eq!(timeline.seek_slice(2_900, RECENT_CHECKPOINT_DISTANCE), Ok(true));
+
+        let fresh = run_of(2_900);
+        assert_eq!(timeline.cluster().trace_hash(), fresh.cluster().trace_hash());
+        assert_eq!(timeline.events(0).last(), fresh.events(0).last());
+    }
+
+    #[test]
+    fn no_seek_starts_from_a_moment_of_another_branch() {
+        let mut timeline = run_of(3_000);
+        let first_hash = timeline.cluster().trace_hash();
+        timeline.seek(100).expect("an earlier step");
+        timeline.apply(Step::Crash(NodeId(1))).expect("a running node");
+
+        timeline.seek(3_000).expect("the cluster runs");
+        assert_ne!(timeline.cluster().trace_hash(), first_hash);
+
+        timeline.switch(1).expect("the first branch");
+        timeline.seek(3_000).expect("its end");
+        assert_eq!(timeline.cluster().trace_hash(), first_hash);
     }
 }

@@ -223,6 +223,7 @@ impl<M: RunState> Timeline<M> {
         let branch = self.branches[self.index_of(id)?].copy();
         let mut copy = Timeline {
             present: branch.start().snapshot(),
+            recent_checkpoint: None,
             branches: vec![branch],
             current: 0,
             replayed: 0,
@@ -241,6 +242,7 @@ impl<M: RunState> Timeline<M> {
         let branches = vec![self.branch().copy()];
         Timeline {
             present,
+            recent_checkpoint: self.recent_checkpoint.clone(),
             branches,
             current: 0,
             replayed: self.replayed,
