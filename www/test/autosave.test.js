@@ -85,6 +85,25 @@ test('opening and watching replace nothing, and a reload shows what the tab show
   assert.deepEqual(storage.items, before);
 });
 
+test('a new entry of the history gets the run, although that has not changed', async () => {
+  const { app } = await openTab(fakeStorage());
+  const entries = { lab: fakeStorage(), stage: fakeStorage() };
+  let entry = 'lab';
+  const autosave = new Autosave(
+    app,
+    new AutosaveStore(fakeStorage),
+    new AutosaveStore(() => entries[entry]),
+    () => entry,
+  );
+  app.apply('caption', 'crash n1');
+
+  entry = 'stage';
+  autosave.save();
+
+  const reloaded = await openTab(fakeStorage(), entries.stage);
+  assert.equal(reloaded.session.view.hash, app.session.view.hash);
+});
+
 test('steps, undo and changes of branches continue one session, also after a reload', async () => {
   const storage = await storageWithWork();
   const first = await openTab(storage);

@@ -22,6 +22,7 @@ const firstLine = (text) => text.split('\n')[0];
 export class Autosave {
   #store;
   #tabStore;
+  #entryId;
   #app;
   #runId = 0;
   /** Counts the steps of the user. */
@@ -40,8 +41,10 @@ export class Autosave {
    * @param {App} app
    * @param {AutosaveStore} store of the browser
    * @param {AutosaveStore} tabStore
+   * @param {() => string | undefined} [entryId] of the tab's history. `tabStore` keeps a run for each entry.
    */
-  constructor(app, store, tabStore) {
+  constructor(app, store, tabStore, entryId = () => undefined) {
+    this.#entryId = entryId;
     this.#app = app;
     this.#store = store;
     this.#tabStore = tabStore;
@@ -128,7 +131,7 @@ export class Autosave {
       return refused(`Your last session could not be opened: ${firstLine(opened.message)}`);
     }
     const others = branches.filter((branch) => branch !== shown);
-    // With its next update the stage records the scene of the run, which refuses changes meanwhile.
+    // With its next update the stage may simulate a scene, and the session refuses changes meanwhile.
     do await new Promise((done) => setTimeout(done));
     while (session.isTravelling);
     session.renameBranch(session.view.timeline.branch, shown.name);
@@ -142,7 +145,7 @@ export class Autosave {
     if (this.#isOpening || session.failure || session.isTravelling) return;
     const { timeline, steps, now, hash } = session.view;
     const edits = this.#edits;
-    const moment = [session.runId, edits, timeline.branch, steps, now, hash].join(' ');
+    const moment = [this.#entryId(), session.runId, edits, timeline.branch, steps, now, hash].join(' ');
     if (moment === this.#savedMoment) return;
     const isNewEdit = edits !== this.#savedEdits;
     this.#savedMoment = moment;

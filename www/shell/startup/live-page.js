@@ -120,7 +120,8 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
  */
 async function loadAutosave(app, place) {
   const { Autosave, AutosaveStore } = await import('../../core/session/autosave.js');
-  return new Autosave(app, new AutosaveStore(), new AutosaveStore(() => storageOfEntry(place.id)));
+  const tabStore = new AutosaveStore(() => storageOfEntry(place.id));
+  return new Autosave(app, new AutosaveStore(), tabStore, () => place.id);
 }
 
 /** @param {App} app */
