@@ -22,7 +22,7 @@ import { screenTexts } from './texts/screen.js';
 import { actionBar } from '../../core/widgets/action-bar.js';
 import { withCode } from '../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
-import { focusContextOf } from '../../core/widgets/keyboard.js';
+import { focusContextOf } from '../../core/widgets/focus-context.js';
 import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
 import { isMenuOpen, openMenu } from '../../core/widgets/menu.js';
 import { recedeWhenIdle } from '../../core/widgets/projector.js';

@@ -4,11 +4,11 @@
 // with the Tab key keeps the focus until Esc or Tab.
 
 import { focusedElement, leaveControl, leaveControlByKey } from './focus.js';
+import { focusContextOf } from './focus-context.js';
 import { commandFor, shortcutKey } from './keys.js';
 import { readPreference } from './preferences.js';
 
 /** @typedef {import('../session/app.js').App} App */
-/** @typedef {import('./keys.js').FocusContext} FocusContext */
 /** @typedef {typeof import('../session/menus.js').actionWithKey} ActionFinder */
 
 /** These commands repeat while their key is held. */
@@ -23,44 +23,6 @@ const REPEATING = new Set([
   'slower',
   'faster',
 ]);
-
-const INPUTS_WITHOUT_TEXT = new Set([
-  'checkbox',
-  'radio',
-  'range',
-  'button',
-  'submit',
-  'reset',
-  'color',
-  'file',
-  'image',
-]);
-
-/**
- * @param {EventTarget | null} target
- * @returns {FocusContext}
- */
-export function focusContextOf(target) {
-  // A closed dialog keeps the focus until the browser draws again. A key pressed before that is meant for the page.
-  const isGone = target instanceof Element && target.closest('dialog:not([open])') !== null;
-  const element = target instanceof Element && !isGone ? target : document.body;
-  const isInside = (/** @type {string} */ selector) => element.closest(selector) !== null;
-  const field = element.closest('input, textarea, select, [contenteditable]');
-  const isText = field !== null && !(field instanceof HTMLInputElement && INPUTS_WITHOUT_TEXT.has(field.type));
-  const scrolls = isInside('input, [role="slider"], .scroll, .panel');
-  const { scrollHeight, clientHeight } = document.documentElement;
-  const root = element.getRootNode();
-  const scope = root instanceof ShadowRoot ? root : document;
-  return {
-    isText,
-    // Things in the ring are buttons for screen readers, but shortcuts work there.
-    isControl: field !== null || isInside('button, summary, a, [role="slider"], [role="button"]:not(.ring *)'),
-    // After a click in the ring, arrow keys go to the next event: so a presenter works.
-    usesArrows: isText || scrolls || isInside('[role="tab"], .ring:not(.clicked)'),
-    usesPages: isText || scrolls || scrollHeight > clientHeight,
-    isModal: isInside('[role="menu"], dialog[open]') || scope.querySelector('dialog[open]') !== null,
-  };
-}
 
 /**
  * @param {Document | HTMLElement} target the page, or an element in another page

@@ -1,6 +1,7 @@
 // Says in one sentence why a page cannot start. Classic scripts do most of this, since they run where modules do not.
 
 import { OLDEST } from '../model/oldest-browsers.js';
+import { showStartError } from './show-start-error.js';
 
 const TOO_OLD = `This browser is too old. This page needs at least Safari ${OLDEST.safari}, Chrome ${OLDEST.chrome} or Firefox ${OLDEST.firefox}.`;
 const NEEDS_SERVER =
@@ -17,16 +18,6 @@ async function findReason(url, otherwise) {
   return type && !/(java|ecma)script/i.test(type)
     ? `This page cannot start because its server sends .js files as ${type} instead of text/javascript.`
     : otherwise;
-}
-
-/** @param {string} sentence */
-export function showStartError(sentence) {
-  if (document.readyState === 'loading') return addEventListener('DOMContentLoaded', () => showStartError(sentence));
-  // A page can have several modules, which all fail for the same reason.
-  if (document.querySelector('.failure')?.textContent === sentence) return;
-  const paragraph = Object.assign(document.createElement('p'), { className: 'failure', textContent: sentence });
-  paragraph.setAttribute('role', 'alert');
-  document.body.prepend(paragraph);
 }
 
 /** @param {string} [otherwise] the sentence if a module does not load for an unknown reason */

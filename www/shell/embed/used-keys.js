@@ -1,6 +1,6 @@
 // Keys that the custom element has used must not reach the page around it.
 
-import { focusContextOf } from '../../core/widgets/keyboard.js';
+import { focusContextOf } from '../../core/widgets/focus-context.js';
 
 /**
  * Stops key events that something in the element has used. The page around it may have shortcuts, too.

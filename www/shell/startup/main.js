@@ -8,7 +8,7 @@ import { createStage, playRecording } from './stage-page.js';
 import { loadLanguage, withTexts } from '../../core/texts/languages.js';
 import { resumesRun } from '../../core/widgets/address.js';
 import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
-import { showStartError } from '../../core/widgets/start-errors.js';
+import { showStartError } from '../../core/widgets/show-start-error.js';
 import { loadFirstStyles, loadLateStyles } from '../../core/widgets/styles.js';
 
 /**

@@ -6,7 +6,7 @@ import { StoryPlayer } from '../../views/story/player.js';
 import { isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
 import { FIRST_STORY } from '../../views/story/recording.js';
 import { pageTexts } from '../../core/texts/page.js';
-import { focusContextOf } from '../../core/widgets/keyboard.js';
+import { focusContextOf } from '../../core/widgets/focus-context.js';
 import { commandFor } from '../../core/widgets/keys.js';
 import { readPreference } from '../../core/widgets/preferences.js';
 import { findHeader, showTitle } from './header.js';

@@ -9,7 +9,7 @@ import { FORMATS, isNewer } from '../../core/model/formats.js';
 import { button } from '../../views/story/controls.js';
 import { pageTexts } from '../../core/texts/page.js';
 import { pageUrl } from '../../core/widgets/address.js';
-import { focusContextOf } from '../../core/widgets/keyboard.js';
+import { focusContextOf } from '../../core/widgets/focus-context.js';
 import { shortcutKey } from '../../core/widgets/keys.js';
 import { openMenu } from '../../core/widgets/menu.js';
 import { readPreference } from '../../core/widgets/preferences.js';

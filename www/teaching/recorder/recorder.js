@@ -16,7 +16,7 @@ import { withCode } from '../../core/widgets/code.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { recorderTexts } from './texts.js';
 import { icon } from '../../core/widgets/icons.js';
-import { focusContextOf } from '../../core/widgets/keyboard.js';
+import { focusContextOf } from '../../core/widgets/focus-context.js';
 import { openMenu } from '../../core/widgets/menu.js';
 import { sceneCards } from './cards.js';
 import { askAboutLater, askForQuestion, askForStory, showResult } from './dialogs.js';
