@@ -9,9 +9,10 @@
 
 import { findPartitions } from '../../core/model/partitions.js';
 import { isFull, isNewYes, withNamedCounts, withShownCounts, withYes } from './counts.js';
-import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient, sameNode } from './frame-changes.js';
+import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient } from './frame-changes.js';
 import { findShownHeartbeats } from './heartbeats.js';
 import { initialLog, recordLogChange } from './log-changes.js';
+import { sameData } from './same-data.js';
 import { trackTimer } from './timers.js';
 import {
   APPEND_MS,
@@ -402,7 +403,7 @@ class Scheduler {
     if (!track || !node?.counts.length || !this.#flights.get(message.id)?.isCounted) return 0;
     const old = track[track.length - 1];
     const counts = old.value.counts.map((count) => withYes(count, message));
-    const staysOnScreen = counts.length === 1 && JSON.stringify(counts) === JSON.stringify(node.counts);
+    const staysOnScreen = counts.length === 1 && sameData(counts, node.counts);
     const hasWonOrCommitted = after.committed > before.committed || node.mark !== old.value.mark;
     if (staysOnScreen || !counts.every(isFull) || !hasWonOrCommitted) return 0;
     track.push({ at: Math.max(at, old.at), value: { ...old.value, counts } });
@@ -467,7 +468,7 @@ class Scheduler {
       return 0;
     }
     const old = track[track.length - 1].value;
-    if (sameNode(old, node)) return 0;
+    if (sameData(old, node)) return 0;
     track.push({ at, value: node });
     // Counts as an arrival, so that the node reacts to no later message before it has shown this change.
     const lastArrival = this.#lastArrivals.get(node.id) ?? -Infinity;

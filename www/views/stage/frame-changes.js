@@ -1,7 +1,8 @@
 // What one step has changed, found by comparing the frames before and after it. animation.js gives those changes times.
 
+import { sameData } from './same-data.js';
+
 /** @typedef {import('./frame.js').Frame} Frame */
-/** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').FrameClient} FrameClient */
 
 /**
@@ -47,14 +48,8 @@ export const hasVisibleChange = (before, after) =>
   before.committed !== after.committed ||
   before.cuts.join() !== after.cuts.join() ||
   before.nodes.length !== after.nodes.length ||
-  after.nodes.some((node, i) => !sameNode(before.nodes[i], node)) ||
+  after.nodes.some((node, i) => !sameData(before.nodes[i], node)) ||
   after.clients.some((client, i) => !sameClient(before.clients[i], client));
-
-/**
- * @param {FrameNode} a
- * @param {FrameNode} b
- */
-export const sameNode = (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /**
  * @param {FrameClient | undefined} a

@@ -11,9 +11,11 @@
  * @returns {string[]}
  */
 export function keptAnswers(frames, earlier) {
+  if (frames.length > 1) return [];
   const [frame] = frames;
-  const previous = earlier.filter((scene) => scene.frames.length > 1).at(-1)?.frames;
-  if (frames.length > 1 || previous?.at(-1)?.step !== frame.step) return [];
+  // From the end, because reading the frames of a live scene can film it.
+  const previous = [...earlier].reverse().find((scene) => scene.frames.length > 1)?.frames;
+  if (previous?.at(-1)?.step !== frame.step) return [];
   const hasNewAnswer = (/** @type {import('./frame.js').FrameClient} */ { id, answer }) => {
     const answerIn = (/** @type {Frame} */ { clients }) => clients.find((client) => client.id === id)?.answer;
     return answer !== undefined && previous.some((each) => answerIn(each) !== answer);

@@ -61,7 +61,7 @@ function drawAddressed({ pen, nodes, layout: { u, minText: size } }, { message }
 }
 
 /** @type {(box: Box, by: Point) => Box} */
-const moved = (box, by) => ({ ...box, x: box.x + by.x, y: box.y + by.y });
+const moved = ({ x, y, halfWidth, halfHeight }, by) => ({ x: x + by.x, y: y + by.y, halfWidth, halfHeight });
 
 /**
  * The free spot that is nearest to a point. It lies below the heads only if the sky is full.
@@ -76,9 +76,21 @@ function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, take
   let best;
   let lowestCost = Infinity;
   for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < floor; y += GRID * u) {
+    const penalty = y > headY ? width : 0;
+    if (Math.abs(y - wanted.y) + penalty >= lowestCost) continue;
+    // A full sky has thousands of spots to try for each message, so each row skips the stretches that are taken.
+    const row = { ...box, y: box.y + y, halfWidth: Infinity };
+    const inRow = taken.filter((other) => overlap(other, row));
+    let takenUpTo = 0;
     for (let x = box.halfWidth; x + box.halfWidth < width; x += GRID * u) {
-      const cost = Math.hypot(x - wanted.x, y - wanted.y) + (y > headY ? width : 0);
-      if (cost >= lowestCost || !isFree(moved(box, { x, y }), taken)) continue;
+      if (x < takenUpTo) continue;
+      const obstacle = findObstacle(moved(box, { x, y }), inRow);
+      if (obstacle) {
+        takenUpTo = obstacle.x + obstacle.halfWidth + box.halfWidth - box.x;
+        continue;
+      }
+      const cost = Math.hypot(x - wanted.x, y - wanted.y) + penalty;
+      if (cost >= lowestCost) continue;
       best = { x, y };
       lowestCost = cost;
     }
@@ -86,8 +98,8 @@ function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, take
   return best;
 }
 
-/** @type {(box: Box, taken: Box[]) => boolean} */
-const isFree = (box, taken) => !taken.some((other) => overlap(other, box));
+/** @type {(box: Box, taken: Box[]) => Box | undefined} */
+const findObstacle = (box, taken) => taken.find((other) => overlap(other, box));
 
 /**
  * What no message may cover: clients, heads, and the counts that delivering it would change.
@@ -170,7 +182,7 @@ export class PausedMessages {
     const unplaced = [];
     for (const item of items) {
       const spot = this.#spots.get(item.id);
-      if (spot && isFree(moved(item.box, spot), taken)) taken.push(moved(item.box, spot));
+      if (spot && !findObstacle(moved(item.box, spot), taken)) taken.push(moved(item.box, spot));
       else unplaced.push(item);
     }
 

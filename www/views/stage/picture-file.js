@@ -58,8 +58,9 @@ export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false
   const shown = number === undefined ? scenes : [scenes[number - 1]];
   const clips = shown.map((scene) => {
     const earlier = scenes.slice(0, scenes.indexOf(scene));
-    const look = { ...scene.look, keptAnswers: keptAnswers(scene.frames, earlier) };
-    return clipOf({ ...scene, look }, epoch, hidden);
+    const { sentence, frames } = scene;
+    const look = { ...scene.look, keptAnswers: keptAnswers(frames, earlier) };
+    return clipOf({ sentence, frames, look }, epoch, hidden);
   });
   const last = clips[clips.length - 1];
   const classes = theme ? `playground ${theme}` : 'playground';

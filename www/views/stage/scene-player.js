@@ -56,6 +56,8 @@ export class ScenePlayer {
   #lastTickAt = 0;
   /** @type {Frame[]} */
   #frames = [];
+  /** The last result of `events`, which one key press reads several times. @type {{ inputs: unknown[], indexes: number[] }} */
+  #events = { inputs: [], indexes: [] };
   #epochWord = '';
   /** The messages that the scene took over from the picture before it. @type {Position['carried']} */
   #carried;
@@ -154,9 +156,13 @@ export class ScenePlayer {
   /** The indexes of the frames of the scene at which something visible happens, in ascending order. */
   get events() {
     if (!this.frame) return [];
-    // The stage may have only a part of the scene, which lacks the messages of the other parts.
-    const scene = animate(this.#frames, this.#stage.look, { carried: this.#carried });
-    return findVisibleSteps(scene, this.hidden);
+    const inputs = [this.#frames, this.#stage.look, this.#carried, this.hidden];
+    if (inputs.some((input, at) => input !== this.#events.inputs[at])) {
+      // The stage may have only a part of the scene, which lacks the messages of the other parts.
+      const scene = animate(this.#frames, this.#stage.look, { carried: this.#carried });
+      this.#events = { inputs, indexes: findVisibleSteps(scene, this.hidden) };
+    }
+    return this.#events.indexes;
   }
 
   /** @returns {Position} the picture on screen, or the one that `showFrame` is moving to */

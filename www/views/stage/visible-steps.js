@@ -1,5 +1,6 @@
 // Finds the steps of a scene after which a picture at rest looks different. Only they are worth a press of a button.
 
+import { sameData } from './same-data.js';
 import { frameEvidence } from './verdicts.js';
 
 /** The fields of a frame that the picture leaves out, or that change with time alone. */
@@ -22,7 +23,7 @@ export function findVisibleSteps({ frames, flights, events }, hidden) {
   const contentAt = (/** @type {number} */ index) => {
     const frame = frameEvidence(frames[index].value, hidden);
     const messages = frame.messages.filter(({ id, isLost }) => shown.has(id) && !isLost).map(({ id }) => id);
-    return JSON.stringify({ ...frame, messages }, (name, value) => (UNSEEN.has(name) ? undefined : value));
+    return { ...frame, messages };
   };
-  return events.filter((index) => contentAt(index) !== contentAt(index - 1));
+  return events.filter((index) => !sameData(contentAt(index), contentAt(index - 1), UNSEEN));
 }
