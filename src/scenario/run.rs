@@ -65,8 +65,12 @@ impl Run {
     /// If the settings are invalid.
     pub fn new(scenario: &Scenario) -> Result<Run, Refused> {
         let cluster = playground::open(&scenario.settings)?;
-        Ok(Run {
-            scenarios: vec![Rc::new(scenario.clone())],
+        Ok(Run::with_cluster(cluster, vec![Rc::new(scenario.clone())]))
+    }
+
+    fn with_cluster(cluster: Playground, scenarios: Vec<Rc<Scenario>>) -> Run {
+        Run {
+            scenarios,
             cluster,
             waits_since: Time::START,
             stopped: None,
@@ -77,7 +81,16 @@ impl Run {
             trial: None,
             on_refusal: None,
             is_cancelled: Rc::default(),
-        })
+        }
+    }
+
+    /// A copy of the current branch at the present moment, for replaying the steps that it has so far.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn copy_for_replay(&self) -> Result<Run, Refused> {
+        let cluster = self.cluster.copy_at(self.cluster.steps())?;
+        let mut copy = Run::with_cluster(cluster, self.scenarios.clone());
+        copy.stopped.clone_from(&self.stopped);
+        Ok(copy)
     }
 
     /// The scenario of the current branch, as it was written.

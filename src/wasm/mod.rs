@@ -88,13 +88,7 @@ impl Playground {
     #[wasm_bindgen(constructor)]
     pub fn new(js_settings: JsSettings) -> Result<Playground, JsError> {
         let scenario = Scenario { settings: settings(&js_settings)?, ..Scenario::default() };
-        Ok(Playground {
-            run: Run::new(&scenario).map_err(refuse)?,
-            checked: 0,
-            is_opening: false,
-            reader: None,
-            caption_reader: None,
-        })
+        Ok(Playground::with_run(Run::new(&scenario).map_err(refuse)?))
     }
 
     /// Lets the next event happen, or plays the next line of the script if it waits for the user. Returns false if
@@ -196,7 +190,7 @@ impl Playground {
     fn from_candidates(candidates: Vec<Scenario>) -> Result<Playground, JsValue> {
         let mut run = Run::try_candidates(candidates).map_err(refuse)?;
         run.start_seek(SeekTarget::Opening);
-        Ok(Playground { run, checked: 0, is_opening: true, reader: None, caption_reader: None })
+        Ok(Playground { is_opening: true, ..Playground::with_run(run) })
     }
 
     /// Whether a saved scenario has replayed as the same run: 0 if it has or was not saved, 1 if the run is different,
@@ -323,6 +317,10 @@ impl Playground {
 }
 
 impl Playground {
+    fn with_run(run: Run) -> Playground {
+        Playground { run, checked: 0, is_opening: false, reader: None, caption_reader: None }
+    }
+
     /// The run, after a scenario has come to the moment at which it opens.
     fn opened_run(&mut self) -> &mut Run {
         if std::mem::take(&mut self.is_opening) {

@@ -41,6 +41,16 @@ impl Playground {
 #[doc(hidden)]
 #[wasm_bindgen]
 impl Playground {
+    /// For the stage; not a stable interface. A copy of the current branch, in which scenes can be cut and filmed
+    /// while this run stays where it is.
+    ///
+    /// # Errors
+    ///
+    /// None: the copy is at the present moment, which needs no replay.
+    pub fn copy_for_replay(&self) -> Result<Playground, JsError> {
+        Ok(Playground::with_run(self.run.copy_for_replay().map_err(refuse)?))
+    }
+
     /// For the stage; not a stable interface. The steps after the first `from` as one scene, which tells the events
     /// with a number above `since`. The run stays where it is.
     ///

@@ -136,12 +136,12 @@ async function record(wasm, text, languages) {
   };
   check(await session.open(text));
   const story = new Scenes(session);
-  /** @type {import('../../www/views/story/scenes.js').StoryScene[]} */
+  /** @type {import('../../www/views/story/camera.js').StoryScene[]} */
   const scenes = [];
   while (scenes.length < (story.total ?? 0)) {
     check(await story.next());
     await story.question();
-    scenes.push(/** @type {import('../../www/views/story/scenes.js').StoryScene} */ (story.current));
+    scenes.push(/** @type {import('../../www/views/story/camera.js').StoryScene} */ (story.current));
   }
 
   const shownSteps = scenes.flatMap(({ frames }) => frames.slice(1).map(({ step }) => step));

@@ -2,22 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { mock, test } from 'node:test';
-import { App } from '../core/session/app.js';
-import { SessionPlayer } from '../core/session/session-player.js';
-import { Session } from '../core/session/session.js';
+import { test } from 'node:test';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { SvgRenderer } from '../core/widgets/svg.js';
 import { RUN } from '../shell/front-page/run.js';
 import { compareMessages } from '../views/stage/frame-changes.js';
-import { LiveScenes } from '../views/story/live-scenes.js';
-import { StoryPlayer } from '../views/story/player.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { unpackRecording } from '../views/story/recording.js';
-import { Surroundings } from '../views/story/surroundings.js';
-import { fakeHost, media } from './fake-figure.js';
-import { wasm } from './packages.js';
-import { ROOMS } from './stage-boxes.js';
+import { media } from './fake-figure.js';
+import { openLive, openPlayer } from './paused-player.js';
 import { textOf } from './stories.js';
 
 const GERMAN = await loadLanguage('de');
@@ -28,36 +21,12 @@ media.matches = true;
 /** What was drawn last. */
 let marks = [];
 SvgRenderer.prototype.render = (drawn) => (marks = drawn);
-mock.method(Surroundings.prototype, 'render', () => {});
 
 /** Draining timers, and messages that only make room for each other, don't count as a change. */
 function readPicture() {
   const messages = marks.filter(({ thing }) => thing?.kind === 'message').map(({ thing }) => thing.id);
   const others = marks.filter(({ layer }) => layer !== 'paths' && layer !== 'messages');
   return JSON.stringify([messages.sort(), others.map((mark) => [mark.key, mark.classes, mark.draw()])]);
-}
-
-async function openPlayer(t, scenes, language = ENGLISH) {
-  const root = fakeHost(ROOMS.laptop);
-  root.querySelector = (selector) => (/\.(stage|sentence)$/.test(selector) ? root : null);
-  const controller = new AbortController();
-  const player = new StoryPlayer(root, { language, signal: controller.signal, isInteractive: false });
-  // This leaves out the table for screen readers, which needs a real document.
-  controller.abort();
-  const errors = [];
-  player.setError = (error) => errors.push(error);
-  t.after(() => assert.deepEqual(errors, []));
-  await player.open(scenes);
-  player.finishMotion();
-  player.freeze();
-  return player;
-}
-
-async function openLive(t, text, language) {
-  const session = new Session(wasm, {});
-  const app = new App(session, new SessionPlayer(session, false));
-  assert.ok(await app.open('open', text, { isPaused: true }));
-  return openPlayer(t, new LiveScenes(app), language);
 }
 
 async function openFrontPage(t, actions, language) {

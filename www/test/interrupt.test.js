@@ -116,6 +116,26 @@ test('Redo makes the scene short again, and the action follows it', async () => 
   assert.equal(stage.scenes.earlier.at(-1).to, stage.step);
 });
 
+test('Redo does not bring back the scenes of another branch of the same length', async () => {
+  const stage = await openInsideScene();
+  const { app, scenes, source, step } = stage;
+  await actAt(stage, step - 1, HARMLESS);
+  await actAt(stage, step, 'crash n2');
+  await stage.move(() => scenes.back());
+  await actAt(stage, step, 'crash n3');
+  await stage.move(() => scenes.back());
+  await actAt(stage, step - 1, 'crash n1');
+  await undo(stage);
+  await stage.move(() => scenes.next());
+  await undo(stage);
+
+  app.run('redo');
+  await source.whenReady();
+  await stage.move(() => scenes.next());
+
+  assert.match(scenes.current.sentence, /n3 crashes/);
+});
+
 test('a script changes the run at the end of the scene, also while the reader has paused inside it', async () => {
   const { session, scenes, source, scene, step } = await openInsideScene();
   scenes.moveTo(step);

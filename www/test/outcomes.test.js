@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RUN } from '../shell/front-page/run.js';
-import { viewAt } from '../views/story/film.js';
+import { viewAt } from '../views/story/seek.js';
 import { wordCaption } from '../views/story/words.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { NODES, Oracle } from './outcome-oracle.js';

@@ -56,6 +56,20 @@ const yieldToBrowser = () =>
   });
 
 /**
+ * Starts work of many small pieces, during which the page must keep responding.
+ *
+ * @returns {() => Promise<void>} to await between two pieces; it yields to the browser whenever a slice is over
+ */
+export function startSlicing() {
+  let sliceStart = performance.now();
+  return async () => {
+    if (performance.now() - sliceStart < SLICE) return;
+    await yieldToBrowser();
+    sliceStart = performance.now();
+  };
+}
+
+/**
  * Runs until the goal that `start_seek` has set.
  *
  * @param {TravellingCore} core
@@ -93,14 +107,12 @@ export async function runToGoal(core, isWanted = () => true, onLongRun = () => {
 export async function recordViews(core, from, to, convert) {
   /** @type {T[]} */
   const views = [];
-  let sliceStart = performance.now();
+  const yieldIfDue = startSlicing();
   for (let step = from; step <= to; step++) {
     core.start_seek('steps', step);
     await runToGoal(core);
     views.push(convert(/** @type {import('../model/types.js').View} */ (core.view(undefined))));
-    if (performance.now() - sliceStart < SLICE) continue;
-    await yieldToBrowser();
-    sliceStart = performance.now();
+    await yieldIfDue();
   }
   return views;
 }

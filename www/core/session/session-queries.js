@@ -29,8 +29,6 @@ export class SessionQueries {
   view = /** @type {View} */ ({});
   /** @type {import('../model/types.js').Settings} */
   settings = {};
-  /** Oldest first. @type {import('../model/types.js').EventLine[]} */
-  events = [];
   /** Identifies the run: it changes when another one opens. */
   runId = 0;
   /** Changes when the session jumps to a moment other than the next one, or opens another run. */

@@ -12,6 +12,7 @@ import { loadFormerSentences } from '../texts/languages.js';
 import { recordViews, runToGoal } from './long-run.js';
 import { importBranches, openScenario } from './open-scenario.js';
 import { CANCELLED, DONE, NO_SUCH_MOMENT, STOPPED, messageOf, refused, toErrorText } from './result.js';
+import { RunCopy } from './run-copy.js';
 import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
 import { StepLog } from './step-log.js';
 import { runSlice, whenReady } from './time-slice.js';
@@ -58,6 +59,8 @@ export class Session extends SessionQueries {
   /** @type {Set<() => void>} */
   #listeners = new Set();
   #stepLog = new StepLog();
+  /** @type {EventLine[]} */
+  #events = [];
   /** The first slot that the logs show. @type {number | undefined} */
   #firstSlot;
   /** Counts the runs that the user asked for: only the last one opens. */
@@ -119,6 +122,27 @@ export class Session extends SessionQueries {
    */
   static setBeforeChange(session, listener) {
     session.#beforeChange = listener;
+  }
+
+  /**
+   * A copy of the current branch. Static, like `withResults`.
+   *
+   * @param {Session} session
+   */
+  static copyRun(session) {
+    /** @type {Core | undefined} */
+    const core = session.query((own) => own.copy_for_replay());
+    return new RunCopy(session, core, (error) => session.#handleError(error));
+  }
+
+  /** Oldest first. After a jump they are read only on demand: that takes longer than the jump, and the stage needs none. */
+  get events() {
+    if (this.#events.length === 0) this.#readNewEvents();
+    return this.#events;
+  }
+
+  set events(events) {
+    this.#events = events;
   }
 
   /**
@@ -263,7 +287,6 @@ export class Session extends SessionQueries {
     this.scriptPosition = NO_SCRIPT;
     if (settings) this.settings = settings;
     else this.#readScenario();
-    this.events = [];
     this.runId += 1;
     this.vocabulary = this.protocols.find(({ protocol }) => protocol === this.settings.protocol) ?? this.protocols[0];
     this.#refresh({ hasJumped: true });
@@ -403,7 +426,7 @@ export class Session extends SessionQueries {
   }
 
   /**
-   * What `convert` makes of the view after each of these steps, for the stage. The session stays where it is, and
+   * What `convert` makes of the view after each of these steps, for the recorder. The session stays where it is, and
    * refuses changes meanwhile.
    *
    * @template T
@@ -606,14 +629,8 @@ export class Session extends SessionQueries {
     if (view) this.view = { ...view, nodes: markJoiningNodes(view) };
     if (hasJumped) {
       this.jumpId += 1;
-      this.events = [];
-    }
-    const last = this.events.at(-1)?.number ?? 0;
-    if (view && view.event_count > last) {
-      /** @type {EventLine[]} */
-      const fresh = this.query((core) => core.events(last)) ?? [];
-      this.events = trimEvents([...this.events, ...fresh]);
-    }
+      this.#events = [];
+    } else this.#readNewEvents();
     // A branch that came from another run has its own scenario.
     const hasSwitched = hasJumped && view && branch !== undefined && view.timeline.branch !== branch;
     if (hasSwitched) this.scenario = this.query((core) => core.story()) ?? NO_SCENARIO;
@@ -622,6 +639,14 @@ export class Session extends SessionQueries {
         ? (this.query((core) => core.script_position()) ?? this.scriptPosition)
         : NO_SCRIPT;
     this.#notify();
+  }
+
+  #readNewEvents() {
+    const last = this.#events.at(-1)?.number ?? 0;
+    if (this.view.event_count <= last) return;
+    /** @type {EventLine[]} */
+    const fresh = this.query((core) => core.events(last)) ?? [];
+    if (fresh.length > 0) this.#events = trimEvents([...this.#events, ...fresh]);
   }
 
   /**

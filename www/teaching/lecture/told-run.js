@@ -6,7 +6,7 @@
 import { editScenario } from '../../core/session/edit-scenario.js';
 import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
-import { viewAt } from '../../views/story/film.js';
+import { viewAt } from '../../views/story/seek.js';
 import { wordCaption } from '../../views/story/words.js';
 import { texts as words } from './texts/en/editor.js';
 

@@ -2,7 +2,7 @@
 
 import { prefersStillness } from '../../core/widgets/motion.js';
 
-/** @typedef {import('./recording.js').RecordedScene & Partial<import('./scenes.js').StoryScene>} ShownScene */
+/** @typedef {import('./recording.js').RecordedScene & Partial<import('./camera.js').StoryScene>} ShownScene */
 /** @typedef {Pick<ShownScene, 'sentence' | 'event'>} Words */
 
 /** A sentence that nobody has asked for stays at least this long for each of its letters, in milliseconds. */

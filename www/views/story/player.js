@@ -113,6 +113,7 @@ export class StoryPlayer {
     return new SceneSource({
       goLive: (action) => this.#host.goLive(action).finally(endWait),
       onRun: (live) => this.#beginRun(live),
+      onSessionAhead: () => this.#playhead.waitAtSceneStart(),
       onMove: (how) => {
         this.#transitions.follow(how);
         this.#render();
@@ -184,6 +185,7 @@ export class StoryPlayer {
     while (number !== this.scenes.number) {
       number = this.scenes.number;
       await live.goTo(number);
+      await live.film();
     }
     if (live.number === number) this.#display.scene = live.current;
     await this.open(live);
@@ -293,6 +295,11 @@ export class StoryPlayer {
   /** The step on screen. */
   get frame() {
     return this.#display.motion.frame;
+  }
+
+  /** The scene on screen. `scenes.current` is ahead of it while the next one is being filmed. */
+  get shownScene() {
+    return this.#display.scene;
   }
 
   /** The step that an action would apply to; see `Playhead`. */
@@ -635,7 +642,8 @@ export class StoryPlayer {
   }
 
   #render() {
-    if (!this.#display.scene) return;
+    // During the filming, buttons and listeners would get a scene that is not on screen yet.
+    if (!this.#display.scene || this.#source.isFilming) return;
     // The end of a scene can solve the task or show the answer, but the reader must see it first.
     if (!this.isMoving) this.#task?.update();
     const quiz = this.isMoving ? undefined : this.#questions.quiz;

@@ -191,18 +191,38 @@ export class Playhead {
 
   /** Call this whenever another step is on screen. */
   followPicture() {
-    if (this.#isStill || this.sessionFollows || this.isInsideScene) this.alignSession();
+    if (this.#isStill || this.sessionFollows || this.isInsideScene) this.#moveSession();
   }
 
-  /** The live run, if the picture shows its current scene. It does not between an action and the scene of that. */
-  get #shownRun() {
+  /** The live run, if the session is in its current scene. It is not between an action and the scene of that. */
+  get #followedRun() {
     const { live, isVisible } = this.#source;
-    if (!live || !isVisible || live.isOutdated || live.app.session.isTravelling) return undefined;
-    return live.current === this.#display.scene && !live.isBehind ? live : undefined;
+    if (!live?.current || !isVisible || live.isOutdated || live.app.session.isTravelling) return undefined;
+    return live.isBehind ? undefined : live;
   }
 
-  /** Brings the session to the step on screen. */
+  /** That run, if the picture shows its current scene. */
+  get #shownRun() {
+    const live = this.#followedRun;
+    return live?.current === this.#display.scene ? live : undefined;
+  }
+
+  /** While the next scene is being filmed, panels that show the session must not give away its end. */
+  waitAtSceneStart() {
+    const live = this.#followedRun;
+    if (!this.sessionFollows || !live?.current) return;
+    live.moveTo(live.current.first);
+    live.setClock();
+  }
+
+  /** Brings the session to the step on screen, for a reader who is about to use it. */
   alignSession() {
+    // While a scene is being filmed, the session is already at its end, which the reader has not seen.
+    this.#source.showAtOnce();
+    this.#moveSession();
+  }
+
+  #moveSession() {
     const live = this.#shownRun;
     const { frame } = this;
     if (!live || !frame) return;

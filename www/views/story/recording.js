@@ -6,7 +6,7 @@
 /**
  * `question` comes after the scene. The front page records more of a live scene than a story does.
  *
- * @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./scenes.js').StoryScene>}
+ * @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./camera.js').StoryScene>}
  *   RecordedScene
  */
 

@@ -15,6 +15,7 @@ import { errorMessage } from '../../core/model/format.js';
  * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
  * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without
  *   a motion
+ * @property {() => void} [onSessionAhead] when it is at the end of a scene that has yet to be filmed and played
  * @property {(error: string) => void} onError
  */
 
@@ -32,6 +33,8 @@ export class SceneSource {
   #waitingChange;
   /** @type {Set<string | undefined>} */
   #waitingNames = new Set();
+  /** Set while the picture waits for frames. @type {{ isAhead: boolean } | undefined} */
+  #filming;
   /** @type {RecordedScenes | undefined} */
   recorded;
   /** @type {LiveScenes | undefined} */
@@ -50,6 +53,11 @@ export class SceneSource {
 
   get isBusy() {
     return this.#moveCount + this.#stepCount > 0;
+  }
+
+  /** Whether the scenes have moved on, while the picture waits for their frames. */
+  get isFilming() {
+    return this.#filming !== undefined;
   }
 
   get hasWaitingChange() {
@@ -71,16 +79,44 @@ export class SceneSource {
    */
   move(move, { isFinished = false } = {}) {
     const run = async () => {
+      const stepBefore = this.#sessionStep;
       let error = await move();
       // Another run has opened meanwhile.
       while (this.live?.isOutdated && this.#canFollow) error = await this.#follow(this.live);
       if (this.#canFollow) this.live?.setClock();
-      this.#listener.onMove({ isFinished });
+      // If the move has only caught up, the reader has already chosen the moment of the session.
+      const isAhead = !isFinished && this.#sessionStep !== stepBefore;
+      await this.#filmAndShow({ isFinished, isAhead });
       if (error) this.#listener.onError(error);
     };
     this.#moveCount += 1;
     this.#moves = this.#after(this.#moves, run).finally(() => (this.#moveCount -= 1));
     return this.#moves;
+  }
+
+  get #sessionStep() {
+    return this.live?.app.session.view.steps;
+  }
+
+  /** @param {{ isFinished: boolean, isAhead?: boolean }} how `isAhead`: whether the session has taken unseen steps */
+  async #filmAndShow({ isFinished, isAhead = false }) {
+    const { live } = this;
+    if (!live?.needsFilming) return this.#listener.onMove({ isFinished });
+    this.#filming = { isAhead };
+    if (isAhead) this.#listener.onSessionAhead?.();
+    await live.film().finally(() => this.#endFilming({ isFinished }));
+  }
+
+  /** Shows the scene that is being filmed, for a reader who acts meanwhile. The rest of its frames block the page. */
+  showAtOnce() {
+    this.#endFilming({ isFinished: !this.#filming?.isAhead });
+  }
+
+  /** @param {{ isFinished: boolean }} how */
+  #endFilming(how) {
+    if (!this.#filming) return;
+    this.#filming = undefined;
+    this.#listener.onMove(how);
   }
 
   /**
@@ -129,12 +165,14 @@ export class SceneSource {
    * @param {LiveScenes} live
    */
   async #follow(live) {
+    // The reader can act before the scenes have caught up, and means the moment of the session.
+    live.setClock();
     if (!live.sync() && live.current) return live.catchUp();
     await this.#listener.onRun(live);
     if (live.app.session.view.steps === 0) return live.next();
     // A run that is shared or restored opens at its moment, without a motion.
     const error = await live.catchUp();
-    this.#listener.onMove({ isFinished: true });
+    await this.#filmAndShow({ isFinished: true });
     return error;
   }
 

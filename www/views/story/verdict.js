@@ -2,7 +2,7 @@
 
 import { isOffender } from '../stage/frame.js';
 
-/** @typedef {import('./scenes.js').StoryScene} StoryScene */
+/** @typedef {import('./scene-facts.js').SceneFacts} SceneFacts */
 
 /**
  * @typedef {object} Verdict
@@ -16,23 +16,40 @@ import { isOffender } from '../stage/frame.js';
 /**
  * Whether a scene tells what a server does wrong because of an injected bug.
  *
- * @param {StoryScene} scene
+ * @param {SceneFacts} scene
  */
 export const tellsCause = ({ event }) => event?.kind?.startsWith('bug-') ?? false;
 
 /**
- * Gives a scene the verdict as its sentence.
+ * The step with which a verdict becomes true.
  *
- * @param {StoryScene} scene
+ * @param {SceneFacts} scene
  * @param {Verdict} verdict
  */
-export function endWith(scene, verdict) {
-  const { sentence, violation } = verdict;
-  const first = scene.frames.filter(({ step }) => step < (violation?.steps ?? scene.to)).length;
-  // A frame marks who has broken the first guarantee, which can be another one.
-  for (const { nodes } of scene.frames.slice(first))
-    for (const node of nodes) node.isBroken = isOffender(node.id, verdict);
-  const isStill = scene.frames.length === 1;
-  const cue = isStill ? undefined : Math.max(1, first);
-  Object.assign(scene, { verdict, sentence, cue, event: undefined, ending: 'broken', failure: undefined });
+const stepOf = (scene, { violation }) => violation?.steps ?? scene.to;
+
+/**
+ * The scene with the verdict as its sentence.
+ *
+ * @param {SceneFacts} scene
+ * @param {Verdict} verdict
+ * @returns {SceneFacts}
+ */
+export function withVerdict(scene, verdict) {
+  const isStill = scene.first === scene.to;
+  const cue = isStill ? undefined : Math.max(1, stepOf(scene, verdict) - scene.first);
+  return { ...scene, verdict, sentence: verdict.sentence, cue, event: undefined, ending: 'broken', failure: undefined };
+}
+
+/**
+ * Marks the nodes that the verdict of a scene blames. By itself, a frame marks who has broken the first guarantee,
+ * which can be another one.
+ *
+ * @param {import('../stage/frame.js').Frame} frame
+ * @param {SceneFacts} scene
+ */
+export function markOffenders(frame, scene) {
+  const { verdict } = scene;
+  if (!verdict || frame.step < stepOf(scene, verdict)) return;
+  for (const node of frame.nodes) node.isBroken = isOffender(node.id, verdict);
 }

@@ -1,24 +1,34 @@
 // Puts into English what a scene says. src/story/ decides that, as a kind with values, and a master sends the same.
 
 import { eventSentence } from '../../core/model/captions.js';
-import { displayName } from '../../core/model/selectors.js';
+import { clientName } from '../../core/model/names.js';
 import { narration as english } from '../../core/texts/en/narration.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';
 import { pageNames } from '../../core/texts/names.js';
 import { translateKind } from '../../core/texts/phrases.js';
 
 /** @import { Narration, Caption, View } from '../../core/model/types.js' */
-/** @import { StoryScene } from './scenes.js' */
+/** @import { SceneFacts } from './scene-facts.js' */
+
+/**
+ * A function that names the nodes and clients. Every scene keeps one, so it must not hold on to the view.
+ *
+ * @param {View} view
+ */
+function namesOf({ nodes }) {
+  const names = Object.fromEntries(nodes.map(({ id, name }) => [id, name]));
+  return (/** @type {string} */ id) => names[id] ?? clientName(id);
+}
 
 /**
  * A node or a link in a list: `acceptor 1`, `n1→n2`, `n1–n2`.
  *
  * @param {string} item as a script writes it
- * @param {View} view
+ * @param {(id: string) => string} nameOf
  */
-const listItem = (item, view) =>
+const listItem = (item, nameOf) =>
   item
-    .replace(/[nc]\d+/g, (id) => displayName(view, id))
+    .replace(/[nc]\d+/g, nameOf)
     .replace('->', '→')
     .replace('--', '–');
 
@@ -29,10 +39,10 @@ const listItem = (item, view) =>
  * @param {View} view which has the names of the nodes
  */
 export function wordCaption({ kind, who, values: own, text }, view) {
-  const nameOf = (/** @type {string} */ id) => displayName(view, id);
+  const nameOf = namesOf(view);
   const values = { ...own };
   for (const [name, value] of Object.entries(own))
-    if (Array.isArray(value)) values[name] = value.map((item) => listItem(item, view));
+    if (Array.isArray(value)) values[name] = value.map((item) => listItem(item, nameOf));
   const event = { kind, who, values, nameOf };
   if (typeof own.text === 'string') values.text = pageNames(own.text, ENGLISH);
   const words = translateKind(event, english, ' and ') ?? pageNames(eventSentence({ who, text }, nameOf), ENGLISH);
@@ -45,7 +55,7 @@ export function wordCaption({ kind, who, values: own, text }, view) {
  * @param {Narration} narration
  * @param {View} view at the end of the scene
  * @param {number} first how many steps the run has had at its first frame
- * @returns {Pick<StoryScene, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile'>}
+ * @returns {Pick<SceneFacts, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile'>}
  */
 export const wordScene = ({ saying, is_state: isState, cue, meanwhile }, view, first) => ({
   ...wordCaption(saying, view),

@@ -155,8 +155,8 @@ export class Inquiry {
   get #caption() {
     const scene = this.#stage?.isVisible ? this.#stage.scenes.current : undefined;
     if (!scene || !('event' in scene) || scene.verdict) return undefined;
-    const { event, frames, cue = 0, isIdle } = scene;
-    const isOnScreen = isIdle || this.#app.session.view.steps >= frames[cue].step;
+    const { event, first = 0, cue = 0, isIdle } = scene;
+    const isOnScreen = isIdle || this.#app.session.view.steps >= first + cue;
     return isOnScreen ? event : undefined;
   }
 
@@ -183,10 +183,8 @@ export class Inquiry {
     const stage = this.#stage;
     if (session.isTravelling) return 'behind';
     if (!stage?.isVisible) return player.isPlaying ? 'moving' : 'resting';
-    /** @type {{ frames?: { step: number }[] }} */
-    const { frames = [] } = stage.scenes.current ?? {};
     const { steps } = session.view;
-    const isAtEnd = steps === frames.at(-1)?.step;
+    const isAtEnd = steps === stage.scenes.current?.to;
     const isOnScreen = steps === stage.frame?.step;
     if (this.#isStageIdling) return isAtEnd || isOnScreen ? 'idling' : 'behind';
     if (!isOnScreen) return 'behind';

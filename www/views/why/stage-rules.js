@@ -44,7 +44,9 @@ export class StageRules {
   #frames = [];
   /** @type {ReturnType<typeof stepsOf>} */
   #steps = [];
-  /** What stays lit until a step of this scene has shown. @type {Report | undefined} */
+  /** The scenes before this one. @type {{ frames: Frame[] }[]} */
+  #earlierScenes = [];
+  /** @type {{ report: Report | undefined } | undefined} */
   #earlier;
   /** @type {{ frame: Frame, report: Report | undefined } | undefined} */
   #paused;
@@ -61,9 +63,9 @@ export class StageRules {
 
   /** @param {Frame} frame on screen */
   follow(frame) {
-    const { scenes, isPaused, hidden } = this.#player;
+    const { scenes, shownScene, isPaused, hidden } = this.#player;
     /** @type {{ frames?: Frame[], isIdle?: boolean }} */
-    const { frames = [], isIdle } = scenes.current ?? {};
+    const { frames = [], isIdle } = shownScene ?? {};
     if (frames !== this.#frames) this.#begin(frames);
     const isAtEnd = frame.step === frames.at(-1)?.step;
     // A reader who goes event by event sees the rule of each, even that of a heartbeat.
@@ -72,11 +74,17 @@ export class StageRules {
     const latest = own ?? this.#steps.filter(({ step }) => step <= frame.step).at(-1)?.report;
     // A rule that has fired, or has not, would answer the question that follows.
     const isHidden = hidden !== 'nothing';
-    const report = isHidden ? undefined : (latest ?? this.#earlier);
+    const isRaft = 'app' in scenes ? scenes.app.session.vocabulary.protocol === 'raft' : scenes.epoch === 'term';
+    const report = isHidden || !isRaft ? undefined : (latest ?? this.#earlierReport);
     // A calm cluster never rests by itself: one round of heartbeats follows the other.
     const isResting = isPaused || (isAtEnd && !isIdle);
-    const isRaft = 'app' in scenes ? scenes.app.session.vocabulary.protocol === 'raft' : scenes.epoch === 'term';
     this.#panel.show({ report, isRaft, isResting, isHidden, isEarlier: report !== undefined && !latest });
+  }
+
+  /** What stays lit until a step of this scene has shown. Finding it can film scenes, so it waits until it's needed. */
+  get #earlierReport() {
+    this.#earlier ??= { report: lastReport(this.#earlierScenes) ?? readReport(this.#frames[0]?.rules) };
+    return this.#earlier.report;
   }
 
   /**
@@ -93,7 +101,8 @@ export class StageRules {
   #begin(frames) {
     // A round of heartbeats replaces the frames of its scene, which are then known only here.
     const before = this.#frames.at(-1)?.step === frames[0]?.step ? [{ frames: this.#frames }] : [];
-    this.#earlier = lastReport([...this.#player.scenes.earlier, ...before]) ?? readReport(frames[0]?.rules);
+    this.#earlierScenes = [...this.#player.scenes.earlier, ...before];
+    this.#earlier = undefined;
     this.#frames = frames;
     this.#steps = stepsOf(frames);
   }

@@ -6,6 +6,13 @@
 /** @typedef {import('../../story/surroundings.js').Page} Page */
 
 /**
+ * The step that each stage was last asked to show. A drag on the timeline asks faster than the scenes can follow.
+ *
+ * @type {WeakMap<StoryPlayer, number>}
+ */
+const wantedSteps = new WeakMap();
+
+/**
  * Hides the stage.
  *
  * @param {App} app
@@ -53,8 +60,15 @@ export async function travelAndShow(app, stage, travel) {
  * @param {number} step at which the session is
  */
 async function pauseStageAt(stage, step) {
+  const { actionCount } = stage.scenes;
+  wantedSteps.set(stage, step);
   await stage.whenReady();
-  if (!stage.isVisible) return;
-  if (stage.frame?.step === step) stage.freeze();
+
+  const { scenes, frame } = stage;
+  const isBehind = 'app' in scenes && scenes.isBehind;
+  const hasNewAction = scenes.actionCount > actionCount && scenes.current?.to !== step;
+  const hasReaderGoneOn = isBehind || hasNewAction || wantedSteps.get(stage) !== step;
+  if (!stage.isVisible || hasReaderGoneOn) return;
+  if (frame?.step === step) stage.freeze();
   else await stage.goToStep(step);
 }

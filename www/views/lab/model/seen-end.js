@@ -38,7 +38,7 @@ export function watchSeenEnd(session, stage) {
   };
   stage.watch(({ frame }) => {
     // A branch that goes on after the scene has come from elsewhere, such as a link or Undo.
-    const endsWithScene = stage.scenes.current?.frames.at(-1)?.step === endOf(session).steps;
+    const endsWithScene = stage.scenes.current?.to === endOf(session).steps;
     if (stage.isVisible) note({ steps: frame.step, time: frame.time }, endsWithScene);
   });
   session.subscribe(() => {

@@ -1,0 +1,145 @@
+// Scenes are filmed only when they are shown, and the reader can act while that takes its time.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setImmediate as nextTask } from 'node:timers/promises';
+import { SvgRenderer } from '../core/widgets/svg.js';
+import { handOverToStage, travelAndShow } from '../views/lab/model/hand-over.js';
+import { frameOf } from '../views/stage/frame.js';
+import { wasm } from './packages.js';
+import { openLive } from './paused-player.js';
+import { openStage } from './stories.js';
+
+const TRAFFIC = 'num_nodes = 3\nnum_clients = 1\ntraffic = true\nopens_at = "2s"';
+
+SvgRenderer.prototype.render = () => {};
+
+/** Lets each view take longer than a slice, and nothing else take any time, whatever the speed of this computer. */
+function slowDownViews(t) {
+  const view = t.mock.method(wasm.Playground.prototype, 'view');
+  t.mock.method(performance, 'now', () => 100 * view.mock.callCount());
+}
+
+async function untilFilming(player) {
+  const before = player.scenes.current;
+  while (player.scenes.current === before) await nextTask();
+  assert.notEqual(player.shownScene, player.scenes.current);
+}
+
+test('catching up with a run films one scene, and leaves the session where it is', async (t) => {
+  const { session, scenes, source } = await openStage(TRAFFIC);
+  const known = scenes.number;
+  session.runUntil(5e6, Infinity);
+  const { jumpId } = session;
+  const view = t.mock.method(wasm.Playground.prototype, 'view');
+
+  await source.whenReady();
+
+  const added = scenes.number - known;
+  assert.ok(added > 10);
+  // Each caption needs a view, and so do the start and the end.
+  assert.ok(view.mock.callCount() <= scenes.current.frames.length + added + 2, `${view.mock.callCount()} views`);
+  assert.equal(session.jumpId, jumpId);
+});
+
+test('a scene loses its frames after a few others, and gets the same ones again', async () => {
+  const { session, scenes, move } = await openStage(TRAFFIC);
+  const { number } = scenes;
+  const { frames } = scenes.current;
+  for (let i = 0; i < 10; i += 1) await move(() => scenes.back());
+  assert.deepEqual(scenes.current.frames.at(-1), frameOf(session.view));
+
+  await move(() => scenes.goTo(number));
+
+  assert.notEqual(scenes.current.frames, frames);
+  assert.deepEqual(scenes.current.frames, frames);
+});
+
+test('the scene on screen keeps its frames, however many others are read', async () => {
+  const { scenes } = await openStage(TRAFFIC);
+  const { frames } = scenes.current;
+  for (const scene of scenes.earlier) assert.equal(scene.frames.at(-1).step, scene.to);
+  assert.equal(scenes.current.frames, frames);
+});
+
+test('a hidden stage films its own branch, although the session has left it', async () => {
+  const { session, scenes, source } = await openStage(TRAFFIC);
+  source.isVisible = false;
+  await session.seekStep(1);
+  session.apply('crash n1');
+
+  const { frames, to } = scenes.earlier.at(-1);
+
+  assert.equal(frames.at(-1).step, to);
+  assert.ok(frames.at(-1).nodes[0].isUp);
+});
+
+test('an action during the filming of the next scene does not skip that scene', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  const { scenes } = player;
+  slowDownViews(t);
+  player.nextScene();
+  await untilFilming(player);
+  const { first } = scenes.current;
+
+  assert.ok(scenes.app.apply('caption', 'crash n1'));
+  await player.whenReady();
+
+  assert.deepEqual([scenes.current.place, scenes.current.from], [0, first]);
+});
+
+test('panels that show the session do not get the end of a scene while it is being filmed', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  player.sessionFollows = true;
+  slowDownViews(t);
+  player.nextScene();
+  await untilFilming(player);
+  assert.equal(player.scenes.app.session.view.steps, player.scenes.current.first);
+  await player.whenReady();
+});
+
+for (const [phase, wait] of Object.entries({ cut: () => nextTask(), filmed: untilFilming })) {
+  test(`after the Lab, an action applies at its moment while the scenes are still being ${phase}`, async (t) => {
+    const stage = await openLive(t, TRAFFIC);
+    const { app } = stage.scenes;
+    stage.setVisible(false);
+    app.session.runUntil(3e6, Infinity);
+    const { steps } = app.session.view;
+    slowDownViews(t);
+    const handOver = handOverToStage(app, { stage, showStage: () => stage.setVisible(true) });
+    await wait(stage);
+
+    assert.ok(app.apply('caption', 'crash n1'));
+    await handOver;
+    await stage.whenReady();
+
+    assert.deepEqual([stage.shownScene.place, stage.shownScene.from], [0, steps]);
+    assert.equal(stage.playhead.isStopped, false, 'the action shows');
+  });
+}
+
+test('a drag on the timeline ends at its last step, however far the scenes lag behind', async (t) => {
+  const stage = await openLive(t, TRAFFIC);
+  const { app } = stage.scenes;
+  const steps = [2, 5, 8].map((index) => stage.scenes.earlier[index].to);
+  slowDownViews(t);
+
+  const drags = [];
+  for (const step of steps) {
+    drags.push(travelAndShow(app, stage, () => app.seekStep(step)));
+    await nextTask();
+  }
+  await Promise.all(drags);
+  await stage.whenReady();
+
+  assert.deepEqual([stage.frame.step, app.session.view.steps], [steps[2], steps[2]]);
+});
+
+test('a panic during the filming is reported like any other', async (t) => {
+  const { session, scenes } = await openStage(TRAFFIC);
+  t.mock.method(wasm.Playground.prototype, 'view', () => {
+    throw new WebAssembly.RuntimeError('unreachable');
+  });
+  assert.ok(scenes.earlier[0].frames.length > 0);
+  assert.ok(session.failure);
+});
