@@ -13,6 +13,7 @@
 import { chromium } from '@playwright/test';
 import { browsers, openPage } from '../tools/shared/browsers.js';
 import { staticServer } from '../tools/shared/serve.mjs';
+import { fillNetwork } from './fill-network.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const BUDGET = 1000 / 60;
@@ -62,23 +63,6 @@ function report(kind, times) {
     console.log(
       `bench ${name} ms ours=${ours.toFixed(2)} peer=${BUDGET.toFixed(1)} ratio=${(ours / BUDGET).toFixed(3)}`,
     );
-  }
-}
-
-/**
- * Runs in the page. It makes the network slower until so many messages are in flight.
- *
- * @param {number} count
- */
-function fillNetwork(count) {
-  const { session } = /** @type {any} */ (window).raftPlayground;
-  // The default budget of one frame would stop early, and give a slow computer a different run to measure.
-  const advance = (/** @type {number} */ millis) => session.runUntil(session.view.now + millis * 1000, Infinity);
-  advance(1000);
-  // The links become slower step by step, so that the leader stays.
-  for (let millis = 20; session.view.messages.length < count && millis < 2000; millis += 20) {
-    session.apply(`latency all ${millis}ms..${millis + 10}ms`);
-    advance(200);
   }
 }
 
