@@ -9,8 +9,9 @@ import { RUN } from '../shell/front-page/run.js';
 import { compareMessages } from '../views/stage/frame-changes.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { unpackRecording } from '../views/story/recording.js';
-import { media } from './fake-figure.js';
+// This comes first, because lit-html must load before there is a fake document.
 import { openLive, openPlayer } from './paused-player.js';
+import { media } from './fake-figure.js';
 import { textOf } from './stories.js';
 
 const GERMAN = await loadLanguage('de');

@@ -6,6 +6,7 @@ import { setImmediate as nextTask } from 'node:timers/promises';
 import { SvgRenderer } from '../core/widgets/svg.js';
 import { handOverToStage, travelAndShow } from '../views/lab/model/hand-over.js';
 import { frameOf } from '../views/stage/frame.js';
+import { SceneSource } from '../views/story/source.js';
 import { wasm } from './packages.js';
 import { openLive } from './paused-player.js';
 import { openStage } from './stories.js';
@@ -102,6 +103,7 @@ for (const [phase, wait] of Object.entries({ cut: () => nextTask(), filmed: unti
   test(`after the Lab, an action applies at its moment while the scenes are still being ${phase}`, async (t) => {
     const stage = await openLive(t, TRAFFIC);
     const { app } = stage.scenes;
+    stage.playhead.resume();
     stage.setVisible(false);
     app.session.runUntil(3e6, Infinity);
     const { steps } = app.session.view;
@@ -115,6 +117,7 @@ for (const [phase, wait] of Object.entries({ cut: () => nextTask(), filmed: unti
 
     assert.deepEqual([stage.shownScene.place, stage.shownScene.from], [0, steps]);
     assert.equal(stage.playhead.isStopped, false, 'the action shows');
+    assert.ok(stage.isPaused, 'as the Lab was');
   });
 }
 
@@ -133,6 +136,15 @@ test('a drag on the timeline ends at its last step, however far the scenes lag b
   await stage.whenReady();
 
   assert.deepEqual([stage.frame.step, app.session.view.steps], [steps[2], steps[2]]);
+});
+
+test('only a move that takes long gets a notice, which ends with it', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const reports = [];
+  const source = new SceneSource({ onMove() {}, onSlowMove: (isSlow) => reports.push(isSlow) });
+  await source.move(() => t.mock.timers.tick(100));
+  await source.move(() => t.mock.timers.tick(1000));
+  assert.deepEqual(reports, [false, true, false]);
 });
 
 test('a panic during the filming is reported like any other', async (t) => {

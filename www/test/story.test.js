@@ -125,17 +125,17 @@ test('changes of a recording wait for the live run, and each becomes a scene', a
   assert.match(scenes.app.session.script(), /crash n1\n.*put c1 .*\n.*partition n1 n2 \| n3 n4 n5/);
 });
 
-test('a story that opens while another run is still recorded has all its scenes', async (context) => {
+test('a story that opens while another run is still being filmed has all its scenes', async (context) => {
   const scenes = await live('num_nodes = 3');
   const { session } = scenes.app;
   const source = createSource();
   source.open(scenes);
-  // As on a slow computer, one event is recorded after the other.
+  // As on a slow computer, one event is filmed after the other.
   let now = 0;
   context.mock.method(performance, 'now', () => (now += 30));
   await session.open(textOf('partition'));
   source.whenReady();
-  while (!session.isTravelling) await new Promise(setImmediate);
+  while (!source.isFilming) await new Promise(setImmediate);
   await session.open(textOf('one_server'));
   await source.move(() => undefined);
   await source.move(() => scenes.goTo(2));

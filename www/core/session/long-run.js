@@ -58,12 +58,13 @@ const yieldToBrowser = () =>
 /**
  * Starts work of many small pieces, during which the page must keep responding.
  *
+ * @param {number} [length] of a slice, in milliseconds
  * @returns {() => Promise<void>} to await between two pieces; it yields to the browser whenever a slice is over
  */
-export function startSlicing() {
+export function startSlicing(length = SLICE) {
   let sliceStart = performance.now();
   return async () => {
-    if (performance.now() - sliceStart < SLICE) return;
+    if (performance.now() - sliceStart < length) return;
     await yieldToBrowser();
     sliceStart = performance.now();
   };

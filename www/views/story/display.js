@@ -30,6 +30,7 @@ export function wordsBefore(scene, previous) {
 }
 
 export class SceneDisplay {
+  #figure;
   #listener;
   /** @type {import('../stage/animation.js').Look} */
   #look = {};
@@ -56,6 +57,7 @@ export class SceneDisplay {
    * @param {DisplayListener} listener
    */
   constructor(figure, handlers, { language, signal }, listener) {
+    this.#figure = figure;
     this.#listener = listener;
     this.motion = new ScenePlayer(figure, handlers, signal, {
       language,
@@ -92,6 +94,12 @@ export class SceneDisplay {
     this.isBeforeCue = cue !== undefined;
     this.motion.show(scene.frames, epoch, { isFinished, look: this.#sceneLook, continuesPicture });
     if (cue) this.motion.cue(cue, readingTime, () => this.#reachCue());
+  }
+
+  /** @param {string | undefined} notice appears over the picture, even before the first scene */
+  setNotice(notice) {
+    if (notice) this.#figure.setAttribute('data-notice', notice);
+    else this.#figure.removeAttribute('data-notice');
   }
 
   /** Hides the verdicts of the scene, or brings them back. */

@@ -114,6 +114,7 @@ export class StoryPlayer {
       goLive: (action) => this.#host.goLive(action).finally(endWait),
       onRun: (live) => this.#beginRun(live),
       onSessionAhead: () => this.#playhead.waitAtSceneStart(),
+      onSlowMove: (isSlow) => this.#display.setNotice(isSlow ? this.language.texts.wait : undefined),
       onMove: (how) => {
         this.#transitions.follow(how);
         this.#render();

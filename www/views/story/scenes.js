@@ -24,6 +24,8 @@ import { wordStep } from './words.js';
 const MAX_RETOLD = 400;
 /** Of a counterexample, at most this many steps before its moment are told, and as many after it. */
 const MAX_TOLD = 10_000;
+/** While the session passes many scenes, the page gets a turn after this many milliseconds. Each turn redraws it. */
+const PASSING_SLICE = 100;
 
 export class Scenes extends SceneList {
   #session;
@@ -182,9 +184,15 @@ export class Scenes extends SceneList {
     const wanted = Math.max(1, Math.floor(number));
     if (wanted < this.number) return this.isOutdated ? '' : this.enter(wanted);
     const hasMore = () => this.upcoming !== undefined || (!this.isOver && this.current?.ending !== 'calm');
-    let error;
-    while (error === undefined && this.number < number && hasMore()) error = await this.next();
-    return error;
+    const yieldIfDue = startSlicing(PASSING_SLICE);
+    while (this.number < number && hasMore()) {
+      const error = await this.next();
+      if (error !== undefined) return error;
+      if (this.number < number) await yieldIfDue();
+      const hasRunChanged = this.isOutdated || this.isBehind;
+      if (hasRunChanged) return '';
+    }
+    return undefined;
   }
 
   /** The question after the current scene. If the next scene has its answer, the run goes there and back. */
@@ -218,7 +226,7 @@ export class Scenes extends SceneList {
     }
     const isWanted = () =>
       !this.isOutdated && (!this.current || !this.isOver) && session.view.steps < moment + MAX_TOLD;
-    const yieldIfDue = startSlicing();
+    const yieldIfDue = startSlicing(PASSING_SLICE);
     while (error === undefined && !verdict && isWanted()) {
       error = await this.next();
       verdict = findVerdict();

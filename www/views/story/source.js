@@ -16,8 +16,12 @@ import { errorMessage } from '../../core/model/format.js';
  * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without
  *   a motion
  * @property {() => void} [onSessionAhead] when it is at the end of a scene that has yet to be filmed and played
+ * @property {(isSlow: boolean) => void} [onSlowMove] when a move turns out to take long, and after each move
  * @property {(error: string) => void} onError
  */
+
+/** After this many milliseconds, the reader would take the old picture for the result of a move. */
+const SLOW_MOVE = 400;
 
 export class SceneSource {
   #listener;
@@ -90,8 +94,17 @@ export class SceneSource {
       if (error) this.#listener.onError(error);
     };
     this.#moveCount += 1;
-    this.#moves = this.#after(this.#moves, run).finally(() => (this.#moveCount -= 1));
+    this.#moves = this.#after(this.#moves, () => this.#reportIfSlow(run)).finally(() => (this.#moveCount -= 1));
     return this.#moves;
+  }
+
+  /** @param {() => Promise<void>} move */
+  #reportIfSlow(move) {
+    const timer = setTimeout(() => this.#listener.onSlowMove?.(true), SLOW_MOVE);
+    return move().finally(() => {
+      clearTimeout(timer);
+      this.#listener.onSlowMove?.(false);
+    });
   }
 
   get #sessionStep() {
@@ -116,7 +129,8 @@ export class SceneSource {
   #endFilming(how) {
     if (!this.#filming) return;
     this.#filming = undefined;
-    this.#listener.onMove(how);
+    // If another run has opened meanwhile, the next move shows that.
+    if (!this.live?.isOutdated) this.#listener.onMove(how);
   }
 
   /**

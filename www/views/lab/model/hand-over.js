@@ -63,12 +63,13 @@ async function pauseStageAt(stage, step) {
   const { actionCount } = stage.scenes;
   wantedSteps.set(stage, step);
   await stage.whenReady();
+  if (!stage.isVisible || wantedSteps.get(stage) !== step) return;
 
+  // The reader may have acted meanwhile. The stage then pauses after the effect of that action.
   const { scenes, frame } = stage;
-  const isBehind = 'app' in scenes && scenes.isBehind;
-  const hasNewAction = scenes.actionCount > actionCount && scenes.current?.to !== step;
-  const hasReaderGoneOn = isBehind || hasNewAction || wantedSteps.get(stage) !== step;
-  if (!stage.isVisible || hasReaderGoneOn) return;
-  if (frame?.step === step) stage.freeze();
+  const isActionComing = 'app' in scenes && scenes.isBehind;
+  const isActionShown = scenes.actionCount > actionCount && scenes.current?.to !== step;
+  if (frame?.step === step || isActionComing || isActionShown) stage.freeze();
   else await stage.goToStep(step);
+  if (isActionShown) stage.playhead.unfreeze();
 }
