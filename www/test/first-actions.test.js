@@ -11,9 +11,10 @@ import { Session } from '../core/session/session.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { SvgRenderer } from '../core/widgets/svg.js';
 import { FIRST_ACTIONS, unpackRun } from '../shell/front-page/first-actions.js';
-import { RUN, playActionScene, playRound } from '../shell/front-page/run.js';
+import { RUN, playActionScene, playRound, playUpTo } from '../shell/front-page/run.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { StoryPlayer } from '../views/story/player.js';
+import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { suggestChanges } from '../views/story/suggestions.js';
 import { Surroundings } from '../views/story/surroundings.js';
 import { fakeHost } from './fake-figure.js';
@@ -33,13 +34,18 @@ async function openRound() {
   return live;
 }
 
-/** Presses a button of a live stage at the end of its scene. */
-async function press(live, action) {
+async function openPlayer(scenes) {
   const root = fakeHost(ROOMS.laptop);
   root.querySelector = (selector) => (/\.(stage|sentence)$/.test(selector) ? root : null);
   // The aborted signal leaves out the table for screen readers, which needs a real document.
   const player = new StoryPlayer(root, { language: ENGLISH, signal: AbortSignal.abort(), isInteractive: false });
-  await player.open(live);
+  await player.open(scenes);
+  return player;
+}
+
+/** Presses a button of a live stage at the end of its scene. */
+async function press(live, action) {
+  const player = await openPlayer(live);
   player.finishMotion();
   player.whenLive(suggestChanges(player.frame, ENGLISH).find(({ name }) => name === action).change);
   await player.whenReady();
@@ -60,6 +66,18 @@ test('every action that the bar offers at first is recorded', async () => {
   const { current } = await openRound();
   const offered = suggestChanges(current.frames.at(-1), ENGLISH).map(({ name }) => name);
   assert.deepEqual(offered, FIRST_ACTIONS);
+});
+
+test('the live run keeps up with a recording that goes on during the takeover', async (t) => {
+  const recorded = new RecordedScenes(await recordFrontPage(wasm, 'split'));
+  recorded.next();
+  const player = await openPlayer(recorded);
+  const live = await openRound();
+  t.mock.method(live, 'film', () => player.nextScene(), { times: 1 });
+
+  await player.continueWith(live, (number) => playUpTo(live, 'split', number));
+
+  assert.deepEqual([live.number, player.shownScene.sentence], [3, recorded.current.sentence]);
 });
 
 for (const action of FIRST_ACTIONS) {

@@ -96,12 +96,7 @@ export class FrontPage {
     this.#isActionFixed = true;
     const isRecorded = stage.scenes !== live;
     if (isRecorded) {
-      // The recording plays on meanwhile.
-      let error;
-      while (error === undefined && live.number < stage.scenes.number) {
-        error = await run.playActionScene(live, this.#recordedAction);
-      }
-      await stage.continueWith(live);
+      await stage.continueWith(live, (number) => run.playUpTo(live, this.#recordedAction, number));
     } else {
       stage.look = this.#lookOf(live);
       stage.setVisible(true);

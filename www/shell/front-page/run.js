@@ -56,5 +56,17 @@ export async function playActionScene(live, action) {
   return live.isBehind ? live.catchUp() : `“${action}” has not changed the run`;
 }
 
+/**
+ * Brings the live run to a scene of an action's recording. `goTo` alone stops at the end of the script.
+ *
+ * @param {import('../../views/story/live-scenes.js').LiveScenes} live
+ * @param {import('./first-actions.js').FirstAction} action
+ * @param {number} number
+ */
+export async function playUpTo(live, action, number) {
+  let error = await live.goTo(number);
+  while (error === undefined && live.number < number) error = await playActionScene(live, action);
+}
+
 /** front-page.js gets this as an argument, so that it loads with the simulation, and does not delay the recordings. */
-export const frontPageRun = { RUN, playRound, playActionScene };
+export const frontPageRun = { RUN, playRound, playUpTo };

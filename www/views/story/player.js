@@ -179,13 +179,14 @@ export class StoryPlayer {
    * Replaces the recording with a live run of the same story. The picture stays as it is, moving or frozen.
    *
    * @param {LiveScenes} live
+   * @param {(number: number) => Promise<unknown>} [goTo] brings it to a scene of the recording
    */
-  async continueWith(live) {
+  async continueWith(live, goTo = (number) => live.goTo(number)) {
     // The reader can step on while the run catches up.
     let number;
     while (number !== this.scenes.number) {
       number = this.scenes.number;
-      await live.goTo(number);
+      await goTo(number);
       await live.film();
     }
     if (live.number === number) this.#display.scene = live.current;
