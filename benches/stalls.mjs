@@ -50,6 +50,7 @@ const ACTIONS = {
   Undo: (page) => page.keyboard.press('u'),
   Reload: reload,
   Back: (page) => page.keyboard.press('ArrowLeft'),
+  'Write during Back': writeDuringBack,
   'Go to an event': goToMiddle,
   'One event forward': (page) => page.keyboard.press('>'),
   'Why?': askWhy,
@@ -164,6 +165,16 @@ async function reload(page) {
   await page.reload();
   await page.waitForSelector('html[data-ready]');
   await page.waitForFunction(`raftPlayground.stage.frame?.step === ${step}`);
+}
+
+/**
+ * In a busy run, the second key arrives while the earlier scene is still being filmed.
+ *
+ * @param {Page} page
+ */
+async function writeDuringBack(page) {
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('c');
 }
 
 /** @param {Page} page */

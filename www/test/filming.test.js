@@ -19,6 +19,7 @@ SvgRenderer.prototype.render = () => {};
 function slowDownViews(t) {
   const view = t.mock.method(wasm.Playground.prototype, 'view');
   t.mock.method(performance, 'now', () => 100 * view.mock.callCount());
+  return view;
 }
 
 async function untilFilming(player) {
@@ -87,6 +88,51 @@ test('an action during the filming of the next scene does not skip that scene', 
   await player.whenReady();
 
   assert.deepEqual([scenes.current.place, scenes.current.from], [0, first]);
+});
+
+const LONG_SCENE = `num_nodes = 3
+script = '''
+say "First."
+at 1s heal
+say "Second."
+at 2s heal
+say "Third."
+'''`;
+
+test('an action does not wait for the frames of a scene, and Undo brings back that whole scene', async (t) => {
+  const undisturbed = await openLive(t, LONG_SCENE);
+  await undisturbed.nextScene();
+  const { frames } = undisturbed.shownScene;
+  const player = await openLive(t, LONG_SCENE);
+  const { app } = player.scenes;
+  const view = slowDownViews(t);
+  player.nextScene();
+  await untilFilming(player);
+
+  assert.ok(app.apply('caption', 'crash n1'));
+  await player.whenReady();
+  assert.ok(view.mock.callCount() < frames.length / 2, `${view.mock.callCount()} views`);
+
+  app.run('undo');
+  await player.whenReady();
+  await player.goTo(2);
+  assert.deepEqual(player.shownScene.frames, frames);
+});
+
+test('an action right after a seek applies at its step, and leaves the stage paused', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  const { app, earlier } = player.scenes;
+  const step = earlier.find(({ first, to }) => to - first > 3).to - 1;
+  player.playhead.resume();
+  slowDownViews(t);
+  app.seekStep(step);
+  await untilFilming(player);
+
+  assert.ok(app.apply('caption', 'crash n1'));
+  await player.whenReady();
+
+  assert.deepEqual([player.shownScene.place, player.shownScene.from], [0, step]);
+  assert.ok(player.isPaused);
 });
 
 test('panels that show the session do not get the end of a scene while it is being filmed', async (t) => {

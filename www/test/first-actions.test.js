@@ -1,7 +1,7 @@
 // The front page answers its three buttons from recordings, which must show exactly what the live run does.
 
 import assert from 'node:assert/strict';
-import { mock, test } from 'node:test';
+import { test } from 'node:test';
 import { packRecording } from '../../tools/bundle/pack-recording.mjs';
 import { recordFrontPage } from '../../tools/bundle/recordings.mjs';
 import { LANGUAGES } from '../../tools/shared/languages.mjs';
@@ -13,18 +13,14 @@ import { SvgRenderer } from '../core/widgets/svg.js';
 import { FIRST_ACTIONS, unpackRun } from '../shell/front-page/first-actions.js';
 import { RUN, playActionScene, playRound, playUpTo } from '../shell/front-page/run.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
-import { StoryPlayer } from '../views/story/player.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { suggestChanges } from '../views/story/suggestions.js';
-import { Surroundings } from '../views/story/surroundings.js';
-import { fakeHost } from './fake-figure.js';
 import { wasm } from './packages.js';
-import { ROOMS } from './stage-boxes.js';
+import { openPlayer } from './paused-player.js';
 
 const languages = await Promise.all(LANGUAGES.map(loadLanguage));
 
 SvgRenderer.prototype.render = () => {};
-mock.method(Surroundings.prototype, 'render', () => {});
 
 async function openRound() {
   const session = new Session(wasm, {});
@@ -34,19 +30,9 @@ async function openRound() {
   return live;
 }
 
-async function openPlayer(scenes) {
-  const root = fakeHost(ROOMS.laptop);
-  root.querySelector = (selector) => (/\.(stage|sentence)$/.test(selector) ? root : null);
-  // The aborted signal leaves out the table for screen readers, which needs a real document.
-  const player = new StoryPlayer(root, { language: ENGLISH, signal: AbortSignal.abort(), isInteractive: false });
-  await player.open(scenes);
-  return player;
-}
-
 /** Presses a button of a live stage at the end of its scene. */
-async function press(live, action) {
-  const player = await openPlayer(live);
-  player.finishMotion();
+async function press(t, live, action) {
+  const player = await openPlayer(t, live);
   player.whenLive(suggestChanges(player.frame, ENGLISH).find(({ name }) => name === action).change);
   await player.whenReady();
 }
@@ -71,7 +57,7 @@ test('every action that the bar offers at first is recorded', async () => {
 test('the live run keeps up with a recording that goes on during the takeover', async (t) => {
   const recorded = new RecordedScenes(await recordFrontPage(wasm, 'split'));
   recorded.next();
-  const player = await openPlayer(recorded);
+  const player = await openPlayer(t, recorded);
   const live = await openRound();
   t.mock.method(live, 'film', () => player.nextScene(), { times: 1 });
 
@@ -81,7 +67,7 @@ test('the live run keeps up with a recording that goes on during the takeover', 
 });
 
 for (const action of FIRST_ACTIONS) {
-  test(`the recording of “${action}”, the run that takes over from it and the live button agree`, async () => {
+  test(`the recording of “${action}”, the run that takes over from it and the live button agree`, async (t) => {
     const packed = packRecording(await recordFrontPage(wasm, action));
     const [round, ...scenes] = unpackRun(JSON.parse(packed)).scenes;
     const takenOver = await openRound();
@@ -90,7 +76,7 @@ for (const action of FIRST_ACTIONS) {
 
     for (const scene of scenes) {
       await playActionScene(takenOver, action);
-      await (scene === scenes[0] ? press(pressed, action) : pressed.next());
+      await (scene === scenes[0] ? press(t, pressed, action) : pressed.next());
       assert.deepEqual(describe(scene), describe(pressed.current));
       assert.deepEqual(describe(scene), describe(takenOver.current));
       assert.deepEqual(readRun(takenOver), readRun(pressed));

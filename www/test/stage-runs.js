@@ -3,7 +3,7 @@
 import { frameOf } from '../views/stage/frame.js';
 import { openText } from './packages.js';
 
-/** As in views/story/scenes.js. */
+/** As in views/story/scene-facts.js. */
 const MAX_STEPS = 160;
 
 /**

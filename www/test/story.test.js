@@ -135,7 +135,7 @@ test('a story that opens while another run is still being filmed has all its sce
   context.mock.method(performance, 'now', () => (now += 30));
   await session.open(textOf('partition'));
   source.whenReady();
-  while (!source.isFilming) await new Promise(setImmediate);
+  while (!source.filming) await new Promise(setImmediate);
   await session.open(textOf('one_server'));
   await source.move(() => undefined);
   await source.move(() => scenes.goTo(2));

@@ -56,16 +56,19 @@ export class Camera {
   }
 
   /**
-   * Films scenes in slices, so that the page keeps responding.
+   * Films scenes in slices, so that the page keeps responding. It gives up after `load`, because the new run may lack
+   * their steps.
    *
    * @param {SceneFacts[]} scenes the last one is about to be shown
    */
   async film(scenes) {
+    const run = this.#run;
     const yieldIfDue = startSlicing();
     for (const scene of scenes) {
       while (!this.#isFilmed(scene)) {
         this.#filmNextFrame(scene);
         await yieldIfDue();
+        if (this.#run !== run) return;
       }
     }
     this.#shown = scenes.at(-1);

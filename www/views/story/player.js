@@ -113,10 +113,13 @@ export class StoryPlayer {
     return new SceneSource({
       goLive: (action) => this.#host.goLive(action).finally(endWait),
       onRun: (live) => this.#beginRun(live),
-      onSessionAhead: () => this.#playhead.waitAtSceneStart(),
+      onSessionAhead: () => {
+        // Panels that show the session must not give away the end of the scene.
+        if (this.#playhead.sessionFollows) this.#playhead.alignSession();
+      },
       onSlowMove: (isSlow) => this.#display.setNotice(isSlow ? this.language.texts.wait : undefined),
-      onMove: (how) => {
-        this.#transitions.follow(how);
+      onMove: (move) => {
+        this.#transitions.follow(move);
         this.#render();
       },
       onError: (error) => this.setError(error),
@@ -645,7 +648,7 @@ export class StoryPlayer {
 
   #render() {
     // During the filming, buttons and listeners would get a scene that is not on screen yet.
-    if (!this.#display.scene || this.#source.isFilming) return;
+    if (!this.#display.scene || this.#source.filming) return;
     // The end of a scene can solve the task or show the answer, but the reader must see it first.
     if (!this.isMoving) this.#task?.update();
     const quiz = this.isMoving ? undefined : this.#questions.quiz;

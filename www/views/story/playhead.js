@@ -207,19 +207,20 @@ export class Playhead {
     return live?.current === this.#display.scene ? live : undefined;
   }
 
-  /** While the next scene is being filmed, panels that show the session must not give away its end. */
-  waitAtSceneStart() {
-    const live = this.#followedRun;
-    if (!this.sessionFollows || !live?.current) return;
-    live.moveTo(live.current.first);
-    live.setClock();
-  }
-
-  /** Brings the session to the step on screen, for a reader who is about to use it. */
+  /**
+   * Brings the session to the step on screen, for a reader who is about to use it. While a scene is being filmed, that
+   * is the step with which it will appear.
+   */
   alignSession() {
-    // While a scene is being filmed, the session is already at its end, which the reader has not seen.
-    this.#source.showAtOnce();
-    this.#moveSession();
+    const { filming } = this.#source;
+    if (!filming) return this.#moveSession();
+
+    // If the reader has chosen the session's moment, the scene must not go back from there to play.
+    filming.isFinished = !filming.isAhead;
+    const live = this.#followedRun;
+    if (!live?.current) return;
+    if (filming.isAhead && !live.current.startsTask) live.moveTo(live.current.first);
+    live.setClock();
   }
 
   #moveSession() {
@@ -240,7 +241,9 @@ export class Playhead {
   act(change) {
     this.isPausedBySeek = false;
     this.alignSession();
-    const live = this.#shownRun;
+    const { filming } = this.#source;
+    if (filming) filming.hasReaderActed = true;
+    const live = filming ? this.#followedRun : this.#shownRun;
     if (!live) return change();
     const result = live.interrupt(() => {
       live.setClock();

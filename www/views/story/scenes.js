@@ -219,7 +219,7 @@ export class Scenes extends SceneList {
     this.returnToEnd();
     const session = this.#session;
     const { steps: moment } = session.view;
-    let error, verdict;
+    let error;
     if (moment <= MAX_TOLD) {
       this.replaceAll([]);
       error = await seekTo(session, { to: 0, now: 0 });
@@ -227,6 +227,7 @@ export class Scenes extends SceneList {
     const isWanted = () =>
       !this.isOutdated && (!this.current || !this.isOver) && session.view.steps < moment + MAX_TOLD;
     const yieldIfDue = startSlicing(PASSING_SLICE);
+    let verdict;
     while (error === undefined && !verdict && isWanted()) {
       error = await this.next();
       verdict = findVerdict();
@@ -310,7 +311,10 @@ export class Scenes extends SceneList {
     do {
       await yieldIfDue();
       const scene = pastScene(run, retold.at(-1) ?? current, { end, isScripted });
-      if (!scene) return '';
+      if (!scene) {
+        run.free();
+        return '';
+      }
       retold.push(scene);
     } while (run.view.steps < end.to);
 

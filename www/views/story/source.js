@@ -9,12 +9,20 @@ import { errorMessage } from '../../core/model/format.js';
 /** @typedef {import('../../core/session/result.js').ErrorText} ErrorText */
 
 /**
+ * A move through the scenes, which the picture has yet to follow.
+ *
+ * @typedef {object} Move
+ * @property {boolean} isFinished whether to show the end of the scene, without a motion
+ * @property {boolean} [isAhead] whether the session has taken steps that the reader has not seen
+ * @property {boolean} [hasReaderActed] while the scene was being filmed
+ */
+
+/**
  * @typedef {object} Listener
  * @property {(action: { isChange: boolean }) => Promise<LiveScenes | undefined>} goLive the run that continues the
  *   recording at its current scene
  * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
- * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without
- *   a motion
+ * @property {(move: Move) => void} onMove
  * @property {() => void} [onSessionAhead] when it is at the end of a scene that has yet to be filmed and played
  * @property {(isSlow: boolean) => void} [onSlowMove] when a move turns out to take long, and after each move
  * @property {(error: string) => void} onError
@@ -37,8 +45,8 @@ export class SceneSource {
   #waitingChange;
   /** @type {Set<string | undefined>} */
   #waitingNames = new Set();
-  /** Set while the picture waits for frames. @type {{ isAhead: boolean } | undefined} */
-  #filming;
+  /** Set while the scenes have moved on, and the picture waits for their frames. @type {Move | undefined} */
+  filming;
   /** @type {RecordedScenes | undefined} */
   recorded;
   /** @type {LiveScenes | undefined} */
@@ -57,11 +65,6 @@ export class SceneSource {
 
   get isBusy() {
     return this.#moveCount + this.#stepCount > 0;
-  }
-
-  /** Whether the scenes have moved on, while the picture waits for their frames. */
-  get isFilming() {
-    return this.#filming !== undefined;
   }
 
   get hasWaitingChange() {
@@ -111,26 +114,21 @@ export class SceneSource {
     return this.live?.app.session.view.steps;
   }
 
-  /** @param {{ isFinished: boolean, isAhead?: boolean }} how `isAhead`: whether the session has taken unseen steps */
-  async #filmAndShow({ isFinished, isAhead = false }) {
+  /** @param {Move} move */
+  async #filmAndShow(move) {
     const { live } = this;
-    if (!live?.needsFilming) return this.#listener.onMove({ isFinished });
-    this.#filming = { isAhead };
-    if (isAhead) this.#listener.onSessionAhead?.();
-    await live.film().finally(() => this.#endFilming({ isFinished }));
-  }
+    if (!live?.needsFilming) return this.#listener.onMove(move);
 
-  /** Shows the scene that is being filmed, for a reader who acts meanwhile. The rest of its frames block the page. */
-  showAtOnce() {
-    this.#endFilming({ isFinished: !this.#filming?.isAhead });
-  }
-
-  /** @param {{ isFinished: boolean }} how */
-  #endFilming(how) {
-    if (!this.#filming) return;
-    this.#filming = undefined;
+    this.filming = move;
+    try {
+      if (move.isAhead) this.#listener.onSessionAhead?.();
+      // An action can replace the scene meanwhile.
+      while (live.needsFilming) await live.film();
+    } finally {
+      this.filming = undefined;
+    }
     // If another run has opened meanwhile, the next move shows that.
-    if (!this.live?.isOutdated) this.#listener.onMove(how);
+    if (!live.isOutdated) this.#listener.onMove(move);
   }
 
   /**

@@ -32,8 +32,8 @@ export class Transitions {
     this.#listener = listener;
   }
 
-  /** @param {{ isFinished: boolean }} how whether a new scene shows its end at once */
-  follow({ isFinished }) {
+  /** @param {import('./source.js').Move} move */
+  follow({ isFinished, hasReaderActed }) {
     const { scenes, live } = this.#source;
     const { current, actionCount } = scenes;
     const seekCount = live?.seekCount ?? 0;
@@ -47,6 +47,7 @@ export class Transitions {
     if (live && isSeek) {
       this.#showSoughtStep(step);
       live.isAtSoughtStep = true;
+      if (hasReaderActed) this.#playhead.isPausedBySeek = false;
     }
     if (!live?.isBehind) this.#playback.overridesSeek = false;
     this.#playhead.followPicture();
