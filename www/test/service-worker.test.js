@@ -74,17 +74,20 @@ class FakeCache {
 }
 
 /** Installs and activates the host's current worker. `messages` collects what it tells the page. */
-async function startWorker(host, cache) {
+async function startWorker(host, cache, { messages = [], active = null } = {}) {
   const listeners = {};
-  const messages = [];
-  const pages = { open: { postMessage: (message) => messages.push(message) } };
+  const pages = { open: { url: SCOPE, postMessage: (message) => messages.push(message) } };
   runInNewContext(fs.readFileSync(join(host.folder, 'service-worker.js'), 'utf8'), {
     ...{ Response, Headers, URL, crypto, btoa },
     fetch: (...args) => host.fetch(...args),
     caches: { open: async () => cache },
     self: {
-      registration: { scope: SCOPE },
-      clients: { claim() {}, get: async (id) => pages[id] },
+      registration: { scope: SCOPE, active },
+      clients: {
+        claim() {},
+        get: async (id) => pages[id],
+        matchAll: async ({ includeUncontrolled }) => (includeUncontrolled ? [pages.open] : []),
+      },
       addEventListener: (type, listener) => (listeners[type] = listener),
     },
   });
@@ -130,7 +133,19 @@ test('the next visit continues an interrupted download', async (t) => {
 test('a worker is not installed from a half-uploaded site', async (t) => {
   const { host, cache } = await setUp(t);
   fs.writeFileSync(join(host.folder, 'index.html'), 'Another app');
-  await assert.rejects(startWorker(host, cache), /checksum/);
+  const messages = [];
+  await assert.rejects(startWorker(host, cache, { messages }), /checksum/);
+  assert.deepEqual(messages, [], 'a reload would not help');
+});
+
+test('if an update interrupts the download, only a page without a worker is told', async (t) => {
+  for (const active of [null, 'an earlier worker']) {
+    const { host, cache } = await setUp(t);
+    cache.keys = () => host.publish({ 'index.html': 'A new app' }).then(() => []);
+    const messages = [];
+    await assert.rejects(startWorker(host, cache, { messages, active }), /checksum/);
+    assert.deepEqual(messages, active ? [] : ['outdated']);
+  }
 });
 
 test('an update keeps what release 0.1.5 has stored, unless it has changed', async (t) => {

@@ -1,4 +1,4 @@
-// Offers a reload when the service worker has rejected a file that belongs to another version of the site.
+// Offers a reload when the service worker finds that the host has another version of the site than this page.
 
 /**
  * By language. tools/site/service-worker.mjs inserts them.

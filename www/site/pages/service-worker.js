@@ -17,6 +17,8 @@ const CACHE = `raft-playground ${scope}`;
 const PATIENCE = worker.patience;
 /** This leaves connections for the page, and a whole class may be sharing the network. */
 const PARALLEL_DOWNLOADS = 3;
+/** reload-offer.js listens for this message. */
+const OUTDATED = 'outdated';
 const PREVIEW_PAGE = /^s\/(?<story>\w+)(-(?<scene>\w+))?\.html$/;
 
 /** @param {string} name */
@@ -85,8 +87,25 @@ async function install() {
   };
   // A failed installation ends the worker, so the downloads that can still succeed finish first.
   const loops = Array.from({ length: PARALLEL_DOWNLOADS }, drainQueue);
-  await Promise.allSettled(loops);
-  await Promise.all(loops);
+  const results = await Promise.allSettled(loops);
+  const failure = results.find((result) => result.status === 'rejected');
+  if (!failure) return;
+
+  // On a first visit, no earlier worker keeps the files of a new version away from the open pages.
+  const isFirstVisit = !worker.registration.active;
+  if (isFirstVisit && (await hasHostChanged())) {
+    const pages = await worker.clients.matchAll({ includeUncontrolled: true });
+    for (const page of pages) if (page.url.startsWith(scope)) page.postMessage(OUTDATED);
+  }
+  throw failure.reason;
+}
+
+/** A wrong checksum alone doesn't prove this: a host that rewrites pages causes one on every visit. */
+async function hasHostChanged() {
+  const response = await fetch(`${scope}service-worker.js`, { cache: 'no-cache' }).catch(() => Response.error());
+  if (!response.ok) return false;
+  const script = await response.text();
+  return Object.values(files).some((checksum) => !script.includes(checksum));
 }
 
 async function activate() {
@@ -178,9 +197,8 @@ async function loadLate({ request, clientId }, name, cache) {
 
   const hasChanged = response.ok || response.status === 404;
   if (!hasChanged) return response;
-  // reload-offer.js listens for this.
   const page = await worker.clients.get(clientId);
-  page?.postMessage('outdated');
+  page?.postMessage(OUTDATED);
   return Response.error();
 }
 

@@ -130,6 +130,6 @@ export const texts = {
     selected: 'Markiert: Kopiere es jetzt.',
   },
   outdated:
-    'Die Website hat sich geändert, daher wurde ein Teil dieser Seite nicht geladen. Schließe die anderen Tabs der Website und lade neu, um die neue Version zu erhalten.',
+    'Die Website hat sich geändert, daher laden Teile dieser Seite vielleicht nicht. Schließe die anderen Tabs der Website und lade neu, um die neue Version zu erhalten.',
   footer: { source: 'Quellcode', or: 'oder', changelog: 'Änderungen', theme: 'Hell oder dunkel' },
 };

@@ -125,6 +125,6 @@ export const texts = {
     selected: 'Selected: copy it now.',
   },
   outdated:
-    'The site has changed, so a part of this page was not loaded. To get the new version, close the site’s other tabs and reload.',
+    'The site has changed, so parts of this page may not load. To get the new version, close the site’s other tabs and reload.',
   footer: { source: 'Source code', or: 'or', changelog: 'Changelog', theme: 'Light or dark' },
 };
