@@ -245,6 +245,10 @@ run_tests() {
   if [ "$run" = run_in_parallel ] && ! compgen -G "$TARGET_DIR/debug/incremental/*" >/dev/null; then
     export CARGO_INCREMENTAL=0
   fi
+  # rustc's heap grows to gigabytes, so it compiles faster if its allocator, jemalloc, asks for transparent huge pages.
+  if [ -d /sys/kernel/mm/transparent_hugepage ]; then
+    export MALLOC_CONF=${MALLOC_CONF-thp:always,metadata_thp:always}
+  fi
   mkdir -p "$LOGS"
   TEST_RUN=$(mktemp -d)
   export TEST_RUN
