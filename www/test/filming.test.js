@@ -135,6 +135,38 @@ test('an action right after a seek applies at its step, and leaves the stage pau
   assert.ok(player.isPaused);
 });
 
+/** A stage that is filming the scene after a press of Back or Next. */
+async function openAndPress(t, button) {
+  const player = await openLive(t, TRAFFIC);
+  slowDownViews(t);
+  player[button]();
+  await untilFilming(player);
+  return player;
+}
+
+test('every press of Back during the filming counts', async (t) => {
+  const player = await openAndPress(t, 'back');
+  const { number } = player.scenes;
+  await Promise.all([player.back(), player.back(), player.back()]);
+  assert.equal(player.scenes.number, number - 3);
+});
+
+test('a press of Back that is still waiting does not take back a later action', async (t) => {
+  const player = await openAndPress(t, 'back');
+  const waiting = player.back();
+  player.scenes.app.apply('caption', 'crash n1');
+  await waiting;
+  await player.whenReady();
+  assert.match(player.sentence, /n1 crashes/);
+});
+
+test('Space right after Next pauses', async (t) => {
+  const player = await openAndPress(t, 'next');
+  player.togglePlay();
+  await player.whenReady();
+  assert.deepEqual([player.isRunning, player.frame.step], [false, player.shownScene.first]);
+});
+
 test('panels that show the session do not get the end of a scene while it is being filmed', async (t) => {
   const player = await openLive(t, TRAFFIC);
   player.sessionFollows = true;

@@ -59,6 +59,7 @@ const settingStep = ([name, value]) =>
  *
  * @typedef {object} Playhead
  * @property {boolean} isInsideScene whether the session has gone back to follow the picture
+ * @property {boolean} isFilming whether the picture waits for the frames of another scene
  * @property {() => void} alignSession brings the session to the step on screen
  * @property {<T>(change: () => T) => T} act changes the run at that step
  * @property {(work: unknown) => void} holdFor keeps the picture still until the work is done and no menu or dialog is

@@ -72,6 +72,8 @@ function handleKey(event, app, actionWithKey) {
   const found = commandFor(event, focus, allowsCharacters);
   if (!found) return false;
   if (event.repeat && !REPEATING.has(found.command)) return false;
+  // A held key would pile up steps that the stage takes long after its release.
+  if (event.repeat && app.playhead?.isFilming) return true;
   return found.command === 'close' ? closeEverything(app) : app.run(found.command, found.key);
 }
 

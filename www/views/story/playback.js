@@ -33,7 +33,8 @@ export class Playback {
     const { isPaused, isStopped } = this.#playhead;
     const showsEffect = isPaused && scene?.place === 0;
     if (isStopped || showsEffect || this.#player.answer?.isIntroduction) return false;
-    return motion.isPlaying || motion.isMoving;
+    const isAboutToMove = this.#source.filming?.isAhead ?? false;
+    return motion.isPlaying || motion.isMoving || isAboutToMove;
   }
 
   /**

@@ -115,7 +115,7 @@ export class StoryPlayer {
       onRun: (live) => this.#beginRun(live),
       onSessionAhead: () => {
         // Panels that show the session must not give away the end of the scene.
-        if (this.#playhead.sessionFollows) this.#playhead.alignSession();
+        if (this.#playhead.sessionFollows) this.#playhead.waitAtSceneStart();
       },
       onSlowMove: (isSlow) => this.#display.setNotice(isSlow ? this.language.texts.wait : undefined),
       onMove: (move) => {

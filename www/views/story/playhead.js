@@ -61,6 +61,10 @@ export class Playhead {
     return this.#source.live?.isInsideScene ?? false;
   }
 
+  get isFilming() {
+    return this.#source.filming !== undefined;
+  }
+
   /** Whether a pause has stopped the picture. */
   get isStopped() {
     return this.#isStopped;
@@ -217,9 +221,16 @@ export class Playhead {
 
     // If the reader has chosen the session's moment, the scene must not go back from there to play.
     filming.isFinished = !filming.isAhead;
+    if (filming.isAhead) this.waitAtSceneStart();
+    // Waiting steps would lead away from that moment, and Back would take back the action.
+    this.#source.dropWaitingSteps();
+  }
+
+  /** Brings the session to the start of the scene that is being filmed. */
+  waitAtSceneStart() {
     const live = this.#followedRun;
-    if (!live?.current) return;
-    if (filming.isAhead && !live.current.startsTask) live.moveTo(live.current.first);
+    if (!live?.current || live.current.startsTask) return;
+    live.moveTo(live.current.first);
     live.setClock();
   }
 

@@ -39,6 +39,8 @@ export class SceneSource {
   /** The steps of the reader, which can take several moves each. @type {Promise<unknown>} */
   #steps = Promise.resolve();
   #stepCount = 0;
+  /** How often the waiting steps have been dropped. */
+  #dropCount = 0;
   /** What waits for the live run. @type {Promise<unknown> | undefined} */
   #waiting;
   /** The last of that which changes the cluster. Steps must wait for it. @type {Promise<unknown> | undefined} */
@@ -133,20 +135,25 @@ export class SceneSource {
 
   /**
    * Takes a step of the reader after all that is under way. Only one step waits for another, so that a key that is held
-   * down does not run ahead of a slow scene.
+   * down does not run ahead of a slow scene. During the filming all steps wait, and keyboard.js ignores a held key.
    *
    * @param {() => Promise<unknown>} step
    */
   step(step) {
-    if (this.#stepCount > 1) return this.#steps;
+    if (this.#stepCount > 1 && !this.filming) return this.#steps;
+    const dropCount = this.#dropCount;
     const run = async () => {
       await this.#waitingChange;
       while (this.#moveCount > 0) await this.#moves;
-      await step();
+      if (dropCount === this.#dropCount) await step();
     };
     this.#stepCount += 1;
     this.#steps = this.#after(this.#steps, run).finally(() => (this.#stepCount -= 1));
     return this.#steps;
+  }
+
+  dropWaitingSteps() {
+    this.#dropCount += 1;
   }
 
   /**
