@@ -6,6 +6,7 @@ import { setImmediate as nextTask } from 'node:timers/promises';
 import { SvgRenderer } from '../core/widgets/svg.js';
 import { handOverToStage, travelAndShow } from '../views/lab/model/hand-over.js';
 import { frameOf } from '../views/stage/frame.js';
+import { figureHandlers } from '../views/story/handlers.js';
 import { SceneSource } from '../views/story/source.js';
 import { wasm } from './packages.js';
 import { openLive } from './paused-player.js';
@@ -158,6 +159,25 @@ test('a press of Back that is still waiting does not take back a later action', 
   await waiting;
   await player.whenReady();
   assert.match(player.sentence, /n1 crashes/);
+});
+
+test('a click on a server during the seek of Back opens its menu, and the scene then stays', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  const { app, number } = player.scenes;
+  const openedIn = [];
+  app.addPanel('stage-menu', () => openedIn.push(player.scenes.number));
+  // As on a slow computer, each seek takes several slices.
+  let now = 0;
+  t.mock.method(performance, 'now', () => (now += 30));
+  player.back();
+  while (!app.session.isTravelling) await nextTask();
+  const secondPress = player.back();
+
+  figureHandlers(player, { chooser() {}, evidenceLabel() {} }).onMenu({ kind: 'node', id: 'n1' });
+  await secondPress;
+  await player.whenReady();
+
+  assert.deepEqual([...openedIn, player.scenes.number], [number - 1, number - 1]);
 });
 
 test('Space right after Next pauses', async (t) => {

@@ -18,8 +18,14 @@ mock.method(Surroundings.prototype, 'render', () => {});
 export async function openPlayer(t, scenes, language = ENGLISH) {
   const root = fakeHost(ROOMS.laptop);
   root.querySelector = (selector) => (/\.(stage|sentence)$/.test(selector) ? root : null);
+  root.getRootNode = () => root;
   const controller = new AbortController();
-  const player = new StoryPlayer(root, { language, signal: controller.signal, isInteractive: false });
+  const player = new StoryPlayer(root, {
+    language,
+    goLive: async () => scenes,
+    signal: controller.signal,
+    isInteractive: false,
+  });
   // This leaves out the table for screen readers, which needs a real document.
   controller.abort();
   const errors = [];

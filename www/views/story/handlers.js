@@ -1,6 +1,7 @@
 // What clicks and drags in the figure of a story do, and keys.
 
 /** @typedef {import('../stage/stage.js').Thing} Thing */
+/** @typedef {import('./live-scenes.js').LiveScenes} LiveScenes */
 
 /**
  * @param {import('./player.js').StoryPlayer} player
@@ -17,11 +18,16 @@ export function figureHandlers(player, { chooser, tell, evidenceLabel }) {
   /**
    * For what is of no use once the reader has gone on.
    *
-   * @param {(live: import('./live-scenes.js').LiveScenes) => unknown} action
+   * @param {(live: LiveScenes) => unknown} action
    */
   const whileInScene = (action) => {
     const { number } = player.scenes;
-    player.whenLive((live) => live.number === number && action(live), false);
+    // A step that is under way came before the click, so it doesn't count as going on.
+    const { isBusy } = player;
+    const actIfStillWanted = (/** @type {LiveScenes} */ live) => {
+      if (isBusy || live.number === number) action(live);
+    };
+    player.whenLive(actIfStillWanted, false);
   };
   return {
     // Shows what a thing is, or chooses it as an answer.

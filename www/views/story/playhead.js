@@ -222,7 +222,6 @@ export class Playhead {
     // If the reader has chosen the session's moment, the scene must not go back from there to play.
     filming.isFinished = !filming.isAhead;
     if (filming.isAhead) this.waitAtSceneStart();
-    // Waiting steps would lead away from that moment, and Back would take back the action.
     this.#source.dropWaitingSteps();
   }
 

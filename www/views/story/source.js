@@ -152,6 +152,7 @@ export class SceneSource {
     return this.#steps;
   }
 
+  /** For a reader who acts: these steps would lead away from that moment, and Back would take back the action. */
   dropWaitingSteps() {
     this.#dropCount += 1;
   }
@@ -205,7 +206,9 @@ export class SceneSource {
    */
   whenLive(action, isChange, name) {
     // While a long scene is being simulated, the session would refuse the action.
-    const isReady = !this.#waiting && !this.live?.app.session.isTravelling;
+    const isTravelling = this.live?.app.session.isTravelling;
+    if (isTravelling) this.dropWaitingSteps();
+    const isReady = !this.#waiting && !isTravelling;
     if (this.live && isReady) return void action(this.live);
     if (name && this.#waitingNames.has(name)) return undefined;
     this.#waitingNames.add(name);
