@@ -159,6 +159,10 @@ test('a lesson rejects a picture of a newer version and offers a reload, and eac
   const canLoadPicture = () =>
     page.evaluate(async (address) => Boolean(await fetch(address).catch(() => undefined)), url + picture);
   await page.goto(`${url}learn/de/election.html`);
+  // Even after a hard reload, which bypasses the worker.
+  const devTools = await page.context().newCDPSession(page);
+  await Promise.all([page.waitForEvent('load'), devTools.send('Page.reload', { ignoreCache: true })]);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
   await checkForUpdate(page);
   upload = appendFile(join(folder, picture), '\n').then(() => writeVersion('Raft Playground'));
   expect(await canLoadPicture()).toBe(false);

@@ -76,6 +76,7 @@ class FakeCache {
 /** Installs and activates the host's current worker. `messages` collects what it tells the page. */
 async function startWorker(host, cache, { messages = [], active = null } = {}) {
   const listeners = {};
+  let claimCount = 0;
   const pages = { open: { url: SCOPE, postMessage: (message) => messages.push(message) } };
   runInNewContext(fs.readFileSync(join(host.folder, 'service-worker.js'), 'utf8'), {
     ...{ Response, Headers, URL, crypto, btoa },
@@ -84,7 +85,7 @@ async function startWorker(host, cache, { messages = [], active = null } = {}) {
     self: {
       registration: { scope: SCOPE, active },
       clients: {
-        claim() {},
+        claim: () => (claimCount += 1),
         get: async (id) => pages[id],
         matchAll: async ({ includeUncontrolled }) => (includeUncontrolled ? [pages.open] : []),
       },
@@ -96,7 +97,12 @@ async function startWorker(host, cache, { messages = [], active = null } = {}) {
     const request = { method: 'GET', url: SCOPE + path, mode };
     return new Promise((respondWith) => listeners.fetch({ request, clientId: 'open', respondWith }));
   };
-  return { get, messages, read: async (path, mode) => (await get(path, mode)).text() };
+  const takesControl = async () => {
+    const before = claimCount;
+    await new Promise((waitUntil) => listeners.message({ data: 'claim', waitUntil }));
+    return claimCount > before;
+  };
+  return { get, messages, takesControl, read: async (path, mode) => (await get(path, mode)).text() };
 }
 
 async function setUp(t) {
@@ -217,4 +223,16 @@ test('the next build recognizes the files of a site by its worker', async (t) =>
   const { host } = await setUp(t);
   const names = listFiles(host.folder);
   assert.deepEqual(await findEarlierBuild(host.folder, names), names);
+});
+
+test('after a hard reload, the worker takes control only if the host is known to have its version', async (t) => {
+  const { host, cache } = await setUp(t);
+  const worker = await startWorker(host, cache);
+  assert.equal(await worker.takesControl(), true);
+
+  await host.publish({ 'index.html': 'The new app' });
+  assert.equal(await worker.takesControl(), false);
+
+  host.requestsLeft = 0;
+  assert.equal(await worker.takesControl(), false);
 });

@@ -36,10 +36,25 @@ function offerReload() {
   document.head.append(createElement('link', { rel: 'stylesheet', href, onload: show, onerror: show }));
 }
 
+/**
+ * A hard reload bypasses the worker, which then can't check the files that the page loads later.
+ *
+ * @param {ServiceWorkerContainer} workers
+ */
+async function askForControl(workers) {
+  const registration = await workers.getRegistration();
+  const active = registration?.active;
+  // Before the first visit to the app, this can be the worker of another site on the same host.
+  const isOurs = active?.scriptURL === new URL('service-worker.js', scriptUrl).href;
+  if (isOurs) active.postMessage('claim');
+}
+
 try {
-  navigator.serviceWorker.addEventListener('message', ({ data }) => {
+  const workers = navigator.serviceWorker;
+  workers.addEventListener('message', ({ data }) => {
     if (data === 'outdated') offerReload();
   });
+  if (!workers.controller) askForControl(workers).catch(() => {});
 } catch {
   // A page on plain http or in a sandbox has no service worker.
 }

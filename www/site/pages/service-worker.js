@@ -19,6 +19,8 @@ const PATIENCE = worker.patience;
 const PARALLEL_DOWNLOADS = 3;
 /** reload-offer.js listens for this message. */
 const OUTDATED = 'outdated';
+/** reload-offer.js sends this message from a page that runs without the worker. */
+const CLAIM = 'claim';
 const PREVIEW_PAGE = /^s\/(?<story>\w+)(-(?<scene>\w+))?\.html$/;
 
 /** @param {string} name */
@@ -93,19 +95,20 @@ async function install() {
 
   // On a first visit, no earlier worker keeps the files of a new version away from the open pages.
   const isFirstVisit = !worker.registration.active;
-  if (isFirstVisit && (await hasHostChanged())) {
+  // A wrong checksum alone doesn't prove an update: a host that rewrites pages causes one on every visit.
+  if (isFirstVisit && (await compareWithHost()) === 'changed') {
     const pages = await worker.clients.matchAll({ includeUncontrolled: true });
     for (const page of pages) if (page.url.startsWith(scope)) page.postMessage(OUTDATED);
   }
   throw failure.reason;
 }
 
-/** A wrong checksum alone doesn't prove this: a host that rewrites pages causes one on every visit. */
-async function hasHostChanged() {
+/** @returns {Promise<'same' | 'changed' | 'unknown'>} whether the host still has this worker's version */
+async function compareWithHost() {
   const response = await fetch(`${scope}service-worker.js`, { cache: 'no-cache' }).catch(() => Response.error());
-  if (!response.ok) return false;
+  if (!response.ok) return 'unknown';
   const script = await response.text();
-  return Object.values(files).some((checksum) => !script.includes(checksum));
+  return Object.values(files).every((checksum) => script.includes(checksum)) ? 'same' : 'changed';
 }
 
 async function activate() {
@@ -114,6 +117,11 @@ async function activate() {
   for (const { url } of await cache.keys()) if (!keys.has(url)) await cache.delete(url);
   // The page of the first visit needs no reload to work without a network.
   await worker.clients.claim();
+}
+
+/** After a hard reload, a page has the host's version. It may get this worker's files only if that is the same. */
+async function claimIfCurrent() {
+  if ((await compareWithHost()) === 'same') await worker.clients.claim();
 }
 
 /** @param {number} millis */
@@ -219,7 +227,9 @@ async function answer(event, name) {
 
 worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(install()));
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(activate()));
-worker.addEventListener('message', () => worker.skipWaiting());
+worker.addEventListener('message', (/** @type {any} */ event) => {
+  event.waitUntil(event.data === CLAIM ? claimIfCurrent() : worker.skipWaiting());
+});
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
   const name = event.request.method === 'GET' ? nameOf(event.request.url) : undefined;
   if (name) event.respondWith(answer(event, name));
