@@ -1,6 +1,7 @@
 // The scenes of the run of an app, which the reader can change. Whatever changes the run, such as a menu, a key or a
 // script, becomes a scene, too.
 
+import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
 import { thingFacts, thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
@@ -45,6 +46,32 @@ export class LiveScenes extends Scenes {
   setClock() {
     const { player, session } = this.app;
     if (player.now !== session.view.now) player.travel(() => undefined);
+  }
+
+  /**
+   * Replays the earlier scenes in slices, the latest one first, and yields the rules of each scene's steps. It uses a
+   * copy of the run, so that it doesn't get in the camera's way.
+   *
+   * @param {() => boolean} isWanted
+   */
+  async *replayEarlierRules(isWanted) {
+    const run = Session.copyRun(this.app.session);
+    const yieldIfDue = startSlicing();
+    try {
+      for (const { first, to } of this.earlier.reverse()) {
+        /** @type {{ step: number, rules?: number[] }[]} */
+        const steps = [];
+        while (first + steps.length <= to) {
+          const step = first + steps.length;
+          if (run.approach(step)) steps.push({ step, rules: run.view.rules });
+          await yieldIfDue();
+          if (!isWanted()) return;
+        }
+        yield steps;
+      }
+    } finally {
+      run.free();
+    }
   }
 
   /** @param {Thing} thing */

@@ -8,11 +8,12 @@ import { rulesTexts } from './texts.js';
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
 /** @typedef {import('./report.js').Report} Report */
+/** @typedef {Pick<Frame, 'step' | 'rules'>} FrameRules */
 
 /**
  * The steps of a scene that fire a rule. As on the stage, heartbeats count only if nothing else happens.
  *
- * @param {Frame[]} frames the first one is from before the scene
+ * @param {FrameRules[]} frames the first one is from before the scene
  * @returns {{ step: number, report: Report }[]}
  */
 function stepsOf(frames) {
@@ -27,7 +28,7 @@ function stepsOf(frames) {
 /**
  * What the last rule of some scenes has reported.
  *
- * @param {{ frames: Frame[] }[]} scenes
+ * @param {{ frames: FrameRules[] }[]} scenes
  */
 export function lastReport(scenes) {
   for (const { frames } of [...scenes].reverse()) {
@@ -44,10 +45,10 @@ export class StageRules {
   #frames = [];
   /** @type {ReturnType<typeof stepsOf>} */
   #steps = [];
-  /** The scenes before this one. @type {{ frames: Frame[] }[]} */
-  #earlierScenes = [];
-  /** @type {{ report: Report | undefined } | undefined} */
+  /** What stays lit until a step of this scene has shown. @type {Report | undefined} */
   #earlier;
+  /** Whether a replay of the earlier scenes has yet to look for that. It is slow, so it waits until it's needed. */
+  #needsReplay = false;
   /** @type {{ frame: Frame, report: Report | undefined } | undefined} */
   #paused;
 
@@ -75,16 +76,28 @@ export class StageRules {
     // A rule that has fired, or has not, would answer the question that follows.
     const isHidden = hidden !== 'nothing';
     const isRaft = 'app' in scenes ? scenes.app.session.vocabulary.protocol === 'raft' : scenes.epoch === 'term';
-    const report = isHidden || !isRaft ? undefined : (latest ?? this.#earlierReport);
+    const report = isHidden || !isRaft ? undefined : (latest ?? this.#earlier);
     // A calm cluster never rests by itself: one round of heartbeats follows the other.
     const isResting = isPaused || (isAtEnd && !isIdle);
     this.#panel.show({ report, isRaft, isResting, isHidden, isEarlier: report !== undefined && !latest });
+
+    const showsEarlier = isRaft && !isHidden && !latest;
+    // While the next scene loads, the earlier scenes of the run are not those of the picture.
+    const canReplay = 'app' in scenes && scenes.current === shownScene;
+    if (showsEarlier && this.#needsReplay && canReplay) this.#findEarlierReport(scenes);
   }
 
-  /** What stays lit until a step of this scene has shown. Finding it can film scenes, so it waits until it's needed. */
-  get #earlierReport() {
-    this.#earlier ??= { report: lastReport(this.#earlierScenes) ?? readReport(this.#frames[0]?.rules) };
-    return this.#earlier.report;
+  /** @param {import('../story/live-scenes.js').LiveScenes} live */
+  async #findEarlierReport(live) {
+    this.#needsReplay = false;
+    const shownFrames = this.#frames;
+    for await (const frames of live.replayEarlierRules(() => this.#frames === shownFrames)) {
+      const report = lastReport([{ frames }]);
+      if (!report) continue;
+      this.#earlier = report;
+      if (this.#player.frame) this.follow(this.#player.frame);
+      return;
+    }
   }
 
   /**
@@ -101,8 +114,12 @@ export class StageRules {
   #begin(frames) {
     // A round of heartbeats replaces the frames of its scene, which are then known only here.
     const before = this.#frames.at(-1)?.step === frames[0]?.step ? [{ frames: this.#frames }] : [];
-    this.#earlierScenes = [...this.#player.scenes.earlier, ...before];
-    this.#earlier = undefined;
+    // Reading the frames of earlier live scenes would film them, and block the page.
+    const { scenes } = this.#player;
+    const isLive = 'app' in scenes;
+    const report = lastReport(isLive ? before : [...scenes.earlier, ...before]);
+    this.#earlier = report ?? readReport(frames[0]?.rules);
+    this.#needsReplay = isLive && !report;
     this.#frames = frames;
     this.#steps = stepsOf(frames);
   }
