@@ -8,6 +8,8 @@ import { handOverToStage, travelAndShow } from '../views/lab/model/hand-over.js'
 import { frameOf } from '../views/stage/frame.js';
 import { figureHandlers } from '../views/story/handlers.js';
 import { SceneSource } from '../views/story/source.js';
+import { RulesPanel } from '../views/why/panel.js';
+import { StageRules, lastReport } from '../views/why/stage-rules.js';
 import { wasm } from './packages.js';
 import { openLive } from './paused-player.js';
 import { openStage } from './stories.js';
@@ -145,23 +147,68 @@ async function openAndPress(t, button) {
   return player;
 }
 
-test('every press of Back during the filming counts', async (t) => {
-  const player = await openAndPress(t, 'back');
-  const { number } = player.scenes;
-  await Promise.all([player.back(), player.back(), player.back()]);
-  assert.equal(player.scenes.number, number - 3);
-});
-
-test('a press of Back that is still waiting does not take back a later action', async (t) => {
-  const player = await openAndPress(t, 'back');
-  const waiting = player.back();
-  player.scenes.app.apply('caption', 'crash n1');
-  await waiting;
+/** Enters each input as a key or a click would, and waits until the stage has followed the last one. */
+async function enter(player, ...inputs) {
+  const queue = player.scenes.app.inputs;
+  for (const input of inputs) queue.add(input);
+  await new Promise((resolve) => queue.add(resolve));
   await player.whenReady();
+}
+
+test('presses of Back and an action during the filming all count, in their order', async (t) => {
+  const player = await openAndPress(t, 'back');
+  const { app, earlier } = player.scenes;
+  const back = () => player.back();
+
+  await enter(player, back, back, back, () => app.apply('caption', 'crash n1'));
+
   assert.match(player.sentence, /n1 crashes/);
+  assert.equal(player.shownScene.from, earlier.at(-3).to);
 });
 
-test('a click on a server during the seek of Back opens its menu, and the scene then stays', async (t) => {
+test('a click on the timeline does not overtake a press of Back', async (t) => {
+  const player = await openAndPress(t, 'back');
+  const { app, earlier } = player.scenes;
+  app.inputs.add(() => player.back());
+
+  await travelAndShow(app, player, () => app.seekStep(earlier[3].to));
+  await enter(player);
+
+  assert.equal(player.frame.step, earlier[3].to);
+});
+
+test('input does not wait for a scene that Play is loading', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  // Play does nothing while the stage is still following the opened run.
+  await player.whenReady();
+  slowDownViews(t);
+  player.resume();
+  assert.ok(player.isBusy);
+  await untilFilming(player);
+  assert.equal(player.scenes.app.inputs.isBlocked, false);
+  await player.whenReady();
+});
+
+test('after a jump, the rules panel finds the last rule of an earlier scene in slices', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  const { scenes } = player;
+  for (const step of ['crash n1', 'crash n2']) await enter(player, () => scenes.app.apply('caption', step));
+  const expected = lastReport(scenes.earlier);
+  assert.ok(expected);
+  const { number } = scenes;
+  for (const other of [1, 2, 3, 4, number]) await player.goTo(other);
+  const view = slowDownViews(t);
+  const lit = new Promise((resolve) => {
+    t.mock.method(RulesPanel.prototype, 'show', ({ report }) => report && resolve(report));
+  });
+
+  new StageRules({ querySelector() {} }, player, {}).follow(player.frame);
+
+  assert.ok(view.mock.callCount() <= 2, `${view.mock.callCount()} views`);
+  assert.deepEqual(await lit, expected);
+});
+
+test('a click on a server during the seek of Back opens its menu after all earlier presses', async (t) => {
   const player = await openLive(t, TRAFFIC);
   const { app, number } = player.scenes;
   const openedIn = [];
@@ -171,16 +218,15 @@ test('a click on a server during the seek of Back opens its menu, and the scene 
   t.mock.method(performance, 'now', () => (now += 30));
   player.back();
   while (!app.session.isTravelling) await nextTask();
-  const secondPress = player.back();
+  app.inputs.add(() => player.back());
 
   figureHandlers(player, { chooser() {}, evidenceLabel() {} }).onMenu({ kind: 'node', id: 'n1' });
-  await secondPress;
-  await player.whenReady();
+  await enter(player);
 
-  assert.deepEqual([...openedIn, player.scenes.number], [number - 1, number - 1]);
+  assert.deepEqual([...openedIn, player.scenes.number], [number - 2, number - 2]);
 });
 
-test('Space right after Next pauses', async (t) => {
+test('Space during the filming of the next scene pauses', async (t) => {
   const player = await openAndPress(t, 'next');
   player.togglePlay();
   await player.whenReady();

@@ -11,6 +11,7 @@ import { errorMessage } from '../../core/model/format.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';
 import { listenToDrops } from '../../core/widgets/drop.js';
+import { InputQueue } from '../../core/session/input-queue.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { findRun, keepRun } from './dropped-run.js';
 import { describeInference, paintNotes } from './notes.js';
@@ -127,7 +128,8 @@ function runKey(command) {
   return isKnown;
 }
 
-listenToKeys(document, /** @type {any} */ ({ run: runKey, clearSelection: () => false }), signal);
+const keyReceiver = { run: runKey, clearSelection: () => false, inputs: new InputQueue() };
+listenToKeys(document, /** @type {any} */ (keyReceiver), signal);
 listenToDrops(
   ({ files, text }) => openChosen(files[0] ?? new File([text], 'dropped text')),
   'Drop a saved run to play it',

@@ -7,6 +7,7 @@ import { findFreeClient, keepClientsDisconnected } from '../model/clients.js';
 import { errorMessage } from '../model/format.js';
 import { suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
+import { InputQueue } from './input-queue.js';
 import { DONE, fromErrorText, isAccepted, messageOf } from './result.js';
 import { Session } from './session.js';
 import { NO_BUGS } from './session-queries.js';
@@ -59,7 +60,6 @@ const settingStep = ([name, value]) =>
  *
  * @typedef {object} Playhead
  * @property {boolean} isInsideScene whether the session has gone back to follow the picture
- * @property {boolean} isFilming whether the picture waits for the frames of another scene
  * @property {() => void} alignSession brings the session to the step on screen
  * @property {<T>(change: () => T) => T} act changes the run at that step
  * @property {(work: unknown) => void} holdFor keeps the picture still until the work is done and no menu or dialog is
@@ -73,6 +73,7 @@ export class App {
   id = `app${(appCount += 1)}`;
   session;
   player;
+  inputs = new InputQueue();
   /** What the visible view does with a command, in place of the usual. @type {CommandTable | undefined} */
   viewCommands;
   /** Closes something of the visible view. @type {(() => boolean) | undefined} returns whether anything was open */

@@ -3,6 +3,7 @@
 // A control that was clicked gives the focus back, so that the next key is a shortcut again. A control that was reached
 // with the Tab key keeps the focus until Esc or Tab.
 
+import { deferClick, deferKey } from './deferred-input.js';
 import { focusedElement, leaveControl, leaveControlByKey } from './focus.js';
 import { focusContextOf } from './focus-context.js';
 import { commandFor, shortcutKey } from './keys.js';
@@ -43,6 +44,14 @@ export function listenToKeys(target, app, signal, actionWithKey) {
   target.addEventListener('click', onControlUsed, { signal });
   target.addEventListener('change', onControlUsed, { signal });
 
+  const onClick = (/** @type {Event} */ event) => {
+    const isDeferred = deferClick(event, app.inputs);
+    // The next key can come before this click has its turn.
+    if (isDeferred) onControlUsed(event);
+  };
+  target.addEventListener('click', onClick, capturing);
+  target.addEventListener('keydown', (event) => deferKey(event, app.inputs, target), capturing);
+
   const onKey = (/** @type {Event} */ event) => {
     if (!(event instanceof KeyboardEvent) || event.defaultPrevented) return;
     const isUsed = handleKey(event, app, actionWithKey);
@@ -72,8 +81,6 @@ function handleKey(event, app, actionWithKey) {
   const found = commandFor(event, focus, allowsCharacters);
   if (!found) return false;
   if (event.repeat && !REPEATING.has(found.command)) return false;
-  // A held key would pile up steps that the stage takes long after its release.
-  if (event.repeat && app.playhead?.isFilming) return true;
   return found.command === 'close' ? closeEverything(app) : app.run(found.command, found.key);
 }
 

@@ -22,16 +22,24 @@ export function figureHandlers(player, { chooser, tell, evidenceLabel }) {
    */
   const whileInScene = (action) => {
     const { number } = player.scenes;
-    // A step that is under way came before the click, so it doesn't count as going on.
-    const { isBusy } = player;
-    const actIfStillWanted = (/** @type {LiveScenes} */ live) => {
-      if (isBusy || live.number === number) action(live);
-    };
-    player.whenLive(actIfStillWanted, false);
+    player.whenLive((live) => live.number === number && action(live), false);
   };
+  /**
+   * Makes a handler wait for the reader's earlier input.
+   *
+   * @template {unknown[]} Args
+   * @param {(...args: Args) => void} handler
+   * @returns {(...args: Args) => void}
+   */
+  function inTurn(handler) {
+    return (...args) => {
+      if ('app' in player.scenes) player.scenes.app.inputs.add(() => handler(...args));
+      else handler(...args);
+    };
+  }
   return {
     // Shows what a thing is, or chooses it as an answer.
-    onSelect(thing, { opensMenu }) {
+    onSelect: inTurn((thing, { opensMenu }) => {
       const choose = chooser();
       if (choose && thing && 'id' in thing) return choose(thing.kind === 'entry' ? String(thing.index) : thing.id);
       player.entry = thing?.kind === 'entry' ? { node: thing.id, index: thing.index } : undefined;
@@ -42,20 +50,20 @@ export function figureHandlers(player, { chooser, tell, evidenceLabel }) {
         // A menu begins with the same facts.
         tell(opensMenu ? '' : (evidence ?? facts));
       });
-    },
-    onMenu(thing, at) {
+    }),
+    onMenu: inTurn((thing, at) => {
       if (thing.kind === 'entry' || chooser()) return;
       const request = { thing, at, heading: evidenceLabel(thing), hidesFacts: player.hidden !== 'nothing' };
       // Once the Lab of a page has loaded, `menu` is its own.
       whileInScene(({ app }) => app.show('stage-menu', request) || app.show('menu', request));
-    },
+    }),
     ...(isInteractive && {
       // Otherwise a message would fly away between the press and the click, and a drag would end at another moment.
       onPress(isDown) {
         endPress?.();
         endPress = isDown ? player.playhead.hold() : undefined;
       },
-      onPartition: (groups) => player.whenLive((live) => live.partition(groups)),
+      onPartition: inTurn((groups) => player.whenLive((live) => live.partition(groups))),
       labelOf: (thing) => player.language.translate(player.scenes.labelOf(thing)),
     }),
   };

@@ -33,9 +33,10 @@ export class Navigation {
    * @param {boolean} [how.skipsMotion] whether to go on from that end: a click that leaves the sentence and the number
    *   of the scene as they are seems to be lost
    * @param {boolean} [how.passesEnd] whether the cluster goes on after the last scene of a story
+   * @param {boolean} [how.isAutomatic] whether Play takes this step
    */
-  next({ skipsMotion = false, passesEnd = false } = {}) {
-    return this.#source.step(async () => {
+  next({ skipsMotion = false, passesEnd = false, isAutomatic = false } = {}) {
+    const step = async () => {
       // After single events, the scene's sentence comes back first, because the reader may never have seen it.
       const { sentence, scene, sequence, answer } = this.#player;
       const hidesSentence = this.#display.tellsEvent && sentence !== scene.sentence;
@@ -43,7 +44,8 @@ export class Navigation {
       if (hidesSentence && isByAuthor && !sequence && !answer) return this.#player.finishMotion();
       if (skipsMotion && this.#canSkipMotion) this.#player.finishMotion();
       if (passesEnd || !this.#player.isAtEnd) await this.#next();
-    });
+    };
+    return this.#source.step(step, { isAutomatic });
   }
 
   /**

@@ -138,9 +138,10 @@ export class Playback {
     const move = this.autoplay.decide(source);
     // After the end of a story, a lecture has its next one.
     const opensNextPart = move === 'stop' && sequence && this.autoplay.mode === 'all';
-    if (move === 'next' || opensNextPart) player.next({ passesEnd: true });
+    const nextConsequence = () => (sequence ? sequence.playOn() : player.nextScene());
+    if (move === 'next' || opensNextPart) player.next({ passesEnd: true, isAutomatic: true });
     else if (move === 'stop') this.stop();
     else if (move === 'idle') source.move(() => source.scenes.idle());
-    else if (move === 'consequence') source.step(() => (sequence ? sequence.playOn() : player.nextScene()));
+    else if (move === 'consequence') source.step(nextConsequence, { isAutomatic: true });
   }
 }

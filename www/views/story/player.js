@@ -387,9 +387,9 @@ export class StoryPlayer {
     return this.#display.motion.isMoving;
   }
 
-  /** Whether a step is still under way. */
+  /** Whether a step is still under way, or input waits for its turn. */
   get isBusy() {
-    return this.#source.isBusy;
+    return this.#source.isBusy || (this.#source.live?.app.inputs.isBlocked ?? false);
   }
 
   /** Why time stands still although the cluster is not calm, unless the scene says so. */

@@ -61,10 +61,6 @@ export class Playhead {
     return this.#source.live?.isInsideScene ?? false;
   }
 
-  get isFilming() {
-    return this.#source.filming !== undefined;
-  }
-
   /** Whether a pause has stopped the picture. */
   get isStopped() {
     return this.#isStopped;
@@ -222,7 +218,6 @@ export class Playhead {
     // If the reader has chosen the session's moment, the scene must not go back from there to play.
     filming.isFinished = !filming.isAhead;
     if (filming.isAhead) this.waitAtSceneStart();
-    this.#source.dropWaitingSteps();
   }
 
   /** Brings the session to the start of the scene that is being filmed. */

@@ -39,8 +39,6 @@ export class SceneSource {
   /** The steps of the reader, which can take several moves each. @type {Promise<unknown>} */
   #steps = Promise.resolve();
   #stepCount = 0;
-  /** How often the waiting steps have been dropped. */
-  #dropCount = 0;
   /** What waits for the live run. @type {Promise<unknown> | undefined} */
   #waiting;
   /** The last of that which changes the cluster. Steps must wait for it. @type {Promise<unknown> | undefined} */
@@ -134,27 +132,23 @@ export class SceneSource {
   }
 
   /**
-   * Takes a step of the reader after all that is under way. Only one step waits for another, so that a key that is held
-   * down does not run ahead of a slow scene. During the filming all steps wait, and keyboard.js ignores a held key.
+   * Takes a step after all that is under way. Only one step waits for another, so that a key that is held
+   * down does not run ahead of a slow scene.
    *
    * @param {() => Promise<unknown>} step
+   * @param {{ isAutomatic?: boolean }} [how] the reader's next input waits for a step, unless Play has taken it
    */
-  step(step) {
-    if (this.#stepCount > 1 && !this.filming) return this.#steps;
-    const dropCount = this.#dropCount;
+  step(step, { isAutomatic = false } = {}) {
+    if (this.#stepCount > 1) return this.#steps;
     const run = async () => {
       await this.#waitingChange;
       while (this.#moveCount > 0) await this.#moves;
-      if (dropCount === this.#dropCount) await step();
+      await step();
     };
     this.#stepCount += 1;
     this.#steps = this.#after(this.#steps, run).finally(() => (this.#stepCount -= 1));
+    if (!isAutomatic) this.live?.app.inputs.blockUntil(this.#steps);
     return this.#steps;
-  }
-
-  /** For a reader who acts: these steps would lead away from that moment, and Back would take back the action. */
-  dropWaitingSteps() {
-    this.#dropCount += 1;
   }
 
   /**
@@ -206,9 +200,7 @@ export class SceneSource {
    */
   whenLive(action, isChange, name) {
     // While a long scene is being simulated, the session would refuse the action.
-    const isTravelling = this.live?.app.session.isTravelling;
-    if (isTravelling) this.dropWaitingSteps();
-    const isReady = !this.#waiting && !isTravelling;
+    const isReady = !this.#waiting && !this.live?.app.session.isTravelling;
     if (this.live && isReady) return void action(this.live);
     if (name && this.#waitingNames.has(name)) return undefined;
     this.#waitingNames.add(name);

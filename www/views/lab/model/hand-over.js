@@ -42,14 +42,14 @@ export async function handOverToStage({ player, session }, { stage, showStage })
 }
 
 /**
- * Travels in time. A visible stage then stands still at that step.
+ * Travels in time, after the reader's earlier input. A visible stage then stands still at that step.
  *
  * @param {App} app
  * @param {StoryPlayer | undefined} stage
  * @param {() => boolean | Promise<boolean>} travel returns whether it has arrived
  */
 export async function travelAndShow(app, stage, travel) {
-  const hasArrived = await travel();
+  const hasArrived = await new Promise((resolve) => app.inputs.add(() => resolve(travel())));
   if (hasArrived && stage?.isVisible) await pauseStageAt(stage, app.session.view.steps);
 }
 
