@@ -192,20 +192,20 @@ test('input does not wait for a scene that Play is loading', async (t) => {
 test('after a jump, the rules panel finds the last rule of an earlier scene in slices', async (t) => {
   const player = await openLive(t, TRAFFIC);
   const { scenes } = player;
-  for (const step of ['crash n1', 'crash n2']) await enter(player, () => scenes.app.apply('caption', step));
+  await player.goTo(scenes.earlier.findLastIndex(({ first, to }) => to - first > 3) + 1);
+  await enter(player, () => scenes.app.apply('caption', 'crash n1'));
   const expected = lastReport(scenes.earlier);
   assert.ok(expected);
   const { number } = scenes;
   for (const other of [1, 2, 3, 4, number]) await player.goTo(other);
   const view = slowDownViews(t);
-  const lit = new Promise((resolve) => {
-    t.mock.method(RulesPanel.prototype, 'show', ({ report }) => report && resolve(report));
-  });
+  const show = t.mock.method(RulesPanel.prototype, 'show', () => {});
 
   new StageRules({ querySelector() {} }, player, {}).follow(player.frame);
 
   assert.ok(view.mock.callCount() <= 2, `${view.mock.callCount()} views`);
-  assert.deepEqual(await lit, expected);
+  const { report } = await new Promise((resolve) => show.mock.mockImplementation(resolve));
+  assert.deepEqual(report, expected);
 });
 
 test('a click on a server during the seek of Back opens its menu after all earlier presses', async (t) => {
