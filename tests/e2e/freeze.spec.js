@@ -282,28 +282,3 @@ test('both windows of a lecture freeze and act at the same event, also after a r
   await waitUntilReady(page);
   await expect.poll(() => readMoment(page)).toEqual(changed);
 });
-
-test('keys and clicks take effect in order after a scene that loads slowly, and a held key counts once', async ({
-  page,
-}) => {
-  await openPage(page, '?story=election&scene=6');
-  const writeStep = await page.evaluate(() => {
-    const { scenes } = window.raftPlayground.stage;
-    const film = scenes.film.bind(scenes);
-    const released = new Promise((resolve) => (window.releaseFilming = resolve));
-    scenes.film = () => released.then(film);
-    return scenes.earlier.at(-3).to;
-  });
-
-  await page.keyboard.press('ArrowLeft');
-  await barButton(page, 'back').click();
-  // This shortcut works only if the button has given back the focus.
-  for (let i = 0; i < 5; i += 1) await page.keyboard.down(',');
-  await page.keyboard.up(',');
-  await barButton(page, 'write').click();
-  await page.evaluate(() => window.releaseFilming());
-
-  await expect(barButton(page, 'undo')).toBeVisible();
-  const action = await page.evaluate(() => window.raftPlayground.stage.scenes.all.find(({ place }) => place === 0));
-  expect(action.from).toBe(writeStep);
-});

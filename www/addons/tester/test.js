@@ -8,10 +8,10 @@
 import { isRefusal, loadWorkerPackage } from '../../core/session/wasm.js';
 import { decodeText } from '../../core/model/decode-text.js';
 import { errorMessage } from '../../core/model/format.js';
+import { InputQueue } from '../../core/session/input-queue.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';
 import { listenToDrops } from '../../core/widgets/drop.js';
-import { InputQueue } from '../../core/session/input-queue.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { findRun, keepRun } from './dropped-run.js';
 import { describeInference, paintNotes } from './notes.js';

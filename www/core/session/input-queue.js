@@ -9,9 +9,13 @@ export class InputQueue {
   #pendingCount = 0;
   #isDelivering = false;
 
+  get isEmpty() {
+    return this.#inputs.length === 0;
+  }
+
   /** Whether a new input would have to wait. Whatever an input does on its turn is part of that turn. */
   get isBlocked() {
-    const hasEarlierInput = this.#pendingCount > 0 || this.#inputs.length > 0;
+    const hasEarlierInput = this.#pendingCount > 0 || !this.isEmpty;
     return hasEarlierInput && !this.#isDelivering;
   }
 
@@ -41,7 +45,7 @@ export class InputQueue {
 
   /** The timer fires after that of `App.update`, so the page has followed one input before it gets the next. */
   #scheduleNext() {
-    if (this.#inputs.length > 0) setTimeout(() => this.#deliverNext());
+    if (!this.isEmpty) setTimeout(() => this.#deliverNext());
   }
 
   #deliverNext() {

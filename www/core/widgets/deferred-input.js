@@ -1,23 +1,33 @@
-// Holds back shortcuts and clicks while the input queue is blocked, and dispatches them again on their turn.
+// Holds back shortcuts, clicks and forms while the input queue is blocked, and dispatches them again on their turn.
 //
-// Typing, scrolling and moving the focus never wait. Neither does a dialog, which may be the way to cancel a long seek.
+// Typing, scrolling and moving the focus never wait. Neither do the keys and buttons of a dialog, which may be the way
+// to cancel a long seek.
 
 import { focusedElement } from './focus.js';
 import { focusContextOf } from './focus-context.js';
 import { commandFor, shortcutKey } from './keys.js';
 import { readPreference } from './preferences.js';
 
+/** @typedef {import('../session/app.js').App} App */
 /** @typedef {import('../session/input-queue.js').InputQueue} InputQueue */
 
 /**
  * @param {Event} event a `keydown` in its capture phase
- * @param {InputQueue} inputs
+ * @param {App} app
  * @param {Node} root gets the key if the focus has left it by then
  */
-export function deferKey(event, inputs, root) {
+export function deferKey(event, app, root) {
+  const { inputs } = app;
   if (!inputs.isBlocked || !(event instanceof KeyboardEvent)) return;
+  const focus = focusContextOf(event.target);
+  const allowsCharacters = readPreference('keys') !== 'off';
+  const command = commandFor(event, focus, allowsCharacters)?.command;
+  // Lectures and the selected thing use characters that have no command.
+  const isCharacter = shortcutKey(event, focus, allowsCharacters)?.length === 1;
   const repeatsClick = event.repeat && event.key === 'Enter' && event.target instanceof HTMLButtonElement;
-  if (!isShortcut(event) && !repeatsClick) return;
+  if (!command && !isCharacter && !repeatsClick) return;
+  // The field must be there for the text that follows. But it would also swallow any earlier key that still waits.
+  if (opensTextField(command, app) && inputs.isEmpty) return;
 
   holdBack(event);
   // A held key would pile up steps that the stage takes long after its release.
@@ -30,29 +40,70 @@ export function deferKey(event, inputs, root) {
 }
 
 /**
+ * @param {import('./keys.js').KeyCommand | undefined} command
+ * @param {App} app
+ */
+function opensTextField(command, app) {
+  if (command === 'request') return app.canShow('clients');
+  return command === 'seek' || command === 'questions' || command === 'scenarios';
+}
+
+/**
  * @param {Event} event a `click` in its capture phase
  * @param {InputQueue} inputs
- * @returns {boolean} whether the click has to wait
+ * @returns {boolean} whether it has to wait
  */
 export function deferClick(event, inputs) {
   // A script that clicks, as for a download, expects the effect right away.
   if (!inputs.isBlocked || !event.isTrusted || !(event.target instanceof Element)) return false;
   // The next scene can replace the icon in a button, and anything in a picture. Pictures queue their own actions.
   const receiver = event.target.closest('button') ?? event.target;
-  if (receiver.closest('.stage, svg, dialog')) return false;
+  if (receiver.closest('.stage, svg, dialog, [role="tab"]')) return false;
+  // These wait later, with their `change` or `submit`.
+  const sendsValues = focusContextOf(receiver).isText || receiver.matches('form [type="submit"]');
+  if (sendsValues) return false;
 
   holdBack(event);
   inputs.add(() => receiver.dispatchEvent(new MouseEvent(event.type, event)));
   return true;
 }
 
-/** @param {KeyboardEvent} event */
-function isShortcut(event) {
-  const focus = focusContextOf(event.target);
-  const allowsCharacters = readPreference('keys') !== 'off';
-  // Lectures and the selected thing use characters that have no command.
-  const isCharacter = shortcutKey(event, focus, allowsCharacters)?.length === 1;
-  return isCharacter || commandFor(event, focus, allowsCharacters) !== undefined;
+/**
+ * Sends a form or a field later, but with the values that it has now.
+ *
+ * @param {Event} event a `submit` or a `change` in its capture phase
+ * @param {InputQueue} inputs
+ * @returns {boolean} whether it has to wait
+ */
+export function deferValues(event, inputs) {
+  const { target } = event;
+  if (!inputs.isBlocked || !(target instanceof Element)) return false;
+  const isForm = target instanceof HTMLFormElement;
+  const controls = isForm ? [...target.elements] : [target];
+  const fields = /** @type {HTMLInputElement[]} */ (controls.filter((control) => focusContextOf(control).isText));
+  // A checkbox has waited with its click.
+  if (!isForm && fields.length === 0) return false;
+
+  holdBack(event);
+  const sent = new Map(fields.map((field) => [field, field.value]));
+  inputs.add(() => {
+    const edited = fields.filter((field) => field.value !== sent.get(field) && field.matches('input, textarea'));
+    const typedSince = new Map(edited.map((field) => [field, field.value]));
+    fillIn(sent);
+    target.dispatchEvent(isForm ? new SubmitEvent(event.type, event) : new Event(event.type, event));
+    fillIn(typedSince);
+  });
+  return true;
+}
+
+/** @param {Map<HTMLInputElement, string>} values */
+function fillIn(values) {
+  for (const [field, value] of values) {
+    if (field.value === value) continue;
+    field.value = value;
+    // Some panels keep a draft of each field, and send that.
+    field.dispatchEvent(new Event('input', { bubbles: true }));
+  }
 }
 
 /** @param {Event} event */

@@ -3,7 +3,7 @@
 // A control that was clicked gives the focus back, so that the next key is a shortcut again. A control that was reached
 // with the Tab key keeps the focus until Esc or Tab.
 
-import { deferClick, deferKey } from './deferred-input.js';
+import { deferClick, deferKey, deferValues } from './deferred-input.js';
 import { focusedElement, leaveControl, leaveControlByKey } from './focus.js';
 import { focusContextOf } from './focus-context.js';
 import { commandFor, shortcutKey } from './keys.js';
@@ -44,13 +44,13 @@ export function listenToKeys(target, app, signal, actionWithKey) {
   target.addEventListener('click', onControlUsed, { signal });
   target.addEventListener('change', onControlUsed, { signal });
 
-  const onClick = (/** @type {Event} */ event) => {
-    const isDeferred = deferClick(event, app.inputs);
-    // The next key can come before this click has its turn.
+  const deferControl = (/** @type {Event} */ event) => {
+    const isDeferred = event.type === 'click' ? deferClick(event, app.inputs) : deferValues(event, app.inputs);
+    // The next key can come before this control has its turn.
     if (isDeferred) onControlUsed(event);
   };
-  target.addEventListener('click', onClick, capturing);
-  target.addEventListener('keydown', (event) => deferKey(event, app.inputs, target), capturing);
+  for (const type of ['click', 'change', 'submit']) target.addEventListener(type, deferControl, capturing);
+  target.addEventListener('keydown', (event) => deferKey(event, app, target), capturing);
 
   const onKey = (/** @type {Event} */ event) => {
     if (!(event instanceof KeyboardEvent) || event.defaultPrevented) return;

@@ -28,6 +28,12 @@ import { Tabs } from './panels/tabs.js';
  * @property {Page} [page] the element has none
  */
 
+/**
+ * Back and Next show their own notice on the stage, and the progress dialog would take the keys that follow them. So it
+ * waits for this many more milliseconds.
+ */
+const STEP_PROGRESS_DELAY = 3000;
+
 export class LabView {
   #app;
   #options;
@@ -72,7 +78,11 @@ export class LabView {
       renderBar: () => this.#isVisible && this.#bar.render(),
     });
     this.#comparison = new Comparison(this.#find('rings'), menuHost, app);
-    app.session.onLongRun = (run) => app.load(async () => (await import('./progress.js')).showProgress(menuHost, run));
+    app.session.onLongRun = (run) => {
+      const show = () => app.load(async () => (await import('./progress.js')).showProgress(menuHost, run));
+      if (app.inputs.isBlocked) setTimeout(show, STEP_PROGRESS_DELAY);
+      else show();
+    };
     // If one of these fails, its section reports it when it opens.
     const preload = () => this.#sections.forEach(({ info }) => info.loadsEarly && info.load().catch(() => {}));
     this.#cluster.firstFrame.then(preload);

@@ -132,8 +132,8 @@ export class SceneSource {
   }
 
   /**
-   * Takes a step after all that is under way. Only one step waits for another, so that a key that is held
-   * down does not run ahead of a slow scene.
+   * Takes a step after all that is under way. Only one step waits for another, so that a key that is held down does not
+   * run ahead of a slow scene.
    *
    * @param {() => Promise<unknown>} step
    * @param {{ isAutomatic?: boolean }} [how] the reader's next input waits for a step, unless Play has taken it

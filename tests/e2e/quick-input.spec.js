@@ -1,0 +1,59 @@
+// Input that follows Back while its scene is still loading. www/test/filming.test.js covers the queue without a DOM.
+
+import { expect, test } from './fixtures.js';
+import { openPage } from './page.js';
+
+const barButton = (page, name) => page.locator(`.action-bar:visible [data-do="${name}"]`);
+
+/** Presses Back, whose scene doesn't appear until the returned function is called. */
+async function goBackSlowly(page) {
+  await page.evaluate(() => {
+    const { scenes } = window.raftPlayground.stage;
+    const film = scenes.film.bind(scenes);
+    const released = new Promise((resolve) => (window.releaseFilming = resolve));
+    scenes.film = () => released.then(film);
+  });
+  await barButton(page, 'back').click();
+  return () => page.evaluate(() => window.releaseFilming());
+}
+
+const readSceneEnd = (page, number) => page.evaluate((at) => window.raftPlayground.stage.scenes.all[at].to, number - 1);
+
+async function waitForAction(page) {
+  const scene = await page.waitForFunction(() =>
+    window.raftPlayground.stage.scenes.all.find(({ place }) => place === 0),
+  );
+  return scene.jsonValue();
+}
+
+test('keys and clicks take effect in order, and a held key counts once', async ({ page }) => {
+  await openPage(page, '?story=election&scene=6');
+  const step = await readSceneEnd(page, 3);
+  const release = await goBackSlowly(page);
+
+  await barButton(page, 'back').click();
+  // This shortcut works only if the button has given back the focus.
+  for (let i = 0; i < 5; i += 1) await page.keyboard.down(',');
+  await page.keyboard.up(',');
+  await barButton(page, 'write').click();
+  await release();
+
+  expect((await waitForAction(page)).from).toBe(step);
+});
+
+test('a form opens right away, and later sends what it contained when it was submitted', async ({ page }) => {
+  await openPage(page, '?story=election&scene=6');
+  const step = await readSceneEnd(page, 5);
+  await page.keyboard.press('w');
+  await expect(page.getByRole('tab', { name: 'Clients' })).toBeVisible();
+  const release = await goBackSlowly(page);
+
+  await page.keyboard.press('c');
+  const field = page.getByRole('textbox', { name: 'Request' });
+  await expect(field).toBeFocused();
+  await page.keyboard.type('x=1\n2');
+  await release();
+
+  expect(await waitForAction(page)).toMatchObject({ from: step, sentence: expect.stringContaining('x=1.') });
+  await expect(field).toHaveValue('x=12');
+});
