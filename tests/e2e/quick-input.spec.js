@@ -57,3 +57,17 @@ test('a form opens right away, and later sends what it contained when it was sub
   expect(await waitForAction(page)).toMatchObject({ from: step, sentence: expect.stringContaining('x=1.') });
   await expect(field).toHaveValue('x=12');
 });
+
+test('a waiting key survives a click in a field, and text for a waiting dialog is no shortcut', async ({ page }) => {
+  await openPage(page, '?story=election&scene=6');
+  await page.keyboard.press('w');
+  await page.getByRole('tab', { name: 'Clients' }).click();
+  const release = await goBackSlowly(page);
+
+  await page.keyboard.type(',g1s');
+  await page.getByRole('textbox', { name: 'Request' }).click();
+  await release();
+
+  await expect(page.getByRole('dialog', { name: 'Go to' })).toBeVisible();
+  expect(await page.evaluate(() => window.raftPlayground.stage.scenes.number)).toBe(4);
+});

@@ -11,10 +11,13 @@ import { readPreference } from './preferences.js';
 /** @typedef {import('../session/app.js').App} App */
 /** @typedef {import('../session/input-queue.js').InputQueue} InputQueue */
 
+/** The queues in which a shortcut waits to open a text field. @type {WeakSet<InputQueue>} */
+const awaitingField = new WeakSet();
+
 /**
  * @param {Event} event a `keydown` in its capture phase
  * @param {App} app
- * @param {Node} root gets the key if the focus has left it by then
+ * @param {Node} root gets the key if its target is gone by then
  */
 export function deferKey(event, app, root) {
   const { inputs } = app;
@@ -26,17 +29,36 @@ export function deferKey(event, app, root) {
   const isCharacter = shortcutKey(event, focus, allowsCharacters)?.length === 1;
   const repeatsClick = event.repeat && event.key === 'Enter' && event.target instanceof HTMLButtonElement;
   if (!command && !isCharacter && !repeatsClick) return;
-  // The field must be there for the text that follows. But it would also swallow any earlier key that still waits.
-  if (opensTextField(command, app) && inputs.isEmpty) return;
+
+  const opensField = opensTextField(command, app);
+  // The field must be there for the text that follows. But its dialog would swallow a key that still waits.
+  if (opensField && inputs.isEmpty) return;
 
   holdBack(event);
   // A held key would pile up steps that the stage takes long after its release.
   if (event.repeat) return;
+  // Text for a field that isn't open yet must not crash servers as a series of shortcuts.
+  if (isCharacter && awaitingField.has(inputs)) return;
+
+  if (opensField) awaitingField.add(inputs);
+  const target = /** @type {Node} */ (event.target);
   inputs.add(() => {
-    const focused = focusedElement();
-    const receiver = focused && root.contains(focused) ? focused : root;
-    receiver.dispatchEvent(new KeyboardEvent(event.type, event));
+    if (opensField) awaitingField.delete(inputs);
+    findKeyReceiver(target, root).dispatchEvent(new KeyboardEvent(event.type, event));
   });
+}
+
+/**
+ * The user may have gone on to a field, which would take the key for text. So the focus only counts in a menu, which an
+ * earlier input has opened.
+ *
+ * @param {Node} target of the key when it was pressed
+ * @param {Node} root
+ */
+function findKeyReceiver(target, root) {
+  const focused = focusedElement();
+  if (focused?.closest('[role="menu"]') && root.contains(focused)) return focused;
+  return root.contains(target) ? target : root;
 }
 
 /**

@@ -36,7 +36,11 @@ export function listenToKeys(target, app, signal, actionWithKey) {
   let lastInputWasPointer = false;
   const capturing = { signal, capture: true };
   target.addEventListener('pointerdown', () => (lastInputWasPointer = true), capturing);
-  target.addEventListener('keydown', () => (lastInputWasPointer = false), capturing);
+  const onKeyboardUsed = (/** @type {Event} */ event) => {
+    // A deferred key can have its turn in the middle of a click.
+    if (event.isTrusted) lastInputWasPointer = false;
+  };
+  target.addEventListener('keydown', onKeyboardUsed, capturing);
 
   const onControlUsed = (/** @type {Event} */ event) => {
     if (lastInputWasPointer) releaseFocus(event);

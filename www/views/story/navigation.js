@@ -33,7 +33,7 @@ export class Navigation {
    * @param {boolean} [how.skipsMotion] whether to go on from that end: a click that leaves the sentence and the number
    *   of the scene as they are seems to be lost
    * @param {boolean} [how.passesEnd] whether the cluster goes on after the last scene of a story
-   * @param {boolean} [how.isAutomatic] whether Play takes this step
+   * @param {boolean} [how.isAutomatic] whether Play or a script takes this step
    */
   next({ skipsMotion = false, passesEnd = false, isAutomatic = false } = {}) {
     const step = async () => {
@@ -127,7 +127,7 @@ export class Navigation {
       await this.#source.whenReady();
       if (this.#player.answer?.isIntroduction) this.#player.showAnswer();
       this.#player.finishMotion();
-      await (count > 0 ? this.next({ passesEnd: true }) : this.back());
+      await (count > 0 ? this.next({ passesEnd: true, isAutomatic: true }) : this.back());
     }
   }
 
