@@ -177,6 +177,24 @@ test('a click on the timeline does not overtake a press of Back', async (t) => {
   assert.equal(player.frame.step, earlier[3].to);
 });
 
+test('waiting seeks end at the last one, even if each takes several slices', async (t) => {
+  const player = await openLive(t, TRAFFIC);
+  const { app, earlier } = player.scenes;
+  const steps = [-2, -4, -6].map((index) => earlier.at(index).to);
+  // Each slice lasts long enough for a timer to fire, and gets only a few events further.
+  const continueSeek = wasm.Playground.prototype.continue_seek;
+  t.mock.method(wasm.Playground.prototype, 'continue_seek', function (count) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    return continueSeek.call(this, Math.min(count, 4));
+  });
+  player.back();
+
+  await Promise.all(steps.map((step) => travelAndShow(app, player, () => app.seekStep(step))));
+  await enter(player);
+
+  assert.equal(player.frame.step, steps.at(-1));
+});
+
 test('input does not wait for a scene that Play is loading', async (t) => {
   const player = await openLive(t, TRAFFIC);
   // Play does nothing while the stage is still following the opened run.

@@ -73,7 +73,7 @@ export class App {
   id = `app${(appCount += 1)}`;
   session;
   player;
-  inputs = new InputQueue();
+  inputs = new InputQueue(() => this.session.isTravelling);
   /** What the visible view does with a command, in place of the usual. @type {CommandTable | undefined} */
   viewCommands;
   /** Closes something of the visible view. @type {(() => boolean) | undefined} returns whether anything was open */

@@ -6,8 +6,15 @@
 export class InputQueue {
   /** @type {(() => void)[]} */
   #inputs = [];
+  /** How many promises from `blockUntil` have yet to settle. */
   #pendingCount = 0;
   #isDelivering = false;
+  #isSeeking;
+
+  /** @param {() => boolean} [isSeeking] whether the session is in a long seek, during which it refuses input */
+  constructor(isSeeking = () => false) {
+    this.#isSeeking = isSeeking;
+  }
 
   get isEmpty() {
     return this.#inputs.length === 0;
@@ -45,11 +52,15 @@ export class InputQueue {
 
   /** The timer fires after that of `App.update`, so the page has followed one input before it gets the next. */
   #scheduleNext() {
-    if (!this.isEmpty) setTimeout(() => this.#deliverNext());
+    if (this.isEmpty) return;
+    if (this.#isSeeking()) setTimeout(() => this.#scheduleNext());
+    else setTimeout(() => this.#deliverNext());
   }
 
   #deliverNext() {
     if (this.#pendingCount > 0) return;
+    if (this.#isSeeking()) return this.#scheduleNext();
+
     const input = this.#inputs.shift();
     this.#isDelivering = true;
     try {

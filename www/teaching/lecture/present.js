@@ -91,7 +91,8 @@ class LectureWindow {
     const host = {
       language: stage.language,
       shown: () => this.#shown,
-      step: (direction) => (direction === '→' ? stage.next() : stage.back()),
+      // A remote control also steps while a field has the focus, where deferred-input.js holds back no key.
+      step: (direction) => app.inputs.add(() => (direction === '→' ? stage.next() : stage.back())),
       send: (command) => app.load(() => lecture.command(command)),
       locals: {
         'qr-code': () => app.show('qr-code'),

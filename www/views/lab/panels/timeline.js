@@ -327,6 +327,8 @@ export class TimelineSlider {
     drag.frame = 0;
     // The session would refuse, and the last place of the pointer would be lost.
     if (this.#app.session.isTravelling) return this.#dragTo(drag.time);
+    // Otherwise each frame of the drag would add a seek to the waiting input.
+    if (this.#app.inputs.isBlocked && !drag.isReleased) return this.#dragTo(drag.time);
     // A key may have started the clock during the drag. It plays after the drag.
     const { clock } = this.#app.player;
     drag.wasPlaying ||= clock.isPlaying;
