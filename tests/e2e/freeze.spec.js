@@ -1,11 +1,10 @@
 // Stopping time: Pause freezes the picture, and an action applies at the moment on screen.
 
 import { expect, test } from './fixtures.js';
-import { copyLink, openDocument, openPage, readView, waitFrames, waitUntilReady } from './page.js';
+import { barButton, copyLink, openDocument, openPage, readView, waitFrames, waitUntilReady } from './page.js';
 import { holdFiles } from './slow.js';
 import { USERS } from './users.js';
 
-const barButton = (page, name) => page.locator(`.action-bar:visible [data-do="${name}"]`);
 const copies = (page) => page.locator('.stage-figure .message.entry[role="button"]');
 const readPicture = async (page) => (await page.locator('.stage-figure').innerHTML()).split('><');
 const readStep = (page) => page.evaluate(() => window.raftPlayground.stage.frame.step);

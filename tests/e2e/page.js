@@ -167,6 +167,8 @@ export const protocolSelect = async (page) =>
 /** A button with exactly this name, in a page or in a part of it. */
 export const button = (parent, name) => parent.getByRole('button', { name, exact: true });
 
+export const barButton = (page, name) => page.locator(`.action-bar:visible [data-do="${name}"]`);
+
 export const timeline = (page) => page.getByRole('slider', { name: 'Time in the run' });
 
 /** The row of a client. */

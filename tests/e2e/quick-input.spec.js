@@ -1,9 +1,7 @@
 // Input that follows Back while its scene is still loading. www/test/filming.test.js covers the queue without a DOM.
 
 import { expect, test } from './fixtures.js';
-import { openPage } from './page.js';
-
-const barButton = (page, name) => page.locator(`.action-bar:visible [data-do="${name}"]`);
+import { barButton, openPage, openTab } from './page.js';
 
 /** Presses Back, whose scene doesn't appear until the returned function is called. */
 async function goBackSlowly(page) {
@@ -61,7 +59,7 @@ test('a form opens right away, and later sends what it contained when it was sub
 test('a waiting key survives a click in a field, and text for a waiting dialog is no shortcut', async ({ page }) => {
   await openPage(page, '?story=election&scene=6');
   await page.keyboard.press('w');
-  await page.getByRole('tab', { name: 'Clients' }).click();
+  await openTab(page, 'Clients');
   const release = await goBackSlowly(page);
 
   await page.keyboard.type(',g1s');

@@ -215,6 +215,7 @@ test('after a jump, the rules panel finds the last rule of an earlier scene in s
   const expected = lastReport(scenes.earlier);
   assert.ok(expected);
   const { number } = scenes;
+  // The camera keeps only a few scenes, so this drops the frames of the earlier one.
   for (const other of [1, 2, 3, 4, number]) await player.goTo(other);
   const view = slowDownViews(t);
   const show = t.mock.method(RulesPanel.prototype, 'show', () => {});

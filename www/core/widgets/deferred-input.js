@@ -1,7 +1,7 @@
 // Holds back shortcuts, clicks and forms while the input queue is blocked, and dispatches them again on their turn.
 //
-// Typing, scrolling and moving the focus never wait. Neither do the keys and buttons of a dialog, which may be the way
-// to cancel a long seek.
+// Typing, scrolling and moving the focus never wait. In a dialog only forms and fields do, because closing it may be the
+// way to cancel a long seek.
 
 import { focusedElement } from './focus.js';
 import { focusContextOf } from './focus-context.js';
@@ -22,6 +22,7 @@ const awaitingField = new WeakSet();
 export function deferKey(event, app, root) {
   const { inputs } = app;
   if (!inputs.isBlocked || !(event instanceof KeyboardEvent)) return;
+
   const focus = focusContextOf(event.target);
   const allowsCharacters = readPreference('keys') !== 'off';
   const command = commandFor(event, focus, allowsCharacters)?.command;
@@ -31,7 +32,7 @@ export function deferKey(event, app, root) {
   if (!command && !isCharacter && !repeatsClick) return;
 
   const opensField = opensTextField(command, app);
-  // The field must be there for the text that follows. But its dialog would swallow a key that still waits.
+  // The field opens right away for the text that follows, unless its dialog would swallow a key that still waits.
   if (opensField && inputs.isEmpty) return;
 
   holdBack(event);
@@ -78,8 +79,10 @@ function opensTextField(command, app) {
 export function deferClick(event, inputs) {
   // A script that clicks, as for a download, expects the effect right away.
   if (!inputs.isBlocked || !event.isTrusted || !(event.target instanceof Element)) return false;
-  // The next scene can replace the icon in a button, and anything in a picture. Pictures queue their own actions.
+
+  // The next scene can replace the icon in a button.
   const receiver = event.target.closest('button') ?? event.target;
+  // Pictures queue their own actions, and a tab changes nothing in the run.
   if (receiver.closest('.stage, svg, dialog, [role="tab"]')) return false;
   // These wait later, with their `change` or `submit`.
   const sendsValues = focusContextOf(receiver).isText || receiver.matches('form [type="submit"]');
@@ -100,6 +103,7 @@ export function deferClick(event, inputs) {
 export function deferValues(event, inputs) {
   const { target } = event;
   if (!inputs.isBlocked || !(target instanceof Element)) return false;
+
   const isForm = target instanceof HTMLFormElement;
   const controls = isForm ? [...target.elements] : [target];
   const fields = /** @type {HTMLInputElement[]} */ (controls.filter((control) => focusContextOf(control).isText));
@@ -109,6 +113,7 @@ export function deferValues(event, inputs) {
   holdBack(event);
   const sent = new Map(fields.map((field) => [field, field.value]));
   inputs.add(() => {
+    // A select isn't restored: rendering may have reset it, and a later choice has its own `change`.
     const edited = fields.filter((field) => field.value !== sent.get(field) && field.matches('input, textarea'));
     const typedSince = new Map(edited.map((field) => [field, field.value]));
     fillIn(sent);

@@ -136,7 +136,7 @@ export class SceneSource {
    * run ahead of a slow scene.
    *
    * @param {() => Promise<unknown>} step
-   * @param {{ isAutomatic?: boolean }} [how] input doesn't wait for an automatic step, because those may never end
+   * @param {{ isAutomatic?: boolean }} [how] input doesn't wait for automatic steps, of which there can be any number
    */
   step(step, { isAutomatic = false } = {}) {
     if (this.#stepCount > 1) return this.#steps;
