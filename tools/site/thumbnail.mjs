@@ -32,13 +32,16 @@ export function sceneOf({ title, scenes }, id) {
 }
 
 /**
- * Colors tell the epochs apart.
+ * Colors tell the epochs apart, and stores would be too small to read.
  *
  * @param {Frame[]} frames
  * @returns {Frame[]}
  */
-const withUnnamedEpochs = (frames) =>
-  JSON.parse(JSON.stringify(frames), (key, value) => (key === 'epoch' && value ? { ...value, text: '' } : value));
+const withFewerWords = (frames) =>
+  JSON.parse(JSON.stringify(frames), (key, value) => {
+    if (key === 'store') return undefined;
+    return key === 'epoch' && value ? { ...value, text: '' } : value;
+  });
 
 /**
  * The stage leaves room for three rows and for words below the heads. Here the rows that there are get it.
@@ -59,7 +62,7 @@ function withHighRows(layout, lastEntry) {
  * @returns {string} an SVG element, which needs www/core/styles/picture.css
  */
 export function thumbnail(recording, { scene, isAsked }, translate) {
-  const frames = withUnnamedEpochs(sceneOf(recording, scene).frames);
+  const frames = withFewerWords(sceneOf(recording, scene).frames);
   const animation = { ...animate(frames), clients: new Map() };
   const { nodes } = frames[frames.length - 1];
   const layout = withHighRows(layoutScene(frames, animation, ROOM), Math.max(...nodes.map(({ last }) => last)));

@@ -5,7 +5,8 @@ import { textWidth } from '../views/stage/text.js';
 /** With the room that core/styles/stage.css and element.css give to the sentence and the buttons. */
 export const ROOMS = {
   projector: { width: 1920, height: 1080, top: 119, bottom: 97 },
-  laptop: { width: 1280, height: 664, top: 73, bottom: 76 },
+  laptop: { width: 1280, height: 664, top: 79, bottom: 77, minSize: 18 },
+  'laptop with a question': { width: 845, height: 664, top: 40, bottom: 77, minSize: 18 },
   phone: { width: 390, height: 844, top: 135, bottom: 143 },
   'phone with a panel': { width: 390, height: 457, top: 71, bottom: 82 },
   'figure on a laptop': { width: 688, height: 387, top: 43, bottom: 35 },

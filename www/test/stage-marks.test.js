@@ -278,7 +278,7 @@ test('a retry is marked, and takes effect once only with a session; another requ
 });
 
 test('a joint entry names its members', () => {
-  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3 → n3 n4 n5');
+  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3→n3 n4 n5');
 });
 
 test('once the members have changed, each server shows its own configuration and what it needs', () => {
@@ -286,9 +286,12 @@ test('once the members have changed, each server shows its own configuration and
   assert.deepEqual(play(ready).textsOf('configuration'), []);
 
   const { textsOf, rows } = play(`${ready}\nisolate n3\ntell n1 members n1 n2 n3 n4 stay\nsettle`);
-  assert.deepEqual(textsOf('configuration n2'), ['needs 2 of', 'n1 n2 n3', 'and 3 of', 'n1 n2 n3 n4']);
+  assert.deepEqual(textsOf('configuration n2'), ['uses old + new']);
   assert.deepEqual(textsOf('configuration n3'), ['needs 2 of', 'n1 n2 n3']);
   assert.match(rows[2][1], /uses n1 n2 n3 \(needs 2\)/);
+
+  const withoutBands = play(`${ready}\ntell n1 members n1 n2 n3 n4 stay\nsettle\ncrash n1`);
+  assert.deepEqual(withoutBands.textsOf('configuration n2'), ['needs 2 of', 'n1 n2 n3', 'and 3 of', 'n1 n2 n3 n4']);
 
   const compact = ['n1', 'n2', 'n3', 'n4'].map((id) => `tell ${id} compact`).join('\n');
   const compacted = play(`${ready}\ntell n1 add n4\nat 500ms settle\n${compact}`);

@@ -51,9 +51,9 @@ function lastSceneOf(scenes) {
 
 test('a scene without steps keeps the answer of the scene before, and no older one', () => {
   const { notes, sentences } = lastSceneOf(scenesOf('stale_read'));
-  assert.deepEqual(notes, ['note c3: x=? …', 'note c4: x=1 ✓']);
+  assert.deepEqual(notes, ['note c3: x=? …', 'note c4: read x=1 from n1']);
   assert.ok(sentences.includes('Client 4 has its answer: x=1.'));
-  assert.deepEqual(lastSceneOf(scenesOf('lease_read_drift')).notes, ['note c3: x=1 ✓']);
+  assert.deepEqual(lastSceneOf(scenesOf('lease_read_drift')).notes, ['note c3: read x=1 from n1']);
 });
 
 test('an answer leaves when a scene with steps begins', () => {

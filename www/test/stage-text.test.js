@@ -1,5 +1,5 @@
 // Every word on the stage can be read: in each shipped scenario, at each size, no text overlaps, is cut off or is under
-// 12 px. Only nine columns in the smallest figure make do with 11 px.
+// 12 px, or 18 px in a window of 1280 by 720. Only nine columns in the smallest figure make do with 11 px.
 //
 // It looks at the pictures that stand still: the start and the end of a scene. In between, it looks at the marks that
 // rest. Widths are those that views/stage/text.js estimates, which are larger than the real ones.
@@ -36,7 +36,7 @@ function findFaults({ marks }, { width, height, top, bottom, minSize = 12 }) {
     if (!mark.transform || mark.opacity === 0) continue;
     const place = mark.transform.match(/-?[\d.]+/g).map(Number);
     const shapes = mark.draw().filter(([tag, { class: name }]) => tag !== 'path' && !/timer|broken/.test(name));
-    const isBoxed = /^(node|entry|message|note|incoming|callout)/.test(mark.key);
+    const isBoxed = /^(node|entry|message|note|store|incoming|callout)/.test(mark.key);
     const needsText = /^(node|entry|client|row)/.test(mark.key);
     if (needsText && !shapes.some(([tag]) => tag === 'text')) faults.push(`${mark.key} has no text`);
     for (const shape of shapes) {
@@ -100,7 +100,7 @@ test('the check finds text that overlaps, is cut off or is too small', () => {
     ...{ key, layer: 'heads', transform: `translate(${x} 100) scale(4)`, content: '', opacity: 1 },
     draw: () => [['text', { class: 'role', 'font-size': size }, 'leader']],
   });
-  assert.deepEqual(findFaults({ marks: [mark('a', 5, 3), mark('b', 200, 2.7), mark('c', 220, 3)] }, ROOMS.laptop), [
+  assert.deepEqual(findFaults({ marks: [mark('a', 5, 4.5), mark('b', 200, 4.4), mark('c', 220, 4.5)] }, ROOMS.laptop), [
     'leader of a is cut off',
     'leader of b is too small',
     'leader of c covers leader of b',
@@ -122,7 +122,7 @@ test('in every shipped scenario, scenes last at most five seconds and all their 
         if (/^say /m.test(text)) assert.ok(!animation.isCrowded, `the messages of the story ${name} have no words`);
         for (const [size, space] of Object.entries(ROOMS)) {
           const isCramped = name === crowd.name && size === 'figure on a phone';
-          const room = { ...space, minSize: isCramped ? 11 : 12 };
+          const room = isCramped ? { ...space, minSize: 11 } : space;
           const layout = layoutScene(frames, animation, room);
           const drawAt = (share, { translate }) =>
             drawPicture(animation, share * animation.duration, layout, { epochWord: translate('term'), translate });

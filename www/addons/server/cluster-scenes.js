@@ -77,6 +77,8 @@ function frameAt(all, flights) {
     // A node that the page cannot reach may still hear its leader. Only a newer leader proves that a majority is lost.
     node.isDeposed = node.isUp && isLeader(cards[at].node) && termOf(cards[at].node) < newestLeaderTerm;
     node.role = ABSENT[cards[at].state] || node.role;
+    // A node reports its store only when it is polled, so the picture could not keep it in step with the log.
+    node.store = undefined;
   }
   return { ...frame, cards, messages: flights.map(({ message }) => message) };
 }

@@ -45,7 +45,11 @@ export class TestScenes extends RecordedScenes {
     const frames = views.map(frameOf);
     for (const { step, nodes } of frames) {
       const broken = this.#findings.filter((finding) => finding.certain && finding.step <= step);
-      for (const node of nodes) node.isBroken = broken.some((finding) => finding.node === node.name);
+      for (const node of nodes) {
+        node.isBroken = broken.some((finding) => finding.node === node.name);
+        // The tester sees only messages, which don't say what a follower knows to be committed.
+        node.commitIndex = undefined;
+      }
     }
     this.current = { name: '', sentence, frames, hasLines: true };
     this.messages = messages;

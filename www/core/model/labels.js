@@ -138,8 +138,6 @@ export function thingLabel(thing, view, vocabulary) {
  */
 function entryLabel({ id, index }, view, vocabulary) {
   const node = view.nodes.find((card) => card.id === id)?.node;
-  // Without logs, the stage shows the store.
-  if (view.last_slot === 0) return `${id}: ${node?.store?.[index - 1]?.join('=') ?? ''}`;
   const slot = node?.slots.find((each) => each.index === index);
   if (!slot) return '';
   const state = slot.committed ? 'committed' : 'not committed';

@@ -1,6 +1,7 @@
 // What all parts of a picture share at one time: where the nodes stand, and the marks so far.
 
 import { changeAt } from './animation.js';
+import { findBandOwner } from './counts.js';
 import { clamp, ease, mix } from './curves.js';
 import { columnCenters, scrollRows } from './layout.js';
 import { round } from './text.js';
@@ -112,12 +113,7 @@ export class Canvas {
     return this.animation.hidesVerdicts ? ' undecided' : '';
   }
 
-  /** The node whose two majorities are drawn as bands. Bands cross the other columns, so no other node may count. */
   get bandOwner() {
-    const counting = [...this.nodes.values()].filter(({ counts }) => counts.length > 0);
-    // The two texts of a band need two gaps between columns.
-    if (counting.length !== 1 || this.nodes.size < 3) return undefined;
-    const [node] = counting;
-    return node.counts.length > 1 ? node : undefined;
+    return findBandOwner([...this.nodes.values()]);
   }
 }

@@ -1,16 +1,29 @@
 // The configuration that a node uses, written below its role: `needs 2 of` and `n1 n2 n3`. A joint configuration
-// continues with `and 3 of` and the new voters.
+// continues with `and 3 of` and the new voters, unless the bands below it show them.
 
 import { splitNames } from '../../core/model/name-lines.js';
 import { LINE_HEIGHT } from './log-shapes.js';
+import { sameData } from './same-data.js';
 import { label, say, textWidth } from './text.js';
 
-/** @typedef {import('./frame.js').Configuration} Configuration */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./frame.js').Configuration | 'as the bands'} Configuration */
 
 /** More lines of names would crowd out the logs, so such a group of voters is only counted. */
 const MAX_NAME_LINES = 3;
 /** The rest of a column's width keeps its names apart from those of its neighbors. */
 const WIDTH_SHARE = 0.88;
+
+/**
+ * @param {FrameNode} node
+ * @param {FrameNode | undefined} bandOwner
+ * @returns {Configuration | undefined}
+ */
+export function shownConfiguration({ configuration }, bandOwner) {
+  if (!configuration || !bandOwner) return configuration;
+  const votersOf = (/** @type {{ voters: string[] }[]} */ groups) => groups.map(({ voters }) => voters);
+  return sameData(votersOf(configuration), votersOf(bandOwner.counts)) ? 'as the bands' : configuration;
+}
 
 /**
  * @param {Configuration} configuration
@@ -19,19 +32,20 @@ const WIDTH_SHARE = 0.88;
  * @returns {{ texts: string[], isNames?: boolean }[]} for each line, its wordings from long to short
  */
 function linesOf(configuration, columnWidth, size) {
+  if (configuration === 'as the bands') return [{ texts: ['uses old + new', 'old + new', 'both', ''] }];
   return configuration.flatMap(({ voters, needed }, group) => {
     const verb = needed === undefined ? 'uses' : 'needs';
     const word = group === 0 ? verb : 'and';
-    const heading = {
-      texts: needed === undefined ? [word, ''] : [`${word} ${needed} of`, `${needed} of`, `${needed}/`],
-    };
+    // A number without its verb would read as the votes that the node has.
+    const wordings = needed === undefined ? [word] : [`${word} ${needed} of`, `${word} ${needed}`];
+    const heading = { texts: [...wordings, group === 0 ? '' : '+'] };
 
     for (let count = 1; count <= MAX_NAME_LINES; count++) {
       const lines = splitNames(voters, count);
       const fits = lines.every((line) => textWidth(line, size) <= WIDTH_SHARE * columnWidth);
       if (fits) return [heading, ...lines.map((line) => ({ texts: [line], isNames: true }))];
     }
-    return [heading, { texts: [`${voters.length}`] }];
+    return [heading, { texts: [`${voters.length} voters`, ''] }];
   });
 }
 

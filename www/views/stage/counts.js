@@ -80,3 +80,16 @@ export function withShownCounts(node, shown, frame, arrival) {
   // A count that was completed out of sight would say that the leader still lacks its majority.
   return kept.every(isFull) ? { ...node, counts: kept } : withNamedCounts(node);
 }
+
+/**
+ * The node whose two majorities are drawn as bands. Bands cross the other columns, so no other node may count.
+ *
+ * @param {FrameNode[]} nodes
+ */
+export function findBandOwner(nodes) {
+  const counting = nodes.filter(({ counts }) => counts.length > 0);
+  // The two texts of a band need two gaps between columns.
+  if (counting.length !== 1 || nodes.length < 3) return undefined;
+  const [node] = counting;
+  return node.counts.length > 1 ? node : undefined;
+}

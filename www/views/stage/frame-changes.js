@@ -56,4 +56,7 @@ export const hasVisibleChange = (before, after) =>
  * @param {FrameClient} b
  */
 export const sameClient = (a, b) =>
-  a?.request === b.request && a?.answer === b.answer && a?.isDisconnected === b.isDisconnected;
+  a?.request === b.request &&
+  a?.answer === b.answer &&
+  a?.read?.node === b.read?.node &&
+  a?.isDisconnected === b.isDisconnected;

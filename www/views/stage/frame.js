@@ -21,6 +21,7 @@ import { wordsOf } from './frame-words.js';
  * @property {string} text `x=7`
  * @property {string[]} [labels] what the picture writes in place of `text`, from long to short
  * @property {string[]} [lines] the first label of a configuration, broken into two lines
+ * @property {string} [key] that its command writes
  * @property {string} digest entries with the same digest are equal
  * @property {boolean} [isCommitted] missing while verdicts are hidden; see verdicts.js
  * @property {boolean} [isRefused] whether the store refused its command. The entry is committed all the same.
@@ -45,7 +46,11 @@ import { wordsOf } from './frame-words.js';
  * @typedef {Pick<Count, 'voters' | 'needed'>[]} Configuration
  */
 
+/** @typedef {{ key: string, value: string }} Pair */
+
 /**
+ * The picture omits the mark of each optional fact that a node lacks.
+ *
  * @typedef {object} FrameNode
  * @property {string} id
  * @property {string} name
@@ -65,10 +70,18 @@ import { wordsOf } from './frame-words.js';
  * @property {Entry[]} entries the newest ones
  * @property {Entry} [snapshot] stands for all entries up to its index; its text is its range: `1–6`
  * @property {{ index: number, percent: number }} [incoming] a snapshot of which only parts have arrived
- * @property {string} values of the store: `x=1 y=4`
+ * @property {number} [commitIndex] the highest index that this node knows to be committed
+ * @property {Pair[]} [store] its key-value store, sorted by key
+ * @property {{ leader: string, next: number }} [repair] that leader's nextIndex, until this log has caught up
  */
 
 /** @typedef {'entry' | 'ask' | 'yes' | 'no' | 'ping' | 'snapshot' | 'request' | 'answer' | 'other'} MessageKind */
+
+/**
+ * Consecutive entries of one epoch in a message.
+ *
+ * @typedef {Pick<Entry, 'text' | 'labels'> & { epoch?: Epoch, count: number }} Run
+ */
 
 /**
  * @typedef {object} FrameMessage
@@ -78,7 +91,8 @@ import { wordsOf } from './frame-words.js';
  * @property {MessageKind} kind
  * @property {string} text
  * @property {string[]} [labels] as for an entry
- * @property {Epoch} [epoch]
+ * @property {Epoch} [epoch] of its sender; missing in a message with entries, whose own epochs can be older
+ * @property {Run[]} [runs] its entries, if their epochs are known
  * @property {boolean} isLost
  * @property {boolean} isHeld whether it waits for a paused node
  */
@@ -90,6 +104,7 @@ import { wordsOf } from './frame-words.js';
  * @property {string} [request]
  * @property {string} [wanted] the key whose value it waits for
  * @property {string} [answer] missing while it waits
+ * @property {{ node: string, key: string }} [read] the store that has answered its request for a value
  * @property {boolean} [isOk]
  * @property {string} [failure] the end of `answer` if it is not ok: `refused`, `not found`
  * @property {boolean} [isDisconnected] whether all its links lose every message
@@ -120,6 +135,7 @@ const MAX_WAITING = 4;
 export function frameOf(view) {
   const waitingClients = view.clients.filter(({ running }) => running).length;
   const showsConfigurations = hasMembershipChanged(view);
+  const carried = new Map(view.carried_slots?.map(({ message, runs }) => [message, runs]));
   return {
     step: view.steps,
     time: view.now,
@@ -131,9 +147,10 @@ export function frameOf(view) {
     })),
     clients: view.clients.map((client) => ({
       ...frameClient(client),
+      ...readOf(client.id, view),
       ...(view.disconnected_clients?.includes(client.id) && { isDisconnected: true }),
     })),
-    messages: view.messages.map(frameMessage),
+    messages: view.messages.map((message) => frameMessage(message, carried.get(message.id))),
     cuts: view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`),
     // A field that says nothing is left out, here and below, which keeps recordings small.
     ...(view.rules?.length && { rules: view.rules }),
@@ -178,12 +195,14 @@ function frameNode(card, view) {
     last: node.last_slot,
     entries: node.slots.map((slot) => ({
       ...frameEntry(slot),
+      ...(slot.content?.type === 'put' && { key: slot.content.key }),
       ...(slot.committed && view.refused?.includes(slot.index) && { isRefused: true }),
       ...retryOf(slot, view),
     })),
     ...snapshotsOf(card),
-    values: (node.store ?? []).map(([key, value]) => `${key}=${value}`).join(' '),
-    ...(view.last_slot === 0 && storeAsEntries(node.store ?? [])),
+    commitIndex: node.committed,
+    store: node.store?.map(([key, value]) => ({ key, value })),
+    ...repairOf(id, view),
   };
 }
 
@@ -262,17 +281,17 @@ function snapshotsOf({ node, incoming_snapshot: incoming }) {
 }
 
 /**
- * Without logs, a column shows the store. Equal values have the same color.
+ * If two leaders repair the same log, the one with the higher epoch will have its way.
  *
- * @param {[string, string][]} store
+ * @param {string} id of the follower
+ * @param {View} view
+ * @returns {Pick<FrameNode, 'repair'> | undefined}
  */
-function storeAsEntries(store) {
-  const entries = store.map(([key, value], at) => {
-    const text = `${key}=${value}`;
-    const epoch = { number: value.charCodeAt(value.length - 1), text: '' };
-    return { index: at + 1, epoch, text, digest: text, isCommitted: false };
-  });
-  return { last: entries.length, entries };
+function repairOf(id, { repairs = [], nodes }) {
+  const epochOf = (/** @type {string} */ leader) => nodes.find((card) => card.id === leader)?.node.epoch?.number ?? 0;
+  const own = repairs.filter(({ follower }) => follower === id);
+  const [latest] = own.sort((a, b) => epochOf(b.leader) - epochOf(a.leader));
+  return latest && { repair: { leader: latest.leader, next: latest.next } };
 }
 
 /**
@@ -344,13 +363,27 @@ function frameClient({ id, running, last, leader }) {
 }
 
 /**
+ * @param {string} id of a client
+ * @param {View} view
+ * @returns {Pick<FrameClient, 'read'> | undefined}
+ */
+function readOf(id, { reads }) {
+  const found = reads?.find(({ client }) => client === id);
+  return found && { read: { node: found.node, key: found.key } };
+}
+
+/**
  * @param {Message} message
+ * @param {NonNullable<View['carried_slots']>[number]['runs']} [carried] its entries
  * @returns {FrameMessage}
  */
-export function frameMessage(message) {
+export function frameMessage(message, carried) {
   const { id, from, to, label, content, epoch, lost, held } = message;
   const kind = messageKind(message);
-  return { id, from, to, kind, ...wordsOf(label, content), epoch, isLost: lost !== undefined, isHeld: held };
+  const common = { id, from, to, kind, ...wordsOf(label, content), isLost: lost !== undefined, isHeld: held };
+  if (kind !== 'entry') return { ...common, epoch };
+  const runs = carried?.map((run) => ({ epoch: run.epoch, count: run.count, ...wordsOf(run.text, run.content) }));
+  return { ...common, runs };
 }
 
 /**

@@ -4,9 +4,11 @@
 // hundredth of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing
 // jumps; only the rows of long logs scroll. Where the rows that a scene is about would not fit, the heads shrink.
 
-import { configurationHeight } from './configurations.js';
+import { configurationHeight, shownConfiguration } from './configurations.js';
+import { findBandOwner } from './counts.js';
 import { progress } from './curves.js';
 import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
+import { stripHeight } from './store-shapes.js';
 import { SMALL_TEXT, smallSize, textWidth } from './text.js';
 
 /**
@@ -24,6 +26,8 @@ import { SMALL_TEXT, smallSize, textWidth } from './text.js';
  * @property {number} headY the center of the heads
  * @property {number} rowHeight
  * @property {number} floor the lower edge of the first row
+ * @property {number} base the lower edge of all marks, above the buttons
+ * @property {{ y: number, height: number, lines: number }} store the strip of each key-value store, below the floor
  * @property {number} top where the sky begins, below the sentence
  * @property {number} rows how many are shown
  * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of
@@ -34,8 +38,8 @@ import { SMALL_TEXT, smallSize, textWidth } from './text.js';
  * @property {number} numbersX the middle of the numbers of the rows
  * @property {boolean} isBare whether the logs are long and mostly without commands, so that such an entry shows only
  *   its epoch
- * @property {{ size: number, x: number, isBelow: boolean }} word where the ground says what it means: beside the logs
- *   or below them
+ * @property {{ size: number, x: number, isBelow: boolean, isOmitted?: boolean }} word where the ground says what it
+ *   means: centered beside the logs, or below them and starting at `x`
  * @property {number} minText the size of the smallest text, in units
  * @property {number} minRow the smallest height of a row whose text can be read
  */
@@ -45,6 +49,8 @@ import { SMALL_TEXT, smallSize, textWidth } from './text.js';
 const INITIAL_ROWS = 3;
 /** Even the flattest stage shows this many rows. */
 const MIN_ROWS = 2;
+/** A stage that may be projected shrinks its heads to show this many. */
+const MIN_HALL_ROWS = 5;
 /** Up to this many rows can have the height `HIGH_ROW`. */
 const MAX_HIGH_ROWS = 4;
 /** Of a longer log, only the newest entries are shown. */
@@ -61,22 +67,35 @@ const CRAMPED_TEXT_PIXELS = 11.1;
 const CRAMPED_COLUMN_PIXELS = 36;
 /** No text is smaller in units either, even where a unit is large. */
 const MIN_TEXT_UNITS = 2.2;
+/** A stage of this size may be projected, even beside a question, and the back of a hall needs larger text. */
+const HALL_STAGE_PIXELS = { width: 750, height: 600 };
+const HALL_TEXT_PIXELS = 18.1;
 
 /** To make room for rows, the unit shrinks in steps of this factor, down to a head that just holds its two lines. */
 const UNIT_STEP = 0.95;
 const MIN_UNIT_PIXELS = 2.2;
+/** The size of those lines in units. */
+const MAX_HEAD_TEXT = 5;
+
+// Widths as multiples of the size of the smallest text.
+/** A narrower store gets a second line. */
+const NARROW_STORE = 7;
+/** Enough for `n1 n2 n3 → n3 n4 n5`. */
+const CONFIGURATION_ENTRY = 11.6;
 
 // Heights in units.
 /** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
-const STAGE_HEIGHT = 80;
-const SMALL_STAGE_HEIGHT = 66;
+const STAGE_HEIGHT = 84;
+const SMALL_STAGE_HEIGHT = 72;
 const TALL_STAGE_HEIGHT = 84;
 /** The sky above the heads: as it should be, as it may be if the logs need the room, and at the very least. */
 const FULL_SKY = 25;
 const LOW_SKY = 19;
 const MIN_SKY = 12;
-/** All that stands above the logs. */
-const ABOVE_LOGS = 48;
+/** All that stands above and below the logs. */
+const AROUND_LOGS = 54;
+/** Above and below a store. */
+const STORE_MARGIN = 1;
 /** A row, if there is room: in a short log, and in a longer one. */
 const HIGH_ROW = 10.6;
 const NORMAL_ROW = 7.6;
@@ -99,7 +118,7 @@ const ONE_OF_SEVERAL_CANYONS = 10.7;
 const ROW_NUMBERS = 9;
 /** An entry takes `BLOCK_SHARE` of its column, within these limits. */
 const MIN_BLOCK = 18;
-const MAX_BLOCK = 27.5;
+const MAX_BLOCK = 29;
 /** Between the entries of two neighbors, and between their shafts, at least. */
 const BLOCK_GAP = 1.8;
 const SHAFT_GAP = 0.7;
@@ -127,8 +146,9 @@ const SCROLL_MS = 250;
  * @property {number} [partitions] the highest number of partitions in the scene
  * @property {boolean} [isBare] whether most entries have no command, so that their epoch says all
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
- * @property {import('./frame.js').Configuration[]} [configurations] those that the nodes show in the scene
+ * @property {import('./configurations.js').Configuration[]} [configurations] those that the nodes show in the scene
  * @property {boolean} [hasCounts] whether a node counts anything in the scene
+ * @property {boolean} [hasStores] whether a node has a key-value store
  * @property {boolean} [hasQuestion] whether the reader must answer a question from this picture
  * @property {number} [firstConflict] the lowest index that has different entries in the scene
  */
@@ -137,7 +157,7 @@ const SCROLL_MS = 250;
  * The input of the layout, with the defaults filled in. Here `isBare` means the same as in `Layout`. `isTight` asks for
  * as many rows as can be read.
  *
- * @typedef {Room & Required<Content> & { isTall: boolean, isTight?: boolean }} Input
+ * @typedef {Room & Required<Content> & { isTall: boolean, isTight?: boolean, omitsWords?: boolean }} Input
  */
 
 /**
@@ -149,10 +169,24 @@ function preferredUnit({ width, height, top, bottom, lastEntry, isBare, isTall }
   const space = height - bottom - top;
   if (isTall) return Math.min(width * MAX_TALL_UNIT_SHARE, space / TALL_STAGE_HEIGHT);
   // Logs of epochs are there to be compared, so the heads shrink until all rows fit.
-  const heightInUnits = isBare ? ABOVE_LOGS + LOW_ROW * Math.min(lastEntry, MAX_ROWS) : STAGE_HEIGHT;
+  const heightInUnits = isBare ? AROUND_LOGS + LOW_ROW * Math.min(lastEntry, MAX_ROWS) : STAGE_HEIGHT;
   // A small figure gives up sky before it gives up the size of its words.
   const legibleUnit = Math.min(MIN_TEXT_PIXELS / SMALL_TEXT, space / SMALL_STAGE_HEIGHT);
   return Math.max(space / heightInUnits, legibleUnit);
+}
+
+/** @param {Room} room */
+const isHallStage = ({ width, height }) => width >= HALL_STAGE_PIXELS.width && height >= HALL_STAGE_PIXELS.height;
+
+/**
+ * The size of the smallest text in pixels, unless the columns are cramped.
+ *
+ * @param {Room} room
+ * @param {number} unit
+ */
+function legibleSize(room, unit) {
+  if (!isHallStage(room)) return MIN_TEXT_PIXELS;
+  return Math.max(MIN_TEXT_PIXELS, Math.min(HALL_TEXT_PIXELS, MAX_HEAD_TEXT * unit));
 }
 
 /**
@@ -162,14 +196,17 @@ function preferredUnit({ width, height, top, bottom, lastEntry, isBare, isTall }
  * @param {number} unit
  * @returns {{ word: Layout['word'], sideMargin: number, bottomMargin: number }} with the room that the logs leave to it
  */
-function placeGroundWord({ width, nodes, isTall }, unit) {
-  const size = Math.max(MIN_TEXT_PIXELS, (isTall ? 3 : 2.5) * unit);
+function placeGroundWord(input, unit) {
+  const { width, nodes, isTall } = input;
+  const size = Math.max(legibleSize(input, unit), (isTall ? 3 : 2.5) * unit);
   const sideMargin = textWidth('committed', size) + 3 * unit;
   // The columns are centered, so a margin on the right costs as much on the left.
   const columnWidth = (width - 2 * sideMargin) / nodes;
   const isBelow = isTall || columnWidth < MIN_COLUMN_BESIDE_WORD * unit;
-  if (isBelow) return { word: { size, isBelow, x: width / 2 }, sideMargin: 0, bottomMargin: 1.7 * size };
-  return { word: { size, isBelow, x: width - sideMargin / 2 }, sideMargin, bottomMargin: 0 };
+  if (!isBelow) return { word: { size, isBelow, x: width - sideMargin / 2 }, sideMargin, bottomMargin: 0 };
+
+  const isOmitted = input.omitsWords;
+  return { word: { size, isBelow, isOmitted, x: size / 2 }, sideMargin: 0, bottomMargin: isOmitted ? 0 : 1.7 * size };
 }
 
 /**
@@ -179,20 +216,25 @@ function placeGroundWord({ width, nodes, isTall }, unit) {
  * @param {number} unit the preferred one
  * @param {number} wordMargin what the word on the ground needs on each side
  */
-function layoutColumns({ width, nodes, partitions, lastEntry, isTall }, unit, wordMargin) {
+function layoutColumns(input, unit, wordMargin) {
+  const { width, nodes, partitions, lastEntry, isTall } = input;
   const canyons = Math.max(0, partitions - 1);
   const preferredCanyon = (canyons > 1 ? ONE_OF_SEVERAL_CANYONS : SINGLE_CANYON) * unit;
   const canyonWidth = canyons === 0 ? 0 : Math.min(preferredCanyon, (width * MAX_CANYONS_SHARE) / canyons);
 
   // A digit is about two thirds as wide as its font size.
-  const longestNumber = (0.66 * String(lastEntry).length + 0.3) * MIN_TEXT_PIXELS;
+  const longestNumber = (0.66 * String(lastEntry).length + 0.3) * legibleSize(input, unit);
   const numbersWidth = Math.max(isTall ? width * TALL_ROW_NUMBERS_SHARE : ROW_NUMBERS * unit, longestNumber);
   const margin = Math.max(numbersWidth, wordMargin);
 
-  const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, MAX_COLUMN * unit);
+  // The text of an entry with a configuration stays as long as it is when the unit shrinks.
+  const hasConfigurations = input.configurations.some(({ length }) => length > 0);
+  const longEntry = hasConfigurations ? CONFIGURATION_ENTRY * legibleSize(input, unit) : 0;
+  const maxColumn = Math.max(MAX_COLUMN * unit, longEntry / BLOCK_SHARE);
+  const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, maxColumn);
   const u = Math.min(unit, columnWidth / MIN_COLUMN);
-  const preferredBlock = Math.max(columnWidth * BLOCK_SHARE, MIN_BLOCK * u);
-  const blockWidth = Math.min(preferredBlock, columnWidth - BLOCK_GAP * u, MAX_BLOCK * u);
+  const preferredBlock = Math.min(Math.max(columnWidth * BLOCK_SHARE, MIN_BLOCK * u), MAX_BLOCK * u);
+  const blockWidth = Math.min(Math.max(preferredBlock, longEntry), columnWidth - BLOCK_GAP * u);
   return {
     u,
     columnWidth,
@@ -261,10 +303,12 @@ function headLevel({ top, overwritten }, { floor, rows, rowHeight, statusHeight,
  *
  * @param {Input} input
  */
-function neededRows({ lastEntry, firstConflict, isBare, hasQuestion }) {
+function neededRows(input) {
+  const { lastEntry, firstConflict, isBare, hasQuestion } = input;
   if ((isBare || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
   const rows = lastEntry - Math.max(1, firstConflict - 1) + 1;
-  return rows <= MAX_ROWS ? rows : 0;
+  const minRows = isHallStage(input) ? Math.min(lastEntry, MIN_HALL_ROWS) : 0;
+  return Math.max(minRows, rows <= MAX_ROWS ? rows : 0);
 }
 
 /**
@@ -289,7 +333,7 @@ export function layoutStage(size) {
   const isBare = Boolean(size.isBare) && size.lastEntry > MAX_TALL_ROWS;
   const defaults = { overwritten: 0, partitions: 1, isJoint: false, hasQuestion: false, firstConflict: Infinity };
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
-  const input = { ...defaults, configurations: [], ...size, hasCounts: true, isTall, isBare };
+  const input = { ...defaults, configurations: [], hasStores: false, ...size, hasCounts: true, isTall, isBare };
   const needed = neededRows(input);
   const usual = layoutWithUnit(input, preferredUnit(input));
   const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);
@@ -300,7 +344,10 @@ export function layoutStage(size) {
     const layout = layoutWithUnit(tight, unit);
     if (fits(layout)) return layout;
   }
-  return layoutWithUnit({ ...tight, hasCounts: size.hasCounts ?? true }, Math.min(usual.u, MIN_UNIT_PIXELS));
+
+  // As a last resort, the logs get the room of absent counts, and of the words between them and the stores.
+  const tightest = { ...tight, hasCounts: size.hasCounts ?? true, omitsWords: input.hasStores };
+  return layoutWithUnit(tightest, Math.min(usual.u, MIN_UNIT_PIXELS));
 }
 
 /**
@@ -317,6 +364,22 @@ function statusUnits({ isJoint, hasCounts }, pen) {
 }
 
 /**
+ * Places the stores at the foot of the columns.
+ *
+ * @param {Input} input
+ * @param {Pick<Layout, 'u' | 'blockWidth'>} columns
+ * @param {{ min: number }} pen
+ * @returns {Layout['store']}
+ */
+function layoutStores({ height, bottom, hasStores, isTight }, { u, blockWidth }, pen) {
+  if (!hasStores) return { y: height - bottom, height: 0, lines: 0 };
+  const isNarrow = blockWidth < NARROW_STORE * pen.min * u;
+  const lines = isNarrow && !isTight ? 2 : 1;
+  const strip = stripHeight(lines, pen) * u;
+  return { y: height - bottom - STORE_MARGIN * u - strip, height: strip, lines };
+}
+
+/**
  * Widths come first, since narrow columns shrink the unit in which the heights are measured.
  *
  * @param {Input} input
@@ -329,15 +392,27 @@ function layoutWithUnit(input, unit) {
   const columns = layoutColumns(input, unit, sideMargin);
 
   const { u, radius } = columns;
-  const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : MIN_TEXT_PIXELS;
+  const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : legibleSize(input, u);
   const pen = { min: Math.max(MIN_TEXT_UNITS, minPixels / u) };
-  const floor = height - bottom - bottomMargin;
+  const store = layoutStores(input, columns, pen);
+  const floor = store.y - Math.max(bottomMargin, input.hasStores ? STORE_MARGIN * u : 0);
   const configurationUnits = configurationHeight(input.configurations, columns.columnWidth / u, pen.min);
   const statusHeight = (statusUnits(input, pen) + configurationUnits) * u;
   const rowLayout = layoutRows(input, floor - top - 2 * radius - statusHeight, u, pen);
 
   const firstRow = Math.max(1, lastEntry - rowLayout.rows + 1);
-  const outline = { width, height, top, floor, isTall, isBare, word, configurationHeight: configurationUnits };
+  const outline = {
+    width,
+    height,
+    top,
+    floor,
+    base: height - bottom,
+    store,
+    isTall,
+    isBare,
+    word,
+    configurationHeight: configurationUnits,
+  };
   const layout = { ...outline, ...columns, ...rowLayout, statusHeight, firstRow, minText: pen.min };
   return { ...layout, headY: headLevel(input, layout) };
 }
@@ -375,6 +450,10 @@ export function layoutScene(frames, { entries, network }, room) {
   }
   const allNodes = frames.flatMap(({ nodes }) => nodes);
   const noOps = entries.filter(({ entry }) => entry.text === NO_OP);
+  const configurations = frames.flatMap(({ nodes }) => {
+    const bandOwner = findBandOwner(nodes);
+    return nodes.map((node) => shownConfiguration(node, bandOwner) ?? []);
+  });
   return layoutStage({
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
@@ -383,7 +462,8 @@ export function layoutScene(frames, { entries, network }, room) {
     isBare: noOps.length > entries.length / 2,
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
-    configurations: allNodes.flatMap(({ configuration }) => (configuration ? [configuration] : [])),
+    hasStores: allNodes.some(({ store }) => store),
+    configurations,
     firstConflict: findFirstConflict(entries),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
   });

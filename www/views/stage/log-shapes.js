@@ -31,7 +31,7 @@ export const NO_OP = 'no-op';
  * @param {number} height
  * @param {number} [gap]
  */
-const boxOf = (width, height, gap = GAP) => ({
+export const boxOf = (width, height, gap = GAP) => ({
   x: round(-width / 2),
   y: gap,
   rx: ENTRY_CORNER,
@@ -187,19 +187,30 @@ export function drawEntry(entry, width, height, pen) {
   // The lowest rows are made for epochs. A command can have letters that reach below the line, and needs the gap, too.
   const needsGap = entry.text !== NO_OP && height < LINE_HEIGHT * (pen.min ?? 0) + GAP;
   const box = boxOf(width, height, needsGap ? 0 : GAP);
+  return [
+    ['rect', { class: 'entry-back', ...box }],
+    ['rect', { class: 'entry-box', ...box }],
+    ...drawEntryText(entry, width, height, pen),
+  ];
+}
+
+/**
+ * @param {ShownEntry} entry
+ * @param {number} width of its box
+ * @param {number} height of its row
+ * @param {Pen} pen
+ */
+export function drawEntryText(entry, width, height, pen) {
   const details = detailsOf(entry, pen);
   const hasTwoLines = details.length > 0 && height >= twoLineHeight(pen);
   const drawText = hasTwoLines ? textOnTwoLines : textOnOneLine;
   const room = width - PADDING;
   const wrapped = hasTwoLines ? wrappedText(entry, details, room, height, pen) : undefined;
   // The servers of a configuration say more in small letters than the word "config" does in large ones.
-  const names = entry.lines?.join(' ');
-  const shown = names && textWidth(names, pen.min ?? 0) <= room ? { ...entry, labels: [names] } : entry;
-  return [
-    ['rect', { class: 'entry-back', ...box }],
-    ['rect', { class: 'entry-box', ...box }],
-    ...(wrapped ?? drawText(shown, details, room, height, pen)),
-  ];
+  const spaced = entry.lines?.join(' ') ?? '';
+  const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.min ?? 0) <= room);
+  const shown = names ? { ...entry, labels: [names] } : entry;
+  return wrapped ?? drawText(shown, details, room, height, pen);
 }
 
 /**

@@ -1,9 +1,11 @@
 // The marks of messages, around their own middle; see shapes.js.
 
-import { ENTRY_CORNER, drawEntry, drawSnapshot, twoLineHeight } from './log-shapes.js';
-import { BASELINE, fit, round, say, smallSize, textAt, textWidth } from './text.js';
+import { epochClass } from '../../core/model/epoch-colors.js';
+import { ENTRY_CORNER, GAP, boxOf, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
+import { BASELINE, epochTexts, fit, round, say, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
+/** @typedef {import('./frame.js').Run} Run */
 /** @typedef {import('./text.js').Shape} Shape */
 /** @typedef {import('./text.js').Pen} Pen */
 
@@ -14,11 +16,18 @@ const PILL_PADDING = 3;
 const ENTRY_TEXT = 4;
 /** What an entry or a snapshot adds to the width of its text. */
 const BLOCK_PADDING = 2;
+/** The size of a message without its text. */
+const BLANK_WIDTH = 7;
+const BLANK_HEIGHT = 5;
 
 // Widths as multiples of the size of secondary text.
 const MAX_PILL_WIDTH = 12;
 const MAX_ENTRY_TEXT_WIDTH = 7;
 const MIN_ENTRY_WIDTH = 3.8;
+
+/** A phone has room for this many runs of entries in one message: with their commands, and without. */
+const MAX_WORDED_RUNS = 2;
+const MAX_RUNS = 8;
 
 /** A disc with a check mark. @type {Shape[]} */
 const YES = [
@@ -40,24 +49,30 @@ const HEARTBEAT = [['circle', { class: 'ping', r: 2 }]];
  * @param {number} rx the radius of its corners
  * @returns {Shape[]}
  */
-const blankBox = (className, rx) => [['rect', { class: className, x: -3.5, y: -2.5, width: 7, height: 5, rx }]];
+const blankBox = (className, rx) => [
+  [
+    'rect',
+    { class: className, x: -BLANK_WIDTH / 2, y: -BLANK_HEIGHT / 2, width: BLANK_WIDTH, height: BLANK_HEIGHT, rx },
+  ],
+];
 
 /**
  * A message on its way. The first shape is its outline, from which callers read its size.
  *
- * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'epoch'>} message
+ * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'runs'>} message
  * @param {Pen} pen
  * @param {{ isWordless?: boolean }} [how] for places that have no room for its text
  * @returns {Shape[]}
  */
-export function drawMessage({ kind, text, labels = [text], epoch }, pen, { isWordless = false } = {}) {
+export function drawMessage({ kind, text, labels = [text], runs }, pen, { isWordless = false } = {}) {
   const isPlainOk = kind === 'answer' && (text === 'OK' || text === '');
   if (kind === 'yes' || isPlainOk) return YES;
   if (kind === 'no') return NO;
   if (kind === 'ping') return HEARTBEAT;
   if (kind === 'snapshot') return isWordless ? blankBox('stone', ENTRY_CORNER) : drawFlyingSnapshot(labels, pen);
   if (kind === 'entry') {
-    return isWordless ? blankBox('entry-box', ENTRY_CORNER) : drawFlyingEntry(text ? labels : ['entry'], epoch, pen);
+    const withoutEpoch = { text, labels: text ? labels : ['entry'], count: 1 };
+    return drawFlyingEntries(limitRuns(runs ?? [withoutEpoch]), pen, { isWordless });
   }
 
   const style = kind === 'request' || kind === 'answer' ? 'client' : 'ask';
@@ -76,31 +91,76 @@ function drawFlyingSnapshot(labels, pen) {
   const width = textWidth(say(pen, 'snapshot'), small) + BLOCK_PADDING;
   // Two lines and the cap.
   const height = 2.5 * small + 2.6;
-  return centered(drawSnapshot([labels], width, height, pen), height);
+  return shifted(drawSnapshot([labels], width, height, pen), 'y', -height / 2);
 }
 
 /**
- * @param {string[]} labels the wordings of its command
- * @param {FrameMessage['epoch']} epoch
- * @param {Pen} pen
- */
-function drawFlyingEntry(labels, epoch, pen) {
-  const small = smallSize(pen);
-  const { text, size } = fit(labels, ENTRY_TEXT, MAX_ENTRY_TEXT_WIDTH * small, pen);
-  const width = Math.max(MIN_ENTRY_WIDTH * small, textWidth(text, size) + BLOCK_PADDING);
-  const height = twoLineHeight(pen) + 1.2;
-  return centered(drawEntry({ text, epoch }, width, height, pen), height);
-}
-
-/**
- * Moves the origin of the shapes of a log from their upper edge to their middle.
+ * What the box of a run says, and how wide it is.
  *
+ * @param {Run} run
+ * @param {Pen} pen
+ * @param {{ isBrief: boolean }} how whether it only counts its entries, to leave room for many other runs
+ */
+function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief }) {
+  const small = smallSize(pen);
+  if (isBrief) {
+    const brief = `×${count}`;
+    const shortEpoch = epochTexts(epoch, pen).at(-1) ?? '';
+    return { text: brief, width: Math.max(textWidth(brief, small), textWidth(shortEpoch, small)) + BLOCK_PADDING };
+  }
+  const maxWidth = MAX_ENTRY_TEXT_WIDTH * small;
+  const found =
+    count > 1 ? fit([say(pen, `${count} entries`)], small, Infinity, pen) : fit(labels, ENTRY_TEXT, maxWidth, pen);
+  const width = Math.max(MIN_ENTRY_WIDTH * small, textWidth(found.text, found.size) + BLOCK_PADDING);
+  return { text: found.text, width };
+}
+
+/**
+ * The newest runs of a very long batch share one box, which has no epoch.
+ *
+ * @param {Run[]} runs
+ * @returns {Run[]}
+ */
+function limitRuns(runs) {
+  if (runs.length <= MAX_RUNS) return runs;
+  const count = runs.slice(MAX_RUNS - 1).reduce((sum, run) => sum + run.count, 0);
+  return [...runs.slice(0, MAX_RUNS - 1), { text: '', count }];
+}
+
+/**
+ * The entries of a message side by side, with one box for each run.
+ *
+ * @param {Run[]} runs
+ * @param {Pen} pen
+ * @param {{ isWordless: boolean }} how
+ */
+function drawFlyingEntries(runs, pen, { isWordless }) {
+  const height = isWordless ? BLANK_HEIGHT + 2 * GAP : twoLineHeight(pen) + 1.2;
+  const isBrief = runs.length > MAX_WORDED_RUNS;
+  const blank = { text: '', width: BLANK_WIDTH / runs.length };
+  const boxes = runs.map((run) => ({ epoch: run.epoch, ...(isWordless ? blank : measureRun(run, pen, { isBrief })) }));
+  const totalWidth = boxes.reduce((sum, { width }) => sum + width, 0);
+
+  /** @type {Shape[]} */
+  const shapes = [['rect', { class: 'entry-back', ...boxOf(totalWidth, height) }]];
+  let left = -totalWidth / 2;
+  for (const { text, epoch, width } of boxes) {
+    const className = epoch ? `entry-box ${epochClass(epoch)}` : 'entry-box';
+    shapes.push(['rect', { class: className, ...boxOf(width, height), x: round(left) }]);
+    if (!isWordless) shapes.push(...shifted(drawEntryText({ text, epoch }, width, height, pen), 'x', left + width / 2));
+    left += width;
+  }
+  return shifted(shapes, 'y', -height / 2);
+}
+
+/**
  * @param {Shape[]} shapes
- * @param {number} height
+ * @param {'x' | 'y'} axis
+ * @param {number} by
  * @returns {Shape[]}
  */
-const centered = (shapes, height) =>
-  shapes.map(([tag, attributes, text]) => [tag, { ...attributes, y: round(Number(attributes.y) - height / 2) }, text]);
+const shifted = (shapes, axis, by) =>
+  shapes.map(([tag, attributes, text]) => [tag, { ...attributes, [axis]: round(Number(attributes[axis]) + by) }, text]);
 
 /**
  * A text in a box that is as wide as it needs to be.

@@ -22,7 +22,7 @@ const HALF_PERSON = 4;
 const WAITING_PATH_OPACITY = 0.6;
 
 /** Strikes out a client that is disconnected. @type {import('./text.js').Shape} */
-const SLASH = ['path', { class: 'crack', d: 'M-3 3L3 -3' }];
+const SLASH = ['path', { class: 'slash', d: 'M-3 3L3 -3' }];
 
 /** @param {FrameClient} client */
 const isWaiting = ({ request, answer }) => request !== undefined && answer === undefined;
@@ -34,6 +34,15 @@ function stateOf(client) {
 }
 
 /**
+ * Whether the answer of a client belongs to an earlier scene, and so has left the picture.
+ *
+ * @param {Canvas} canvas
+ * @param {{ at: number, value: FrameClient }} change the last one of the client
+ */
+export const hasOldAnswer = ({ options }, { at, value: { id, answer } }) =>
+  answer !== undefined && at < 0 && !options.keptAnswers?.includes(id);
+
+/**
  * @param {Canvas} canvas
  * @returns {Box[]} the room that the clients and their notes take
  */
@@ -43,7 +52,8 @@ export function paintClients(canvas) {
   const boxes = [];
   const [firstId] = animation.clients.keys();
   for (const [id, track] of animation.clients) {
-    const { at: changedAt, value: client } = changeAt(track, time);
+    const change = changeAt(track, time);
+    const client = change.value;
     const changesInScene = track.length > 1;
     const keepsAnswer = options.keptAnswers?.includes(id);
     // The front page always shows one client, but not the spare ones.
@@ -58,7 +68,7 @@ export function paintClients(canvas) {
     // Of several clients, those that take no part in the scene only keep their place.
     if (!takesPart && animation.clients.size > 1) continue;
     const place = clientPlace(canvas, id);
-    const joinsLater = changedAt > time;
+    const joinsLater = change.at > time;
     if (!place || joinsLater) continue;
 
     boxes.push(paintPerson(canvas, client, place));
@@ -66,8 +76,7 @@ export function paintClients(canvas) {
       const route = routeOf(canvas, { from: id, to: client.to });
       if (route) paintPath(canvas, id, route, { opacity: WAITING_PATH_OPACITY });
     }
-    const hasOldAnswer = client.answer !== undefined && changedAt < 0 && !keepsAnswer;
-    if (client.request === undefined || hasOldAnswer) continue;
+    if (client.request === undefined || hasOldAnswer(canvas, change)) continue;
     const noteBox = paintNote(canvas, client, place);
     if (noteBox) boxes.push(noteBox);
   }
@@ -104,11 +113,15 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
 /**
  * The wordings of what a client waits for, or of its answer, from long to short.
  *
+ * @param {Canvas} canvas
  * @param {FrameClient} client
- * @param {import('./text.js').Pen} pen
  */
-function noteTexts({ request, answer, failure }, pen) {
+function noteTexts({ pen, nodes }, { request, answer, failure, read }) {
   if (answer === undefined) return [`${request} …`, `${request}`, '…'];
+  if (read && !failure) {
+    const text = `${say(pen, 'read')} ${answer}`;
+    return [`${text} ${say(pen, 'from')} ${nodes.get(read.node)?.name}`, text, `← ${answer}`, '←'];
+  }
   if (!failure) return [`${answer} ✓`, '✓'];
   const translated = answer.replace(failure, say(pen, failure));
   const texts = [translated, say(pen, failure), '✗'];
@@ -124,7 +137,7 @@ function noteTexts({ request, answer, failure }, pen) {
  */
 function paintNote(canvas, client, place) {
   const { u } = canvas.layout;
-  const texts = [...noteTexts(client, canvas.pen), ''];
+  const texts = [...noteTexts(canvas, client), ''];
   const shapes = drawPill('client-box', 'client-name', texts, place.noteWidth, canvas.pen);
   if (shapes.length === 0) return undefined;
   const { halfWidth, halfHeight } = boxAround(shapes, place, u);

@@ -3,6 +3,7 @@
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { clamp, ease, mix, progress } from './curves.js';
 import { canyonOpenness, groundLevel, groundOutline } from './ground.js';
+import { knowsCommit } from './knowledge.js';
 import { rowY } from './layout.js';
 import { NO_OP, drawEntry, drawSnapshot } from './log-shapes.js';
 import { BASELINE, epochTexts, label, round, say, smallSize, textAt } from './text.js';
@@ -64,7 +65,7 @@ export function paintLogs(canvas) {
   });
   paintRowNumbers(canvas, columns[0].level);
   if (canvas.animation.hidesVerdicts) paintHiddenNote(canvas);
-  else paintGroundWord(canvas, highestLevel);
+  else if (!layout.word.isOmitted) paintGroundWord(canvas, highestLevel);
   return outline;
 }
 
@@ -98,7 +99,8 @@ function paintGroundWord(canvas, level) {
   // Beside the logs, the word stays just below the surface and rises with it.
   const depth = Math.min(rowHeight / 2, 1.3 * word.size);
   const y = word.isBelow ? floor + 0.95 * word.size : rowY(layout, level) + depth;
-  const text = say(pen, 'committed');
+  const text = word.isBelow ? `↑ ${say(pen, 'committed')}` : say(pen, 'committed');
+  const className = word.isBelow ? 'ground-word start' : 'ground-word';
   const size = canvas.units(word.size);
   canvas.add({
     key: 'ground word',
@@ -106,7 +108,7 @@ function paintGroundWord(canvas, level) {
     opacity,
     transform: canvas.at(word.x, y),
     content: `${text} ${size}`,
-    draw: () => [textAt('ground-word', text, 0, BASELINE * size, size)],
+    draw: () => [textAt(className, text, 0, BASELINE * size, size)],
   });
 }
 
@@ -118,15 +120,14 @@ function paintGroundWord(canvas, level) {
 function paintHiddenNote(canvas) {
   const { animation, time, layout, pen } = canvas;
   const { word, floor } = layout;
-  // A store that stands in for a log has no epochs, and commits nothing.
-  const hasLog = animation.entries.some(({ entry, from }) => entry.epoch.text !== '' && from <= time);
+  const hasLog = animation.entries.some(({ from }) => from <= time);
   if (!hasLog) return;
   const text = say(pen, 'commits hidden');
   const size = canvas.units(word.size);
   // Beside the logs the ground has no room for it, so it stands on the ground, with one word on each line.
   const lines = word.isBelow ? [text] : text.split(' ');
   const y = word.isBelow ? floor + 0.95 * word.size : floor - 1.2 * lines.length * word.size;
-  const className = word.isBelow ? 'row-number covered' : 'row-number';
+  const className = word.isBelow ? 'row-number covered start' : 'row-number';
   canvas.add({
     key: 'hidden note',
     layer: 'ground',
@@ -198,6 +199,26 @@ function paintColumn(canvas, column) {
   paintIncoming(canvas, column);
   const looksEmpty = canvas.marks.length === marksBefore;
   if (looksEmpty && node.last > 0) paintLogEnd(canvas, column);
+  paintNextIndex(canvas, column);
+}
+
+/**
+ * An arrow in the leader's color, which points at the row that the leader will send to this node next.
+ *
+ * @param {Canvas} canvas
+ * @param {Column} column
+ */
+function paintNextIndex(canvas, { x, node: { id, repair } }) {
+  const { layout, nodes } = canvas;
+  if (!repair || repair.next < layout.firstRow) return;
+  canvas.add({
+    key: `next ${repair.leader} ${id}`,
+    layer: 'paths',
+    classes: epochClass(nodes.get(repair.leader)?.epoch),
+    transform: canvas.at(x - layout.blockWidth / 2, rowY(layout, repair.next) + layout.rowHeight / 2),
+    content: '',
+    draw: () => [['path', { class: 'next-index', d: 'M-2 -2.1L1.6 0L-2 2.1z' }]],
+  });
 }
 
 /**
@@ -297,8 +318,9 @@ function paintSnapshot(canvas, { x, node }, stored) {
 }
 
 /**
- * An entry falls out of the head into its row, and turns solid when the ground rises around it. While the surface
- * passes through it, it has two marks: the dashed one, and over that the solid one, which is clipped to the ground.
+ * An entry falls out of the head into its row, and loses its dashes when the ground rises around it. It is filled once
+ * its node knows of the commit. While the surface passes through it, it has two marks: the dashed one, and over that the
+ * committed one, which is clipped to the ground.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -334,8 +356,12 @@ function paintEntry(canvas, { x, y: headY, node, level }, stored) {
   const hasPartInGround = level > entry.index - 1;
   // The ground stops at a gap in the log, so a committed entry above the gap is solid without it.
   const isCommittedAboveGap = entry.isCommitted && level < entry.index - 1;
-  if (hasPartAboveGround) addMark(key, isCommittedAboveGap ? `${classes} committed` : classes);
-  if (hasPartInGround) addMark(`${key} committed`, `${classes} committed${hasPartAboveGround ? ' rising' : ''}`);
+  const isKnown = knowsCommit(node, entry.index);
+  const committed = `${classes} committed${isKnown === false ? ' unaware' : ''}`;
+  // Only a broken protocol lets a node's commitIndex cover an entry that is not committed.
+  const uncommitted = isKnown && stored.committedAt > time ? `${classes} believed` : classes;
+  if (hasPartAboveGround) addMark(key, isCommittedAboveGap ? committed : uncommitted);
+  if (hasPartInGround) addMark(`${key} committed`, hasPartAboveGround ? `${committed} rising` : committed);
 }
 
 /**

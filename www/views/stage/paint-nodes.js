@@ -2,8 +2,9 @@
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { changeAt } from './animation.js';
-import { drawConfiguration } from './configurations.js';
+import { drawConfiguration, shownConfiguration } from './configurations.js';
 import { clamp } from './curves.js';
+import { shownVote } from './knowledge.js';
 import {
   STATUS_SHARE,
   VOTER_GROUPS,
@@ -117,14 +118,16 @@ function paintStatus(canvas, head, node, counts) {
   const width = canvas.units(layout.columnWidth * STATUS_SHARE);
   const textWidth = counts.length === 1 ? canvas.units(countTextWidth(canvas, head, node)) : width;
   const sizes = [width, textWidth, pen.configurationHeight];
+  const vote = shownVote(node, [...canvas.nodes.values()]);
+  const { role, isUp, isPaused, isDeposed, mark, repair } = node;
   canvas.add({
     key: `status ${node.id}`,
     layer: 'statuses',
     classes: 'status',
     transform: canvas.at(head.x, head.y + layout.radius),
-    content: JSON.stringify([node.role, node.isUp, node.isPaused, counts, node.isDeposed, node.mark, sizes]),
+    content: JSON.stringify([role, isUp, isPaused, counts, isDeposed, mark, vote, repair, sizes]),
     draw: () => [
-      ...drawRole(node, canvas.units(layout.columnWidth), pen),
+      ...drawRole({ ...node, vote }, canvas.units(layout.columnWidth), pen),
       ...drawCounts(counts, width, pen, textWidth),
     ],
   });
@@ -135,14 +138,15 @@ function paintStatus(canvas, head, node, counts) {
  * @param {Point} head
  * @param {FrameNode} node
  */
-function paintConfiguration(canvas, head, { id, configuration }) {
+function paintConfiguration(canvas, head, node) {
+  const configuration = shownConfiguration(node, canvas.bandOwner);
   if (!configuration) return;
   const { layout, pen } = canvas;
   // Not rounded, because the lines must break exactly as the layout has counted them.
   const width = layout.columnWidth / layout.u;
   const belowRole = 2.4 + smallSize(pen);
   canvas.add({
-    key: `configuration ${id}`,
+    key: `configuration ${node.id}`,
     layer: 'statuses',
     classes: 'status',
     transform: canvas.at(head.x, head.y + layout.radius),

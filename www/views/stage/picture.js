@@ -6,6 +6,7 @@ import { Canvas } from './canvas.js';
 import { paintLogs } from './paint-logs.js';
 import { paintNodes } from './paint-nodes.js';
 import { paintSky } from './paint-sky.js';
+import { paintStores } from './paint-stores.js';
 
 /** @typedef {import('../../core/model/labels.js').Thing} Thing */
 /** @typedef {import('../../core/model/labels.js').StoredEntry} StoredEntryThing */
@@ -60,6 +61,7 @@ export const LAYERS = ['columns', 'ground', 'statuses', 'entries', 'paths', 'hea
 export function drawPicture(animation, time, layout, options) {
   const canvas = new Canvas(animation, clockAt(animation, time), layout, options);
   const ground = paintLogs(canvas);
+  paintStores(canvas);
   paintNodes(canvas);
   paintSky(canvas);
   options.paintMore?.(canvas);

@@ -5,6 +5,10 @@
 import { html, render } from 'lit-html';
 import { findPartitions } from '../../core/model/partitions.js';
 import { animate } from './animation.js';
+import { withNamedCounts } from './counts.js';
+import { knowsCommit, shownVote } from './knowledge.js';
+import { newPairs } from './store-changes.js';
+import { pairText } from './store-shapes.js';
 import { tableTexts } from './texts.js';
 import { shareLeft } from './timers.js';
 import { frameEvidence } from './verdicts.js';
@@ -14,6 +18,9 @@ import { frameEvidence } from './verdicts.js';
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('../../core/texts/languages.js').Language} Language */
 /** @typedef {import('./verdicts.js').Hidden} Hidden */
+
+/** Nobody would listen to more pairs of a store. */
+const MAX_PAIRS = 12;
 
 /** Words the parts of a frame in the reader's language. */
 class Describer {
@@ -36,7 +43,7 @@ class Describer {
    *
    * @param {FrameNode} node
    */
-  stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside, configuration }) {
+  stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside, configuration, vote, repair }) {
     const { words } = this;
     const role = this.#translate(name);
     const parts = [isUp ? role : words.crashed];
@@ -44,6 +51,8 @@ class Describer {
     // The role of an absent node says already that it is no member.
     if (isOutside && mark !== 'absent') parts.push(words.outside);
     if (epoch) parts.push(`${this.#epochWord} ${epoch.text}`);
+    if (vote) parts.push(words.voted(vote));
+    if (repair) parts.push(words.nextIndex(repair.leader, repair.next));
     if (configuration?.length) parts.push(words.configuration(configuration));
     // Two counts get sentences of their own; see `#describeJointCounts`.
     if (counts.length === 1) parts.push(this.#describeCount(counts[0], mark));
@@ -66,12 +75,15 @@ class Describer {
    * `1: x=7, term 1, committed`
    *
    * @param {Entry} entry
+   * @param {boolean | undefined} isKnown whether its node takes it to be committed
    */
-  entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
+  entryText({ index, text, epoch, isCommitted, isRefused, retry }, isKnown) {
     const { words } = this;
     const parts = [`${index}: ${text}`, `${this.#epochWord} ${epoch.text}`];
     if (isRefused) parts.push(words.refused);
     else if (isCommitted !== undefined) parts.push(isCommitted ? words.committed : words.notCommitted);
+    if (isCommitted && isKnown === false) parts.push(words.unaware);
+    if (!isCommitted && isKnown) parts.push(words.believed);
     if (retry) parts.push(this.#describeRetry(retry));
     return parts.join(', ');
   }
@@ -88,16 +100,37 @@ class Describer {
    *
    * @param {FrameNode} node
    */
-  logOf({ snapshot, incoming, entries, first, last }) {
+  logOf(node) {
+    const { snapshot, incoming, entries, first, last } = node;
     const { words } = this;
     const parts = [];
     if (snapshot) parts.push(`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`);
     // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
     const lastOmitted = entries.length > 0 ? entries[0].index - 1 : last;
     if (lastOmitted >= first) parts.push(words.earlier(lastOmitted));
-    for (const entry of entries) parts.push(this.entryText(entry));
+    for (const entry of entries) parts.push(this.entryText(entry, knowsCommit(node, entry.index)));
     if (incoming) parts.push(words.incoming(incoming.percent));
     return parts.join('; ') || words.empty;
+  }
+
+  /**
+   * `x=1, y=4`. Like the picture, it prefers the keys of the newest entries if the store is long.
+   *
+   * @param {FrameNode} node
+   */
+  storeOf({ store, entries }) {
+    const { words } = this;
+    if (!store) return words.noStore;
+    const keys = entries.map(({ key }) => key);
+    const newestFirst = [...store].sort((a, b) => keys.lastIndexOf(b.key) - keys.lastIndexOf(a.key));
+    return this.#listPairs(store.length > MAX_PAIRS ? newestFirst : store) || words.empty;
+  }
+
+  /** @param {import('./frame.js').Pair[]} pairs */
+  #listPairs(pairs) {
+    const texts = pairs.slice(0, MAX_PAIRS).map(pairText);
+    if (pairs.length > MAX_PAIRS) texts.push(this.words.more(pairs.length - MAX_PAIRS));
+    return texts.join(', ');
   }
 
   /**
@@ -162,7 +195,7 @@ class Describer {
   #describeClients(start, end, keptAnswers) {
     const { words } = this;
     const sentences = [];
-    for (const [i, { id, request, wanted, answer, failure }] of end.clients.entries()) {
+    for (const [i, { id, request, wanted, answer, failure, read }] of end.clients.entries()) {
       const hasOldAnswer = answer !== undefined && answer === start.clients[i]?.answer && !keptAnswers.includes(id);
       if (request === undefined || hasOldAnswer) continue;
       const number = id.slice(1);
@@ -174,6 +207,8 @@ class Describer {
         const translated = failure ? answer.replace(failure, this.#translate(failure)) : answer;
         sentences.push(words.answered(number, translated));
       }
+      const source = end.nodes.find((node) => node.id === read?.node);
+      if (source?.store) sentences.push(words.readFrom(source.name));
     }
     return sentences;
   }
@@ -219,6 +254,8 @@ class Describer {
       if (!old) changes.push(words.added(entry.index, entry.text));
       else if (entry.isCommitted && !old.isCommitted) changes.push(words.nowCommitted(entry.index, entry.text));
     }
+    const applied = after.isUp && before.store && after.store ? newPairs(before.store, after.store) : [];
+    if (applied.length > 0) changes.push(words.applied(this.#listPairs(applied)));
     return changes.join('; ') || words.nothing;
   }
 }
@@ -239,6 +276,18 @@ function withCountsShown(frames, hidden) {
 }
 
 /**
+ * A frame with only the votes that some of a scene's frames are counting.
+ *
+ * @param {Frame} frame
+ * @param {Frame[]} frames
+ * @returns {Frame}
+ */
+function withShownVotes(frame, frames) {
+  const allNodes = frames.flatMap(({ nodes }) => nodes.map(withNamedCounts));
+  return { ...frame, nodes: frame.nodes.map((node) => ({ ...node, vote: shownVote(node, allNodes) })) };
+}
+
+/**
  * A scene in words.
  *
  * @param {Frame[]} frames
@@ -248,16 +297,24 @@ function withCountsShown(frames, hidden) {
  */
 export function describeScene(frames, epochWord, language, { hidden = 'nothing', keptAnswers = [] } = {}) {
   const describer = new Describer(epochWord, language);
-  const start = frameEvidence(withCountsShown(frames.slice(0, 1), hidden), hidden);
-  const end = frameEvidence(withCountsShown(frames, hidden), hidden);
+  const shownAfter = (/** @type {Frame[]} */ played) =>
+    frameEvidence(withShownVotes(withCountsShown(played, hidden), played), hidden);
+  const start = shownAfter(frames.slice(0, 1));
+  const end = shownAfter(frames);
+
+  const { words } = describer;
+  const hasStores = end.nodes.some(({ store }) => store);
+  const headings = [words.node, words.state, words.log, words.changes];
+  if (hasStores) headings.push(words.store);
   const rows = end.nodes.map((node) => {
     const before = start.nodes.find(({ id }) => id === node.id);
-    return [node.name, describer.stateOf(node), describer.logOf(node), describer.changesOf(before, node)];
+    const cells = [node.name, describer.stateOf(node), describer.logOf(node), describer.changesOf(before, node)];
+    return hasStores ? [...cells, describer.storeOf(node)] : cells;
   });
-  const { words } = describer;
+
   const sentences = describer.sentencesOf(start, end, keptAnswers);
   if (hidden !== 'nothing') sentences.unshift(hidden === 'verdicts' ? words.hidesVerdicts : words.hidesRoles);
-  return { words, rows, sentences };
+  return { words, headings, rows, sentences };
 }
 
 /**
@@ -268,7 +325,7 @@ export function describeScene(frames, epochWord, language, { hidden = 'nothing',
  * @param {Language} language
  */
 export function showSceneTable(host, { frames, epochWord, ...how }, language) {
-  const { words, rows, sentences } = describeScene(frames, epochWord, language, how);
+  const { words, headings, rows, sentences } = describeScene(frames, epochWord, language, how);
   const rowOf = (/** @type {string[]} */ [name, ...cells]) =>
     html`<tr>
       <th scope="row">${name}</th>
@@ -287,7 +344,7 @@ export function showSceneTable(host, { frames, epochWord, ...how }, language) {
         </caption>
         <thead>
           <tr>
-            ${[words.node, words.state, words.log, words.changes].map((name) => html`<th scope="col">${name}</th>`)}
+            ${headings.map((name) => html`<th scope="col">${name}</th>`)}
           </tr>
         </thead>
         <tbody>

@@ -173,24 +173,40 @@ export function drawTick(tick) {
 }
 
 /**
+ * What says more about a follower than its role does, from long to short. None if there is no such news.
+ *
+ * @param {Pick<FrameNode, 'vote' | 'repair'>} node
+ * @param {Pen} pen
+ */
+function newsTexts({ vote, repair }, pen) {
+  if (repair) return [`nextIndex ${repair.next}`, `next ${repair.next}`, `▸${repair.next}`];
+  if (vote) return [say(pen, `voted ${vote}`), say(pen, `for ${vote}`), `✓${vote}`];
+  return [];
+}
+
+/**
  * The role of a node, from the rim of its head downwards.
  *
- * @param {FrameNode} node
+ * @param {FrameNode} node with a vote only if that is to be shown
  * @param {number} width of the column
  * @param {Pen} pen
  */
-export function drawRole({ isUp, isPaused, role, mark, isDeposed }, width, pen) {
+export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, repair }, width, pen) {
+  const place = { y: 2 + smallSize(pen) / 2, width };
+  const isUsual = isUp && !isPaused && mark === 'plain';
+  const news = isUsual ? newsTexts({ vote, repair }, pen) : [];
+  if (news.length > 0) return label('role news', [...news, ''], place, pen);
+
   let state = role;
   if (!isUp) state = 'crashed';
   else if (isPaused) state = 'paused';
   const word = say(pen, state);
   // The usual role, such as follower, is left out where it does not fit. Any other state is worth an abbreviation.
-  const isUsual = isUp && !isPaused && mark === 'plain';
   const shortWord = SHORT_STATES.get(state);
   const shortWords = shortWord === undefined ? abbreviations(word) : [say(pen, shortWord)];
   const texts = [word, ...(isUsual ? [] : shortWords), ''];
   const leadsOrCampaigns = isUp && (mark === 'crown' || mark === 'seeking') && !isDeposed;
-  return label(leadsOrCampaigns ? 'role strong' : 'role', texts, { y: 2 + smallSize(pen) / 2, width }, pen);
+  return label(leadsOrCampaigns ? 'role strong' : 'role', texts, place, pen);
 }
 
 /**
@@ -298,8 +314,8 @@ function countTexts(count, pen) {
   const { granted, needed } = count;
   if (needed === undefined) return tallyTexts(count, pen);
   if (isFull(count)) return [`${say(pen, amountOf(granted.length, count))} ✓`, `${granted.length} ✓`, '✓'];
-  const amount = amountOf(needed, count);
-  return [say(pen, `needs ${amount}`), `≥${say(pen, amount)}`, say(pen, `needs ${needed}`), `≥${needed}`];
+  // Without the word "needs", any number reads as what the node has. So the shortest wordings say just that.
+  return [say(pen, `needs ${amountOf(needed, count)}`), say(pen, `needs ${needed}`), ...tallyTexts(count, pen)];
 }
 
 /** The names of the two groups of voters during a membership change, in the order of a node's counts. */

@@ -2,7 +2,8 @@
 //
 // A verdict states what follows from the rules: that an entry is committed or not, how many votes are enough, that a
 // leader has lost its majority, that a guarantee is broken. Evidence is what the rules are applied to: logs, epochs,
-// roles, messages, the answers that a node or a client has received, cut links and crashes.
+// roles, messages, the answers that a node or a client has received, cut links and crashes. What a single node
+// has concluded counts as a verdict, too: its commitIndex, its store, its vote, and a leader's nextIndex.
 //
 // A hidden verdict is a missing field, so whatever draws or words a scene cannot give it away by accident.
 
@@ -48,13 +49,18 @@ const entryEvidence = (entry) => ({
 /**
  * @param {FrameNode} node
  * @param {Hidden} hidden
+ * @param {{ hasLogs: boolean }} cluster without logs, the stores are all the evidence there is
  * @returns {FrameNode}
  */
-function nodeEvidence(node, hidden) {
+function nodeEvidence(node, hidden, { hasLogs }) {
   const evidence = {
     ...node,
     isDeposed: false,
     isBroken: false,
+    commitIndex: undefined,
+    store: hasLogs ? undefined : node.store,
+    vote: undefined,
+    repair: undefined,
     counts: node.counts.map((count) => ({ ...count, needed: undefined })),
     ...(node.configuration && { configuration: node.configuration.map(({ voters }) => ({ voters })) }),
     entries: node.entries.map(entryEvidence),
@@ -72,7 +78,8 @@ function nodeEvidence(node, hidden) {
  */
 export function frameEvidence(frame, hidden) {
   if (hidden === 'nothing') return frame;
-  const nodes = frame.nodes.map((node) => nodeEvidence(node, hidden));
+  const hasLogs = frame.nodes.some(({ last }) => last > 0);
+  const nodes = frame.nodes.map((node) => nodeEvidence(node, hidden, { hasLogs }));
   // The leader would be the one without an election timer.
   return { ...frame, committed: 0, nodes, timers: hidden === 'verdicts' ? frame.timers : {} };
 }
@@ -86,10 +93,11 @@ export function frameEvidence(frame, hidden) {
  */
 export function animationEvidence(animation, hidden) {
   if (hidden === 'nothing') return animation;
+  const hasLogs = animation.entries.length > 0;
   /** @type {Animation['nodes']} */
   const nodes = new Map();
   for (const [id, track] of animation.nodes) {
-    const changes = track.map(({ at, value }) => ({ at, value: nodeEvidence(value, hidden) }));
+    const changes = track.map(({ at, value }) => ({ at, value: nodeEvidence(value, hidden, { hasLogs }) }));
     nodes.set(id, changes);
   }
   const entries = animation.entries.map((stored) => ({

@@ -1,0 +1,81 @@
+// The foot of the picture: the key-value store of each node, and the reads that it has answered.
+
+import { changeAt } from './animation.js';
+import { hasOldAnswer } from './paint-clients.js';
+import { changedKeys, recentKeys } from './store-changes.js';
+import { drawStore, drawStrip, pairText } from './store-shapes.js';
+import { BASELINE, say, textAt } from './text.js';
+
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+
+/** @param {Canvas} canvas */
+export function paintStores(canvas) {
+  const { animation, time, layout, pen } = canvas;
+  const { y, height, lines } = layout.store;
+  const hasStores = [...canvas.nodes.values()].some(({ store }) => store);
+  if (!hasStores) return;
+
+  const strip = { width: canvas.units(layout.blockWidth), height: canvas.units(height), lines };
+  const stripKey = JSON.stringify(strip);
+  const reads = shownReads(canvas);
+  const recent = recentKeys(animation, time);
+
+  for (const { id, store, isUp, isOutside } of canvas.nodes.values()) {
+    if (!store) continue;
+    const transform = canvas.at(canvas.heads.get(id)?.x ?? 0, y);
+    for (const { client } of reads.filter(({ node }) => node === id)) {
+      const draw = () => [drawStrip('store-read', strip)];
+      canvas.add({ key: `read ${client}`, layer: 'ground', transform, content: stripKey, draw });
+    }
+
+    const changed = changedKeys(animation.nodes.get(id) ?? [], time);
+    const recentChanges = recent.filter((key) => changed.includes(key));
+    const important = [...reads.map(({ key }) => key), ...recentChanges, ...changed, ...recent];
+    canvas.add({
+      key: `store ${id}`,
+      layer: 'ground',
+      classes: isUp && !isOutside ? 'store' : 'store faded',
+      standsFor: `node ${id}`,
+      transform,
+      content: `${stripKey} ${store.map(pairText)} ${important} ${changed}`,
+      draw: () => drawStore(store, { important, changed }, strip, pen),
+    });
+  }
+
+  if (!layout.word.isOmitted) paintStoreWord(canvas);
+}
+
+/**
+ * A read stays marked for as long as its client shows the request or the answer.
+ *
+ * @param {Canvas} canvas
+ */
+function shownReads(canvas) {
+  return [...canvas.animation.clients].flatMap(([client, track]) => {
+    const change = changeAt(track, canvas.time);
+    const { read } = change.value;
+    return read && !hasOldAnswer(canvas, change) ? [{ client, ...read }] : [];
+  });
+}
+
+/**
+ * Names the stores below the word "committed", or across from it if both stand between the logs and the stores.
+ *
+ * @param {Canvas} canvas
+ */
+function paintStoreWord(canvas) {
+  const { layout, pen } = canvas;
+  const { word, store, floor, width } = layout;
+  const size = canvas.units(word.size);
+  const text = word.isBelow ? `${say(pen, 'store')} ↓` : say(pen, 'store');
+  const className = word.isBelow ? 'ground-word end' : 'ground-word';
+  canvas.add({
+    key: 'word for stores',
+    layer: 'ground',
+    transform: word.isBelow
+      ? canvas.at(width - word.x, floor + 0.95 * word.size)
+      : canvas.at(word.x, store.y + store.height / 2),
+    content: `${text} ${size}`,
+    draw: () => [textAt(className, text, 0, BASELINE * size, size)],
+  });
+}

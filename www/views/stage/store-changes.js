@@ -1,0 +1,49 @@
+// Follows the key-value stores through a scene: what changes in them, and which keys matter most.
+
+import { sameData } from './same-data.js';
+
+/** @typedef {import('./animation.js').Animation} Animation */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./frame.js').Pair} Pair */
+
+/**
+ * The pairs that a store has gained, or whose value has changed.
+ *
+ * @param {Pair[]} before
+ * @param {Pair[]} after
+ */
+export function newPairs(before, after) {
+  const oldValues = new Map(before.map(({ key, value }) => [key, value]));
+  return after.filter(({ key, value }) => oldValues.get(key) !== value);
+}
+
+/**
+ * The keys that a node has set in the last change of its store. None if that was before the scene.
+ *
+ * @param {import('./animation.js').Track<FrameNode>} track
+ * @param {number} time
+ */
+export function changedKeys(track, time) {
+  for (let i = track.length - 1; i > 0; i--) {
+    if (track[i].at > time) continue;
+    const { store, isUp } = track[i].value;
+    const before = track[i - 1].value.store;
+    // A crash can bring back older values, but it applies nothing.
+    if (!isUp || !store || !before) return [];
+    if (!sameData(before, store)) return newPairs(before, store).map(({ key }) => key);
+  }
+  return [];
+}
+
+/**
+ * The keys that the logs have written so far, the newest first. All stores that are too long for their strip prefer
+ * these keys, so that they can be compared.
+ *
+ * @param {Animation} animation
+ * @param {number} time
+ */
+export function recentKeys({ entries }, time) {
+  const written = entries.filter(({ from }) => from <= time).map(({ entry }) => entry);
+  written.sort((a, b) => b.index - a.index);
+  return [...new Set(written.flatMap(({ key }) => key ?? []))];
+}
