@@ -10,7 +10,7 @@
 import { findPartitions } from '../../core/model/partitions.js';
 import { isFull, isNewYes, withNamedCounts, withShownCounts, withYes } from './counts.js';
 import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient } from './frame-changes.js';
-import { findShownHeartbeats } from './heartbeats.js';
+import { findCommitHeartbeats, findShownHeartbeats } from './heartbeats.js';
 import { initialLog, recordLogChange } from './log-changes.js';
 import { sameData } from './same-data.js';
 import { trackTimer } from './timers.js';
@@ -159,8 +159,25 @@ export function clockAt({ origin, pace }, time) {
  *   end, so that the layout and the choice of messages are those of the whole scene.
  * @returns {Animation}
  */
-export function animate(frames, look = {}, { carried, part } = {}) {
-  const scheduler = new Scheduler(frames, look, carried);
+export function animate(frames, look = {}, how = {}) {
+  const usual = findShownHeartbeats(frames, look);
+  const all = new Set([...usual, ...findCommitHeartbeats(frames)]);
+  if (how.part || all.size === usual.size) return schedule(frames, look, all, how);
+
+  // Heartbeats announce a commit after every write. So that nobody has to wait for them, the scene plays faster.
+  const { duration } = schedule(frames, look, usual, how);
+  return schedule(frames, { ...look, maxDuration: duration }, all, how);
+}
+
+/**
+ * @param {Frame[]} frames
+ * @param {Look} look
+ * @param {Set<string>} heartbeats the IDs of those to show
+ * @param {{ carried?: Shares, part?: Part }} how as for `animate`
+ * @returns {Animation}
+ */
+function schedule(frames, look, heartbeats, { carried, part }) {
+  const scheduler = new Scheduler(frames, look, heartbeats, carried);
   const last = frames.length - 1;
   const addSteps = (/** @type {number} */ from, /** @type {number} */ to) => {
     for (let i = from; i < to; i++) scheduler.addStep(frames[i], frames[i + 1]);
@@ -232,9 +249,10 @@ class Scheduler {
   /**
    * @param {Frame[]} frames
    * @param {Look} look
+   * @param {Set<string>} heartbeats
    * @param {Shares | undefined} carried
    */
-  constructor(frames, look, carried) {
+  constructor(frames, look, heartbeats, carried) {
     const first = { ...frames[0], nodes: frames[0].nodes.map(withNamedCounts) };
     this.#look = look;
     this.#restsAt = look.isSteady ? 0 : LEAD_IN_MS;
@@ -246,7 +264,7 @@ class Scheduler {
     this.#network = startTrack(networkOf(first));
     this.#committed = startTrack(first.committed);
     this.#entries = first.nodes.flatMap(initialLog);
-    this.#shownHeartbeats = findShownHeartbeats(frames, look);
+    this.#shownHeartbeats = heartbeats;
     for (const message of first.messages) {
       if (!message.isLost) this.#resume(message, frames[frames.length - 1], carried);
     }

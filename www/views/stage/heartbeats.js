@@ -1,5 +1,7 @@
 // Chooses which heartbeats (messages of the kind `ping`) a scene shows. All of them together would bury its story.
 
+import { compareMessages } from './frame-changes.js';
+
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
 
@@ -61,4 +63,21 @@ export function findShownHeartbeats(frames, { isSteady, showsAll }) {
   else if (isIdle) shownRounds = rounds.slice(-IDLE_ROUNDS);
   const shown = [...shownRounds.flat(), ...causes].filter(isHeartbeat);
   return new Set(shown.map(({ id }) => id));
+}
+
+/**
+ * The heartbeats from which a node learns of a commit. Without them, its log and its store would change for no visible
+ * reason.
+ *
+ * @param {Frame[]} frames
+ * @returns {string[]} their IDs
+ */
+export function findCommitHeartbeats(frames) {
+  return frames.slice(1).flatMap((after, i) => {
+    const before = frames[i];
+    const informed = after.nodes.find(({ commitIndex = 0 }, at) => commitIndex > (before.nodes[at]?.commitIndex ?? 0));
+    if (!informed) return [];
+    const { arrivals } = compareMessages(before, after);
+    return arrivals.filter((message) => isHeartbeat(message) && message.to === informed.id).map(({ id }) => id);
+  });
 }
