@@ -10,7 +10,7 @@ use super::highlights::{Highlight, Rank};
 use super::payload::name_payload;
 use super::situation::{lacking_majority, sides};
 use super::tracked_write::{Fate, TrackedWrite, is_retry};
-use crate::kv::{Command, KvError};
+use crate::kv::{Command, KvError, ShownKeys, schedule_text};
 use crate::playground::Playground;
 use crate::playground::outcomes::Outcome;
 use crate::playground::timeline::LoggedEvent;
@@ -131,11 +131,36 @@ impl Highlight {
         if invariant == "fresh-reads"
             && let Some(read) = self.events.iter().find(|event| event.kind == "read-answered")
         {
-            return Caption::quote(read).into_kind("stale-read").with("committed", &self.view.committed);
+            return self.stale_read(read, cluster);
         }
         let mut violations = cluster.checks().into_iter().filter_map(|check| check.violation);
         let text = violations.find(|violation| violation.invariant == invariant).map(|violation| violation.text);
         caption.into_kind("broken").with("text", &text.unwrap_or_default())
+    }
+
+    /// Names the value that was read and the current one. It has only indexes if the missed entries leave the key as it
+    /// was, or if all nodes that have applied them have crashed since.
+    fn stale_read(&self, read: &LoggedEvent, cluster: &Playground) -> Caption {
+        let caption = Caption::quote(read).into_kind("stale-read").with("committed", &self.view.committed);
+        for request in self.view.clients.iter().filter_map(|client| client.running.as_ref()) {
+            let command = read_command(&request.text);
+            let Command::Get { key } = &command else { continue };
+            let view = cluster.brief_view(None, ShownKeys::Only(key));
+            let Some(old_store) = store_at(&view, read.number("index")) else { continue };
+            let Some(new_store) = store_at(&view, self.view.committed) else { continue };
+            let found = value_in(old_store, key);
+            let current = value_in(new_store, key);
+
+            // Several clients may be reading, and the event names none of them.
+            let is_this_read = schedule_text(&command, &Ok(found.map(Into::into))) == read.word("result");
+            if is_this_read && found != current {
+                return caption
+                    .with_command(&command)
+                    .with_optional("found", found.map(|found| Value::text(&found)))
+                    .with_optional("value", current.map(|value| Value::text(&value)));
+            }
+        }
+        caption
     }
 
     /// The node that has just been elected although it lacks a committed write, and the first such write.
@@ -414,6 +439,15 @@ impl Highlight {
             _ => caption,
         }
     }
+}
+
+/// The store of a node that has applied exactly the entries up to this index.
+fn store_at(view: &View, index: u64) -> Option<&[(String, String)]> {
+    view.nodes.iter().find(|card| card.node.applied == index)?.node.store.as_deref()
+}
+
+fn value_in<'a>(store: &'a [(String, String)], key: &str) -> Option<&'a str> {
+    store.iter().find(|(stored, _)| stored == key).map(|(_, value)| value.as_str())
 }
 
 /// What to say about steps without any event: a request that waits for its turn, or a change that shows only later.

@@ -169,3 +169,20 @@ test('a leader whose majority has moved on is not called healthy when it steps d
   await act('heal');
   assert.match((await playOn()).map(({ sentence }) => sentence).join(' '), /n3 hears of term/);
 });
+
+test('a stale read names both values, or the entries if the value is the same', async () => {
+  const cases = [
+    ['put c2 x 2', 'x', 'n1 answers 1, but x is already 2.'],
+    ['put c2 y 0', 'y', 'n1 finds no value, but y is already 0.'],
+    ['delete c2 x', 'x', 'n1 answers 1, but x is already deleted.'],
+    ['put c2 y 2', 'x', 'n1 answers as of entry 2, but entry 4 is already committed.'],
+  ];
+  for (const [write, key, expected] of cases) {
+    const steps = ['timeout n1', 'put c1 x 1 to n1', 'isolate n1', 'timeout n2', `${write} to n2`];
+    const script = steps.map((step) => `${step}\nsettle\n`).join('');
+    const settings = 'num_nodes = 3\nnum_clients = 2\noverwrite = true\nreads = "local"';
+    const { act, playOn } = await openNarrated(`${settings}\nscript = '''\n${script}say "Two leaders."\n'''`);
+    await act(`get c1 ${key} to n1`);
+    assert.equal((await playOn()).at(-1).sentence, `Stale read: ${expected}`);
+  }
+});

@@ -33,6 +33,14 @@ function answered({ verb, outcome }) {
 }
 
 /** @param {Values} values */
+function staleRead({ key, found, value }) {
+  if (!key)
+    return 'Veraltete Antwort: {who} liest den Stand von Eintrag {index}, aber Eintrag {committed} ist schon bestätigt.';
+  const answer = found === false ? 'findet keinen Wert' : 'liefert {found}';
+  return `Veraltete Antwort: {who} ${answer}, aber {key} ist schon ${value === false ? 'gelöscht' : '{value}'}.`;
+}
+
+/** @param {Values} values */
 function noMajority({ cause, running, client, hasLeader }) {
   const why = `Nur {running} von {of} Servern ${running === 1 ? 'läuft' : 'laufen'}: keine Mehrheit`;
   const result = client ? 'muss {client} warten' : hasLeader ? 'wird nichts bestätigt' : 'gewinnt niemand eine Wahl';
@@ -290,8 +298,7 @@ export const narration = {
   deposed: 'Die höhere Amtszeit {new} von {from} setzt den intakten Leader {who} ab.',
   'pre-vote-kept-term':
     '{who} folgt wieder {leader}. Dank Pre-Vote blieb er in Amtszeit {term} und setzt niemanden ab.',
-  'stale-read':
-    'Veraltete Antwort: {who} liest den Stand von Eintrag {index}, aber Eintrag {committed} ist schon bestätigt.',
+  'stale-read': staleRead,
 
   'leader-crashed-early': (values) => `Der Leader {who} stürzt ab, bevor ${write(values)} bestätigt ist.`,
   'leader-isolated-early': (values) => `Der Leader {node} wird abgeschnitten, bevor ${write(values)} bestätigt ist.`,

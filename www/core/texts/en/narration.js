@@ -39,6 +39,13 @@ function answered({ verb, outcome }) {
 }
 
 /** @param {Values} values */
+function staleRead({ key, found, value }) {
+  if (!key) return 'Stale read: {who} answers as of entry {index}, but entry {committed} is already committed.';
+  const answer = found === false ? 'finds no value' : 'answers {found}';
+  return `Stale read: {who} ${answer}, but {key} is already ${value === false ? 'deleted' : '{value}'}.`;
+}
+
+/** @param {Values} values */
 function noMajority({ cause, running, client, hasLeader }) {
   const why = `Only {running} of {of} servers ${running === 1 ? 'is' : 'are'} running: no majority`;
   const result = client ? '{client} must wait' : hasLeader ? 'nothing can be committed' : 'no election can be won';
@@ -337,7 +344,7 @@ export const narration = {
     '{who} leads with a complete log, but its commit index stays {index} until a new write.',
   deposed: '{from}’s higher term {new} deposes the healthy leader {who}.',
   'pre-vote-kept-term': '{who} follows {leader} again. Pre-vote kept it in term {term}, so it deposes nobody.',
-  'stale-read': 'Stale read: {who} answers as of entry {index}, but entry {committed} is already committed.',
+  'stale-read': staleRead,
 
   // A write whose leader is gone before it is committed.
   'leader-crashed-early': (values) => `The leader {who} crashes before ${command(values)} is committed.`,
