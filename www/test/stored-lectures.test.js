@@ -116,6 +116,7 @@ test('an appended scene follows the last one, and a format line counts in any sp
 });
 
 test('each inserted scene of a shipped story is skipped with the scene that it was split from', async () => {
+  const splits = Object.values(SPLIT).flatMap(Object.entries);
   for (const file of readdirSync('www/scenarios').filter((each) => each.endsWith('.toml') && each !== 'list.toml')) {
     const name = basename(file, '.toml');
     const names = wasm.read_outline(shippedStory(name)).scenes.map((scene) => scene.name);
@@ -124,7 +125,7 @@ test('each inserted scene of a shipped story is skipped with the scene that it w
     const inserted = sceneIds(names).filter((id) => !Number(id));
     for (const id of inserted) {
       const [origin, pieces] =
-        Object.entries(SPLIT.ceef027).find(([key, ids]) => key.startsWith(`${name} `) && ids.includes(id)) ??
+        splits.find(([key, ids]) => key.startsWith(`${name} `) && ids.includes(id)) ??
         assert.fail(`add the scene ${id} of ${name} to tests/split-scenes.json`);
       const { parts } = await load(`[[part]]\nscenario = "${name}"\nskip = [${origin.split(' ')[1]}]`);
       const others = story.filter(([each]) => !pieces.includes(each)).map(([, scene]) => scene);
