@@ -52,6 +52,15 @@ function isCopied({ id, epoch }, { nodes }) {
 }
 
 /**
+ * Whether a message acknowledges only entries before the one whose copies are counted.
+ *
+ * @param {Count} count
+ * @param {FrameMessage} message
+ * @param {Frame} frame after its arrival
+ */
+const isForEarlierEntry = ({ index = 0 }, { from, to }, { matched }) => (matched?.[`${to}->${from}`] ?? index) < index;
+
+/**
  * A node with the counts that the picture shows below it. The last count of a leader stays on screen and collects late
  * answers, until the next one has something to show.
  *
@@ -76,7 +85,9 @@ export function withShownCounts(node, shown, frame, arrival) {
   if (counts.length > 0 && !keepsBothMajorities && !keepsVotes) return withNamedCounts(node);
 
   const isLateAnswer = arrival !== undefined && (arrival.isCounted || keepsBothMajorities);
-  const kept = shown.counts.map((count) => (isLateAnswer ? withYes(count, arrival.message) : count));
+  const kept = shown.counts.map((count) =>
+    isLateAnswer && !isForEarlierEntry(count, arrival.message, frame) ? withYes(count, arrival.message) : count,
+  );
   // A count that was completed out of sight would say that the leader still lacks its majority.
   return kept.every(isFull) ? { ...node, counts: kept } : withNamedCounts(node);
 }

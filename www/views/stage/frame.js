@@ -37,6 +37,7 @@ import { wordsOf } from './frame-words.js';
  * @property {string[]} granted
  * @property {string[]} refused
  * @property {number} [needed] missing while verdicts are hidden
+ * @property {number} [index] of the entry whose copies it counts
  * @property {boolean} [isCopies] whether it counts copies and not votes; counts.js adds this for the picture
  */
 
@@ -116,6 +117,8 @@ import { wordsOf } from './frame-words.js';
  * @property {number} time virtual microseconds
  * @property {Record<string, [started: number, due: number]>} timers the election timers that run, by node. They are not
  *   part of the nodes, which a recording repeats whenever they change.
+ * @property {Record<string, number>} [matched] each matchIndex, by leader and follower: `n1->n3`. It is not part of the
+ *   nodes either, since it can change while they look the same.
  * @property {number} committed the highest index that any node has committed so far
  * @property {FrameNode[]} nodes
  * @property {FrameClient[]} clients
@@ -140,6 +143,7 @@ export function frameOf(view) {
     step: view.steps,
     time: view.now,
     timers: Object.fromEntries(view.nodes.flatMap(electionTimer)),
+    matched: Object.fromEntries(view.nodes.flatMap(matchIndexes)),
     committed: view.committed,
     nodes: markJoiningNodes(view).map((card) => ({
       ...frameNode(card, view),
@@ -166,6 +170,9 @@ function electionTimer({ id, up, timers, node }) {
   const timer = up && ['plain', 'seeking'].includes(node.mark) && timers.find(({ name }) => name === 'election');
   return timer ? [[id, [timer.started, timer.due]]] : [];
 }
+
+/** @param {NodeCard} card */
+const matchIndexes = ({ id, node }) => node.peers.map((peer) => [`${id}->${peer.node}`, peer.matched]);
 
 /**
  * @param {NodeCard} card
@@ -337,7 +344,7 @@ function countsOf(card) {
   if (!next) return [];
   const stored = node.peers.filter(({ matched }) => matched >= next.index).map((peer) => peer.node);
   if ((node.durable ?? node.last_slot) >= next.index) stored.push(id);
-  return countGroups(stored, []);
+  return countGroups(stored, []).map((count) => ({ ...count, index: next.index }));
 }
 
 /**

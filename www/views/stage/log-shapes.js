@@ -84,7 +84,9 @@ function textOnTwoLines({ text, labels = [text], isRefused, retry }, details, wi
   const detailSize = Math.max(min, Math.min(SMALL_TEXT, height * 0.34));
   // Each line moves away from the middle by a little more than half the size of the other, which centers the pair.
   const upper = { y: height / 2 - 0.56 * detailSize, size: commandSize, width };
-  const lower = { y: height / 2 + 0.54 * commandSize, size: detailSize, width };
+  // The tail of a y must stay inside the box.
+  const lowestY = height - GAP - (LINE_HEIGHT * detailSize) / 2;
+  const lower = { y: Math.min(height / 2 + 0.54 * commandSize, lowestY), size: detailSize, width };
   const command = label('entry-text', labels, upper, pen);
   if (!isRefused) return [...command, ...label('entry-epoch', [...details, ''], lower, pen)];
 

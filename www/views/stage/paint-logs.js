@@ -217,7 +217,7 @@ function paintNextIndex(canvas, { x, node: { id, repair } }) {
     classes: epochClass(nodes.get(repair.leader)?.epoch),
     transform: canvas.at(x - layout.blockWidth / 2, rowY(layout, repair.next) + layout.rowHeight / 2),
     content: '',
-    draw: () => [['path', { class: 'next-index', d: 'M-2 -2.1L1.6 0L-2 2.1z' }]],
+    draw: () => [['path', { class: 'next-index', d: 'M-2.8 -2.6L1.8 0L-2.8 2.6z' }]],
   });
 }
 
@@ -354,12 +354,13 @@ function paintEntry(canvas, { x, y: headY, node, level }, stored) {
   const classes = `${classesOf(node, stored)}${bare ? ' bare' : ''}${canvas.undecidedClass}`;
   const hasPartAboveGround = level < entry.index;
   const hasPartInGround = level > entry.index - 1;
+  const isCommitted = stored.committedAt <= time;
   // The ground stops at a gap in the log, so a committed entry above the gap is solid without it.
-  const isCommittedAboveGap = entry.isCommitted && level < entry.index - 1;
+  const isCommittedAboveGap = isCommitted && level < entry.index - 1;
   const isKnown = knowsCommit(node, entry.index);
   const committed = `${classes} committed${isKnown === false ? ' unaware' : ''}`;
   // Only a broken protocol lets a node's commitIndex cover an entry that is not committed.
-  const uncommitted = isKnown && stored.committedAt > time ? `${classes} believed` : classes;
+  const uncommitted = isKnown && !isCommitted ? `${classes} believed` : classes;
   if (hasPartAboveGround) addMark(key, isCommittedAboveGap ? committed : uncommitted);
   if (hasPartInGround) addMark(`${key} committed`, hasPartAboveGround ? `${committed} rising` : committed);
 }

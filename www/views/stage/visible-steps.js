@@ -4,7 +4,7 @@ import { sameData } from './same-data.js';
 import { frameEvidence } from './verdicts.js';
 
 /** The fields of a frame that the picture leaves out, or that change with time alone. */
-const UNSEEN = new Set(['step', 'time', 'timers', 'rules', 'vote', 'to']);
+const UNSEEN = new Set(['step', 'time', 'timers', 'matched', 'rules', 'vote', 'to']);
 
 /**
  * @param {import('./animation.js').Animation} animation of the whole scene

@@ -7,9 +7,9 @@ import { epochClass } from '../../../core/model/epoch-colors.js';
 import { truncate } from '../../../core/model/format.js';
 import { clientLabel, messageLabel, nodeLabel, thingKey } from '../../../core/model/labels.js';
 import { jointTallies } from '../../../core/model/membership.js';
-import { clientName, copyNumber, rewordValue } from '../../../core/model/names.js';
+import { clientName, copyNumber, rewordValue, shortName } from '../../../core/model/names.js';
 import { cutDirections, findPartitions } from '../../../core/model/partitions.js';
-import { contradictionOf, findLastKey } from '../../../core/model/selectors.js';
+import { contradictionOf, displayName, findLastKey } from '../../../core/model/selectors.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
 import { headClass } from '../../stage/shapes.js';
 import { crownHeight, drawClient, drawMessage, drawNode, messageMark } from './figures.js';
@@ -122,8 +122,8 @@ export function buildScene(view, options) {
     links: linkFigures(view, nodeIds, cuts, layout, selected),
     cuts: cutFigures(nodeIds, cuts, partitions, layout),
     nodes: view.nodes.map((card, i) => nodeFigure(card, heads[i], context)),
-    clients: view.clients.map((client) => clientFigure(client, layout, selected)),
-    messages: messages.map((message, i) => messageFigure(message, marks[i], options.vocabulary, selected)),
+    clients: view.clients.map((client) => clientFigure(client, context)),
+    messages: messages.map((message, i) => messageFigure(message, marks[i], view, options.vocabulary, selected)),
     timers: view.nodes.flatMap((card) => timerArc(card, options.vocabulary)),
     paths: messagePaths(messages, marks, layout, labels),
     labels: [...labels.values()],
@@ -257,7 +257,7 @@ function nearestStop(progress) {
 }
 
 /**
- * What the figures of all nodes share.
+ * What the figures of all nodes and clients share.
  *
  * @typedef {object} NodeContext
  * @property {View} view
@@ -318,7 +318,7 @@ function nodeFigure(card, { isDeposed }, context) {
   const contradiction = contradictionOf(view, id);
   /** @type {import('./figures.js').NodeFace} */
   const face = {
-    id,
+    shortName: shortName(name),
     name: name === id ? '' : name,
     role: roleText(card),
     mark: node.mark,
@@ -326,7 +326,7 @@ function nodeFigure(card, { isDeposed }, context) {
     epochWord: vocabulary?.epoch ?? '',
     value: valueText(card, context),
     hasValue: lastKey !== undefined,
-    votedFor: node.vote && node.vote !== id ? node.vote : '',
+    votedFor: node.vote && node.vote !== id ? shortName(displayName(view, node.vote)) : '',
     drift: card.drift ?? '',
     isUp: card.up,
     isPaused: card.paused,
@@ -371,17 +371,16 @@ function timerArc(card, vocabulary) {
 
 /**
  * @param {ClientCard} client
- * @param {Layout} layout
- * @param {string | undefined} selected
+ * @param {NodeContext} context
  * @returns {Figure}
  */
-function clientFigure(client, layout, selected) {
+function clientFigure(client, { view, layout, selected }) {
   const { running, last } = client;
   const box = layout.clients.get(client.id) ?? { x: 0, y: 0, width: 100, height: 40 };
   const thing = /** @type {Thing} */ ({ kind: 'client', id: client.id });
   const face = {
     name: clientName(client.id),
-    target: running?.to ? `→ ${running.to}` : '',
+    target: running?.to ? `→ ${shortName(displayName(view, running.to))}` : '',
     request: contentText(running ?? last ?? { text: '' }),
     isWaiting: running !== undefined,
     answer: answerText(client),
@@ -414,19 +413,22 @@ function answerText({ running, last, queued }) {
 /**
  * @param {MessageCard} message
  * @param {Mark} mark
+ * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
  * @param {string | undefined} selected
  * @returns {Figure}
  */
-function messageFigure(message, mark, vocabulary, selected) {
+function messageFigure(message, mark, view, vocabulary, selected) {
   const thing = /** @type {Thing} */ ({ kind: 'message', id: message.id });
   const isLost = message.lost !== undefined;
+  // An entry keeps the color that it has in the logs. A batch has only one box here, which stands for its last entry.
+  const lastRun = view.carried_slots?.find((carried) => carried.message === message.id)?.runs.at(-1);
   const classes = [
     'thing message',
     message.held && 'held',
     isLost && 'lost',
     selected === thingKey(thing) && 'selected',
-    epochClass(message.epoch),
+    epochClass(lastRun?.epoch ?? message.epoch),
   ];
   return {
     key: thingKey(thing),

@@ -1,0 +1,99 @@
+// When the marks of a single server's knowledge appear, and that the screen reader's table has them too.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ENGLISH } from '../core/texts/languages.js';
+import { animate } from '../views/stage/animation.js';
+import { layoutScene } from '../views/stage/layout.js';
+import { drawMessage } from '../views/stage/message-shapes.js';
+import { drawPicture } from '../views/stage/picture.js';
+import { describeScene } from '../views/stage/scene-table.js';
+import { animationEvidence } from '../views/stage/verdicts.js';
+import { ROOMS } from './stage-boxes.js';
+import { record } from './stage-runs.js';
+import { textOf } from './stories.js';
+
+const ELECTED = 'timeout n1\nsettle';
+const lastSceneOf = (script, settings = 'noop = false') =>
+  record(`num_nodes = 3\n${settings}\nscript = '''\n${script}\n'''`).at(-1);
+const textsIn = (shapes) => shapes.flatMap(([, , text]) => text ?? []);
+
+/** The end of a scene, as a picture and as a table. */
+function endOf(frames, hidden = 'nothing') {
+  const animation = animationEvidence(animate(frames), hidden);
+  const layout = layoutScene(frames, animation, ROOMS.laptop);
+  const { marks } = drawPicture(animation, animation.duration, layout, { epochWord: 'term' });
+  const shapesOf = (key) => marks.find((mark) => mark.key === key).draw();
+  const { rows, sentences } = describeScene(frames, 'term', ENGLISH, { hidden });
+  return {
+    textsOf: (key) => textsIn(shapesOf(key)),
+    highlightsOf: (key) => textsIn(shapesOf(key).filter(([, shape]) => shape.class.endsWith('changed'))),
+    picture: marks.map(({ key, classes, draw }) => `${key}: ${classes} ${textsIn(draw())}`).join('\n'),
+    table: [...rows.map((row) => row.join(' | ')), ...sentences].join('\n'),
+  };
+}
+
+test('the picture and the table have the same facts, and a pending question hides them in both', () => {
+  const repair = record(textOf('log_repair'))[4];
+  const election = lastSceneOf('timeout n1\ndeliver n1->n2');
+  const read = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nsettle\nget c1 x to n1\nsettle`);
+  for (const [frames, inPicture, inTable] of [
+    [repair, /unaware/, /committed, which this server does not know/],
+    [repair, /store n1: store w=6,x=1,y=4/, /\| w=6, x=1, y=4$/m],
+    [repair, /nextIndex 2/, /n1’s nextIndex for it is 2/],
+    [repair, /^next n1 n3/m, /nextIndex/],
+    [election, /voted n1/, /voted for n1/],
+    [read, /^read c1/m, /comes from the store of n1/],
+  ]) {
+    const shown = endOf(frames);
+    assert.match(shown.picture, inPicture);
+    assert.match(shown.table, inTable);
+
+    const hidden = endOf(frames, 'verdicts');
+    assert.doesNotMatch(hidden.picture, inPicture);
+    assert.doesNotMatch(hidden.table, inTable);
+  }
+});
+
+test('without logs, each store appears once, and stays during a question', () => {
+  const frames = lastSceneOf('put c1 x 1 to n1\nat 500ms', 'protocol = "eventual"');
+  for (const hidden of ['nothing', 'verdicts']) {
+    const { picture, textsOf } = endOf(frames, hidden);
+    assert.deepEqual(textsOf('store n2'), ['x=1']);
+    assert.doesNotMatch(picture, /^entry/m);
+  }
+});
+
+test('a healthy cluster at rest adds only its stores, and frames without the facts add nothing', () => {
+  const frames = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nat 300ms\nsay "Rest."`);
+  const { picture, highlightsOf } = endOf(frames);
+  assert.doesNotMatch(picture, /unaware|believed|voted|next|read/);
+  assert.deepEqual(highlightsOf('store n2'), []);
+
+  const withoutFacts = (node) => ({ ...node, commitIndex: undefined, store: undefined });
+  const bare = frames.map((frame) => ({ ...frame, nodes: frame.nodes.map(withoutFacts) }));
+  assert.doesNotMatch(endOf(bare).picture, /unaware|store/);
+});
+
+test('a pre-vote does not bring back the votes of the last election', () => {
+  const frames = lastSceneOf(`${ELECTED}\nsay "Ask."\ncrash n1\ntimeout n2`, 'pre_vote = true');
+  const { textsOf } = endOf(frames);
+  assert.equal(textsOf('status n2')[0], 'pre-candidate');
+  assert.deepEqual(textsOf('status n3'), ['follower']);
+});
+
+test('a long store shows the newest keys and the one that is read, and highlights its last change', () => {
+  const writes = [...'abcdefghijkl'].map((key) => `put c1 ${key} 1 to n1\nsettle`).join('\n');
+  const written = endOf(lastSceneOf(`${ELECTED}\n${writes}`));
+  assert.deepEqual(written.textsOf('store n1'), ['j=1', 'k=1', 'l=1', '+9']);
+  assert.deepEqual(written.highlightsOf('store n1'), ['l=1']);
+
+  const read = endOf(lastSceneOf(`${ELECTED}\n${writes}\nsay "Read."\nget c1 c to n1\nsettle`));
+  assert.deepEqual(read.textsOf('store n1'), ['c=1', 'k=1', 'l=1', '+9']);
+});
+
+test('a batch with too many terms for the sky still counts all its entries', () => {
+  const runs = Array.from({ length: 10 }, (_, at) => ({ count: 2, epoch: { number: at + 1, text: `${at + 1}` } }));
+  const shapes = drawMessage({ kind: 'entry', text: '+20', runs }, { epochWord: 'term', min: 3 });
+  assert.equal(textsIn(shapes).join(' '), '×2 t1 ×2 t2 ×2 t3 ×2 t4 ×2 t5 ×2 t6 ×2 t7 ×6');
+});
