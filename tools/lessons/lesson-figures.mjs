@@ -4,6 +4,7 @@
 // entries of the story get their color, and `[words](#scene=5a)` becomes a link that moves the figure.
 import { epochClass } from '../../www/core/model/epoch-colors.js';
 import { findScene, isNumbered, sceneIds } from '../../www/core/model/scene-ids.js';
+import { pairText } from '../../www/views/stage/store-shapes.js';
 import { addCards, cardLinesOf, findCardMistakes } from './lesson-cards.mjs';
 import { figuresOf } from './lesson-files.mjs';
 import { readRecording } from '../shared/picture.mjs';
@@ -36,7 +37,9 @@ function colorsOf({ scenes }, start) {
     ]),
   );
   // A value can also be in a request, an answer or a store.
-  const plain = JSON.stringify(frames.map(({ nodes, clients }) => [nodes.map(({ values }) => values), clients]));
+  const plain = JSON.stringify(
+    frames.map(({ nodes, clients }) => [nodes.map(({ store }) => store?.map(pairText)), clients]),
+  );
   const values = (plain.match(/\w+=\w+/g) ?? []).map((value) => [value, epochClass(undefined)]);
   return new Map(/** @type {[string, string][]} */ ([...colored, ...values].reverse()));
 }

@@ -16,7 +16,7 @@ export function hidePictures() {
 }
 
 /**
- * What shows a name in a figure: servers, entries, and the requests and answers of clients.
+ * What shows a name in a figure: servers, entries, stores, and the requests and answers of clients.
  *
  * @param {ShadowRoot} root
  * @param {Element} name
@@ -51,7 +51,7 @@ function followFigure(root, names) {
     }
     const lit = pointed.flatMap((name) => found.get(name.textContent) ?? []);
     for (const mark of root.querySelectorAll('[data-key]')) mark.toggleAttribute('data-lit', lit.includes(mark));
-    const kinds = ['head', 'entry'].filter((kind) => lit.some((mark) => mark.classList.contains(kind)));
+    const kinds = ['head', 'entry', 'store'].filter((kind) => lit.some((mark) => mark.classList.contains(kind)));
     root.querySelector('.stage-figure')?.setAttribute('data-pointing', kinds.join(' '));
   };
   new MutationObserver(update).observe(root, { subtree: true, childList: true, attributeFilter: ['class'] });
