@@ -76,6 +76,12 @@ test('the actions of a message depend on its state', () => {
   assert.deepEqual(possibleSteps(menuOf(messageThing('n1->n2#3'), shown)), ['drop n1->n2#3']);
 });
 
+test('a message cannot be delivered in a direction that is cut', () => {
+  const shown = { ...partitioned, messages: [message('n3->n4#1'), message('n4->n3#1')] };
+  assert.equal(reasonOf({ kind: 'message', id: 'n3->n4#1' }, shown, 'Deliver now'), 'the link is cut');
+  assert.equal(reasonOf({ kind: 'message', id: 'n4->n3#1' }, shown, 'Deliver now'), undefined);
+});
+
 test('a link can be cut one way or both ways, and healed', () => {
   const link = { kind: 'link', from: 'n3', to: 'n4' };
   assert.deepEqual(possibleSteps(menuOf(link, quiet)), ['cut n3--n4', 'cut n3->n4', 'cut n4->n3']);

@@ -235,10 +235,13 @@ function messageActions(id, view) {
   if (!message) gone = 'it has arrived';
   else if (message.lost !== undefined) gone = 'it is lost';
   const disabledReason = gone ?? (message?.held ? `${message.to} is paused` : undefined);
+  // The step would force the message across, which is for scripts only.
+  const isCut = message && cutDirections(view.links).has(`${message.from}->${message.to}`);
+  const undeliverable = disabledReason ?? (isCut ? 'the link is cut' : undefined);
   return [
     { label: 'Drop', key: 'X', step: `drop ${id}`, disabledReason: gone },
     { label: 'Duplicate', key: 'M', step: `duplicate ${id}`, disabledReason },
-    { label: 'Deliver now', key: 'D', step: `deliver ${id}`, disabledReason },
+    { label: 'Deliver now', key: 'D', step: `deliver ${id}`, disabledReason: undeliverable },
     // That is long enough for a later write to be committed first, and for the followers to hear of it.
     { label: 'Delay by 200ms', step: `delay ${id} 200ms`, disabledReason },
     { label: 'Delay…', form: 'delay', disabledReason },

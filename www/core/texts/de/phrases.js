@@ -167,6 +167,7 @@ export const phrases = {
   'no write is in progress': 'gerade wird nichts geschrieben',
   'no change is in progress': 'gerade ändert sich nichts',
   'the clock runs at normal speed': 'die Uhr läuft normal',
+  'the link is cut': 'die Verbindung ist getrennt',
   'it is lost': 'sie ist verloren',
   'it has arrived': 'sie ist angekommen',
   'it is cut': 'sie ist getrennt',
