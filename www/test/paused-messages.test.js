@@ -67,6 +67,21 @@ test('wherever a write is paused, all its messages have an address', () => {
   assert.ok(texts.has('n3→client 1'));
 });
 
+test('the messages of nine busy servers cover no log and no role', () => {
+  const script =
+    'timeout n3\nsettle\nput c1 a 4 to n3\nsettle\nsay "Go."\ntimeout n1\ntimeout n5\ntimeout n7\ntimeout n9';
+  const frames = record(`num_nodes = 9\nscript = '''\n${script}\n'''`).at(-1);
+  const animation = animate(frames);
+  for (const room of Object.values(ROOMS)) {
+    const layout = layoutScene(frames, animation, room);
+    const { marks } = drawPicture(animation, animation.duration, layout, { epochWord: 'term' });
+    const evidence = marks.filter(({ key }) => /^(entry|status)/.test(key)).flatMap(boxesOf);
+    for (const mark of drawPaused(frames, room)) {
+      assert.ok(!boxesOf(mark).some((box) => evidence.some((other) => overlaps(other, box))), mark.key);
+    }
+  }
+});
+
 test('the other messages stay where they are when one goes, or is duplicated', () => {
   const pausedMessages = new PausedMessages();
   const placesIn = (frames) => drawPaused(frames, ROOMS.phone, { pausedMessages }).map(({ transform }) => transform);

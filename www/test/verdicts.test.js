@@ -65,11 +65,11 @@ test('committed and uncommitted entries look alike, and nothing moves when the v
   assert.deepEqual(textsOf(withKey(hidden, 'hidden note')).join(' '), 'commits hidden');
 });
 
-test('a partition stays visible although the ground has no canyon', () => {
+test('a partition stays visible while verdicts are hidden', () => {
   const marks = marksOf(sceneOf(CUT_OFF, ELECTED), 'verdicts');
   const xOf = (key) => parseFloat(withKey(marks, key)[0].transform.replace('translate(', ''));
-  assert.equal(withKey(marks, 'crack').length, 1);
-  assert.ok(xOf('node n2') < xOf('crack') && xOf('crack') < xOf('node n3'));
+  assert.equal(withKey(marks, 'wall').length, 1);
+  assert.ok(xOf('node n2') < xOf('wall') && xOf('wall') < xOf('node n3'));
 });
 
 test('with hidden roles, only the number of votes tells a winner from a candidate', () => {

@@ -3,15 +3,15 @@
 // for an empty one.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
+import { courseOf, placeOn } from '../../views/stage/barriers.js';
 import { boxAround } from '../../views/stage/boxes.js';
 import { Canvas } from '../../views/stage/canvas.js';
-import { pointAt, split } from '../../views/stage/curves.js';
+import { split } from '../../views/stage/curves.js';
 import { progressOf } from '../../views/stage/flight-progress.js';
 import { rowY } from '../../views/stage/layout.js';
 import { drawMessage } from '../../views/stage/message-shapes.js';
 import { paintPath } from '../../views/stage/paint-paths.js';
 import { placeMessages } from '../../views/stage/resting-places.js';
-import { routeOf } from '../../views/stage/routes.js';
 import { smallSize, textAt, textWidth } from '../../views/stage/text.js';
 import { LANDING_MS, LOSS_MS } from '../../views/stage/timing.js';
 
@@ -67,14 +67,16 @@ function paintDeed(canvas, { node, label }) {
 function paintEndedMessage(canvas, flight, { isLate }) {
   const { message, end, isLost, isWaiting } = flight;
   const goneAt = end + (isLost ? LOSS_MS : LANDING_MS);
-  const route = routeOf(canvas, message);
-  if (!route || isWaiting || canvas.time < goneAt) return;
+  const course = courseOf(canvas, flight);
+  if (!course || isWaiting || canvas.time < goneAt) return;
   const { share: reached } = progressOf(canvas, flight);
   // A still has this path already.
-  if (!canvas.options.isStill) paintPath(canvas, `ended ${message.id}`, split(route, reached)[0], { share: 1 });
+  if (!canvas.options.isStill) paintPath(canvas, `ended ${message.id}`, split(course.route, reached)[0], { share: 1 });
 
-  const place = pointAt(route, isLost ? reached : freeShare(canvas, flight));
+  const { u } = canvas.layout;
   const shapes = drawMessage(message, canvas.pen);
+  const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], u);
+  const place = placeOn(course, isLost ? reached : freeShare(canvas, flight), halfWidth);
   canvas.add({
     key: `ended ${message.id}`,
     layer: 'messages',
@@ -84,8 +86,6 @@ function paintEndedMessage(canvas, flight, { isLate }) {
     content: message.id,
     draw: () => shapes,
   });
-  const { u } = canvas.layout;
-  const { halfWidth, halfHeight } = boxAround(shapes, place, u);
   const arrival = isLate ? 'arrived late' : 'arrived';
   const word = isLost ? 'lost' : arrival;
   const halfWordWidth = (textWidth(word, smallSize(canvas.pen)) / 2) * u;

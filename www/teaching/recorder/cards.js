@@ -54,7 +54,7 @@ function drawColumn(node, { left, width, firstRow, committed }) {
 }
 
 /**
- * The marks of the stage without their words. The nodes of a partition stand together, between canyons.
+ * The marks of the stage without their words. The nodes of a partition stand together, between walls.
  *
  * @param {import('../../views/stage/frame.js').Frame} frame
  */
@@ -71,7 +71,11 @@ function thumbnail({ nodes, cuts, committed }) {
     const left = columnsBefore * width + canyonsBefore * CANYON_WIDTH;
     return drawColumn(node, { left, width, firstRow, committed });
   });
-  return html`<svg class="thumbnail" viewBox="0 0 ${WIDTH} ${HEIGHT}" aria-hidden="true">${columns}</svg>`;
+  const walls = groups.slice(1).map(([first], i) => {
+    const x = groups.flat().indexOf(first) * width + (i + 0.5) * CANYON_WIDTH;
+    return svg`<path class="wall" d="M${x - 2} 4${'l4 9l-4 9'.repeat(4)}" />`;
+  });
+  return html`<svg class="thumbnail" viewBox="0 0 ${WIDTH} ${HEIGHT}" aria-hidden="true">${columns}${walls}</svg>`;
 }
 
 /**

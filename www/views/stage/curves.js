@@ -89,6 +89,18 @@ export function bendThrough([start, , , end], point) {
   ];
 }
 
+/**
+ * A curve that stays at the height of its higher end until it is nearly above the other one.
+ *
+ * @param {Point} start
+ * @param {Point} end
+ * @returns {Curve}
+ */
+export function overpass(start, end) {
+  const corner = start.y < end.y ? { x: end.x, y: start.y } : { x: start.x, y: end.y };
+  return [start, corner, corner, end];
+}
+
 /** @param {Point} point */
 const coordinates = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
 

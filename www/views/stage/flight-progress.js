@@ -1,8 +1,8 @@
 // How far each message has come on its route, while the picture moves and when it is frozen.
 
+import { isLostAtBarrier } from './barriers.js';
 import { clamp, ease, mix } from './curves.js';
 import { placeMessages, restingPlaces } from './resting-places.js';
-import { canyonOf } from './routes.js';
 import { LANDING_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -16,7 +16,7 @@ import { LANDING_MS } from './timing.js';
  * @typedef {Record<string, Place & { at: number }>} Pins
  */
 
-/** A lost message that does not fall into a canyon comes this far. */
+/** A lost message that no barrier stops comes this far. */
 const LOST_SHARE = 0.55;
 /** A new message starts at this scale, and has its full size after `GROWTH_MS`. */
 const START_SCALE = 0.25;
@@ -25,7 +25,7 @@ const GROWTH_MS = 130;
 /** @type {Place} */
 const TAKE_OFF = { share: 0, isSmall: false };
 /** @type {Place} */
-const ARRIVAL = { share: 1, isSmall: false };
+const END_OF_ROUTE = { share: 1, isSmall: false };
 
 /**
  * Whether the step on screen has a message in flight. It may be yet to take off, or be landing.
@@ -48,10 +48,10 @@ export function isInFlight({ time }, { sentAt, end, isWaiting, isLost }) {
  */
 function destinationOf(canvas, flight, from) {
   if (flight.isWaiting) return restingPlaces(canvas).atEnd.get(flight) ?? from;
-  if (!flight.isLost) return ARRIVAL;
+  if (!flight.isLost || isLostAtBarrier(canvas, flight)) return END_OF_ROUTE;
   // A message that has rested in the air falls from there.
   if (from !== TAKE_OFF) return from;
-  return { share: canyonOf(canvas, flight)?.share ?? LOST_SHARE, isSmall: false };
+  return { share: LOST_SHARE, isSmall: false };
 }
 
 /**

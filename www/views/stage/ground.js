@@ -1,4 +1,4 @@
-// The ground: what a majority has settled. It rises when an entry is committed, and a canyon separates partitions.
+// The ground: what a majority has settled. It rises when an entry is committed, and parts in a canyon for a wall.
 
 import { clamp, ease, mix, progress, roundedPath } from './curves.js';
 import { rowY } from './layout.js';
@@ -16,16 +16,12 @@ import { APPEND_MS, CANYON_CLOSING_MS, CANYON_OPENING_MS, RISE_MS, SLIDE_MS } fr
  */
 
 // Lengths in units.
-/** How far each wall of a canyon leans in. */
-const CANYON_SLOPE = 1.5;
 /** How far a canyon cuts into the columns beside it. */
 const CANYON_OVERLAP = 0.4;
-/** How far a canyon reaches below the first row. */
-const CANYON_BELOW_FLOOR = 0.5;
+/** How far a canyon reaches below the foot of its wall. */
+const CANYON_BELOW_WALL = 0.5;
 const CORNER_RADIUS = 1.2;
 
-/** A canyon has its full depth a little before its walls have their full slope. */
-const DEEPENING_SPEED = 1.3;
 /** A canyon that is less open than this, or a step that is lower than this many rows, is too small to see. */
 const MIN_OPENNESS = 0.01;
 const MIN_STEP = 0.005;
@@ -75,17 +71,16 @@ const surfaceY = (layout, level) => Math.min(layout.floor, rowY(layout, level));
  * @returns {Point[]}
  */
 function canyonCorners(layout, left, right, openness) {
-  const { floor, u, columnWidth } = layout;
+  const { base, u, columnWidth } = layout;
   const leftRim = { x: left.x + columnWidth / 2 - CANYON_OVERLAP * u, y: surfaceY(layout, left.level) };
   const rightRim = { x: right.x - columnWidth / 2 + CANYON_OVERLAP * u, y: surfaceY(layout, right.level) };
-  const slope = CANYON_SLOPE * u * openness;
   // The bottom sinks from the higher rim, so at first it can be above the lower one.
   const higherRimY = Math.min(leftRim.y, rightRim.y);
-  const bottom = mix(higherRimY, floor + CANYON_BELOW_FLOOR * u, Math.min(1, openness * DEEPENING_SPEED));
+  const bottom = mix(higherRimY, base + CANYON_BELOW_WALL * u, openness);
   return [
     leftRim,
-    { x: leftRim.x + slope, y: Math.max(bottom, leftRim.y) },
-    { x: rightRim.x - slope, y: Math.max(bottom, rightRim.y) },
+    { x: leftRim.x, y: Math.max(bottom, leftRim.y) },
+    { x: rightRim.x, y: Math.max(bottom, rightRim.y) },
     rightRim,
   ];
 }

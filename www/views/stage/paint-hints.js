@@ -1,8 +1,8 @@
 // What helps on a first visit: grey words that name the marks, and an invitation at a node.
 
+import { courseOf } from './barriers.js';
 import { clamp, ease, pointAt } from './curves.js';
 import { rowY } from './layout.js';
-import { routeOf } from './routes.js';
 import { BASELINE, fit, round, say, smallSize, textAt, textWidth } from './text.js';
 import { LANDING_MS } from './timing.js';
 
@@ -107,7 +107,7 @@ function labelHeartbeat(canvas) {
   const [leftmost] = animation.flights
     .filter(({ message, start, end }) => message.kind === 'ping' && start <= time && time < end + LANDING_MS)
     .sort((a, b) => targetX(a) - targetX(b));
-  const route = leftmost && routeOf(canvas, leftmost.message);
+  const route = leftmost && courseOf(canvas, leftmost)?.route;
   if (!route) return;
   const sinceStart = time - leftmost.start;
   const untilGone = leftmost.end + LANDING_MS - time;

@@ -1,21 +1,22 @@
-// The upper part of the picture: the messages in flight, in front of the clients and the links that are cut.
+// The upper part of the picture: the messages in flight, in front of the clients, the walls and the cut links.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
+import { courseOf, isCut, isCutAtEnd, isLostAtBarrier, placeOn } from './barriers.js';
 import { boxAround, covers, overlap } from './boxes.js';
-import { between, clamp, ease, mix, pointAt, split } from './curves.js';
+import { between, clamp, mix, split } from './curves.js';
 import { hasAppeared, isInFlight, progressOf } from './flight-progress.js';
 import { drawMessage } from './message-shapes.js';
+import { paintCuts, paintWalls } from './paint-barriers.js';
 import { paintClients } from './paint-clients.js';
-import { paintCracks, paintCuts, paintPath } from './paint-paths.js';
+import { paintPath } from './paint-paths.js';
 import { WORDLESS_SCALE } from './resting-places.js';
-import { endOfFall, routeOf } from './routes.js';
 import { STATUS_SHARE, countY, discX } from './shapes.js';
 import { round } from './text.js';
 import { LANDING_MS, LOSS_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
-/** @typedef {import('./curves.js').Curve} Curve */
+/** @typedef {import('./barriers.js').Course} Course */
 /** @typedef {import('./curves.js').Point} Point */
 /** @typedef {{ place: Point, scale: number }} Pose */
 
@@ -33,12 +34,14 @@ const SUNK_SCALE = 0.35;
 /** While a lost message falls, it turns by this many degrees and loses this share of its size. */
 const LOST_TURN = 40;
 const LOST_SHRINK = 0.4;
+/** How far it falls, in units. */
+const FALL_DEPTH = 7;
 
 /** @param {Canvas} canvas */
 export function paintSky(canvas) {
   const { animation, time, options } = canvas;
   paintCuts(canvas);
-  if (animation.hidesVerdicts) paintCracks(canvas);
+  paintWalls(canvas);
   canvas.clientBoxes = paintClients(canvas);
   options.pausedMessages?.arrange(canvas);
   const inSight = animation.flights.filter((flight) => {
@@ -49,10 +52,10 @@ export function paintSky(canvas) {
   const isBusy = animation.isCrowded || inSight.length > MAX_LARGE_MESSAGES;
   // A still shows the paths of the whole scene.
   for (const flight of options.isStill ? animation.flights : inSight) {
-    const route = routeOf(canvas, flight.message);
-    if (!route) continue;
-    if (options.isStill && !flight.isWaiting) paintPastPath(canvas, flight, route);
-    else paintFlight(canvas, flight, route, { isBusy });
+    const course = courseOf(canvas, flight);
+    if (!course) continue;
+    if (options.isStill && !flight.isWaiting) paintPastPath(canvas, flight, course);
+    else paintFlight(canvas, flight, course, { isBusy });
   }
 }
 
@@ -61,11 +64,14 @@ export function paintSky(canvas) {
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
- * @param {Curve} route
+ * @param {Course} course
  */
-function paintPastPath(canvas, flight, route) {
-  const [flown] = split(route, progressOf(canvas, flight).share);
-  paintPath(canvas, flight.message.id, flown);
+function paintPastPath(canvas, flight, course) {
+  // A message from before a split would seem to have crossed the wall, and one that a former wall stopped, to arrive.
+  const isOutdated = isCutAtEnd(canvas, flight) !== isCut(canvas.network.now, flight);
+  if (isOutdated) return;
+  const [flown] = split(course.route, progressOf(canvas, flight).share);
+  paintPath(canvas, flight.message.id, flown, { blocked: isLostAtBarrier(canvas, flight) ? 1 : 0 });
 }
 
 /**
@@ -81,9 +87,8 @@ function paintPastPath(canvas, flight, route) {
 function endingPose(canvas, flight, { place, scale }, ended) {
   if (ended === 0) return { place, scale };
   if (flight.isLost) {
-    const { x, y } = endOfFall(canvas, flight, place);
     // The square makes it accelerate, as under gravity.
-    const falling = { x: mix(place.x, x, ease(ended)), y: mix(place.y, y, ended ** 2) };
+    const falling = { x: place.x, y: place.y + FALL_DEPTH * canvas.layout.u * ended ** 2 };
     return { place: falling, scale: scale * (1 - LOST_SHRINK * ended) };
   }
   if (flight.isCounted) {
@@ -100,29 +105,35 @@ function endingPose(canvas, flight, { place, scale }, ended) {
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
- * @param {Curve} route
+ * @param {Course} course
  * @param {{ isBusy: boolean }} sky whether it has too many messages for words and paths
  */
-function paintFlight(canvas, flight, route, { isBusy }) {
+function paintFlight(canvas, flight, course, { isBusy }) {
   const { time, pen, layout, options } = canvas;
   const { message, end, isLost, isWaiting } = flight;
   const isFalling = isLost && time >= end;
-  const { share, isSmall, growth } = progressOf(canvas, flight);
-  const point = pointAt(route, share);
-  const paused = options.pausedMessages?.lookOf(canvas, flight, point);
+  const { share, growth, isSmall: restsSmall } = progressOf(canvas, flight);
+  const isSmall = restsSmall || Boolean(options.pausedMessages?.lacksSpot(message.id));
+  const isBlank = isBusy || isSmall;
+  const unpausedShapes = drawMessage(message, pen, { isWordless: isBlank });
+  const unpausedScale = isBlank ? growth * WORDLESS_SCALE : growth;
+  const { route, blocked } = course;
+  const { halfWidth } = boxAround(unpausedShapes, route[0], unpausedScale * layout.u);
+  const point = placeOn(course, share, halfWidth);
+  const paused = options.pausedMessages?.lookOf(canvas, flight, route, point);
   // A pause takes back a landing that has only begun, since the reader can still drop that message.
   const isOnSpot = paused && options.stays && !isFalling;
   const ended = isWaiting || isOnSpot ? 0 : clamp((time - end) / (isLost ? LOSS_MS : LANDING_MS));
-  if (!isBusy) paintPath(canvas, message.id, route, { share, opacity: 1 - ended, through: paused?.place });
+  if (!isBusy) paintPath(canvas, message.id, route, { share, opacity: 1 - ended, detour: paused?.detour, blocked });
 
   // A message without room loses its words and goes behind the others.
   let isBehind = !paused && isSmall;
-  let isWordless = !paused && (isBusy || isSmall);
+  let isWordless = !paused && isBlank;
   const scale = isOnSpot ? 1 : growth;
   const onRoute = { place: paused?.place ?? point, scale: isWordless ? scale * WORDLESS_SCALE : scale };
   const pose = endingPose(canvas, flight, onRoute, ended);
   // A falling message passes behind the others, so it takes no room from them.
-  const hasRoom = isFalling || paused || claimRoom(canvas, drawMessage(message, pen, { isWordless }), pose);
+  const hasRoom = isFalling || paused || claimRoom(canvas, unpausedShapes, pose);
   if (!hasRoom) {
     // In a crowd, even the small ones would pile up.
     if (canvas.animation.isCrowded) return;

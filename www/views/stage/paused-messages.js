@@ -3,17 +3,20 @@
 // The routes lie too close together for that, so a spot can be off its route, and the path bends to reach it. Unlike
 // the rest of the picture, this has a memory: a message keeps its spot while the reader drops or delivers the others.
 
+import { courseOf, isLostAtBarrier, sideOf } from './barriers.js';
 import { boxAround, overlap } from './boxes.js';
-import { between, pointAt, progress } from './curves.js';
+import { bendThrough, between, overpass, pointAt, progress } from './curves.js';
 import { isInFlight, progressOf } from './flight-progress.js';
+import { rowY } from './layout.js';
 import { drawMessage } from './message-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
-import { routeOf } from './routes.js';
-import { BASELINE, round, say, textAt, textWidth } from './text.js';
+import { BASELINE, round, say, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./barriers.js').Side} Side */
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./curves.js').Curve} Curve */
 /** @typedef {import('./curves.js').Point} Point */
 /** @typedef {import('./text.js').Shape} Shape */
 
@@ -22,11 +25,17 @@ import { BASELINE, round, say, textAt, textWidth } from './text.js';
 const GRID = 1.5;
 /** Around each message. */
 const MARGIN = 0.4;
+/** The room for a role below its head, without the text itself. */
+const ROLE_PADDING = 3.2;
 
 /** A message keeps this share of its route from both ends, where its path would run flat through the heads. */
 const END_SHARE = 0.3;
 /** More messages than this would bury the cluster, so the others stay small. */
 const MAX_SPOTS = 32;
+/** Up to this many messages that can arrive may cover logs in a small figure, so that a reader can choose among them. */
+const MAX_OVER_LOGS = 8;
+/** The text of a count can be wider than its column: this many times its size. */
+const COUNT_WIDTH = 10;
 /** The height of an address, as a multiple of the size of its text. */
 const ADDRESS_HEIGHT = 1.2;
 
@@ -67,12 +76,14 @@ const moved = ({ x, y, halfWidth, halfHeight }, by) => ({ x: x + by.x, y: y + by
  * The free spot that is nearest to a point. It lies below the heads only if the sky is full.
  *
  * @param {Canvas} canvas
- * @param {Box} box of the message
+ * @param {Item} item
  * @param {Point} wanted
  * @param {Box[]} taken
  * @returns {Point | undefined}
  */
-function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, taken) {
+function findSpot({ layout: { u, width, top, floor, headY } }, { box, side }, wanted, taken) {
+  const left = Math.max(0, side.left);
+  const right = Math.min(width, side.right);
   let best;
   let lowestCost = Infinity;
   for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < floor; y += GRID * u) {
@@ -82,7 +93,7 @@ function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, take
     const row = { ...box, y: box.y + y, halfWidth: Infinity };
     const inRow = taken.filter((other) => overlap(other, row));
     let takenUpTo = 0;
-    for (let x = box.halfWidth; x + box.halfWidth < width; x += GRID * u) {
+    for (let x = left + box.halfWidth; x + box.halfWidth < right; x += GRID * u) {
       if (x < takenUpTo) continue;
       const obstacle = findObstacle(moved(box, { x, y }), inRow);
       if (obstacle) {
@@ -102,13 +113,16 @@ function findSpot({ layout: { u, width, top, floor, headY } }, box, wanted, take
 const findObstacle = (box, taken) => taken.find((other) => overlap(other, box));
 
 /**
- * What no message may cover: clients, heads, and the counts that delivering it would change.
+ * What no message may cover: clients, cuts, heads, and the counts that delivering it would change.
  *
  * @param {Canvas} canvas
  */
 function obstaclesOf(canvas) {
   const { radius, statusHeight } = canvas.layout;
   const boxes = [...canvas.clientBoxes, ...headBoxes(canvas, { isWhole: true })];
+  for (const { thing, target } of canvas.marks) {
+    if (thing?.kind === 'link' && target) boxes.push(target);
+  }
   for (const [id, { x, y }] of canvas.heads) {
     if (canvas.nodes.get(id)?.counts.length)
       boxes.push({ x, y: y + radius, halfWidth: radius, halfHeight: statusHeight });
@@ -117,9 +131,30 @@ function obstaclesOf(canvas) {
 }
 
 /**
+ * The room that the logs and the words above them take.
+ *
+ * @param {Canvas} canvas
+ * @returns {Box[]}
+ */
+function columnBoxes({ layout, pen, heads, nodes }) {
+  const { u, radius, statusHeight, configurationHeight, columnWidth, floor } = layout;
+  const halfRoleHeight = ((ROLE_PADDING + smallSize(pen) + configurationHeight) * u) / 2;
+  const role = { halfWidth: columnWidth / 2, halfHeight: halfRoleHeight };
+  const count = { halfWidth: (COUNT_WIDTH * smallSize(pen) * u) / 2, halfHeight: statusHeight / 2 };
+  return [...heads].flatMap(([id, { x, y }]) => {
+    const { counts = [], last = 0 } = nodes.get(id) ?? {};
+    const status = counts.length > 0 ? count : role;
+    return [
+      { x, y: y + radius + status.halfHeight, ...status },
+      { x, y: floor, halfWidth: columnWidth / 2, halfHeight: floor - rowY(layout, last) },
+    ];
+  });
+}
+
+/**
  * A message that needs a spot. `wanted` is where it stops on its route, and `span` is the width of that route.
  *
- * @typedef {{ id: string, box: Box, wanted: Point, span: number }} Item
+ * @typedef {{ id: string, box: Box, wanted: Point, span: number, side: Side, isBlocked: boolean }} Item
  */
 
 /**
@@ -128,14 +163,37 @@ function obstaclesOf(canvas) {
  * @returns {Item | undefined} undefined if its route is not in sight
  */
 function itemOf(canvas, flight) {
-  const route = routeOf(canvas, flight.message);
-  if (!route) return undefined;
+  const course = courseOf(canvas, flight);
+  if (!course) return undefined;
+  const { route } = course;
+  const { from, to } = flight.message;
+  const isBlocked = course.blocked > 0;
+  // A client's message waits on the side of its node, where it cannot seem to be stopped by a wall.
+  const nodes = [from, to].filter((id) => canvas.heads.has(id));
+  const side = nodes.length === 1 && !isBlocked ? sideOf(canvas, canvas.network.now.groups, nodes[0]) : course;
   const rest = canvas.options.stays ? undefined : restingPlaces(canvas).atEnd.get(flight);
   const { share } = rest ?? progressOf(canvas, flight);
   const wanted = pointAt(route, Math.max(END_SHARE, Math.min(share, 1 - END_SHARE)));
   const { box } = drawAddressed(canvas, flight);
-  return { id: flight.message.id, box, wanted, span: Math.abs(route[3].x - route[0].x) };
+  return { id: flight.message.id, box, wanted, span: Math.abs(route[3].x - route[0].x), side, isBlocked };
 }
+
+/**
+ * The path behind and ahead of a message that is off its route. That of a client still passes above the walls.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @param {Curve} route
+ * @param {Point} place
+ */
+function detourOf({ heads, network }, { message }, route, place) {
+  const isBetweenNodes = heads.has(message.from) && heads.has(message.to);
+  if (isBetweenNodes || network.now.groups.length === 1) return bendThrough(route, place);
+  return [overpass(route[0], place), overpass(place, route[3])];
+}
+
+/** @type {(item: Item, spot: Point) => boolean} */
+const isOnItsSide = ({ box, side }, { x }) => side.left + box.halfWidth <= x && x + box.halfWidth <= side.right;
 
 export class PausedMessages {
   /** By the ID of the message. @type {Map<string, Point | undefined>} */
@@ -163,9 +221,9 @@ export class PausedMessages {
     const fitsInSky = this.#place(canvas, items);
     if (fitsInSky) return;
 
-    // More fit without the gaps between them, packed from left to right.
+    // More fit without the gaps between them, packed from left to right. Those that can arrive come first.
     for (const { id } of items) this.#spots.delete(id);
-    items.sort((a, b) => a.wanted.x - b.wanted.x);
+    items.sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.wanted.x - b.wanted.x);
     this.#place(canvas, items, { x: 0, y: layout.top });
   }
 
@@ -182,19 +240,37 @@ export class PausedMessages {
     const unplaced = [];
     for (const item of items) {
       const spot = this.#spots.get(item.id);
-      if (spot && !findObstacle(moved(item.box, spot), taken)) taken.push(moved(item.box, spot));
+      const canStay = spot && isOnItsSide(item, spot) && !findObstacle(moved(item.box, spot), taken);
+      if (canStay) taken.push(moved(item.box, spot));
       else unplaced.push(item);
     }
 
     let fitsInSky = true;
-    for (const { id, box, wanted } of unplaced) {
-      const spot = findSpot(canvas, box, corner ?? wanted, taken);
-      this.#spots.set(id, spot);
-      if (!spot) break;
-      taken.push(moved(box, spot));
-      if (spot.y > canvas.layout.headY) fitsInSky = false;
+    const columns = columnBoxes(canvas);
+    const areFew = items.filter(({ isBlocked }) => !isBlocked).length <= MAX_OVER_LOGS;
+    // A search that fails is the slowest, so it is not repeated on a side that is full.
+    const fullSides = new Set();
+    for (const item of unplaced) {
+      const side = `${item.side.left} ${item.side.right}`;
+      const wanted = corner ?? item.wanted;
+      let spot = fullSides.has(side) ? undefined : findSpot(canvas, item, wanted, [...taken, ...columns]);
+      if (!spot && areFew && !item.isBlocked) spot = findSpot(canvas, item, wanted, taken);
+      const isInSky = spot !== undefined && spot.y <= canvas.layout.headY;
+      if (!isInSky && !this.lacksSpot(item.id)) fitsInSky = false;
+      this.#spots.set(item.id, spot);
+      if (spot) taken.push(moved(item.box, spot));
+      else fullSides.add(side);
     }
     return fitsInSky;
+  }
+
+  /**
+   * Whether no spot was free for a message, which then stays on its route.
+   *
+   * @param {string} id
+   */
+  lacksSpot(id) {
+    return this.#spots.has(id) && this.#spots.get(id) === undefined;
   }
 
   /**
@@ -202,18 +278,20 @@ export class PausedMessages {
    *
    * @param {Canvas} canvas
    * @param {Flight} flight
+   * @param {Curve} route
    * @param {Point} onRoute where it would be without the pause
-   * @returns {{ shapes: Shape[], place: Point } | undefined} undefined if it has no spot
+   * @returns {{ shapes: Shape[], place: Point, detour: Curve[] } | undefined} undefined if it has no spot
    */
-  lookOf(canvas, flight, onRoute) {
+  lookOf(canvas, flight, route, onRoute) {
     const { message, start, end, isWaiting, isLost, isResumed } = flight;
     const spot = this.#spots.get(message.id);
     if (!spot) return undefined;
     const { shapes } = drawAddressed(canvas, flight);
-    const endsOnSpot = isWaiting || isLost;
-    if (canvas.options.stays || (isResumed && endsOnSpot)) return { shapes, place: spot };
+    const lookAt = (/** @type {Point} */ place) => ({ shapes, place, detour: detourOf(canvas, flight, route, place) });
+    const endsOnSpot = isWaiting || (isLost && !isLostAtBarrier(canvas, flight));
+    if (canvas.options.stays || (isResumed && endsOnSpot)) return lookAt(spot);
     if (!isResumed && !isWaiting) return undefined;
     const flown = progress(canvas.time, start, Math.max(1, end - start));
-    return { shapes, place: between(onRoute, spot, isWaiting ? flown : 1 - flown) };
+    return lookAt(between(onRoute, spot, isWaiting ? flown : 1 - flown));
   }
 }

@@ -2,12 +2,11 @@
 // place on its route where it covers nothing.
 
 import { clockAt } from './animation.js';
+import { courseOf, placeOn } from './barriers.js';
 import { boxAround, overlap } from './boxes.js';
 import { Canvas } from './canvas.js';
-import { pointAt } from './curves.js';
 import { drawMessage } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
-import { routeOf } from './routes.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./boxes.js').Box} Box */
@@ -117,12 +116,13 @@ class Sky {
   place(flight, shares, { isSmall }) {
     const { pen, layout } = this.#canvas;
     const { u, width, top } = layout;
-    const route = routeOf(this.#canvas, flight.message);
-    if (!route || this.places.has(flight)) return;
+    const course = courseOf(this.#canvas, flight);
+    if (!course || this.places.has(flight)) return;
     const shapes = drawMessage(flight.message, pen, { isWordless: isSmall });
+    const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], isSmall ? u * WORDLESS_SCALE : u);
     for (const share of shares) {
-      const box = boxAround(shapes, pointAt(route, share), isSmall ? u * WORDLESS_SCALE : u);
-      const { x, y, halfWidth, halfHeight } = box;
+      const { x, y } = placeOn(course, share, halfWidth);
+      const box = { x, y, halfWidth, halfHeight };
       const isOutsideSky = x < halfWidth || x + halfWidth > width || y - halfHeight < top;
       if (isOutsideSky || this.#taken.some((other) => overlap(other, box))) continue;
       // The next message keeps half a unit away.
@@ -162,7 +162,9 @@ export function placeMessages(canvas, flights, shareOf) {
 
   const { places } = sky;
   const smallCount = [...places.values()].filter(({ isSmall }) => isSmall).length;
-  const maxSmall = places.size < flights.length ? flights.length : smallCount - 1;
+  // There is little room in front of a barrier, and a pile there is better than a sky without words.
+  const needsPlace = flights.some((flight) => !places.has(flight) && !courseOf(canvas, flight)?.blocked);
+  const maxSmall = needsPlace ? flights.length : smallCount - 1;
   const better = flights.length <= MAX_REARRANGED && rearrange(canvas, obstacles, flights, maxSmall);
   if (better) return better;
   for (const flight of flights) {
@@ -181,8 +183,8 @@ export function placeMessages(canvas, flights, shareOf) {
  * @param {number} maxSmall how many may lose their words
  */
 function rearrange(canvas, obstacles, flights, maxSmall) {
-  const spanOf = (/** @type {Flight} */ { message }) => {
-    const route = routeOf(canvas, message);
+  const spanOf = (/** @type {Flight} */ flight) => {
+    const route = courseOf(canvas, flight)?.route;
     return route ? Math.abs(route[3].x - route[0].x) : 0;
   };
   const shortFirst = [...flights].sort((a, b) => spanOf(a) - spanOf(b));

@@ -1,11 +1,9 @@
 // Places in the sky: where clients stand, and which way a message takes.
 
-import { changeAt } from './animation.js';
-import { clamp } from './curves.js';
-import { columnCenters } from './layout.js';
+import { between, mix, overpass } from './curves.js';
+import { canyonOpenness } from './ground.js';
 import { smallSize } from './text.js';
 
-/** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Curve} Curve */
 /** @typedef {import('./curves.js').Point} Point */
@@ -27,9 +25,8 @@ const BASE_ARC_OF_QUESTION = 11;
 const ARC_GROWTH = 12;
 /** Between the top of the sky and the highest arc. */
 const CEILING_GAP = 5;
-/** How far above the floor a message ends that falls into a canyon, and how far any other lost message falls. */
-const CANYON_END = 4;
-const FALL_DEPTH = 7;
+/** The routes of a client start this far below its middle. */
+const CLIENT_LANE = 5;
 
 // Widths as multiples of the size of secondary text.
 const MAX_NAME_WIDTH = 4.4;
@@ -37,10 +34,15 @@ const MAX_NOTE_WIDTH = 15;
 
 /** The height of the lower lane, as a share of the upper one. */
 const LOWER_LANE = 0.72;
+/** A wall leaves this share of the height between the clients' routes and the heads open, for their messages. */
+const ABOVE_WALL = 0.3;
 /** Arcs are this much higher on a tall stage. */
 const TALL_ARC = 1.4;
 /** A cubic Bézier curve rises only this share of the way to its two control points. */
 const BEZIER_RISE = 0.75;
+
+/** @param {Canvas['layout']} layout */
+const clientY = ({ u, top, headY }) => Math.max(top + CLIENT_DEPTH * u, headY - MAX_CLIENT_ALTITUDE * u);
 
 /**
  * Where a client stands. The clients are side by side at the top, each in an equal slot.
@@ -50,7 +52,8 @@ const BEZIER_RISE = 0.75;
  * @returns {Point & { nameWidth: number, noteWidth: number } | undefined} the room for its name below it and for its
  *   request on its right, both in units; undefined if the client is not in sight
  */
-export function clientPlace({ animation: { clients }, layout: { u, top, width, headY }, pen }, id) {
+export function clientPlace({ animation: { clients }, layout, pen }, id) {
+  const { u, width } = layout;
   const index = [...clients.keys()].indexOf(id);
   if (index < 0) return undefined;
   const small = smallSize(pen);
@@ -63,7 +66,7 @@ export function clientPlace({ animation: { clients }, layout: { u, top, width, h
   const x = slotLeft + nameWidth / 2 + indent;
   return {
     x: x * u,
-    y: Math.max(top + CLIENT_DEPTH * u, headY - MAX_CLIENT_ALTITUDE * u),
+    y: clientY(layout),
     nameWidth,
     // The note starts 4 units right of the client, and leaves half a unit to the next slot.
     noteWidth: Math.min(MAX_NOTE_WIDTH * small, slotRight - x - 4.5),
@@ -79,7 +82,22 @@ export function clientPlace({ animation: { clients }, layout: { u, top, width, h
 const clientClearance = ({ animation, layout, pen }) => (animation.isCrowded ? (7 + smallSize(pen)) * layout.u : 0);
 
 /**
- * The way of a message: from head to head through the sky, or to or from a client.
+ * The y at which the routes of clients start.
+ *
+ * @param {Canvas} canvas
+ */
+const clientLane = (canvas) =>
+  clientY(canvas.layout) + Math.max(CLIENT_LANE * canvas.layout.u, clientClearance(canvas));
+
+/**
+ * The y at which walls end. A partition separates only nodes, so the messages of clients pass above it.
+ *
+ * @param {Canvas} canvas
+ */
+export const wallTop = (canvas) => mix(clientLane(canvas), canvas.layout.headY - canvas.layout.radius, ABOVE_WALL);
+
+/**
+ * The way of a message that nothing stops: from head to head through the sky, or to or from a client.
  *
  * @param {Canvas} canvas
  * @param {{ from: string, to: string, kind?: string }} message
@@ -113,16 +131,18 @@ function routeFromClient(canvas, client, head) {
   const { u, radius } = canvas.layout;
   const place = clientPlace(canvas, client);
   if (!place) return undefined;
-  const besideName = { x: place.x + (place.nameWidth / 2 + 0.5) * u, y: place.y + 5 * u };
-  const belowName = { x: place.x, y: place.y + clientClearance(canvas) };
-  const start = canvas.animation.isCrowded ? belowName : besideName;
+  const besideName = place.x + (place.nameWidth / 2 + 0.5) * u;
+  const start = { x: canvas.animation.isCrowded ? place.x : besideName, y: clientLane(canvas) };
   const towardClient = head.x > start.x ? -1 : 1;
   const reach = radius + CLIENT_HEAD_GAP * u;
   // The sine and the cosine of 48°, measured from the top of the head.
   const end = { x: head.x + towardClient * 0.74 * reach, y: head.y - 0.67 * reach };
   const halfway = { x: (start.x + end.x) / 2, y: start.y };
   const aboveEnd = { x: end.x + towardClient * 2 * u, y: start.y + 0.2 * (end.y - start.y) };
-  return [start, halfway, aboveEnd, end];
+  // While there are walls, it stays high for longer.
+  const [, corner] = overpass(start, end);
+  const lift = canyonOpenness(canvas.network);
+  return [start, between(halfway, corner, lift), between(aboveEnd, corner, lift), end];
 }
 
 /**
@@ -170,44 +190,4 @@ function arcBetween(canvas, sender, receiver, kind) {
   const rise = arcHeight(canvas, columns, direction, kind) / BEZIER_RISE;
   const lean = direction * 2 * u;
   return [start, { x: start.x + lean, y: start.y - rise }, { x: end.x - lean, y: end.y - rise }, end];
-}
-
-/**
- * The canyon that a lost message falls into: the one beside the partition of its sender.
- *
- * @param {Canvas} canvas
- * @param {Flight} flight
- * @returns {{ x: number, share: number } | undefined} its middle, and the share of the route that is above that;
- *   undefined unless the message is lost between two partitions
- */
-export function canyonOf({ animation, layout }, { message: { from, to }, end }) {
-  const { columnWidth, canyonWidth, radius } = layout;
-  const { groups } = changeAt(animation.network, end).value;
-  const partition = groups.find((ids) => ids.includes(from));
-  const isCutOff = groups.some((ids) => ids !== partition && ids.includes(to));
-  if (!partition || !isCutOff) return undefined;
-
-  const centers = columnCenters(layout, groups);
-  const xOf = (/** @type {string} */ id) => centers.get(id) ?? 0;
-  const direction = Math.sign(xOf(to) - xOf(from));
-  const outermostX = xOf(partition[direction > 0 ? partition.length - 1 : 0]);
-  const x = outermostX + (direction * (columnWidth + canyonWidth)) / 2;
-  // An arc spans about the distance between the rims of two heads.
-  const across = clamp((Math.abs(x - xOf(from)) - radius) / (Math.abs(xOf(to) - xOf(from)) - 2 * radius));
-  // Its control points are above its ends, so it advances sideways as `ease` does. This is the inverse of that.
-  return { x, share: 0.5 - Math.sin(Math.asin(1 - 2 * across) / 3) };
-}
-
-/**
- * Where the fall of a lost message ends: in a canyon, or a little below the place where it was lost.
- *
- * @param {Canvas} canvas
- * @param {Flight} flight
- * @param {Point} place
- * @returns {Point}
- */
-export function endOfFall(canvas, flight, place) {
-  const { u, floor } = canvas.layout;
-  const canyon = canyonOf(canvas, flight);
-  return canyon ? { x: canyon.x, y: floor - CANYON_END * u } : { x: place.x, y: place.y + FALL_DEPTH * u };
 }

@@ -14,7 +14,7 @@ export const LANDING_MS = 250;
 export const LANDING_GAP_MS = 260;
 /** A message that is lost falls and fades. */
 export const LOSS_MS = 600;
-/** Messages that fall into one canyon would look like a single one if they fell together. */
+/** Messages that are lost at one wall would look like a single one if they fell together. */
 export const LOSS_GAP_MS = 110;
 /** From one round of heartbeats to the next, in a story. */
 export const HEARTBEAT_MS = 1400;
@@ -41,7 +41,7 @@ export const FUSE_MS = 700;
 
 /** Columns slide to their new places, when the partitions change or a node is added. */
 export const SLIDE_MS = 900;
-/** A canyon opens between partitions, after the columns have slid apart. */
+/** A canyon opens between partitions and its wall appears, after the columns have slid apart. */
 export const CANYON_OPENING_MS = 800;
 /** A canyon closes, before the columns slide together. */
 export const CANYON_CLOSING_MS = 700;

@@ -1,0 +1,204 @@
+// What stops a message: the wall between two partitions, or the cut in a single link.
+//
+// The simulator loses a message if its link is cut when it is due, even if it was sent before. So every message on a
+// cut link is drawn in front of the barrier, with two exceptions: one that a paused node holds has crossed already, and
+// a script can deliver one by force.
+
+import { changeAt } from './animation.js';
+import { between, mix, pointAt, progress, split } from './curves.js';
+import { routeOf, wallTop } from './routes.js';
+import { FLIGHT_MS, SLIDE_MS } from './timing.js';
+
+/** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./animation.js').Network} Network */
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./curves.js').Curve} Curve */
+/** @typedef {import('./curves.js').Point} Point */
+
+/** @typedef {{ left: number, right: number }} Side the stretch of the sky that a message cannot leave, in pixels */
+
+/**
+ * Where a message can go. `blocked` is 1 if its route ends at a barrier, and a fraction while that comes or goes.
+ *
+ * @typedef {Side & { route: Curve, blocked: number }} Course
+ */
+
+// Lengths in units.
+/** From the middle of a barrier to the messages and paths that end at it. */
+const CLEARANCE = 2.4;
+/** From the top of a wall to the highest route that ends at it. */
+const BELOW_WALL_TOP = 2.5;
+/** With less room than this between a head and a wall, a message there would hide the name. */
+const MESSAGE_WIDTH = 11;
+/** How far the cut of a link is above the heads: between neighbors, and at most. */
+const LOWEST_CUT = 4;
+const HIGHEST_CUT = 22;
+
+/**
+ * The x of each wall, from left to right. Walls move with the columns while those slide.
+ *
+ * @param {Canvas} canvas
+ * @param {string[][]} groups
+ */
+export function wallPlaces({ heads }, groups) {
+  const centers = [...heads.values()].map(({ x }) => x).sort((a, b) => a - b);
+  let columnsBefore = 0;
+  return groups.slice(0, -1).map((ids) => {
+    columnsBefore += ids.length;
+    return (centers[columnsBefore - 1] + centers[columnsBefore]) / 2;
+  });
+}
+
+/**
+ * Where the link between two heads is cut. Longer links are higher, so that they pass over shorter ones.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} a
+ * @param {Point} b
+ * @returns {Point}
+ */
+export function cutPlace({ layout: { u, top, headY, radius, columnWidth } }, a, b) {
+  const columns = Math.max(1, Math.abs(a.x - b.x) / columnWidth);
+  const highest = Math.min(HIGHEST_CUT * u, headY - radius - top - LOWEST_CUT * u);
+  return { x: (a.x + b.x) / 2, y: headY - radius - mix(highest, LOWEST_CUT * u, 1 / columns) };
+}
+
+/** @type {(canvas: Canvas) => Side} */
+const wholeSky = ({ layout: { width } }) => ({ left: -width, right: 2 * width });
+
+/**
+ * The sky above the partition of a node.
+ *
+ * @param {Canvas} canvas
+ * @param {string[][]} groups
+ * @param {string} id
+ * @returns {Side}
+ */
+export function sideOf(canvas, groups, id) {
+  const side = wholeSky(canvas);
+  const index = groups.findIndex((ids) => ids.includes(id));
+  if (groups.length === 1 || index < 0) return side;
+  const walls = wallPlaces(canvas, groups);
+  const clearance = CLEARANCE * canvas.layout.u;
+  if (index > 0) side.left = walls[index - 1] + clearance;
+  if (index < walls.length) side.right = walls[index] - clearance;
+  return side;
+}
+
+/** @type {(network: Network, flight: Flight) => boolean} */
+export const isCut = ({ cuts }, { message: { from, to } }) => cuts.includes(`${from}->${to}`);
+
+/** @type {(canvas: Canvas, flight: Flight) => boolean} */
+export const isCutAtEnd = ({ animation }, flight) => isCut(changeAt(animation.network, flight.end).value, flight);
+
+/** @type {(canvas: Canvas, flight: Flight) => boolean} */
+export const isLostAtBarrier = (canvas, flight) =>
+  flight.isLost && flight.heldAt === undefined && isCutAtEnd(canvas, flight);
+
+/**
+ * The course from a node up to the barrier that separates it from another one.
+ *
+ * @param {Canvas} canvas
+ * @param {string[][]} groups
+ * @param {{ from: string, to: string }} link
+ * @param {Point} start beside the head of `from`
+ * @returns {Course}
+ */
+function courseToBarrier(canvas, groups, { from, to }, start) {
+  const { u, headY, radius } = canvas.layout;
+  const order = groups.flat();
+  const goesRight = order.indexOf(to) > order.indexOf(from);
+  const edge = goesRight ? 'right' : 'left';
+  const side = sideOf(canvas, groups, from);
+  const partition = groups.find((ids) => ids.includes(from)) ?? [];
+
+  let y;
+  if (partition.includes(to)) {
+    const cut = cutPlace(canvas, canvas.heads.get(from) ?? start, canvas.heads.get(to) ?? start);
+    side[edge] = cut.x + (goesRight ? -CLEARANCE : CLEARANCE) * u;
+    y = cut.y;
+  } else {
+    // The copies of a message fan out: that for the farthest receiver meets the wall highest.
+    const farthestFirst = goesRight ? order.reverse() : order;
+    const beyondWall = farthestFirst.findIndex((id) => partition.includes(id));
+    const highest = wallTop(canvas) + BELOW_WALL_TOP * u;
+    const hasRoomBesideHead = farthestFirst[beyondWall] === from && Math.abs(side[edge] - start.x) > MESSAGE_WIDTH * u;
+    const aboveHeads = Math.max(highest, headY - radius - CLEARANCE * u);
+    y = mix(highest, hasRoomBesideHead ? headY : aboveHeads, farthestFirst.indexOf(to) / beyondWall);
+  }
+  const end = { x: side[edge], y };
+  // A long route arches, to clear the heads on its way.
+  const crest = Math.min(y, start.y) - Math.min(Math.abs(end.x - start.x) / 8, 6 * u);
+  /** @type {Curve} */
+  const route = [start, { x: start.x, y: crest }, { x: mix(start.x, end.x, 0.5), y: crest }, end];
+  return { ...side, route, blocked: 1 };
+}
+
+/**
+ * The course of a message in one state of the network.
+ *
+ * @param {Canvas} canvas
+ * @param {Network} network
+ * @param {Flight} flight
+ * @param {Course} open its course without any barrier
+ * @returns {Course}
+ */
+function courseIn(canvas, network, flight, open) {
+  const { from, to } = flight.message;
+  const isHeld = (flight.heldAt ?? Infinity) <= canvas.time;
+  const isBetweenNodes = canvas.heads.has(from) && canvas.heads.has(to);
+  if (!isBetweenNodes) {
+    return isCut(network, flight) && !isHeld ? { ...open, route: split(open.route, 0.5)[0], blocked: 1 } : open;
+  }
+  if (!isCut(network, flight)) return { ...open, ...sideOf(canvas, network.groups, from) };
+  if (!isHeld) return courseToBarrier(canvas, network.groups, { from, to }, open.route[0]);
+
+  const beyond = courseToBarrier(canvas, network.groups, { from: to, to: from }, open.route[3]);
+  beyond.route.reverse();
+  return { ...beyond, blocked: 0 };
+}
+
+/** @type {(a: Course, b: Course, share: number) => Course} */
+const mixCourses = (a, b, share) => ({
+  route: /** @type {Curve} */ (a.route.map((point, i) => between(point, b.route[i], share))),
+  left: mix(a.left, b.left, share),
+  right: mix(a.right, b.right, share),
+  blocked: mix(a.blocked, b.blocked, share),
+});
+
+/**
+ * The course of a message now. It changes gradually with the network, so that the message never jumps.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @returns {Course | undefined} undefined if one of its ends is not in sight
+ */
+export function courseOf(canvas, flight) {
+  const { now, before, since } = canvas.network;
+  const route = routeOf(canvas, flight.message);
+  if (!route) return undefined;
+  const open = { route, blocked: 0, ...wholeSky(canvas) };
+  if (now.cuts.length + before.cuts.length === 0) return open;
+
+  let course = courseIn(canvas, now, flight, open);
+  if (since < SLIDE_MS) {
+    course = mixCourses(courseIn(canvas, before, flight, open), course, progress(since, 0, SLIDE_MS));
+  }
+  const arrives = !flight.isWaiting && !flight.isLost;
+  if (!arrives || course.blocked === 0) return course;
+  return mixCourses(course, open, progress(canvas.time, flight.end - FLIGHT_MS / 2, FLIGHT_MS / 2));
+}
+
+/**
+ * The middle of a message on its course. Its edge stops at a barrier.
+ *
+ * @param {Course} course
+ * @param {number} share of the route
+ * @param {number} halfWidth of the message
+ * @returns {Point}
+ */
+export function placeOn({ route, left, right }, share, halfWidth) {
+  const { x, y } = pointAt(route, share);
+  const margin = Math.min(halfWidth, (right - left) / 2);
+  return { x: Math.max(left + margin, Math.min(x, right - margin)), y };
+}

@@ -1,0 +1,106 @@
+// A wall between partitions, and a broken wire for a link that is cut inside a partition. Both have straight lines and
+// sharp corners, so that neither looks like the path of a message.
+
+import { listCuts } from '../../core/model/partitions.js';
+import { cutPlace, wallPlaces } from './barriers.js';
+import { canyonOpenness } from './ground.js';
+import { wallTop } from './routes.js';
+import { round } from './text.js';
+
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./curves.js').Point} Point */
+
+/** More wires than this would fill the sky, so then only their cuts are drawn. */
+const MAX_WIRES = 8;
+
+// Lengths in units.
+/** From one bend of a wall to the next: downward, and from its middle to each side. */
+const WALL_STEP = 4;
+const WALL_SWING = 1;
+/** A cut is a short piece of wall, in a gap of its wire. */
+const CUT = 'M.8 -3l-1.6 2l1.6 2l-1.6 2';
+const HALF_CUT_HEIGHT = 3;
+const HALF_GAP = 2.4;
+
+/**
+ * Each wall runs from the sky down through the ground.
+ *
+ * @param {Canvas} canvas
+ */
+export function paintWalls(canvas) {
+  const { layout, network } = canvas;
+  const opacity = round(canyonOpenness(network));
+  if (opacity === 0) return;
+  const top = wallTop(canvas);
+  const height = canvas.units(layout.base - top);
+  const steps = Math.max(1, Math.round(height / WALL_STEP));
+  // The wall is as dark as the ground, so it must stay inside even a narrow canyon.
+  const swing = Math.min(WALL_SWING, canvas.units(layout.canyonWidth / 6));
+  const bends = Array.from({ length: steps + 1 }, (_, i) => `${i % 2 ? -swing : swing} ${round((i * height) / steps)}`);
+  const d = `M${bends.join('L')}`;
+  // While the network heals, the walls that fade are those of the partitions before.
+  const { groups } = network.now.groups.length > 1 ? network.now : network.before;
+  for (const [i, x] of wallPlaces(canvas, groups).entries()) {
+    canvas.add({
+      key: `wall ${i + 1}`,
+      layer: 'ground',
+      opacity,
+      transform: canvas.at(x, top),
+      content: d,
+      draw: () => [['path', { class: 'wall', d }]],
+    });
+  }
+}
+
+/**
+ * Half of a wire, measured from its cut. It rises beside the crown and then slopes, so that no two wires merge.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {Point} cut
+ * @param {{ hasArrow: boolean }} how
+ */
+function halfWire(canvas, head, cut, { hasArrow }) {
+  const { radius } = canvas.layout;
+  const side = Math.sign(head.x - cut.x);
+  // With these shares of the radius, it starts on the rim of the head.
+  const x = canvas.units(head.x - side * 0.8 * radius - cut.x);
+  const y = canvas.units(head.y - 0.6 * radius - cut.y);
+  const wire = `M${x} ${y}V${round(y / 5)}L${side * HALF_GAP} 0`;
+  return hasArrow ? `${wire}m${2 * side} -1.6l${-2 * side} 1.6l${2 * side} 1.8` : wire;
+}
+
+/**
+ * If only one direction of a link is cut, an arrow shows which.
+ *
+ * @param {Canvas} canvas
+ */
+export function paintCuts(canvas) {
+  const { groups, cuts } = canvas.network.now;
+  if (cuts.length === 0) return;
+  const { u } = canvas.layout;
+  const inside = groups.flatMap((ids) => listCuts(ids, new Set(cuts)));
+  for (const { from, to, isBothWays } of inside) {
+    const sender = canvas.heads.get(from);
+    const receiver = canvas.heads.get(to);
+    if (!sender || !receiver) continue;
+    const cut = cutPlace(canvas, sender, receiver);
+    let wire = '';
+    if (inside.length <= MAX_WIRES) {
+      wire += halfWire(canvas, sender, cut, { hasArrow: !isBothWays });
+      wire += halfWire(canvas, receiver, cut, { hasArrow: false });
+    }
+    canvas.add({
+      key: `cut ${from} ${to}`,
+      layer: 'paths',
+      thing: { kind: 'link', from, to },
+      target: { ...cut, halfWidth: u, halfHeight: HALF_CUT_HEIGHT * u },
+      transform: canvas.at(cut.x, cut.y),
+      content: wire,
+      draw: () => [
+        ['path', { class: 'wire', d: wire }],
+        ['path', { class: 'wall', d: CUT }],
+      ],
+    });
+  }
+}
