@@ -34,7 +34,16 @@ const MAX_STEPS = 60;
  */
 const WORTH = { unreceived: 1, received: 2, entry: 9 };
 /** A node that has never answered. */
-const UNKNOWN = { mark: 'plain', slots: [], facts: [], quorums: [], learners: [], first_slot: 1, last_slot: 0 };
+const UNKNOWN = {
+  mark: 'plain',
+  slots: [],
+  facts: [],
+  quorums: [],
+  learners: [],
+  peers: [],
+  first_slot: 1,
+  last_slot: 0,
+};
 const ONLY_SOME = 'Only some messages are shown.';
 
 /**

@@ -98,15 +98,9 @@ export function recordLogChange(allEntries, old, node, at) {
   // Then, what it has gained. New entries wait until the overwritten ones have been struck out.
   if (newSnapshot) allEntries.push(storedEntry(node, newSnapshot, at));
   const delay = hasOverwritten ? OVERWRITE_MS : 0;
-  let hasNewEntries = false;
-  for (const entry of node.entries) {
-    if (keptIndexes.has(entry.index)) continue;
-    // Any other entry was there all along, but was too old for the earlier frames to include it.
-    const isNew = hasOverwritten || entry.index > old.last;
-    allEntries.push(storedEntry(node, entry, isNew ? at + delay : -Infinity));
-    hasNewEntries ||= isNew;
-  }
+  const newEntries = node.entries.filter(({ index }) => !keptIndexes.has(index));
+  for (const entry of newEntries) allEntries.push(storedEntry(node, entry, at + delay));
 
-  const entryTime = hasNewEntries || hasOverwritten ? delay + APPEND_MS : 0;
+  const entryTime = newEntries.length > 0 || hasOverwritten ? delay + APPEND_MS : 0;
   return Math.max(entryTime, newSnapshot ? FUSE_MS : 0);
 }

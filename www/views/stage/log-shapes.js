@@ -54,7 +54,8 @@ export const twoLineHeight = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
  */
 function retryTexts({ isSkipped }, pen) {
   if (isSkipped === undefined) return [say(pen, 'retry')];
-  return [isSkipped ? 'retry, no effect' : 'retry, runs again', 'retry'].map((text) => say(pen, text));
+  const effect = isSkipped ? 'no effect' : 'runs again';
+  return [say(pen, `retry, ${effect}`), `↻ ${say(pen, effect)}`, say(pen, 'retry')];
 }
 
 /** @typedef {Pick<Entry, 'text' | 'labels' | 'lines' | 'isRefused' | 'retry'> & { epoch?: Epoch }} ShownEntry */

@@ -15,6 +15,8 @@ export const labels = {
   retry: 'erneut',
   'retry, no effect': 'erneut, wirkt nicht',
   'retry, runs again': 'erneut ausgeführt',
+  'no effect': 'wirkt nicht',
+  'runs again': 'wirkt erneut',
   'key exists': 'Schlüssel vorhanden',
   'not found': 'nicht gefunden',
   'session expired': 'Sitzung abgelaufen',
