@@ -18,7 +18,7 @@ import { drawMarks, element } from '../../www/views/stage/to-svg.js';
 
 /** The room for the word "committed" lies outside. */
 const ROOM = { width: 400, height: 256, top: 2, bottom: -10 };
-const LEFT_OUT = /\b(role|needs|row-number|label-word|ground-word)\b/;
+const LEFT_OUT = /\b(role|needs|row-number|label-word|ground-word|word-back)\b/;
 
 /**
  * @param {import('../../www/views/story/recording.js').Recording} recording

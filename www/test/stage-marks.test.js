@@ -90,26 +90,33 @@ test('each majority of joint consensus has a band, which is solid only when it i
   assert.ok(sentences.includes('Of the new voters (n3 n4 n5), n1 has 1 and needs 2.'));
 });
 
+function firstCommitAt({ entries, frames }) {
+  const open = entries.filter(({ entry }) => entry.index > frames[0].value.committed);
+  const times = open.map(({ committedAt }) => committedAt).filter(Number.isFinite);
+  assert.ok(times.length > 0);
+  return Math.min(...times);
+}
+
 test('both bands are solid before the ground rises', () => {
   const { animation, times, shapesOf } = play(JOINT.replace(/isolate n.\n/g, '').replace(/settle$/, 'at 200ms'));
   const solid = times.find(
     (time) => shapesOf('band', time).filter(([, each]) => each.class === 'band settled').length === 2,
   );
-  assert.ok(solid * animation.pace < animation.committed[1].at);
+  assert.ok(solid * animation.pace < firstCommitAt(animation));
 });
 
 test('a scene that ends with the commit of the joint entry rests on both majorities', () => {
   const all = record(shippedScenarios.find(({ name }) => name === 'joint_consensus').text).flat();
   const step = all.findIndex(({ committed }) => committed === 3);
-  const { nodes, committed } = animate(all.slice(step - 1, step + 1));
-  const full = nodes.get('n1').slice(1);
+  const animation = animate(all.slice(step - 1, step + 1));
+  const full = animation.nodes.get('n1').slice(1);
   for (const { value } of full) {
     assert.deepEqual(
       value.counts.map(({ granted, needed }) => granted.length >= needed),
       [true, true],
     );
   }
-  assert.ok(committed[1].at - full[0].at >= 500);
+  assert.ok(firstCommitAt(animation) - full[0].at >= 500);
 });
 
 test('in a narrow column, no word loses only one letter, and a full count keeps its number', () => {

@@ -59,6 +59,7 @@ import {
  * @property {boolean} isWaiting whether it is still on its way when the scene ends
  * @property {boolean} isResumed whether it was already on its way when the scene began
  * @property {number} [share] of its route that a resumed message has behind it, if an earlier picture has shown that
+ * @property {number} [heldAt] when it reached a paused node, which has yet to read it
  * @property {boolean} [isVote] whether it answers a request for votes; unknown if it was sent before the scene
  * @property {boolean} isCounted whether it is a yes that the receiver counts
  * @property {number} place its position among the answers that the receiver counts, from 0
@@ -79,7 +80,6 @@ import {
  * @property {Map<string, import('./timers.js').TimerTrack>} timers
  * @property {Map<string, Track<FrameClient>>} clients those that are in sight
  * @property {Track<Network>} network
- * @property {Track<number>} committed the highest committed index
  * @property {StoredEntry[]} entries
  * @property {Flight[]} flights
  * @property {boolean} isCrowded whether any of its frames is crowded
@@ -227,7 +227,6 @@ class Scheduler {
   /** @type {Map<string, Track<FrameClient>>} */
   #clients;
   #network;
-  #committed;
   #entries;
   /** The messages that are shown, by ID. @type {Map<string, Flight>} */
   #flights = new Map();
@@ -262,7 +261,6 @@ class Scheduler {
     this.#nodes = new Map(first.nodes.map((node) => [node.id, startTrack(node)]));
     this.#clients = new Map(first.clients.map((client) => [client.id, startTrack(client)]));
     this.#network = startTrack(networkOf(first));
-    this.#committed = startTrack(first.committed);
     this.#entries = first.nodes.flatMap(initialLog);
     this.#shownHeartbeats = heartbeats;
     for (const message of first.messages) {
@@ -283,7 +281,7 @@ class Scheduler {
     const falling = this.#flightsOf(lost);
     const expired = arrived ? undefined : findExpiredTimer(before, after);
     const causedAt = arrived ? this.#timeOfArrival(arrived) : this.#timeWithoutMessage(before, after, sent, expired);
-    const fallsAt = falling.map((flight) => this.#timeOfLoss(flight));
+    const fallsAt = falling.map((flight) => this.#timeOfLoss(flight, before));
     const startsAt = Math.max(this.#earliest, causedAt, ...fallsAt);
     for (const flight of landing) this.#land(flight, startsAt);
 
@@ -293,6 +291,7 @@ class Scheduler {
 
     for (const message of sent) this.#send(message, { sentAt: startsAt, start: endsAt }, arrived);
     for (const flight of this.#flightsOf(lost)) this.#lose(flight, startsAt);
+    for (const flight of this.#flightsOf(after.messages.filter(({ isHeld }) => isHeld))) flight.heldAt ??= startsAt;
 
     const movesMessage = landing.length + falling.length + this.#flightsOf(sent).length > 0;
     const isEvent = movesMessage || hasVisibleChange(this.#shownFrame, shown);
@@ -300,6 +299,8 @@ class Scheduler {
     this.#shownFrame = shown;
     this.#restsAt = Math.max(this.#restsAt, endsAt);
     if (isEvent) this.#earliest = startsAt + delay;
+    // A wall must stand before it stops a message, and be gone before one passes.
+    if (before.cuts.join() !== after.cuts.join()) this.#earliest = endsAt;
   }
 
   /**
@@ -357,12 +358,14 @@ class Scheduler {
   }
 
   /**
-   * The earliest time at which a message can be lost: when it is halfway.
+   * The earliest time at which a message can be lost: when it is halfway, or has reached the cut in its link.
    *
    * @param {Flight} flight
+   * @param {Frame} frame before the loss
    */
-  #timeOfLoss({ isResumed, start }) {
-    return Math.max(isResumed ? start : start + HALF_FLIGHT_MS, this.#lastLossAt + LOSS_GAP_MS);
+  #timeOfLoss({ message, isResumed, start }, { cuts }) {
+    const fallsInPlace = isResumed && !cuts.includes(`${message.from}->${message.to}`);
+    return Math.max(fallsInPlace ? start : start + HALF_FLIGHT_MS, this.#lastLossAt + LOSS_GAP_MS);
   }
 
   /**
@@ -465,10 +468,7 @@ class Scheduler {
       this.#network.push({ at, value: networkOf(after) });
       durations.push(changesCuts ? SLIDE_MS + CANYON_OPENING_MS : SLIDE_MS);
     }
-    if (after.committed > before.committed) {
-      this.#committed.push({ at, value: after.committed });
-      durations.push(RISE_MS);
-    }
+    if (after.committed > before.committed) durations.push(RISE_MS);
     return at + Math.max(0, ...durations);
   }
 
@@ -534,7 +534,9 @@ class Scheduler {
     const { id, kind, to } = message;
     const share = carried?.[id];
     // If it waits on, it has the time until `end` to move to the place where it rests.
+    /** @type {Flight} */
     const flight = { message, sentAt: 0, from: 0, start: 0, end: FLIGHT_MS, ...NEW_FLIGHT, isResumed: true, share };
+    if (message.isHeld) flight.heldAt = -Infinity;
     if (share !== undefined) {
       this.#flights.set(id, flight);
       return;
@@ -560,21 +562,11 @@ class Scheduler {
     return kind === 'ping' && !this.#shownHeartbeats.has(id);
   }
 
-  /**
-   * When an entry turns solid in one log: not before the cluster as a whole is shown to commit its index.
-   *
-   * @param {StoredEntry} stored
-   */
-  #committedAt({ entry, committedAt }) {
-    const clusterCommit = this.#committed.find(({ value }) => value >= entry.index);
-    return Math.max(committedAt, clusterCommit?.at ?? committedAt);
-  }
-
   /** When the last motion so far is over. */
   #endTime() {
     const ends = [this.#restsAt + PAUSE_MS];
     for (const stored of this.#entries) {
-      ends.push(Math.max(this.#committedAt(stored), stored.from + APPEND_MS) + RISE_MS);
+      ends.push(Math.max(stored.committedAt, stored.from + APPEND_MS) + RISE_MS);
     }
     for (const { end, isLost } of this.#flights.values()) ends.push(isLost ? end + LOSS_MS : end);
     // Entries that are not committed during the scene have infinite times.
@@ -659,8 +651,7 @@ class Scheduler {
       nodes: this.#nodes,
       clients: this.#clientsInSight(),
       network: this.#network,
-      committed: this.#committed,
-      entries: this.#entries.map((stored) => ({ ...stored, committedAt: this.#committedAt(stored) })),
+      entries: this.#entries,
       isCrowded: steps.some(({ frame }) => frame.isCrowded),
     };
   }

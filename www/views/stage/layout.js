@@ -149,6 +149,7 @@ const SCROLL_MS = 250;
  * @property {import('./configurations.js').Configuration[]} [configurations] those that the nodes show in the scene
  * @property {boolean} [hasCounts] whether a node counts anything in the scene
  * @property {boolean} [hasStores] whether a node has a key-value store
+ * @property {boolean} [hasSeveralKeys] whether a store holds more than one key in the scene
  * @property {boolean} [hasQuestion] whether the reader must answer a question from this picture
  * @property {number} [firstConflict] the lowest index that has different entries in the scene
  */
@@ -333,7 +334,16 @@ export function layoutStage(size) {
   const isBare = Boolean(size.isBare) && size.lastEntry > MAX_TALL_ROWS;
   const defaults = { overwritten: 0, partitions: 1, isJoint: false, hasQuestion: false, firstConflict: Infinity };
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
-  const input = { ...defaults, configurations: [], hasStores: false, ...size, hasCounts: true, isTall, isBare };
+  const input = {
+    ...defaults,
+    configurations: [],
+    hasStores: false,
+    hasSeveralKeys: false,
+    ...size,
+    hasCounts: true,
+    isTall,
+    isBare,
+  };
   const needed = neededRows(input);
   const usual = layoutWithUnit(input, preferredUnit(input));
   const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);
@@ -371,10 +381,10 @@ function statusUnits({ isJoint, hasCounts }, pen) {
  * @param {{ min: number }} pen
  * @returns {Layout['store']}
  */
-function layoutStores({ height, bottom, hasStores, isTight }, { u, blockWidth }, pen) {
+function layoutStores({ height, bottom, hasStores, hasSeveralKeys, isTight }, { u, blockWidth }, pen) {
   if (!hasStores) return { y: height - bottom, height: 0, lines: 0 };
   const isNarrow = blockWidth < NARROW_STORE * pen.min * u;
-  const lines = isNarrow && !isTight ? 2 : 1;
+  const lines = isNarrow && hasSeveralKeys && !isTight ? 2 : 1;
   const strip = stripHeight(lines, pen) * u;
   return { y: height - bottom - STORE_MARGIN * u - strip, height: strip, lines };
 }
@@ -463,6 +473,7 @@ export function layoutScene(frames, { entries, network }, room) {
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
     hasStores: allNodes.some(({ store }) => store),
+    hasSeveralKeys: allNodes.some(({ store = [] }) => store.length > 1),
     configurations,
     firstConflict: findFirstConflict(entries),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),

@@ -6,7 +6,8 @@ import { canyonOpenness, groundLevel, groundOutline } from './ground.js';
 import { knowsCommit } from './knowledge.js';
 import { rowY } from './layout.js';
 import { NO_OP, drawEntry, drawSnapshot } from './log-shapes.js';
-import { BASELINE, epochTexts, label, round, say, smallSize, textAt } from './text.js';
+import { paintGroundWord, paintHiddenNote } from './paint-ground-words.js';
+import { epochTexts, label, round, smallSize } from './text.js';
 import { FALL_MS, FUSE_MS } from './timing.js';
 
 /** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */
@@ -25,8 +26,6 @@ import { FALL_MS, FUSE_MS } from './timing.js';
 
 /** The size of the number of a row, in units, at most. */
 const NUMBER_SIZE = 3.6;
-/** The word on the ground fades in while the ground rises through this last share of the first row. */
-const WORD_FADE_SHARE = 1 / 4;
 /** A new entry leaves the head at this scale. */
 const FALL_START_SCALE = 0.5;
 
@@ -65,7 +64,7 @@ export function paintLogs(canvas) {
   });
   paintRowNumbers(canvas, columns[0].level);
   if (canvas.animation.hidesVerdicts) paintHiddenNote(canvas);
-  else if (!layout.word.isOmitted) paintGroundWord(canvas, highestLevel);
+  else paintGroundWord(canvas, highestLevel);
   return outline;
 }
 
@@ -82,58 +81,6 @@ function columnsOf({ animation, time, layout, network, nodes, heads }) {
     const { x = 0, y = 0 } = heads.get(node.id) ?? {};
     const group = groups.findIndex((ids) => ids.includes(node.id));
     return { x, y, node, log, group, level: groundLevel(log, lowestRow, time) };
-  });
-}
-
-/**
- * The ground says what it means, as soon as it holds an entry.
- *
- * @param {Canvas} canvas
- * @param {number} level its highest
- */
-function paintGroundWord(canvas, level) {
-  const { layout, pen } = canvas;
-  const { word, floor, firstRow, rowHeight } = layout;
-  const opacity = round(clamp((level - firstRow) / WORD_FADE_SHARE + 1));
-  if (opacity === 0) return;
-  // Beside the logs, the word stays just below the surface and rises with it.
-  const depth = Math.min(rowHeight / 2, 1.3 * word.size);
-  const y = word.isBelow ? floor + 0.95 * word.size : rowY(layout, level) + depth;
-  const text = word.isBelow ? `↑ ${say(pen, 'committed')}` : say(pen, 'committed');
-  const className = word.isBelow ? 'ground-word start' : 'ground-word';
-  const size = canvas.units(word.size);
-  canvas.add({
-    key: 'ground word',
-    layer: 'ground',
-    opacity,
-    transform: canvas.at(word.x, y),
-    content: `${text} ${size}`,
-    draw: () => [textAt(className, text, 0, BASELINE * size, size)],
-  });
-}
-
-/**
- * Takes the place of the word on the ground, since a flat ground would otherwise say that nothing is committed.
- *
- * @param {Canvas} canvas
- */
-function paintHiddenNote(canvas) {
-  const { animation, time, layout, pen } = canvas;
-  const { word, floor } = layout;
-  const hasLog = animation.entries.some(({ from }) => from <= time);
-  if (!hasLog) return;
-  const text = say(pen, 'commits hidden');
-  const size = canvas.units(word.size);
-  // Beside the logs the ground has no room for it, so it stands on the ground, with one word on each line.
-  const lines = word.isBelow ? [text] : text.split(' ');
-  const y = word.isBelow ? floor + 0.95 * word.size : floor - 1.2 * lines.length * word.size;
-  const className = word.isBelow ? 'row-number covered start' : 'row-number';
-  canvas.add({
-    key: 'hidden note',
-    layer: 'ground',
-    transform: canvas.at(word.x, y),
-    content: `${lines} ${size}`,
-    draw: () => lines.map((line, i) => textAt(className, line, 0, (BASELINE + 1.2 * i) * size, size)),
   });
 }
 

@@ -2,9 +2,9 @@
 
 import { changeAt } from './animation.js';
 import { hasOldAnswer } from './paint-clients.js';
+import { paintStoreWord } from './paint-ground-words.js';
 import { changedKeys, recentKeys } from './store-changes.js';
 import { drawStore, drawStrip, pairText } from './store-shapes.js';
-import { BASELINE, say, textAt } from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 
@@ -42,7 +42,7 @@ export function paintStores(canvas) {
     });
   }
 
-  if (!layout.word.isOmitted) paintStoreWord(canvas);
+  paintStoreWord(canvas);
 }
 
 /**
@@ -55,27 +55,5 @@ function shownReads(canvas) {
     const change = changeAt(track, canvas.time);
     const { read } = change.value;
     return read && !hasOldAnswer(canvas, change) ? [{ client, ...read }] : [];
-  });
-}
-
-/**
- * Names the stores below the word "committed", or across from it if both stand between the logs and the stores.
- *
- * @param {Canvas} canvas
- */
-function paintStoreWord(canvas) {
-  const { layout, pen } = canvas;
-  const { word, store, floor, width } = layout;
-  const size = canvas.units(word.size);
-  const text = word.isBelow ? `${say(pen, 'store')} ↓` : say(pen, 'store');
-  const className = word.isBelow ? 'ground-word end' : 'ground-word';
-  canvas.add({
-    key: 'word for stores',
-    layer: 'ground',
-    transform: word.isBelow
-      ? canvas.at(width - word.x, floor + 0.95 * word.size)
-      : canvas.at(word.x, store.y + store.height / 2),
-    content: `${text} ${size}`,
-    draw: () => [textAt(className, text, 0, BASELINE * size, size)],
   });
 }
