@@ -43,6 +43,7 @@ test('the picture and the table have the same facts, and a pending question hide
     [repair, /nextIndex 2/, /n1’s nextIndex for it is 2/],
     [repair, /^next n1 n3/m, /nextIndex/],
     [election, /voted n1/, /voted for n1/],
+    [record(textOf('split_vote'))[3], /status n4: status voted n2/, /voted for n2/],
     [read, /^read c1/m, /comes from the store of n1/],
   ]) {
     const shown = endOf(frames);

@@ -22,13 +22,28 @@ export function knowsCommit({ isUp, commitIndex }, index) {
 const countsVotes = ({ counts, role }) => counts.length > 0 && !counts[0].isCopies && role !== 'pre-candidate';
 
 /**
- * Whom a follower has voted for, as long as any node counts the votes of that epoch.
+ * Whether no candidate has most of the votes that were cast.
+ *
+ * @param {FrameNode[]} nodes of one epoch
+ */
+function isSplitVote(nodes) {
+  const votes = nodes.flatMap(({ vote }) => vote ?? []);
+  return votes.every((candidate) => 2 * votes.filter((vote) => vote === candidate).length <= votes.length);
+}
+
+/**
+ * Whom a follower has voted for, as long as any node counts the votes of that epoch. After a split vote the candidates
+ * may give up, and the votes then stay until the next epoch.
  *
  * @param {FrameNode} node
  * @param {FrameNode[]} nodes with named counts; see counts.js
  */
 export function shownVote({ isUp, mark, vote, epoch }, nodes) {
-  if (!isUp || mark !== 'plain') return undefined;
-  const isElection = nodes.some((other) => countsVotes(other) && other.epoch?.text === epoch?.text);
-  return isElection ? vote : undefined;
+  if (!isUp || mark !== 'plain' || !vote || !epoch) return undefined;
+  const peers = nodes.filter((other) => other.epoch?.number === epoch.number);
+  if (peers.some(countsVotes)) return vote;
+
+  const isLatestEpoch = nodes.every((other) => (other.epoch?.number ?? 0) <= epoch.number);
+  const hasLeader = peers.some((other) => other.mark === 'crown');
+  return isLatestEpoch && !hasLeader && isSplitVote(peers) ? vote : undefined;
 }

@@ -261,30 +261,22 @@ class Describer {
 }
 
 /**
- * The last frame. Without verdicts it has the counts of the picture, because a frame drops the votes of a winner, and
- * they may be all that shows who has won.
+ * The last frame, with the votes that the picture shows. Without verdicts it has the counts of the picture too, because
+ * a frame drops the votes of a winner, and they may be all that shows who has won.
  *
  * @param {Frame[]} frames
  * @param {Hidden} hidden
  * @returns {Frame}
  */
-function withCountsShown(frames, hidden) {
+function shownAfter(frames, hidden) {
   const last = frames[frames.length - 1];
-  if (hidden === 'nothing') return last;
-  const tracks = [...animate(frames).nodes.values()];
-  return { ...last, nodes: tracks.map((track) => track[track.length - 1].value) };
-}
+  const shownNodes = () => [...animate(frames).nodes.values()].map((track) => track[track.length - 1].value);
+  if (hidden !== 'nothing') return frameEvidence({ ...last, nodes: shownNodes() }, hidden);
 
-/**
- * A frame with only the votes that some of a scene's frames are counting.
- *
- * @param {Frame} frame
- * @param {Frame[]} frames
- * @returns {Frame}
- */
-function withShownVotes(frame, frames) {
-  const allNodes = frames.flatMap(({ nodes }) => nodes.map(withNamedCounts));
-  return { ...frame, nodes: frame.nodes.map((node) => ({ ...node, vote: shownVote(node, allNodes) })) };
+  // Animating a busy scene is slow, and only an election leaves votes behind.
+  const hasElection = frames.some(({ nodes }) => nodes.some(({ mark }) => mark === 'seeking'));
+  const shown = hasElection ? shownNodes() : last.nodes.map(withNamedCounts);
+  return { ...last, nodes: last.nodes.map((node) => ({ ...node, vote: shownVote(node, shown) })) };
 }
 
 /**
@@ -297,10 +289,8 @@ function withShownVotes(frame, frames) {
  */
 export function describeScene(frames, epochWord, language, { hidden = 'nothing', keptAnswers = [] } = {}) {
   const describer = new Describer(epochWord, language);
-  const shownAfter = (/** @type {Frame[]} */ played) =>
-    frameEvidence(withShownVotes(withCountsShown(played, hidden), played), hidden);
-  const start = shownAfter(frames.slice(0, 1));
-  const end = shownAfter(frames);
+  const start = shownAfter(frames.slice(0, 1), hidden);
+  const end = shownAfter(frames, hidden);
 
   const { words } = describer;
   const hasStores = end.nodes.some(({ store }) => store);
