@@ -96,8 +96,17 @@ export function runItYourself({ repository, root, words: { front: words } }) {
 <button type="button" data-copied="${words.copied}" data-selected="${words.selected}">${words.copy}</button></div>`;
 }
 
+/**
+ * The experiments are instructions for the cluster on this page, so they open in a tab of their own.
+ *
+ * @param {Edition} edition
+ */
+const experiments = ({ place, words: { front: words } }) =>
+  `<p class="links by-hand">${words.experimentsText} <a href="${place('docs')}experiments.html" target="_blank">${words.experiments}</a></p>`;
+
 /** @param {Edition} edition */
 const rest = async (edition) => `${await storyCards(edition, STORIES)}
+${experiments(edition)}
 <div class="entrances band">${await learn(edition)}${await teach(edition)}${test(edition)}</div>
 ${footer(edition, 'home', runItYourself(edition))}`;
 

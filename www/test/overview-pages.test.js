@@ -93,6 +93,13 @@ test('the front page shows what the checker finds in the example, and how to ins
   assert.ok(readFileSync('docs/install.md', 'utf8').includes(command));
 });
 
+test('the front page leads to the experiments, and says how many there are', () => {
+  const { length } = readFileSync('docs/experiments.md', 'utf8').match(/^\*\*\d+\. /gm);
+  for (const { html, tag } of pagesOf('front')) {
+    assert.equal(/docs\/experiments\.html"[^>]*>(\d+) /.exec(html)?.[1], String(length), tag);
+  }
+});
+
 test('a translation keeps its language in links, has all themes, and marks titles that it lacks', async () => {
   for (const tag of TRANSLATIONS) {
     for (const page of pages.filter((each) => each.tag === tag)) {

@@ -102,6 +102,8 @@ export const texts = {
     stories: 'Kurze Läufe, ein Satz pro Szene. Du kannst jederzeit eingreifen.',
     all: (count) => `Alle ${count} Geschichten`,
     failed: 'Der Rest dieser Seite ließ sich nicht laden. Lade sie neu.',
+    experimentsText: 'Oder stelle solche Fälle selbst nach, oben im Cluster.',
+    experiments: '16 Experimente (auf Englisch)',
     learn: 'Raft lernen',
     learnText: (count) =>
       `${count} Lektionen und eine Prüfung führen von einem einzelnen Server bis zu Snapshots, wechselnden Mitgliedern und Paxos.`,

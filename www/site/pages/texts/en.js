@@ -96,6 +96,8 @@ export const texts = {
     stories: 'Short runs, one sentence per scene. Step in at any moment.',
     all: (/** @type {number} */ count) => `All ${count} stories`,
     failed: 'The rest of this page could not be loaded. Reload it.',
+    experimentsText: 'Or split a vote and build Figure 8 yourself, in the cluster above.',
+    experiments: '16 experiments to try',
     learn: 'Learn Raft',
     learnText: (/** @type {number} */ count) =>
       `${count} lessons and an exam lead from one server to snapshots, changes of members and Paxos.`,
