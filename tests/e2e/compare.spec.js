@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from './fixtures.js';
-import { openPaused, openSection, press, runFor } from './page.js';
+import { openPaused, openSection, playButton, press, runFor } from './page.js';
 
 /** The titles of the compared clusters. */
 const columnTitles = (page) => page.locator('.column-title');
@@ -8,9 +8,15 @@ test('a comparison runs up to three protocols with one clock, and the address ke
   await openPaused(page, 'traffic=on&seed=3');
   const form = await openSection(page, 'Cluster');
   await form.getByLabel('Compare with').selectOption('single_server');
+  await expect(playButton(page, 'Pause')).toBeVisible();
+  // With reduced motion, it waits for the first action.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await form.getByLabel('And with').selectOption('two_phase_commit');
   await expect(page).toHaveURL(/beside=single_server%2Ctwo_phase_commit/);
   await expect(columnTitles(page).locator('strong')).toHaveText(['Raft', 'Single server', 'Two-phase commit']);
+  await expect(playButton(page, 'Play')).toBeVisible();
+  await page.locator('.lab-bar [data-do="write"]').click();
+  await playButton(page, 'Pause').click();
   await runFor(page, 1000);
   await expect(columnTitles(page).nth(1)).toContainText(/[1-9]\d* answers/);
   await expect(page.locator('.action-bar:visible')).toHaveCount(1);

@@ -43,7 +43,7 @@ for (const viewport of Object.values(VIEWPORTS)) {
 /** Nodes with much text below them. */
 const facesWithMuchText = (voters) => {
   const face = {
-    ...{ id: 'n9', epoch: '', value: '', role: 'follower', name: '', votedFor: '', drift: '', mark: 'plain' },
+    ...{ shortName: 'n9', epoch: '', value: '', role: 'follower', name: '', votedFor: '', drift: '', mark: 'plain' },
     ...{ isUp: true, isPaused: false, isIsolated: false, hasTimer: true, tallies: [] },
   };
   const tally = { voters, granted: voters.slice(0, 1), refused: voters.slice(1, 2), needed: 1 + (voters.length >> 1) };

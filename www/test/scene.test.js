@@ -121,9 +121,9 @@ test('200 messages have labels only on hover', () => {
   assert.equal(scene.links.length, 36);
 });
 
-test('a name that is not the id is below the disc', () => {
+test('a name that is not the id is abbreviated on the disc, and spelled out below it', () => {
   const figure = find(sceneOf(samples.paxos, { vocabulary: paxosVocabulary }), 'node n2');
-  assert.deepEqual(textsOf(figure), ['n2', 'ballot 2.1', 'acceptor 2']);
+  assert.deepEqual(textsOf(figure), ['A2', 'ballot 2.1', 'acceptor 2']);
   assert.match(figure.label, /^acceptor 2 \(n2\), acceptor, ballot 2\.1/);
 });
 

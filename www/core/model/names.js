@@ -12,6 +12,13 @@ import { commandText } from './commands.js';
 export const clientName = (id) => id.replace(/^c(?=\d+$)/, 'client ');
 
 /**
+ * A server's name where there is little room: `acceptor 2` as `A2`, and `coordinator` as `C`. An ID stays.
+ *
+ * @param {string} name
+ */
+export const shortName = (name) => name.replace(/^(\D)[^\d\s]*(?: (?=\d)|$)/, (_, letter) => letter.toUpperCase());
+
+/**
  * The ID of a message, `n3->c2#9`, as `message from n3 to client 2`.
  *
  * @param {string} id

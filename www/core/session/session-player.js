@@ -52,6 +52,8 @@ export class SessionPlayer {
   #seenViolations = [];
   /** Milliseconds until the next script line. */
   #pauseLeft = 0;
+  /** Whether the clock stands still although the user has not paused it. */
+  #isResting = false;
 
   /**
    * @param {Session} session
@@ -157,14 +159,25 @@ export class SessionPlayer {
     this.#setPlaying({ isPlaying: !(this.clock.isPlaying && this.clock.isBackwards), isBackwards: true });
   }
 
+  play() {
+    this.#setPlaying({ isPlaying: true });
+  }
+
   pause() {
     this.#setPlaying({ isPlaying: false });
+  }
+
+  /** Stops the clock only until the user changes the run, so that the change has a visible effect. */
+  rest() {
+    this.pause();
+    this.#isResting = true;
   }
 
   /** @param {{ isPlaying: boolean, isBackwards?: boolean }} wanted */
   #setPlaying({ isPlaying, isBackwards = false }) {
     this.clock.isPlaying = isPlaying && !this.#session.failure;
     this.clock.isBackwards = isBackwards && this.clock.isPlaying;
+    this.#isResting = false;
     this.#pauseLeft = 0;
   }
 
@@ -293,6 +306,7 @@ export class SessionPlayer {
     for (const session of this.#allSessions) session.runUntil(this.clock.now);
     const error = change(own);
     if (!error) {
+      if (this.#isResting) this.play();
       const firstError = own === this.#session ? undefined : change(this.#session);
       if (firstError) this.onError?.(firstError);
       for (const { session, onError, pairs } of this.#others) {
@@ -326,7 +340,7 @@ export class SessionPlayer {
     const { view } = session;
     this.clock.isBackwards = false;
     this.#pauseLeft = 0;
-    if (isShared) this.clock.isPlaying = false;
+    if (isShared) this.pause();
     const isFresh = !isShared && view.steps === 0 && session.scenario.lines.length === 0;
     if (isFresh && view.due !== undefined) session.runUntil(view.due - LEAD_IN);
     this.clock.now = session.view.now;

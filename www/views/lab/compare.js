@@ -8,6 +8,7 @@ import { Session } from '../../core/session/session.js';
 import { ClusterView } from './cluster-view.js';
 import { formatCount } from '../../core/model/format.js';
 import { keptSettings } from '../../core/model/selectors.js';
+import { prefersStillness } from '../../core/widgets/motion.js';
 import { comparedApps } from './model/compared-apps.js';
 import { sizesBeside, spareLeaders } from './model/compared-sizes.js';
 import { counterpartStep } from './model/counterparts.js';
@@ -52,9 +53,18 @@ export class Comparison {
     const { session } = this.#app;
     this.#app.compared = protocols.filter((name) => name !== session.vocabulary.protocol).slice(0, MAX_OTHERS);
     this.#runId = -1;
-    const settings = { ...session.settings, ...spareLeaders(session), traffic: session.view.traffic };
-    if (this.#app.compared.length > 0) await this.#app.start(settings);
+    if (this.#app.compared.length > 0) await this.#restart();
     this.#app.update();
+  }
+
+  /** New clusters have nothing to compare until time runs, so a pause of the previous run does not carry over. */
+  async #restart() {
+    const { session, player } = this.#app;
+    const settings = { ...session.settings, ...spareLeaders(session), traffic: session.view.traffic };
+    const hasStarted = await this.#app.start(settings);
+    if (!hasStarted) return;
+    if (prefersStillness()) player.rest();
+    else player.play();
   }
 
   #update() {

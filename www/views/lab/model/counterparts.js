@@ -3,7 +3,7 @@
 // The two leaders trade their IDs, as do servers that have stopped together, and all others keep theirs. So a fault of
 // a follower never hits a leader.
 
-import { findLeader } from '../../../core/model/selectors.js';
+import { displayName, findLeader } from '../../../core/model/selectors.js';
 
 /** @typedef {import('../../../core/model/types.js').View} View */
 
@@ -33,7 +33,8 @@ export function counterpartStep(step, own, other, stopped) {
   const missing = step.match(SERVER)?.find((id) => !hasServer(other, counterpartOf(id, pairs)));
   if (missing === undefined) return { step: step.replace(SERVER, (id) => counterpartOf(id, pairs)) };
 
-  const reason = missing === ownLeader ? 'There is no leader here' : `No server has the role of ${missing} here`;
+  const name = displayName(own, missing);
+  const reason = missing === ownLeader ? 'There is no leader here' : `No server has the role of ${name} here`;
   return { error: `${reason}, so nothing happens.` };
 }
 

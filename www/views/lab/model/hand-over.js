@@ -20,9 +20,11 @@ const wantedSteps = new WeakMap();
  */
 export function handOverToClock({ player }, { stage, showStage }) {
   if (!stage.isVisible) return showStage(false);
-  const wasRunning = stage.isRunning;
+  const { isRunning, isPaused } = stage;
   showStage(false);
-  if (wasRunning !== player.isPlaying) player.toggle();
+  if (isRunning) player.play();
+  else if (isPaused) player.pause();
+  else player.rest();
 }
 
 /**

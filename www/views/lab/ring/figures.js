@@ -18,7 +18,7 @@ import { RIM_WIDTH, round } from './geometry.js';
  * What a node shows.
  *
  * @typedef {object} NodeFace
- * @property {string} id
+ * @property {string} shortName on the disc
  * @property {string} name empty if it is the id
  * @property {string} role with the name, if there is one
  * @property {RoleMark} mark
@@ -38,7 +38,7 @@ import { RIM_WIDTH, round } from './geometry.js';
  * @property {number} writes on their way to the disk
  */
 
-/** A disc below this radius has room only for the ID and the number of the epoch. */
+/** A disc below this radius has room only for the short name and the number of the epoch. */
 const SMALL_RADIUS = 40;
 /** Font sizes fit a disc of this radius. Larger discs have larger text. */
 const NORMAL_RADIUS = 58;
@@ -135,7 +135,7 @@ function drawTextOnDisc(face, r, isDense) {
   const isSmall = r < SMALL_RADIUS;
   const tally = isDense && !isSmall ? tallyText(face.tallies) : '';
   const lines = [
-    { kind: 'on-disc name', text: face.id, size: FONT_SIZE.name },
+    { kind: 'on-disc name', text: face.shortName, size: FONT_SIZE.name },
     { kind: 'on-disc epoch', text: face.epoch, word: isSmall ? '' : face.epochWord, size: FONT_SIZE.body },
     { kind: 'on-disc value', text: tally || (isSmall ? '' : face.value), size: FONT_SIZE.small },
   ];
