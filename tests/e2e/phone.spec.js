@@ -70,6 +70,32 @@ test('on the stage and in the Lab, a tap shows what a node knows, and what it ca
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
 });
 
+test("a tap on one of the Lab's tabs brings its panel into view", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '?view=lab');
+  for (const name of ['State', 'Setup', 'Why?']) {
+    await page.evaluate(() => scrollTo(0, 0));
+    await page.getByRole('tab', { name }).tap();
+    expect((await page.getByRole('tabpanel').boundingBox())?.y, name).toBeLessThan(740 / 2);
+  }
+});
+
+test('a server that has to wait for a write is added from the picture', async ({ page }) => {
+  await openPaused(page);
+  await page.evaluate(() => window.raftPlayground.session.start({ protocol: 'raft', seed: 1, noop: false }));
+  await runFor(page, 500);
+  await page.getByRole('button', { name: 'Add a server' }).tap();
+  const notice = page.locator('.blocked-change');
+  await expect(notice).toContainText('can’t add n6 until');
+  await expect(notice).toBeInViewport();
+  await notice.getByRole('button', { name: 'Write a value' }).tap();
+  await runFor(page, 200);
+  await notice.getByRole('button', { name: 'Add n6' }).tap();
+  await expect(notice).toBeHidden();
+  await runFor(page, 200);
+  await expect(findInRing(page, /^n6, follower/)).toBeVisible();
+});
+
 /** Name, width, height and size of the text. */
 const PHONES = [
   ['a small phone', 320, 568, 16],

@@ -5,8 +5,10 @@ import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
+import { offerForBlockedChange } from '../views/lab/model/blocked-change.js';
 import { sizesBeside, spareLeaders } from '../views/lab/model/compared-sizes.js';
 import { counterpartStep } from '../views/lab/model/counterparts.js';
+import { handOverToClock } from '../views/lab/model/hand-over.js';
 import { pictureOf } from '../views/lab/model/picture.js';
 import { NO_LEADER, addServer, removeServer } from '../views/lab/model/resize-cluster.js';
 import * as summaries from '../views/lab/model/summaries.js';
@@ -54,6 +56,55 @@ test('one action adds or removes a server, and one Undo reverts it', () => {
   assert.equal(session.view.nodes.length, 6, 'refused attempts share one new server');
   app.tryApply('crash n5');
   assert.equal(addServer(app), NO_LEADER);
+});
+
+/** n5 leads, and has no entry of its own term. */
+function appWithoutNoop() {
+  const session = start('raft', { noop: false });
+  return new App(session, new SessionPlayer(session, false));
+}
+
+test('a change that waits for a commit offers a write, and then itself', () => {
+  for (const [ask, label, voters] of [
+    [addServer, 'Add n6', 'n1 n2 n3 n4 n5 n6'],
+    [(app) => removeServer(app, 'n1'), 'Remove n1', 'n2 n3 n4 n5'],
+    [(app) => app.apply('members', 'tell n5 members n3 n4 n5'), 'Change the members', 'n3 n4 n5'],
+  ]) {
+    const app = appWithoutNoop();
+    ask(app);
+    offerForBlockedChange(app).run();
+    assert.match(offerForBlockedChange(app).sentence, new RegExp(`^n5 can’t ${label} until it commits`, 'i'));
+    app.session.travel('time', 700_000, '', Infinity);
+    assert.equal(offerForBlockedChange(app).label, label);
+    offerForBlockedChange(app).run();
+    assert.equal(findLeader(app.session.view).node.quorums[0].join(' '), voters);
+    assert.equal(offerForBlockedChange(app), undefined);
+  }
+});
+
+test('that offer ends with Undo, Escape, the leader or the run', async () => {
+  for (const end of [
+    (app) => app.run('undo'),
+    (app) => app.clearSelection(),
+    (app) => app.session.apply('crash n5'),
+    (app) => app.start(app.session.settings),
+  ]) {
+    const app = appWithoutNoop();
+    addServer(app);
+    await end(app);
+    assert.equal(offerForBlockedChange(app), undefined, String(end));
+  }
+});
+
+test('a write starts the clock that has taken over from a still stage, unless the user has paused', () => {
+  for (const isPaused of [false, true]) {
+    const session = start();
+    const app = new App(session, new SessionPlayer(session, false));
+    handOverToClock(app, { stage: { isVisible: true, isRunning: false, isPaused }, showStage() {} });
+    assert.equal(app.player.isPlaying, false);
+    app.submit(app.suggestedWrite());
+    assert.equal(app.player.isPlaying, !isPaused);
+  }
 });
 
 test('a folded section says what has changed in it', () => {

@@ -66,6 +66,13 @@ const settingStep = ([name, value]) =>
  *   open
  */
 
+/**
+ * @typedef {object} RefusedStep
+ * @property {string} step
+ * @property {string | undefined} kind of the refusal; see docs/kinds.md
+ * @property {import('../model/types.js').View} view at that moment
+ */
+
 let appCount = 0;
 
 export class App {
@@ -84,6 +91,8 @@ export class App {
   selection;
   /** @type {Causes | undefined} */
   causes;
+  /** The user's last step, if it was refused. A client's request is no step. @type {RefusedStep | undefined} */
+  refusedStep;
   /** The protocols that run beside this one. @type {string[]} */
   compared = [];
   /** Where errors appear that belong to no other place. @type {FeedbackPlace} */
@@ -280,10 +289,13 @@ export class App {
    * @returns {string | undefined} why a step was refused
    */
   tryApply(...steps) {
+    this.refusedStep = undefined;
     return this.#act(() => {
       for (const step of keepClientsDisconnected(this.session.view, steps)) {
         const error = this.player.applyNow(step, this.session);
-        if (error !== undefined) return error;
+        if (error === undefined) continue;
+        this.refusedStep = { step, kind: this.session.refusalOf(error)?.kind, view: this.session.view };
+        return error;
       }
       return undefined;
     });
@@ -381,6 +393,7 @@ export class App {
    */
   clearSelection() {
     const hasAny = this.selection || this.feedback('header') || this.feedback('caption');
+    this.refusedStep = undefined;
     this.select();
     this.setFeedback('header');
     return Boolean(hasAny);
@@ -464,6 +477,7 @@ export class App {
   /** @param {{ hadFailed: boolean, isPaused?: boolean }} state `hadFailed`: whether a failure had stopped the clock */
   #showRun({ hadFailed, isPaused }) {
     this.selection = undefined;
+    this.refusedStep = undefined;
     this.#feedback.clear();
     if (hadFailed) this.player.toggle();
     this.player.showRun(isPaused);

@@ -10,6 +10,7 @@ import { handOverToClock, handOverToStage } from './model/hand-over.js';
 import { PICTURES } from './model/picture.js';
 import { watchSeenEnd } from './model/seen-end.js';
 import { Bar } from './panels/bar.js';
+import { BlockedChangeNotice } from './panels/blocked-change.js';
 import { SECTIONS } from './panels/index.js';
 import { Section } from './panels/section.js';
 import { describeRefusal } from './panels/store.js';
@@ -41,6 +42,7 @@ export class LabView {
   #bar;
   #cluster;
   #comparison;
+  #blockedChange;
   /** @type {Promise<{ render(): void }> | undefined} */
   #diagram;
   #isVisible = false;
@@ -78,6 +80,7 @@ export class LabView {
       renderBar: () => this.#isVisible && this.#bar.render(),
     });
     this.#comparison = new Comparison(this.#find('rings'), menuHost, app);
+    this.#blockedChange = new BlockedChangeNotice(app);
     app.session.onLongRun = (run) => {
       const show = () => app.load(async () => (await import('./progress.js')).showProgress(menuHost, run));
       if (app.inputs.isBlocked) setTimeout(show, STEP_PROGRESS_DELAY);
@@ -220,9 +223,11 @@ export class LabView {
           ${pictures.map(button)}
         </div>
         <p class="error" role="alert">${withCode(app.feedback('header'))}</p>
-        <p class="refusal" aria-live="polite">${page && describeRefusal(app)}</p>`,
+        <p class="refusal" aria-live="polite">${page && describeRefusal(app)}</p>
+        ${this.#blockedChange.element}`,
       this.#find('lab-top'),
     );
+    this.#blockedChange.render();
   }
 
   redraw() {

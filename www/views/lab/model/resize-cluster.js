@@ -1,8 +1,10 @@
-// Adds or removes one server in a single action. Both functions return why that failed, or nothing.
+// Adds or removes one server in a single action. Both functions return why that failed, unless blocked-change.js
+// explains it.
 
 import { NON_MEMBER, membershipOf } from '../../../core/model/membership.js';
 import { nextNodeId, startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader } from '../../../core/model/selectors.js';
+import { offerForBlockedChange } from './blocked-change.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -41,11 +43,6 @@ function askLeader(app, change) {
   if (!leader) return NO_LEADER;
 
   const error = change(leader);
-  if (!error) return undefined;
-
-  // A leader that appends no no-op, like the front page's, would wait forever for a commit in its own term.
-  const { slots, epoch } = leader.node;
-  const lacksOwnEntry = slots.length > 0 && slots.every((slot) => slot.epoch.number !== epoch?.number);
-  if (lacksOwnEntry) return `${leader.name} has not committed an entry of its own term. Write a value, then try again.`;
+  if (!error || offerForBlockedChange(app)) return undefined;
   return `The members can’t change now, because ${error}.`;
 }

@@ -25,7 +25,7 @@ function situationOf({ session }) {
 
 /**
  * @param {App} app
- * @param {string | undefined} text undefined after a change that has worked
+ * @param {string | undefined} text undefined clears the last one
  */
 function showRefusal(app, text) {
   refusals.set(app, { text, situation: situationOf(app) });

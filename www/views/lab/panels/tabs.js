@@ -2,6 +2,7 @@
 // of the chosen tab render.
 
 import { html, render } from 'lit-html';
+import { prefersStillness } from '../../../core/widgets/motion.js';
 import { TABS } from './index.js';
 
 /** @typedef {import('./section.js').Section} Section */
@@ -42,6 +43,18 @@ export class Tabs {
     this.#onChoose();
   }
 
+  /**
+   * On a phone the tabs are the last row of the screen, so a panel would open unseen. The scroll margin in lab.css says
+   * how much of it to show.
+   *
+   * @param {string | null} name
+   */
+  #open(name) {
+    this.choose(name);
+    const behavior = prefersStillness() ? 'auto' : 'smooth';
+    this.#host.querySelector('.tab-list')?.scrollIntoView({ block: 'nearest', behavior });
+  }
+
   render() {
     for (const section of this.#sectionsOf(this.chosen)) section.render();
   }
@@ -61,7 +74,7 @@ export class Tabs {
         aria-controls="${prefix}-panel-${name}"
         aria-selected=${name === this.chosen}
         tabindex=${name === this.chosen ? 0 : -1}
-        @click=${() => this.choose(name)}
+        @click=${() => this.#open(name)}
         @keydown=${this.#handleKey}
       >
         ${TABS[name]}
@@ -88,7 +101,7 @@ export class Tabs {
     const next = { ArrowRight: (at + 1) % this.names.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
     if (next === undefined) return;
     event.preventDefault();
-    this.choose(this.names.at(next) ?? null);
+    this.#open(this.names.at(next) ?? null);
     /** @type {HTMLElement | null} */ (this.#host.querySelector('[role="tab"][aria-selected="true"]'))?.focus();
   };
 }
