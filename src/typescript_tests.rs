@@ -12,6 +12,7 @@ use crate::bug_search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 use crate::exercise::{AnyKind, Exercise};
 use crate::metrics::Metrics;
 use crate::playground::timeline::{BranchCard, EventLine, LoggedEvent, Strip};
+use crate::playground::view::activity::ClusterActivity;
 use crate::playground::view::{CheckCard, Difference, MessageDetails, NodeDetails, OptionCard, View};
 use crate::playground::why::{Answer, Candidacy, Explained};
 use crate::playground::{LinearizabilityReport, ProtocolCard};
@@ -27,7 +28,7 @@ type Results = (
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
     (Explained, ExplainedQuestion, Outline, PreparedLecture, crate::story::Scene, TestOutline, TestScene),
-    (NodeDetails, LabelContent<'static>),
+    (NodeDetails, ClusterActivity, LabelContent<'static>),
 );
 
 const HEADER: &str = "\
@@ -54,6 +55,11 @@ export interface Slot {
   content?: LabelContent;
 }
 
+export interface SlotRun {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+}
+
 export interface MessageCard {
   /** What `label` stands for, for the page. */
   content?: LabelContent;
@@ -71,7 +77,7 @@ export interface AnsweredRequest {
   outcome?: LabelContent;
 }
 
-export interface View {
+export interface View extends Partial<ClusterActivity> {
   /** The rules of Raft that the last step has fired, for the page. Their encoding can change with any release. */
   rules?: Array<number>;
   /** The slots near the end of the log whose put or delete the store has refused. */

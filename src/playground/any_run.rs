@@ -10,6 +10,8 @@ use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState};
 use crate::playground::view::{CheckCard, MessageDetails, OptionCard, ShownMessages, Transition, View};
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+use crate::playground::view::{MessageCard, activity::ClusterActivity};
 use crate::playground::why::{ExperimentCluster, ExplainSource, Record};
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::{Epoch, Landmark, Retry};
@@ -38,6 +40,8 @@ pub(super) trait AnyRun: RunState + Any {
     fn breach(&self) -> Option<Breach>;
     fn refused(&self) -> &[u64];
     fn retries(&self) -> Vec<Retry>;
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn activity(&self, shown: &[MessageCard]) -> ClusterActivity;
     fn command_in_slot(&self, node: NodeId, slot: u64) -> Option<Command>;
     fn events(&self, since: u64) -> Vec<LoggedEvent>;
     fn record(&mut self);
@@ -102,6 +106,11 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn retries(&self) -> Vec<Retry> {
         super::view::retries(self.cluster())
+    }
+
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn activity(&self, shown: &[MessageCard]) -> ClusterActivity {
+        ClusterActivity::of(self, shown)
     }
 
     fn command_in_slot(&self, node: NodeId, slot: u64) -> Option<Command> {

@@ -279,6 +279,12 @@ impl Playground {
         self.present().explain_source().with_details(view)
     }
 
+    /// What is under way at the present moment. `shown` are some or all messages of its view, in the same order.
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    pub(crate) fn activity(&self, shown: &[view::MessageCard]) -> view::activity::ClusterActivity {
+        self.present().activity(shown)
+    }
+
     /// The events with a number above `since`; only the latest ones are kept.
     pub fn events(&self, since: u64) -> Vec<EventLine> {
         self.logged_events(since).into_iter().map(|event| event.line).collect()

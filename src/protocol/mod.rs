@@ -222,6 +222,21 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
         false
     }
 
+    /// The follower whose log does not match, if a leader reports with this note that it goes back to an earlier slot.
+    #[doc(hidden)]
+    fn follower_to_repair(note: &Self::Note) -> Option<NodeId> {
+        let _ = note;
+        None
+    }
+
+    /// The next slot for a follower that rejected slots when this node's log ended at `goal`. None once the follower
+    /// has caught up, or if this node no longer replicates to it.
+    #[doc(hidden)]
+    fn next_slot_of_repair(&self, follower: NodeId, goal: u64) -> Option<u64> {
+        let _ = (follower, goal);
+        None
+    }
+
     /// Whether a message that this node has just sent is about a client's request. Replies need not say so.
     #[doc(hidden)]
     fn is_about_request(&self, message: &Self::Message, origin: (ClientId, u64)) -> bool {

@@ -193,6 +193,10 @@ impl Node for Viewstamped {
         };
     }
 
+    fn carried_entries(message: &Message) -> &[Entry] {
+        if let Message::Prepare { entries, .. } = message { entries } else { &[] }
+    }
+
     fn start(disk: &Disk, context: &mut Context<Self>) -> Self {
         let mut disk = disk.clone();
         if disk.view == 0 {

@@ -283,6 +283,17 @@ impl Protocol for Raft {
         append.term == self.term && last < self.log.last_index() && self.log.term_at(last) == Some(last_entry.term)
     }
 
+    fn follower_to_repair(note: &Note) -> Option<NodeId> {
+        if let Note::NextIndexLowered { peer, .. } = note { Some(*peer) } else { None }
+    }
+
+    fn next_slot_of_repair(&self, follower: NodeId, goal: u64) -> Option<u64> {
+        let peer = self.progress_of_target(follower)?;
+        // In a busy cluster, no follower has ever acknowledged the whole log. So later entries need only be in flight.
+        let has_caught_up = peer.matched.0 >= goal && peer.next > self.log.last_index();
+        (!has_caught_up).then_some(peer.next.0)
+    }
+
     fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
         match message {
             Message::AppendEntries(append) if append.entries.is_empty() => self.confirms_read(append.round, origin),

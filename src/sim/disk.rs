@@ -117,7 +117,7 @@ impl<P: Protocol> Disk<P> {
 
     /// The messages in the outbox. The first value is the number of writes that must be flushed before the message
     /// leaves.
-    pub(super) fn waiting_messages(&self) -> impl Iterator<Item = (u64, Process, &Payload<P::Message>)> {
+    pub(crate) fn waiting_messages(&self) -> impl Iterator<Item = (u64, Process, &Payload<P::Message>)> {
         self.outbox.iter().map(|message| (message.after.saturating_sub(self.flushed), message.to, &message.payload))
     }
 

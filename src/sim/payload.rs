@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::kv::{KvError, Request, outcome_text};
 use crate::protocol::Answer;
-use crate::protocol::view::{DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign};
+use crate::protocol::view::{DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, SlotRun};
 
 /// The content of a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -42,6 +42,10 @@ impl<M: DescribeMessage> DescribeMessage for Payload<M> {
             Payload::Request(request) => request_view(request),
             Payload::Answer(seq, answer) => answer_view(*seq, answer),
         }
+    }
+
+    fn slot_runs(&self) -> Vec<SlotRun> {
+        if let Payload::Protocol(message) = self { message.slot_runs() } else { Vec::new() }
     }
 }
 

@@ -3,8 +3,9 @@
 use std::cell::RefCell;
 use std::fmt::{self, Debug, Write};
 
-use super::{Node, words};
-use crate::protocol::view::{ANY_MESSAGE, DescribeMessage, Fact, MessageView, MessageWord};
+use super::{Entry, Node, words};
+use crate::protocol::view::{ANY_MESSAGE, DescribeMessage, Fact, MessageView, MessageWord, SlotRun};
+use crate::types::Term;
 
 /// A message with a longer text has only its kind as a label.
 const LABEL_LENGTH: usize = 16;
@@ -38,6 +39,15 @@ impl<N: Node> DescribeMessage for Envelope<N> {
         N::show_message(&self.0, &mut view);
         view
     }
+
+    fn slot_runs(&self) -> Vec<SlotRun> {
+        entry_runs(N::carried_entries(&self.0))
+    }
+}
+
+/// Not generic, so that all protocols share its code.
+fn entry_runs(entries: &[Entry]) -> Vec<SlotRun> {
+    SlotRun::split(entries, |entry| Term(entry.epoch), |entry| entry.request.command.to_string())
 }
 
 /// `Prepare` for `Prepare { view: 1, .. }`; none for a number or a text. Does not format the fields, which can

@@ -118,6 +118,12 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
         let _ = (message, view);
     }
 
+    /// The entries that a message asks its receiver to store, so that the page can draw them with their own epochs.
+    #[doc(hidden)]
+    fn carried_entries(_message: &Self::Message) -> &[Entry] {
+        &[]
+    }
+
     // What the protocol promises after random faults.
 
     /// Whether clients get answers even if single links stay cut, perhaps in one direction, as long as a server

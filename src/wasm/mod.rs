@@ -163,6 +163,8 @@ impl Playground {
         set(&view, "rules", &plain(self.run.cluster().rules())?);
         set(&view, "refused", &plain(self.run.cluster().refused_slots())?);
         set(&view, "retries", &plain(&self.run.cluster().retries())?);
+        let activity = self.run.cluster().activity(&detailed.messages);
+        js_sys::Object::assign(view.unchecked_ref(), &plain::<js_sys::Object>(&activity)?);
         Ok(old_fields::with(old_fields::VIEW)(view))
     }
 

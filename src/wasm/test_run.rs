@@ -18,7 +18,7 @@ extern "C" {
 }
 
 /// Converts a scene, and adds the fields that a `View` has only in JavaScript.
-fn plain_scene(scene: &show::TestScene) -> Result<JsTestScene, JsError> {
+fn plain_scene(run: &show::TestRun, scene: &show::TestScene) -> Result<JsTestScene, JsError> {
     let converted: JsTestScene = plain(scene)?;
     let views = js_sys::Reflect::get(&converted, &"views".into()).map_err(|_| refuse("The scene has no views."))?;
     for (view, object) in scene.views.iter().zip(js_sys::Array::from(&views)) {
@@ -27,8 +27,9 @@ fn plain_scene(scene: &show::TestScene) -> Result<JsTestScene, JsError> {
             NodeDetails::new(view, card.id, quorums)
         };
         add_node_details(&object, &view.nodes.iter().map(details).collect::<Vec<_>>())?;
+        set(&object, "carried_slots", &plain(&run.carried_slots(view))?);
         // Messages tell nothing about these, so their lists are empty.
-        for name in ["overtaken", "disconnected_clients", "rules", "refused", "retries"] {
+        for name in ["overtaken", "disconnected_clients", "rules", "refused", "retries", "repairs", "reads"] {
             set(&object, name, &js_sys::Array::new());
         }
         old_fields::with(old_fields::VIEW)(object.unchecked_into::<JsView>());
@@ -69,12 +70,12 @@ impl TestRun {
     ///
     /// If there is no such scene.
     pub fn scene(&self, finding: Option<usize>, index: usize) -> Result<JsTestScene, JsError> {
-        plain_scene(&self.0.scene(finding, index).ok_or_else(|| refuse("This run has no such scene."))?)
+        plain_scene(&self.0, &self.0.scene(finding, index).ok_or_else(|| refuse("This run has no such scene."))?)
     }
 
     /// One step as a scene.
     pub fn moment(&self, step: usize) -> Result<JsTestScene, JsError> {
-        plain_scene(&self.0.moment(step))
+        plain_scene(&self.0, &self.0.moment(step))
     }
 
     /// As `Playground.read_steps`.

@@ -159,6 +159,13 @@ export interface Candidacy {
   reasons: Array<Reason>;
 }
 
+/** The slots in a message. */
+export interface CarriedSlots {
+  message: MessageId;
+  /** In the order of the log; never empty. */
+  runs: Array<SlotRun>;
+}
+
 /** One of the events that led to the moment of the question. */
 export interface ChainLink {
   /** The number of its step in the run. */
@@ -257,6 +264,16 @@ export interface ClientRequest {
   asked: RunPosition;
   /** The position of the answer. */
   ended?: RunPosition;
+}
+
+/** What the stage gets in addition to the fields of a view. */
+export interface ClusterActivity {
+  /** One for each message of the view that replicates slots with known epochs. */
+  carried_slots: Array<CarriedSlots>;
+  /** The followers that have rejected a leader's slots and have not caught up yet. */
+  repairs: Array<LogRepair>;
+  /** One for each client whose running or last request is a get that a node has answered. */
+  reads: Array<StoreRead>;
 }
 
 /** The nodes that an admin command names, in addition to the node that receives it. */
@@ -777,6 +794,14 @@ export interface LinkProperties {
   duplication: string;
   /** The share of messages that later ones can overtake. */
   reordering: string;
+}
+
+/** A leader that brings a follower's log in line with its own. */
+export interface LogRepair {
+  leader: NodeId;
+  follower: NodeId;
+  /** The next slot that the leader will send. In Raft: `nextIndex`. */
+  next: number;
 }
 
 /** An event with its kind and values, so that a program does not have to read the text. */
@@ -1359,6 +1384,16 @@ export interface Slot {
 /** The kind of content in a slot. */
 export type SlotKind = 'command' | 'members' | 'empty';
 
+/** Consecutive slots of one epoch in a message. */
+export interface SlotRun {
+  /** The epoch that these slots have in the receiver's log. */
+  epoch: Epoch;
+  /** The number of slots. */
+  count: number;
+  /** The label of a message with only these slots: `put x 1`, `3 entries`. */
+  text: string;
+}
+
 /** A snapshot that is still arriving. */
 export interface SnapshotProgress {
   /** The last slot that it contains. */
@@ -1404,6 +1439,14 @@ export interface StepParts {
   link?: StepLink;
   /** The groups that `partition` names. */
   groups?: Array<NodeSet>;
+}
+
+/** A get that a node has answered from its store. */
+export interface StoreRead {
+  client: ClientId;
+  /** The node whose answer the client has taken. While the client waits, the node that has answered last. */
+  node: NodeId;
+  key: string;
 }
 
 /** The texts of a scenario. */
@@ -1739,6 +1782,11 @@ export interface Slot {
   content?: LabelContent;
 }
 
+export interface SlotRun {
+  /** What `text` stands for, for the page. */
+  content?: LabelContent;
+}
+
 export interface MessageCard {
   /** What `label` stands for, for the page. */
   content?: LabelContent;
@@ -1756,7 +1804,7 @@ export interface AnsweredRequest {
   outcome?: LabelContent;
 }
 
-export interface View {
+export interface View extends Partial<ClusterActivity> {
   /** The rules of Raft that the last step has fired, for the page. Their encoding can change with any release. */
   rules?: Array<number>;
   /** The slots near the end of the log whose put or delete the store has refused. */

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
+use crate::playground::view::activity::{CarriedSlots, ClusterActivity};
 use crate::playground::view::{ClientCard, DetailedView, LinkCard, MessageCard, NodeCard, NodeDetails, View};
 use crate::protocol::view::{Slot, Weight};
 use crate::sim::Refused;
@@ -18,7 +19,7 @@ use crate::story::{self, MAX_SHOWN_STEPS};
 
 /// A view has at most this many messages. Thousands can wait for a paused node.
 const MAX_MESSAGES: usize = 200;
-/// Larger stores are left out. The stage draws a store only in place of a log.
+/// Larger stores are left out, unless the stage draws them in place of logs. Each change of a node repeats its store.
 const MAX_KEYS: usize = 24;
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
@@ -128,6 +129,8 @@ struct Tables {
     /// Each with the place of its log.
     nodes: Vec<(ShownNode, usize)>,
     messages: Vec<MessageCard>,
+    /// Views need no places in this table, because each item names its message.
+    carried_slots: Vec<CarriedSlots>,
     clients: Vec<ClientCard>,
     links: Vec<Vec<LinkCard>>,
     views: Vec<Value>,
@@ -157,6 +160,8 @@ impl Tables {
         }
         // Those that wait for a paused node come first.
         view.messages.drain(..view.messages.len().saturating_sub(MAX_MESSAGES));
+        let ClusterActivity { carried_slots, repairs, reads } = cluster.activity(&view.messages);
+        place_all(&mut self.carried_slots, carried_slots);
         self.views.push(json!({
             "now": view.now,
             "steps": view.steps,
@@ -167,7 +172,9 @@ impl Tables {
             "violation": view.violation,
             "rules": cluster.rules(),
             "refused": cluster.refused_slots(),
-            "retries": Some(cluster.retries()).filter(|retries| !retries.is_empty()),
+            "retries": unless_empty(cluster.retries()),
+            "repairs": unless_empty(repairs),
+            "reads": unless_empty(reads),
             "nodes": nodes,
             "messages": place_all(&mut self.messages, view.messages),
             "clients": place_all(&mut self.clients, view.clients),
@@ -180,6 +187,10 @@ impl Tables {
         strip(&mut tables, &UNREAD);
         to_raw_value(&tables).map_err(|error| Refused(error.to_string()))
     }
+}
+
+fn unless_empty<T>(items: Vec<T>) -> Option<Vec<T>> {
+    (!items.is_empty()).then_some(items)
 }
 
 /// The place of an item in a table, which gets it if it is new.
@@ -209,5 +220,32 @@ fn strip(value: &mut Value, names: &[&str]) {
         }),
         Value::Array(items) => items.iter_mut().for_each(|item| strip(item, names)),
         _ => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Run, Scenario};
+
+    #[test]
+    fn screens_get_what_each_node_knows_and_the_entries_of_each_message_once() {
+        // n3 misses x=1, so it rejects the first entries of the next leader.
+        let text = "num_nodes = 3\nscript = '''\nisolate n3\ntimeout n1\nsettle\nput c1 x 1 to n1\nsettle\n\
+                    heal\ntimeout n2\nsettle\nget c1 x to n3 by local\nsettle\n'''";
+        let mut run = Run::new(&Scenario::parse(text).unwrap()).unwrap();
+        run.play(&mut |_| ()).unwrap();
+        let picture = Picture::new(run.cluster(), None, 0, run.cluster().steps(), Topic::Scene(None)).unwrap();
+        let tables: Value = serde_json::from_str(picture.tables.get()).unwrap();
+        let table = |name: &str| tables[name].as_array().unwrap().iter();
+
+        let repairs = json!([{ "leader": "n2", "follower": "n3", "next": 1 }]);
+        assert!(table("views").any(|view| view["repairs"] == repairs));
+        let last = table("views").next_back().unwrap();
+        assert_eq!(last.get("repairs"), None);
+        assert_eq!(last["reads"], json!([{ "client": "c1", "node": "n3", "key": "x" }]));
+        assert_eq!(table("carried_slots").filter(|slots| slots["runs"][0]["text"] == "2 entries").count(), 1);
+        let leader = &table("nodes").rfind(|node| node[0]["id"] == "n2").unwrap()[0]["node"];
+        assert_eq!(json!([leader["store"], leader["committed"], leader["vote"]]), json!([[["x", "1"]], 3, "n2"]));
     }
 }

@@ -13,7 +13,7 @@ use super::wire::Frame;
 use crate::kv::{Command, Request};
 use crate::protocol::Protocol;
 use crate::protocol::view::{
-    DescribeMessage, LabelContent, MessageView, NodeView, Slot, SnapshotProgress, Window, entries_label,
+    DescribeMessage, LabelContent, MessageView, NodeView, Slot, SlotRun, SnapshotProgress, Window, entries_label,
 };
 use crate::raft::{AppendEntries, Entry, Hosted, Message};
 use crate::rng::StableHasher;
@@ -60,6 +60,8 @@ struct Sent {
     view: MessageView,
     /// The [`LabelContent`] of the label.
     content: Value,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    runs: Vec<SlotRun>,
 }
 
 pub(super) struct Watch {
@@ -142,6 +144,12 @@ fn message_view(message: &Message) -> MessageView {
     MessageView { facts: Vec::new(), ..view }
 }
 
+/// Like [`DescribeMessage::slot_runs`], with shortened keys and values.
+fn short_runs(message: &Message) -> Vec<SlotRun> {
+    let Message::AppendEntries(append) = message else { return Vec::new() };
+    SlotRun::split(&append.entries, |entry| entry.term, |entry| short_entry(entry).text())
+}
+
 impl Watch {
     pub(super) fn new(id: NodeId, now: Instant) -> Watch {
         let mut watch = Watch {
@@ -196,7 +204,8 @@ impl Watch {
             if let Frame::Raft(message) = frame {
                 let view = message_view(message);
                 let content = json!(LabelContent::read(&view.label));
-                sent.push(Sent { id: Watch::message_id(self.id, *to, message), to: *to, view, content });
+                let runs = short_runs(message);
+                sent.push(Sent { id: Watch::message_id(self.id, *to, message), to: *to, view, content, runs });
             }
         }
         let view = WatchedNode::of(core);
@@ -242,5 +251,25 @@ impl Watch {
         let was_interrupted = after != 0 && after < self.began;
         let has_gaps = self.skipped > after || was_interrupted;
         json!({ "id": self.id, "time": time, "node": node, "keys": keys, "steps": steps, "has_gaps": has_gaps })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sent_entry_has_its_own_term_and_a_short_text() {
+        let put = Request::without_client(Command::Put { key: "a b".into(), value: "1".repeat(1000).into() });
+        let append = AppendEntries {
+            term: Term(4),
+            prev_index: LogIndex(1),
+            prev_term: Term(1),
+            entries: Arc::new([Entry::plain(Term(2), put)]),
+            commit: LogIndex(1),
+            round: 1,
+        };
+        let expected = SlotRun { epoch: Term(2).into(), count: 1, text: "put a␣b 111111111111…".into() };
+        assert_eq!(short_runs(&Message::AppendEntries(append)), [expected]);
     }
 }

@@ -6,10 +6,10 @@ use std::sync::OnceLock;
 use serde::Serialize;
 
 use crate::check::Violation;
-use crate::protocol::view::{Description, EventText, Landmark, Weight};
+use crate::protocol::view::{DescribeMessage, Description, EventText, Landmark, SlotRun, Weight};
 use crate::protocol::{NodeName, Protocol, Values, sentence};
 use crate::sim::{Cluster, FlightView, StepEvent};
-use crate::types::{Process, Span, Time};
+use crate::types::{MessageId, Process, Span, Time};
 
 /// How many events are kept, and how many details. They have separate limits, because an idle cluster logs only
 /// details, and those must not displace the events that matter.
@@ -76,6 +76,13 @@ impl Entry {
     }
 }
 
+#[derive(Clone, Debug)]
+struct LostFlight {
+    /// The time of the loss and the message. A pair, because a public method returns references to it.
+    loss: (Time, FlightView),
+    slot_runs: Vec<SlotRun>,
+}
+
 /// The latest events of a run. It does not depend on the protocol.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EventLog {
@@ -84,8 +91,7 @@ pub(super) struct EventLog {
     details: VecDeque<Entry>,
     /// How many events there were, including those that are no longer kept.
     count: u64,
-    /// Lost messages, each with the time of its loss.
-    lost: VecDeque<(Time, FlightView)>,
+    lost: VecDeque<LostFlight>,
     /// What the last step marks on the timeline.
     landmarks: Vec<Landmark>,
 }
@@ -93,7 +99,7 @@ pub(super) struct EventLog {
 impl EventLog {
     /// A copy without the events, for a snapshot. A replay from the snapshot logs them again.
     pub(super) fn without_events(&self, now: Time) -> EventLog {
-        let lost = self.recently_lost(now).cloned().collect();
+        let lost = self.visible_losses(now).cloned().collect();
         EventLog { count: self.count, lost, ..EventLog::default() }
     }
 
@@ -113,7 +119,8 @@ impl EventLog {
                 self.push(cluster.now(), who, text, is_fault);
             }
             if let StepEvent::Lost(flight, _) = event {
-                self.lost.push_back((cluster.now(), flight.view()));
+                let loss = (cluster.now(), flight.view());
+                self.lost.push_back(LostFlight { loss, slot_runs: flight.payload.slot_runs() });
                 if self.lost.len() > KEPT_LOST {
                     self.lost.pop_front();
                 }
@@ -169,6 +176,15 @@ impl EventLog {
 
     /// The lost messages that are still visible.
     pub(super) fn recently_lost(&self, now: Time) -> impl Iterator<Item = &(Time, FlightView)> {
-        self.lost.iter().filter(move |(at, _)| now.since(*at) <= SHOW_LOST)
+        self.visible_losses(now).map(|lost| &lost.loss)
+    }
+
+    fn visible_losses(&self, now: Time) -> impl Iterator<Item = &LostFlight> {
+        self.lost.iter().filter(move |LostFlight { loss: (at, _), .. }| now.since(*at) <= SHOW_LOST)
+    }
+
+    pub(super) fn lost_slot_runs(&self, id: MessageId) -> Vec<SlotRun> {
+        let found = self.lost.iter().rfind(|LostFlight { loss: (_, flight), .. }| flight.id == id);
+        found.map_or_else(Vec::new, |lost| lost.slot_runs.clone())
     }
 }

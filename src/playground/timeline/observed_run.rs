@@ -7,10 +7,11 @@ use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::{Metrics, MetricsCollector};
 use crate::playground::timeline::event_log::{EventLine, EventLog, LoggedEvent};
-use crate::protocol::view::{AppliedRequest, DescribeNote, Epoch, Landmark, Window};
+use crate::playground::view::activity::{ReadTracker, RepairTracker};
+use crate::protocol::view::{AppliedRequest, DescribeNote, Epoch, Landmark, SlotRun, Window};
 use crate::protocol::{Protocol, Refusal, refusal};
 use crate::sim::{Cluster, FlightView, Refused, Setup, Step, StepEvent, schedule};
-use crate::types::Time;
+use crate::types::{MessageId, Time};
 
 /// A run at one moment, as time travel sees it.
 pub trait RunState {
@@ -93,6 +94,8 @@ pub struct ObservedRun<P: Protocol> {
     rules: Vec<u64>,
     /// The latest slots whose command the store has refused, in order.
     refused: Vec<u64>,
+    repairs: RepairTracker,
+    reads: ReadTracker,
 }
 
 impl<P: Protocol> ObservedRun<P> {
@@ -108,6 +111,8 @@ impl<P: Protocol> ObservedRun<P> {
             requests: None,
             rules: Vec::new(),
             refused: Vec::new(),
+            repairs: RepairTracker::default(),
+            reads: ReadTracker::default(),
         };
         run.checked.check();
         run.record_step();
@@ -125,6 +130,8 @@ impl<P: Protocol> ObservedRun<P> {
             self.event_log.record_step(cluster);
         }
         self.metrics.record_step(cluster);
+        self.repairs.record_step(cluster);
+        self.reads.record_step(cluster);
         for event in cluster.events() {
             if let StepEvent::Noted(_, note) = event
                 && let Some(applied) = note.applied_request()
@@ -223,6 +230,19 @@ impl<P: Protocol> ObservedRun<P> {
         &self.refused
     }
 
+    pub(crate) fn repairs(&self) -> &RepairTracker {
+        &self.repairs
+    }
+
+    pub(crate) fn reads(&self) -> &ReadTracker {
+        &self.reads
+    }
+
+    /// The slots in one of the [recently lost](ObservedRun::recently_lost) messages.
+    pub(crate) fn lost_slot_runs(&self, id: MessageId) -> Vec<SlotRun> {
+        self.event_log.lost_slot_runs(id)
+    }
+
     /// Messages that were lost during the last 100 ms, each with the time of its loss.
     pub fn recently_lost(&self) -> impl Iterator<Item = &(Time, FlightView)> {
         self.event_log.recently_lost(self.cluster().now())
@@ -254,6 +274,8 @@ impl<P: Protocol> RunState for ObservedRun<P> {
             requests: self.requests.clone(),
             rules: self.rules.clone(),
             refused: self.refused.clone(),
+            repairs: self.repairs.clone(),
+            reads: self.reads.clone(),
         }
     }
 

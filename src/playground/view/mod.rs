@@ -7,6 +7,9 @@
 //! After each change the page gets a whole view and no differences, which is simple, and fast enough because a view has
 //! only a window of each log.
 
+// Only the web app and the room read it.
+#[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
+pub(crate) mod activity;
 mod build;
 // Without the web app and the room, only "Why?" uses it, and that needs only a part.
 #[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]

@@ -10,6 +10,7 @@
 mod content;
 mod event;
 mod message_kind;
+mod slot_run;
 mod vocabulary;
 
 pub(crate) use content::{LabelContent, entries_label, snapshot_label};
@@ -18,6 +19,8 @@ pub(crate) use event::Description;
 pub use event::{AppliedRequest, LeadAttempt};
 pub use event::{DescribeNote, EventText, Landmark, Weight};
 pub(crate) use message_kind::MessageKind;
+#[doc(hidden)]
+pub use slot_run::SlotRun;
 pub use vocabulary::{
     ANY_MESSAGE, AdminCommandWord, CommandTarget, Kind, MessageWord, RoleMark, RoleWord, Shape, Vocabulary,
 };
@@ -335,4 +338,10 @@ pub trait DescribeMessage {
 
     /// All that the page shows.
     fn view(&self) -> MessageView;
+
+    /// The slots that it asks the receiver to store. Empty if there are none, or if they have no epochs.
+    #[doc(hidden)]
+    fn slot_runs(&self) -> Vec<SlotRun> {
+        Vec::new()
+    }
 }

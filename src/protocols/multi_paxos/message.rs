@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::view::{DescribeMessage, Epoch, Fact, MessageView, Shape, Sign};
+use crate::protocol::view::{DescribeMessage, Epoch, Fact, MessageView, Shape, Sign, SlotRun};
 use crate::protocols::multi_paxos::{Accepted, Ballot, SlotId};
 
 /// A message between two processes.
@@ -143,5 +143,11 @@ impl DescribeMessage for Message {
         };
         let facts = ballot.map(|ballot| Fact::new("ballot", ballot)).into_iter().chain(facts).collect();
         MessageView { kind: self.kind(), shape, reply, sign, epoch: ballot.map(Epoch::from), label, facts }
+    }
+
+    /// An acceptor stores a command under the ballot of the proposal, whichever leader proposed it first.
+    fn slot_runs(&self) -> Vec<SlotRun> {
+        let Message::Accept { ballot, request, .. } = self else { return Vec::new() };
+        vec![SlotRun { epoch: (*ballot).into(), count: 1, text: request.command.to_string() }]
     }
 }

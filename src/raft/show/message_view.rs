@@ -1,7 +1,7 @@
 //! The messages of Raft as users see them: their kind, their size and their fields.
 
 use crate::protocol::view::{
-    DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, entries_label, snapshot_label,
+    DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, SlotRun, entries_label, snapshot_label,
 };
 use crate::raft::{AppendEntries, AppendResult, Entry, Message, RequestVote};
 
@@ -67,6 +67,11 @@ impl DescribeMessage for Message {
             label: label(self),
             facts: facts(self),
         }
+    }
+
+    fn slot_runs(&self) -> Vec<SlotRun> {
+        let Message::AppendEntries(append) = self else { return Vec::new() };
+        SlotRun::split(&append.entries, |entry| entry.term, Entry::text)
     }
 }
 

@@ -15,10 +15,12 @@ export function unpackScene({ tables, ...scene }) {
     ...card,
     node: { ...card.node, slots: pick(tables.slots, tables.logs[log]) },
   }));
+  const carried = new Map(tables.carried_slots?.map((/** @type {any} */ slots) => [slots.message, slots]));
   const views = tables.views.map((/** @type {any} */ view) => ({
     ...view,
     nodes: pick(nodes, view.nodes),
     messages: pick(tables.messages, view.messages),
+    carried_slots: pick(tables.messages, view.messages).flatMap(({ id }) => carried.get(id) ?? []),
     clients: pick(tables.clients, view.clients),
     links: tables.links[view.links],
   }));

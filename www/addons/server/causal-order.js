@@ -179,7 +179,7 @@ export class CausalOrder {
     }
     for (const sent of step.sent ?? []) {
       const view = { ...sent, from: id, id: `${this.#messageCount++}`, held: false };
-      const message = frameMessage(/** @type {any} */ (view));
+      const message = frameMessage(/** @type {any} */ (view), sent.runs);
       const isRoutine = message.kind === 'ping' || (message.kind === 'yes' && received?.message.kind === 'ping');
       const flight = { message, isRoutine, poll };
       this.#inFlight.set(sent.id, flight);

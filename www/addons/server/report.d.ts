@@ -2,7 +2,7 @@
 // last report. src/addons/server/watch.rs and src/addons/server/cluster/relay.rs write it. Times are microseconds since 1970, by the
 // clock of the node. Unlike in the views from wasm, an absent value is null.
 
-import type { Message, NodeCard, SnapshotProgress } from '../../core/model/types.js';
+import type { Message, NodeCard, SnapshotProgress, View } from '../../core/model/types.js';
 
 export type Reports = { nodes: NodeReport[] };
 
@@ -31,11 +31,19 @@ export type Report = {
   has_gaps: boolean;
 };
 
+export type SentMessage = Pick<
+  Message,
+  'id' | 'to' | 'kind' | 'shape' | 'reply' | 'sign' | 'epoch' | 'label' | 'content'
+> & {
+  /** Its entries, grouped by their own terms. Missing if it has none. */
+  runs?: NonNullable<View['carried_slots']>[number]['runs'];
+};
+
 export type Step = {
   time: number;
   /** The ID of the message that has caused the step: `n1->n2#…`. Equal messages have equal IDs. */
   received: string | null;
-  sent: Pick<Message, 'id' | 'to' | 'kind' | 'shape' | 'reply' | 'sign' | 'epoch' | 'label' | 'content'>[];
+  sent: SentMessage[];
   /** The node after the step, without its store. Null if it is as after the step before. */
   node: WatchedNode | null;
 };

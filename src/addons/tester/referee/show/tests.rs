@@ -423,3 +423,19 @@ fn a_run_of_version_2_still_opens() {
     assert!(decisive.sentence.ends_with("late: a newer one has overtaken it. It left before the split."));
     assert!(decisive.ending.as_ref().unwrap().is_late);
 }
+
+#[test]
+fn entries_in_flight_have_the_terms_that_the_program_sent() {
+    let mut script = Script::new();
+    script.vote("n0", "n1", 1);
+    script.vote("n0", "n1", 3);
+    let append = |entries| json!({ "term": 3, "prev_log_index": 0, "prev_log_term": 0, "entries": entries });
+    let heartbeat = script.send("n0", "n1", append(json!([])));
+    let placeholder = script.send("n0", "n1", append(json!([{ "term": 0 }])));
+    let batch = script.send("n0", "n2", append(json!([{ "term": 1 }, { "term": 1 }, { "term": 3 }])));
+    let run = script.open();
+    let carried = run.carried_slots(&run.view(script.record.events.len(), [heartbeat, placeholder, batch]));
+    assert_eq!(carried.len(), 1);
+    let runs: Vec<_> = carried[0].runs.iter().map(|run| (run.epoch.number, run.text.as_str())).collect();
+    assert_eq!(runs, [(1, "2 entries"), (3, "entry 3")]);
+}

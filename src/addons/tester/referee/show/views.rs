@@ -10,10 +10,14 @@ use super::inferred::{Cluster, Node, Role, node_id};
 use super::words::{answer_text, request_label, type_of};
 use super::{MessageSteps, RecordedMessage, TestRun};
 use crate::addons::tester::referee::leader_terms::Position;
+use crate::addons::tester::referee::message::Message;
 use crate::addons::tester::referee::record::{Applied, SnapshotUse};
 use crate::addons::tester::referee::{Happening, Kind};
+use crate::playground::view::activity::CarriedSlots;
 use crate::playground::view::{ClientCard, LinkCard, LinkProperties, MessageCard, NodeCard, TimelineStatus, View};
-use crate::protocol::view::{Epoch, Landmark, NodeView, Peer, RoleMark, Shape, Sign, Slot, SlotKind, Tally, Weight};
+use crate::protocol::view::{
+    Epoch, Landmark, NodeView, Peer, RoleMark, Shape, Sign, Slot, SlotKind, SlotRun, Tally, Weight,
+};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
 const CLIENT: ClientId = ClientId(1);
@@ -249,12 +253,38 @@ impl TestRun {
             index: unsigned(entry.index),
             epoch: epoch(entry.term),
             kind: SlotKind::Command,
-            // The referee never reads commands, so an entry is labeled with its index.
-            text: format!("entry {}", self.referee.numbering.program_index(entry.index)),
+            text: self.entry_label(entry.index),
             digest: format!("{} {}", entry.index, entry.term),
             committed: leader_terms.certainly_contains(committed, entry),
         };
         entries.map(slot).collect()
+    }
+
+    /// The referee never reads commands, so an entry is labeled with its index.
+    fn entry_label(&self, index: i64) -> String {
+        format!("entry {}", self.referee.numbering.program_index(index))
+    }
+
+    /// The entries in the messages of a view, with the terms that the program has sent for them.
+    pub(crate) fn carried_slots(&self, view: &View) -> Vec<CarriedSlots> {
+        view.messages.iter().filter_map(|card| self.slots_in(card.id)).collect()
+    }
+
+    fn slots_in(&self, id: MessageId) -> Option<CarriedSlots> {
+        // The serial number is the step that sent the message.
+        let message = self.message_at(id.serial as usize)?;
+        let Message::Append(append) = self.parse(&message) else { return None };
+        // The counts differ if the list has a placeholder, or if its indexes could not be converted.
+        let entry_count = message.meaning.end_index - message.meaning.prev_index;
+        if usize::try_from(entry_count) != Ok(append.entries.len()) {
+            return None;
+        }
+        let indexes = message.meaning.prev_index + 1..;
+        let entries: Vec<_> = indexes.zip(append.entries).map(|(index, term)| Position { term, index }).collect();
+        CarriedSlots::new(
+            id,
+            SlotRun::split(&entries, |entry| epoch(entry.term), |entry| self.entry_label(entry.index)),
+        )
     }
 
     /// The ID of one copy of a message in a view. `copy` is 0 for the original, 1 for the first duplicate, and so on.

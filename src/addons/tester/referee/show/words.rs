@@ -240,7 +240,7 @@ impl TestRun {
 
     /// Reads a body again, to get the program's own numbers. A message that the referee did not treat as part of Raft,
     /// such as a client's or a reply without a request, stays `Other` whatever its fields look like.
-    fn parse(&self, message: &RecordedMessage<'_>) -> Message {
+    pub(super) fn parse(&self, message: &RecordedMessage<'_>) -> Message {
         if message.meaning.kind == Kind::Other {
             return Message::Other { term: None, has_entries: false };
         }
