@@ -93,6 +93,14 @@ test('a long store shows the newest keys and the one that is read, and highlight
   assert.deepEqual(read.textsOf('store n1'), ['c=1', 'k=1', 'l=1', '+9']);
 });
 
+test('the part of a store that a room leaves out is counted', () => {
+  const frame = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nsettle`).at(-1);
+  const { textsOf, table } = endOf([{ ...frame, nodes: frame.nodes.map((node) => ({ ...node, omittedKeys: 30 })) }]);
+  assert.deepEqual(textsOf('store n1'), ['x=1', '+30']);
+  assert.deepEqual(textsOf('store n2'), ['30 keys']);
+  assert.match(table, /x=1, and 30 more/);
+});
+
 test('a batch with too many terms for the sky still counts all its entries', () => {
   const runs = Array.from({ length: 10 }, (_, at) => ({ count: 2, epoch: { number: at + 1, text: `${at + 1}` } }));
   const shapes = drawMessage({ kind: 'entry', text: '+20', runs }, { epochWord: 'term', min: 3 });

@@ -61,6 +61,7 @@ mod pushes;
 mod requests;
 mod results;
 mod show;
+mod shown_stores;
 mod teams;
 mod wire;
 mod writes;

@@ -9,7 +9,7 @@ use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 
-use crate::kv::ShownKeys;
+use super::shown_stores::ShownStores;
 use crate::playground::Playground;
 use crate::playground::view::activity::{CarriedSlots, ClusterActivity};
 use crate::playground::view::{ClientCard, DetailedView, LinkCard, MessageCard, NodeCard, NodeDetails, View};
@@ -19,8 +19,6 @@ use crate::story::{self, MAX_SHOWN_STEPS};
 
 /// A view has at most this many messages. Thousands can wait for a paused node.
 const MAX_MESSAGES: usize = 200;
-/// Larger stores are left out, unless the stage draws them in place of logs. Each change of a node repeats its store.
-const MAX_KEYS: usize = 24;
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
@@ -63,9 +61,7 @@ impl Picture {
         topic: Topic,
     ) -> Result<Self, Refused> {
         let end = run.view(None);
-        let is_large = |card: &NodeCard| card.node.store.as_ref().is_some_and(|store| store.len() > MAX_KEYS);
-        let has_stores = end.last_slot == 0 || !end.nodes.iter().any(is_large);
-        let shown_keys = if has_stores { ShownKeys::All } else { ShownKeys::None };
+        let stores = ShownStores::choose(&end);
 
         // Each view is built with all its messages, so a run with more than `MAX_MESSAGES` gets fewer views.
         let message_count = end.messages.len().max(MAX_MESSAGES) as u64;
@@ -81,12 +77,12 @@ impl Picture {
         let mut tables = Tables::default();
         let mut shown = Vec::new();
         loop {
-            let view = cluster.view_with_keys(shown_keys);
+            let view = cluster.view_with_keys(stores.needed_keys());
             // A whole scene has its narration already.
             if !matches!(topic, Topic::Scene(_)) {
                 shown.push(story::story_view(&cluster));
             }
-            tables.add(view, &cluster, has_stores);
+            tables.add(view, &cluster, &stores);
             if cluster.steps() >= to || !follow(&mut cluster, run)? {
                 break;
             }
@@ -143,20 +139,20 @@ struct ShownNode {
     card: NodeCard,
     #[serde(flatten)]
     details: NodeDetails,
+    /// How many keys its store has besides those in the card.
+    omitted_keys: Option<usize>,
 }
 
 impl Tables {
-    fn add(&mut self, view: View, cluster: &Playground, has_stores: bool) {
+    fn add(&mut self, view: View, cluster: &Playground, stores: &ShownStores) {
         let DetailedView { mut view, details, .. } = cluster.with_details(view);
         let mut nodes = Vec::new();
         for (mut card, details) in view.nodes.into_iter().zip(details) {
             let log = place_all(&mut self.slots, std::mem::take(&mut card.node.slots));
             // The stage shows no facts.
             card.node.facts.clear();
-            if !has_stores {
-                card.node.store = None;
-            }
-            nodes.push(place(&mut self.nodes, (ShownNode { card, details }, place(&mut self.logs, log))));
+            let omitted_keys = stores.trim(&mut card.node);
+            nodes.push(place(&mut self.nodes, (ShownNode { card, details, omitted_keys }, place(&mut self.logs, log))));
         }
         // Those that wait for a paused node come first.
         view.messages.drain(..view.messages.len().saturating_sub(MAX_MESSAGES));
@@ -228,15 +224,31 @@ mod tests {
     use super::*;
     use crate::scenario::{Run, Scenario};
 
+    fn tables_of(scenario: &str) -> Value {
+        let mut run = Run::new(&Scenario::parse(scenario).unwrap()).unwrap();
+        run.play(&mut |_| ()).unwrap();
+        let picture = Picture::new(run.cluster(), None, 0, run.cluster().steps(), Topic::Scene(None)).unwrap();
+        serde_json::from_str(picture.tables.get()).unwrap()
+    }
+
+    #[test]
+    fn of_a_large_store_screens_get_the_latest_keys_and_the_number_of_the_others() {
+        let writes = (10..40).map(|number| format!("put c1 k{number} 1\nsettle\n")).collect::<Vec<_>>().concat();
+        let script = format!("timeout n1\nsettle\n{writes}get c1 k12\nsettle");
+        let tables = tables_of(&format!("num_nodes = 1\nscript = '''\n{script}\n'''"));
+
+        let card = &tables["nodes"].as_array().unwrap().last().unwrap()[0];
+        let keys = ["k12", "k34", "k35", "k36", "k37", "k38", "k39"];
+        assert_eq!(card["node"]["store"], json!(keys.map(|key| [key, "1"])));
+        assert_eq!(card["omitted_keys"], 23);
+    }
+
     #[test]
     fn screens_get_what_each_node_knows_and_the_entries_of_each_message_once() {
         // n3 misses x=1, so it rejects the first entries of the next leader.
         let text = "num_nodes = 3\nscript = '''\nisolate n3\ntimeout n1\nsettle\nput c1 x 1 to n1\nsettle\n\
                     heal\ntimeout n2\nsettle\nget c1 x to n3 by local\nsettle\n'''";
-        let mut run = Run::new(&Scenario::parse(text).unwrap()).unwrap();
-        run.play(&mut |_| ()).unwrap();
-        let picture = Picture::new(run.cluster(), None, 0, run.cluster().steps(), Topic::Scene(None)).unwrap();
-        let tables: Value = serde_json::from_str(picture.tables.get()).unwrap();
+        let tables = tables_of(text);
         let table = |name: &str| tables[name].as_array().unwrap().iter();
 
         let repairs = json!([{ "leader": "n2", "follower": "n3", "next": 1 }]);

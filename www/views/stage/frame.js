@@ -73,6 +73,7 @@ import { wordsOf } from './frame-words.js';
  * @property {{ index: number, percent: number }} [incoming] a snapshot of which only parts have arrived
  * @property {number} [commitIndex] the highest index that this node knows to be committed
  * @property {Pair[]} [store] its key-value store, sorted by key
+ * @property {number} [omittedKeys] how many more keys that store has; a room sends only a part of a large one
  * @property {{ leader: string, next: number }} [repair] that leader's nextIndex, until this log has caught up
  */
 
@@ -175,7 +176,7 @@ function electionTimer({ id, up, timers, node }) {
 const matchIndexes = ({ id, node }) => node.peers.map((peer) => [`${id}->${peer.node}`, peer.matched]);
 
 /**
- * @param {NodeCard} card
+ * @param {NodeCard & { omitted_keys?: number }} card
  * @param {View} view
  * @returns {FrameNode}
  */
@@ -209,6 +210,7 @@ function frameNode(card, view) {
     ...snapshotsOf(card),
     commitIndex: node.committed,
     store: node.store?.map(([key, value]) => ({ key, value })),
+    omittedKeys: card.omitted_keys,
     ...repairOf(id, view),
   };
 }

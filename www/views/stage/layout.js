@@ -80,6 +80,8 @@ const MAX_HEAD_TEXT = 5;
 // Widths as multiples of the size of the smallest text.
 /** A narrower store gets a second line. */
 const NARROW_STORE = 7;
+/** Enough for four pairs in the store below. */
+const USUAL_ENTRY = 9.6;
 /** Enough for `n1 n2 n3 → n3 n4 n5`. */
 const CONFIGURATION_ENTRY = 11.6;
 
@@ -228,9 +230,9 @@ function layoutColumns(input, unit, wordMargin) {
   const numbersWidth = Math.max(isTall ? width * TALL_ROW_NUMBERS_SHARE : ROW_NUMBERS * unit, longestNumber);
   const margin = Math.max(numbersWidth, wordMargin);
 
-  // The text of an entry with a configuration stays as long as it is when the unit shrinks.
+  // The smallest text stays as long as it is when the unit shrinks.
   const hasConfigurations = input.configurations.some(({ length }) => length > 0);
-  const longEntry = hasConfigurations ? CONFIGURATION_ENTRY * legibleSize(input, unit) : 0;
+  const longEntry = (hasConfigurations ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleSize(input, unit);
   const maxColumn = Math.max(MAX_COLUMN * unit, longEntry / BLOCK_SHARE);
   const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, maxColumn);
   const u = Math.min(unit, columnWidth / MIN_COLUMN);

@@ -160,7 +160,11 @@ function drawFlyingEntries(runs, pen, { isWordless }) {
  * @returns {Shape[]}
  */
 const shifted = (shapes, axis, by) =>
-  shapes.map(([tag, attributes, text]) => [tag, { ...attributes, [axis]: round(Number(attributes[axis]) + by) }, text]);
+  shapes.map(([tag, attributes, ...text]) => [
+    tag,
+    { ...attributes, [axis]: round(Number(attributes[axis]) + by) },
+    ...text,
+  ]);
 
 /**
  * A text in a box that is as wide as it needs to be.

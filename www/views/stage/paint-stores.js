@@ -20,7 +20,7 @@ export function paintStores(canvas) {
   const reads = shownReads(canvas);
   const recent = recentKeys(animation, time);
 
-  for (const { id, store, isUp, isOutside } of canvas.nodes.values()) {
+  for (const { id, store, omittedKeys = 0, isUp, isOutside } of canvas.nodes.values()) {
     if (!store) continue;
     const transform = canvas.at(canvas.heads.get(id)?.x ?? 0, y);
     for (const { client } of reads.filter(({ node }) => node === id)) {
@@ -37,8 +37,8 @@ export function paintStores(canvas) {
       classes: isUp && !isOutside ? 'store' : 'store faded',
       standsFor: `node ${id}`,
       transform,
-      content: `${stripKey} ${store.map(pairText)} ${important} ${changed}`,
-      draw: () => drawStore(store, { important, changed }, strip, pen),
+      content: `${stripKey} ${store.map(pairText)} ${omittedKeys} ${important} ${changed}`,
+      draw: () => drawStore({ pairs: store, size: store.length + omittedKeys }, { important, changed }, strip, pen),
     });
   }
 

@@ -118,18 +118,22 @@ class Describer {
    *
    * @param {FrameNode} node
    */
-  storeOf({ store, entries }) {
+  storeOf({ store, omittedKeys, entries }) {
     const { words } = this;
     if (!store) return words.noStore;
     const keys = entries.map(({ key }) => key);
     const newestFirst = [...store].sort((a, b) => keys.lastIndexOf(b.key) - keys.lastIndexOf(a.key));
-    return this.#listPairs(store.length > MAX_PAIRS ? newestFirst : store) || words.empty;
+    return this.#listPairs(store.length > MAX_PAIRS ? newestFirst : store, omittedKeys) || words.empty;
   }
 
-  /** @param {import('./frame.js').Pair[]} pairs */
-  #listPairs(pairs) {
+  /**
+   * @param {import('./frame.js').Pair[]} pairs
+   * @param {number} [omitted] how many more there are
+   */
+  #listPairs(pairs, omitted = 0) {
     const texts = pairs.slice(0, MAX_PAIRS).map(pairText);
-    if (pairs.length > MAX_PAIRS) texts.push(this.words.more(pairs.length - MAX_PAIRS));
+    const rest = pairs.length + omitted - texts.length;
+    if (rest > 0) texts.push(this.words.more(rest));
     return texts.join(', ');
   }
 

@@ -6,6 +6,7 @@ import { BASELINE, fit, label, round, say, smallSize, textAt, textWidth } from '
 /** @typedef {import('./frame.js').Pair} Pair */
 /** @typedef {import('./text.js').Shape} Shape */
 /** @typedef {import('./text.js').Pen} Pen */
+/** @typedef {{ pairs: Pair[], size: number }} Store the pairs that are known, and the number of all */
 /** @typedef {{ width: number, height: number, lines: number }} Strip its size in units, and its lines of text */
 /** @typedef {{ text: string, key?: string }} Word a pair, or the number of those that are left out */
 
@@ -62,20 +63,20 @@ function wrap(words, strip, size) {
 /**
  * The words for some pairs of a store. They keep the store's order, so that equal stores look alike.
  *
- * @param {Pair[]} store
+ * @param {Store} store
  * @param {Pair[]} shown
  * @returns {Word[]}
  */
-function wordsOf(store, shown) {
-  const words = store.filter((pair) => shown.includes(pair)).map((pair) => ({ key: pair.key, text: pairText(pair) }));
-  const omitted = store.length - shown.length;
+function wordsOf({ pairs, size }, shown) {
+  const words = pairs.filter((pair) => shown.includes(pair)).map((pair) => ({ key: pair.key, text: pairText(pair) }));
+  const omitted = size - shown.length;
   return omitted > 0 ? [...words, { text: `+${omitted}` }] : words;
 }
 
 /**
  * Fills a strip with the most important pairs.
  *
- * @param {Pair[]} store which is not empty
+ * @param {Store} store
  * @param {string[]} importantKeys the most important one first
  * @param {Strip} strip
  * @param {Pen} pen
@@ -83,8 +84,9 @@ function wordsOf(store, shown) {
  */
 function chooseLines(store, importantKeys, strip, pen) {
   const size = pen.min ?? 0;
-  const important = importantKeys.flatMap((key) => store.find((pair) => pair.key === key) ?? []);
-  const ranked = [...new Set([...important, ...store])];
+  const important = importantKeys.flatMap((key) => store.pairs.find((pair) => pair.key === key) ?? []);
+  const ranked = [...new Set([...important, ...store.pairs])];
+  if (ranked.length === 0) return undefined;
 
   let best;
   for (let count = 1; count <= ranked.length; count++) {
@@ -126,7 +128,7 @@ function drawLine(words, { y, size }, changedKeys) {
 }
 
 /**
- * @param {Pair[]} store
+ * @param {Store} store
  * @param {{ important: string[], changed: string[] }} keys those to show first, and those to highlight
  * @param {Strip} strip
  * @param {Pen} pen
@@ -139,10 +141,10 @@ export function drawStore(store, keys, strip, pen) {
     back,
     ...label('store-note', [...texts, ''], { y: height / 2, width }, pen),
   ];
-  if (store.length === 0) return withNote([say(pen, 'empty')]);
+  if (store.size === 0) return withNote([say(pen, 'empty')]);
 
   const lines = chooseLines(store, keys.important, strip, pen);
-  if (!lines) return withNote([say(pen, store.length === 1 ? '1 key' : `${store.length} keys`), `+${store.length}`]);
+  if (!lines) return withNote([say(pen, store.size === 1 ? '1 key' : `${store.size} keys`), `+${store.size}`]);
 
   const size = Math.min(smallSize(pen), ...lines.map((words) => width / lineWidth(words, 1)));
   const texts = lines.flatMap((words, at) => {

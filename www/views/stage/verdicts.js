@@ -59,6 +59,7 @@ function nodeEvidence(node, hidden, { hasLogs }) {
     isBroken: false,
     commitIndex: undefined,
     store: hasLogs ? undefined : node.store,
+    omittedKeys: undefined,
     vote: undefined,
     repair: undefined,
     counts: node.counts.map((count) => ({ ...count, needed: undefined })),
