@@ -8,6 +8,7 @@ import { wordCaption } from '../views/story/words.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { NODES, Oracle } from './outcome-oracle.js';
 import { openText } from './packages.js';
+import { seededPicker } from './seeded-picker.js';
 
 const RUNS = Number(process.env.OUTCOME_RUNS ?? 24);
 const ACTIONS_PER_RUN = 16;
@@ -28,15 +29,6 @@ const KINDS = [
 const DECISIONS = ['write-committed-late', 'write-ruled-out'];
 
 const kindOf = (outcome) => outcome.split(' ')[0];
-
-/** @returns a function that picks from a list, reproducibly */
-function seededPicker(seed) {
-  let state = seed * 7919;
-  return (items) => {
-    state = (state * 48271) % 2147483647;
-    return items[state % items.length];
-  };
-}
 
 /** The steps of something that a visitor might do. Some may be impossible at the moment. */
 function randomSteps(view, pick) {
