@@ -60,10 +60,11 @@ export function paintStoreWord(canvas) {
   const { layout, pen } = canvas;
   if (layout.word.isOmitted) return;
 
-  const word = { key: 'word for stores', className: 'ground-word' };
-  const text = say(pen, 'store');
+  const word = { key: 'word for stores', className: 'store-note' };
+  const text = say(pen, 'key-value store');
+  const firstLineY = layout.store.y + (layout.store.height - LINE_HEIGHT * layout.word.size) / 2;
   if (layout.word.isBelow) paintBelowLogs(canvas, word, `${text} ↓`, 'right');
-  else paintBesideLogs(canvas, word, [text], layout.store.y + layout.store.height / 2);
+  else paintBesideLogs(canvas, word, [say(pen, 'key-value'), say(pen, 'store')], firstLineY);
 }
 
 /**

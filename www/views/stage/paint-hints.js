@@ -40,6 +40,7 @@ export function paintHints(canvas) {
   const { hasLabels, callout } = canvas.options;
   if (hasLabels) {
     labelLog(canvas);
+    bracketCommits(canvas);
     labelTimer(canvas);
     labelHeartbeat(canvas);
   }
@@ -71,6 +72,38 @@ function paintLabel(canvas, word, { x, y, opacity }) {
 }
 
 /**
+ * A thin line that ties a word to what it names.
+ *
+ * @param {Canvas} canvas
+ * @param {string} name
+ * @param {import('./curves.js').Point} origin
+ * @param {string} d its path, in units
+ */
+function paintPointer(canvas, name, { x, y }, d) {
+  canvas.add({
+    key: `pointer ${name}`,
+    layer: 'hints',
+    transform: canvas.at(x, y),
+    content: d,
+    draw: () => [['path', { class: 'path', d, 'stroke-width': 0.3 }]],
+  });
+}
+
+/**
+ * The word "committed" stands beside the top row of the ground, and could seem to mean only that row.
+ *
+ * @param {Canvas} canvas
+ */
+function bracketCommits(canvas) {
+  const { animation, layout, heads } = canvas;
+  const rows = animation.frames[0].value.committed - layout.firstRow + 1;
+  if (layout.word.isBelow || rows < 2) return;
+  const x = Math.max(...[...heads.values()].map((head) => head.x)) + layout.columnWidth / 2;
+  const height = canvas.units(rows * layout.rowHeight - 2 * layout.u);
+  paintPointer(canvas, 'committed', { x, y: layout.floor - layout.u }, `M0 0h1v${-height}h-1`);
+}
+
+/**
  * Names the logs above the numbers of the rows, once there is an entry.
  *
  * @param {Canvas} canvas
@@ -94,6 +127,7 @@ function labelTimer(canvas) {
   const head = node && canvas.heads.get(node.id);
   if (!head) return;
   paintLabel(canvas, 'election timer', { x: head.x + radius + (isTall ? -2 : 1) * u, y: head.y - radius - 3.4 * u });
+  paintPointer(canvas, 'timer', { x: head.x + 0.6 * radius, y: head.y - radius }, 'M0 0l1.2 -2.4');
 }
 
 /**

@@ -50,6 +50,8 @@ export const labels = {
   'election timer': 'Wahl-Timer',
   heartbeat: 'Heartbeat',
   log: 'Log',
+  'key-value store': 'Key-Value-Speicher',
+  'key-value': 'Key-Value-',
   store: 'Speicher',
   empty: 'leer',
   '# key': '# Schlüssel',

@@ -266,7 +266,7 @@ function drawTallies(tallies, y, width, r) {
 export function messageMark(message, size) {
   const unit = size === 'small' ? 3 : UNIT;
   const hasWords = size === 'words' && !message.isLost;
-  let shapes = drawStageMessage({ ...message }, PEN, { isWordless: !hasWords });
+  let shapes = drawStageMessage(message, PEN, { isWordless: !hasWords });
   if (hasWords && message.kind === 'entry') {
     // One line is enough, since the color tells the epoch.
     const { text } = fit(message.text ? (message.labels ?? [message.text]) : ['entry'], PEN.min, 28, PEN);
