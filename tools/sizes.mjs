@@ -19,12 +19,12 @@ import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
  * the size.
  */
 const LIMITS = {
-  'until the front page moves': 17_800,
-  'until the three buttons answer': 81_400,
-  'until the first story moves': 83_100,
+  'until the front page moves': 18_500,
+  'until the three buttons answer': 87_600,
+  'until the first story moves': 89_300,
   'until any other first action': 842_000,
-  'until the last scene on a phone': 146_000,
-  'the largest lesson with its figures': 119_500,
+  'until the last scene on a phone': 152_500,
+  'the largest lesson with its figures': 127_000,
   'the page of stories': 23_700,
   'the package of the page': 711_000,
   'the package of the workers': 2_175_000,

@@ -35,13 +35,19 @@ const namesIn = async (folder, extension) =>
   (await readdir(folder)).filter((file) => file.endsWith(extension)).map((file) => file.slice(0, -extension.length));
 
 /** What the picture shows of the cluster, without messages. */
-const stateOf = ({ nodes, cuts }) => [
-  cuts,
-  nodes.map(({ id, mark, epoch, isUp, isPaused, vote, last, entries, values }) => [
-    [id, mark, epoch?.number, isUp, isPaused, vote, last, values],
-    entries.map((entry) => entry.epoch?.number),
-  ]),
-];
+function stateOf({ nodes, cuts }) {
+  const hasLogs = nodes.some(({ last }) => last > 0);
+  const states = nodes.map(({ id, mark, epoch, isUp, isPaused, vote, last, entries, store = [] }) => {
+    const values = store.map(({ key, value }) => `${key}=${value}`).join(' ');
+    // In the recorded hashes, the pairs of a cluster without logs count as its entries.
+    const length = hasLogs ? last : store.length;
+    const epochs = hasLogs
+      ? entries.map((entry) => entry.epoch?.number)
+      : store.map(({ value }) => value.charCodeAt(value.length - 1));
+    return [[id, mark, epoch?.number, isUp, isPaused, vote, length, values], epochs];
+  });
+  return [cuts, states];
+}
 
 export async function storyTargets(from) {
   const recorded = await namesIn(join(from, 'pkg/recordings'), '.json');

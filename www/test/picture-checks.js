@@ -86,7 +86,7 @@ function checkEntry({ isRoomy, same, holds }, { id, up, node }, slot, mark) {
   holds('entry', `${name} reads “${texts}” for “${slot.text}”`, isBare || isSpelled);
 
   same('commit', name, has(mark, 'committed'), slot.committed);
-  if (!up) return same('commit', `whether crashed ${name} is faded`, has(mark, 'faded'), true);
+  if (!up) same('commit', `whether crashed ${name} is faded`, has(mark, 'faded'), true);
   const isKnown = slot.index <= node.committed;
   const isFilled = has(mark, 'believed') || (has(mark, 'committed') && !has(mark, 'unaware'));
   const kind = isKnown === slot.committed ? 'commit' : "server's own commitIndex";

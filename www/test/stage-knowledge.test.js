@@ -93,6 +93,28 @@ test('a long store shows the newest keys and the one that is read, and highlight
   assert.deepEqual(read.textsOf('store n1'), ['c=1', 'k=1', 'l=1', '+9']);
 });
 
+test('a long key is shortened before its value, in the store and in the answer to a read', () => {
+  const key = 'the_favorite_color_of_the_lecturer';
+  const { textsOf } = endOf(lastSceneOf(`${ELECTED}\nput c1 ${key} blue to n1\nsettle\nget c1 ${key}\nsettle`));
+  assert.match(textsOf('store n1')[0], /^the_\w*…=blue$/);
+  assert.deepEqual(textsOf('note c1'), ['← blue']);
+});
+
+test('the table names a deleted key, and no epoch where there is none', () => {
+  const script = 'put c1 x 1\nsettle\nsay "Delete."\ndelete c1 x\nsettle';
+  const [, frames] = record(`protocol = "single_server"\nscript = '''\nsay "Write."\n${script}\n'''`);
+  assert.match(endOf(frames).table, /1: x=1, committed.*its store no longer has x=1/);
+});
+
+test('a pause while the columns slide apart shows the wall', () => {
+  const frames = lastSceneOf(`${ELECTED}\nsay "Split."\nisolate n2`);
+  const animation = animate(frames);
+  const time = animation.network[1].at + 100;
+  const layout = layoutScene(frames, animation, ROOMS.laptop);
+  const { marks } = drawPicture(animation, time, layout, { epochWord: 'term', frozenAt: time });
+  assert.equal(marks.find(({ key }) => key === 'wall 1')?.opacity, 1);
+});
+
 test('the part of a store that a room leaves out is counted', () => {
   const frame = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nsettle`).at(-1);
   const { textsOf, table } = endOf([{ ...frame, nodes: frame.nodes.map((node) => ({ ...node, omittedKeys: 30 })) }]);

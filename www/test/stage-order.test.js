@@ -15,14 +15,13 @@ const scenes = shippedScenarios.flatMap(({ name, text }) =>
 );
 
 /** The picture keeps the last count of a leader, and a client's note does not say whom it talks to. */
-const stateOf = ({ nodes, clients, cuts, committed }) => ({
+const stateOf = ({ nodes, clients, cuts }) => ({
   nodes: nodes.map((node) => ({ ...node, counts: undefined })),
   clients: clients.filter(({ request }) => request).map(({ id, request, answer }) => [id, request, answer]),
   cuts,
-  committed,
 });
 
-function stateAt({ nodes, clients, network, committed }, time) {
+function stateAt({ nodes, clients, network }, time) {
   const valuesOf = (tracks) =>
     [...tracks.values()].filter(([first]) => first.at <= time).map((track) => changeAt(track, time).value);
   const { cuts } = changeAt(network, time).value;
@@ -30,7 +29,6 @@ function stateAt({ nodes, clients, network, committed }, time) {
     nodes: valuesOf(nodes),
     clients: valuesOf(clients),
     cuts,
-    committed: changeAt(committed, time).value,
   });
 }
 
@@ -48,12 +46,14 @@ function findFaults(animation, time) {
 
   for (const { node, entry, from, until, fusedAt, committedAt } of animation.entries) {
     const isInLog = from <= time && time < Math.min(until, fusedAt);
-    if (!isInLog || from === -Infinity) continue;
+    if (!isInLog || committedAt === -Infinity) continue;
     const logs = allowed.map(({ nodes }) => nodes.find(({ id }) => id === node));
     const copies = logs.flatMap(({ entries }) => entries.filter(({ index }) => index === entry.index));
     if (logs.every(({ last }) => last < entry.index)) faults.push(`entry ${entry.index} of ${node} is early`);
     const isSolidEarly = committedAt <= time && copies.length > 0 && !copies.some(({ isCommitted }) => isCommitted);
     if (isSolidEarly) faults.push(`entry ${entry.index} of ${node} is solid`);
+    const isSolidLate = committedAt > time && copies.length > 0 && copies.every(({ isCommitted }) => isCommitted);
+    if (isSolidLate) faults.push(`entry ${entry.index} of ${node} is still dashed`);
   }
   for (const { message, from, end, isWaiting, isLost } of animation.flights) {
     const goneAt = isLost ? end : end + LANDING_MS;
@@ -64,8 +64,8 @@ function findFaults(animation, time) {
 }
 
 /** Tracks are constant between their changes, so these times stand for all. */
-function timesOfChanges({ frames, nodes, clients, network, committed, entries, flights }) {
-  const tracks = [frames, network, committed, ...nodes.values(), ...clients.values()];
+function timesOfChanges({ frames, nodes, clients, network, entries, flights }) {
+  const tracks = [frames, network, ...nodes.values(), ...clients.values()];
   const times = [
     ...tracks.flat().map(({ at }) => at),
     ...entries.flatMap(({ from, until, committedAt }) => [from, until, committedAt]),

@@ -33,6 +33,11 @@ test('each scene of Figure 7 shows the logs from index 3, where they all agree, 
   }
 });
 
+test('the stores leave room for a log of four entries, even in a square figure on a phone', () => {
+  const room = { width: 390, height: 390, top: 50, bottom: 72 };
+  assert.deepEqual(rowsOf(scenesOf('log_matching')[2], room), [4, 3, 2, 1]);
+});
+
 test('logs with commands also show the last entry on which they agree', () => {
   const logOf = (terms) => terms.map((term, at) => `${term} put k${at} ${term}`).join(', ');
   const given = `[given.n1]\nlog = "${logOf([1, 1, 3, 3, 3, 3, 3, 3, 3])}"\n[given.n2]\nlog = "${logOf([1, 1, 2, 2])}"`;

@@ -31,7 +31,7 @@ settle
 
 test('a write flies to the followers, is stored, and then the ground rises', () => {
   const [, frames] = record(WRITE);
-  const { duration, flights, entries, committed } = animate(frames);
+  const { duration, flights, entries } = animate(frames);
   const copies = flights.filter(({ message }) => message.kind === 'entry');
   assert.equal(copies.length, 2);
   assert.equal(copies[0].start, copies[1].start, 'what is sent together flies together');
@@ -42,8 +42,7 @@ test('a write flies to the followers, is stored, and then the ground rises', () 
   }
   const answers = flights.filter(({ isCounted }) => isCounted).map(({ end }) => end);
   assert.ok(Math.abs(answers[0] - answers[1]) >= 200, 'the eye can count the answers');
-  assert.equal(committed.at(-1)?.value, 1);
-  assert.ok((committed.at(-1)?.at ?? 0) > Math.min(...answers));
+  assert.ok(entries.every(({ committedAt }) => committedAt > Math.min(...answers)));
 });
 
 test('the ground carries only what the cluster has committed', () => {

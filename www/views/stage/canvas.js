@@ -69,8 +69,9 @@ export class Canvas {
     /** @type {import('./text.js').Pen} */
     this.pen = { epochWord: options.epochWord, translate: options.translate, min, configurationHeight };
     const { at, value: now, before } = changeAt(animation.network, time);
+    const isComplete = at <= (options.frozenAt ?? -Infinity);
     /** The last change of the network, and the milliseconds since then. */
-    this.network = { since: time - at, now, before };
+    this.network = { since: isComplete ? Infinity : time - at, now, before };
     /** The centers of the heads, by the ID of the node. */
     this.heads = placeHeads(layout, this.network);
     for (const [id, track] of animation.nodes) {

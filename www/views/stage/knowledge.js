@@ -3,14 +3,13 @@
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 
 /**
- * Whether a node knows that the entry at an index is committed. Undefined if the frame doesn't say, and for a crashed
- * node, of which only the disk is left.
+ * Whether a node knows that the entry at an index is committed. Undefined if the frame doesn't say.
  *
  * @param {FrameNode} node
  * @param {number} index
  */
-export function knowsCommit({ isUp, commitIndex }, index) {
-  if (!isUp || commitIndex === undefined) return undefined;
+export function knowsCommit({ commitIndex }, index) {
+  if (commitIndex === undefined) return undefined;
   return index <= commitIndex;
 }
 

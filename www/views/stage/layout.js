@@ -49,8 +49,9 @@ import { SMALL_TEXT, smallSize, textWidth } from './text.js';
 const INITIAL_ROWS = 3;
 /** Even the flattest stage shows this many rows. */
 const MIN_ROWS = 2;
-/** A stage that may be projected shrinks its heads to show this many. */
-const MIN_HALL_ROWS = 5;
+/** The heads shrink to show this many: usually, and on a stage that may be projected. */
+const WANTED_ROWS = 4;
+const WANTED_HALL_ROWS = 5;
 /** Up to this many rows can have the height `HIGH_ROW`. */
 const MAX_HIGH_ROWS = 4;
 /** Of a longer log, only the newest entries are shown. */
@@ -310,7 +311,7 @@ function neededRows(input) {
   const { lastEntry, firstConflict, isBare, hasQuestion } = input;
   if ((isBare || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
   const rows = lastEntry - Math.max(1, firstConflict - 1) + 1;
-  const minRows = isHallStage(input) ? Math.min(lastEntry, MIN_HALL_ROWS) : 0;
+  const minRows = Math.min(lastEntry, isHallStage(input) ? WANTED_HALL_ROWS : WANTED_ROWS);
   return Math.max(minRows, rows <= MAX_ROWS ? rows : 0);
 }
 

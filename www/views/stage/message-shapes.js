@@ -137,7 +137,7 @@ function limitRuns(runs) {
 function drawFlyingEntries(runs, pen, { isWordless }) {
   const height = isWordless ? BLANK_HEIGHT + 2 * GAP : twoLineHeight(pen) + 1.2;
   const isBrief = runs.length > MAX_WORDED_RUNS;
-  const blank = { text: '', width: BLANK_WIDTH / runs.length };
+  const blank = { text: '', width: runs.length > 1 ? BLANK_HEIGHT : BLANK_WIDTH };
   const boxes = runs.map((run) => ({ epoch: run.epoch, ...(isWordless ? blank : measureRun(run, pen, { isBrief })) }));
   const totalWidth = boxes.reduce((sum, { width }) => sum + width, 0);
 

@@ -120,7 +120,8 @@ function noteTexts({ pen, nodes }, { request, answer, failure, read }) {
   if (answer === undefined) return [`${request} …`, `${request}`, '…'];
   if (read && !failure) {
     const text = `${say(pen, 'read')} ${answer}`;
-    return [`${text} ${say(pen, 'from')} ${nodes.get(read.node)?.name}`, text, `← ${answer}`, '←'];
+    const value = answer.slice(`${read.key}=`.length);
+    return [`${text} ${say(pen, 'from')} ${nodes.get(read.node)?.name}`, text, `← ${answer}`, `← ${value}`, '←'];
   }
   if (!failure) return [`${answer} ✓`, '✓'];
   const translated = answer.replace(failure, say(pen, failure));

@@ -11,7 +11,7 @@ import { BASELINE, round, say, textAt, textWidth } from './text.js';
 /** The word "committed" fades in while the ground rises through this last share of the first row. */
 const FADE_SHARE = 1 / 4;
 /** As a multiple of the size of the text. */
-const LINE_HEIGHT = 1.2;
+const LINE_HEIGHT = 1.15;
 
 /**
  * The ground says what it means, as soon as it holds an entry.
@@ -62,7 +62,7 @@ export function paintStoreWord(canvas) {
 
   const word = { key: 'word for stores', className: 'store-note' };
   const text = say(pen, 'key-value store');
-  const firstLineY = layout.store.y + (layout.store.height - LINE_HEIGHT * layout.word.size) / 2;
+  const firstLineY = layout.base - 1.5 * LINE_HEIGHT * layout.word.size;
   if (layout.word.isBelow) paintBelowLogs(canvas, word, `${text} ↓`, 'right');
   else paintBesideLogs(canvas, word, [say(pen, 'key-value'), say(pen, 'store')], firstLineY);
 }

@@ -42,7 +42,8 @@ export const LAYERS = ['columns', 'ground', 'statuses', 'entries', 'paths', 'hea
  * @property {string} epochWord `term` in Raft
  * @property {boolean} [isStill] whether the paths of all messages are visible, for reduced motion
  * @property {number} [frozenAt] when the picture was last frozen, on the clock of the animation. Entries that were
- *   falling then are in their rows, since they would be behind a head or cover a count.
+ *   falling then are in their rows, since they would be behind a head or cover a count. Columns that were sliding
+ *   are in their places, beside their wall.
  * @property {import('./flight-progress.js').Pins} [pins] where a frozen picture has put messages
  * @property {import('./paused-messages.js').PausedMessages} [pausedMessages] while the reader has paused
  * @property {boolean} [stays] whether the picture is frozen, and not on its way to the next event

@@ -16,6 +16,7 @@ import { frameEvidence } from './verdicts.js';
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Entry} Entry */
+/** @typedef {import('./frame.js').Pair} Pair */
 /** @typedef {import('../../core/texts/languages.js').Language} Language */
 /** @typedef {import('./verdicts.js').Hidden} Hidden */
 
@@ -79,7 +80,8 @@ class Describer {
    */
   entryText({ index, text, epoch, isCommitted, isRefused, retry }, isKnown) {
     const { words } = this;
-    const parts = [`${index}: ${text}`, `${this.#epochWord} ${epoch.text}`];
+    const parts = [`${index}: ${text}`];
+    if (epoch.text) parts.push(`${this.#epochWord} ${epoch.text}`);
     if (isRefused) parts.push(words.refused);
     else if (isCommitted !== undefined) parts.push(isCommitted ? words.committed : words.notCommitted);
     if (isCommitted && isKnown === false) parts.push(words.unaware);
@@ -127,7 +129,7 @@ class Describer {
   }
 
   /**
-   * @param {import('./frame.js').Pair[]} pairs
+   * @param {Pair[]} pairs
    * @param {number} [omitted] how many more there are
    */
   #listPairs(pairs, omitted = 0) {
@@ -258,9 +260,22 @@ class Describer {
       if (!old) changes.push(words.added(entry.index, entry.text));
       else if (entry.isCommitted && !old.isCommitted) changes.push(words.nowCommitted(entry.index, entry.text));
     }
-    const applied = after.isUp && before.store && after.store ? newPairs(before.store, after.store) : [];
-    if (applied.length > 0) changes.push(words.applied(this.#listPairs(applied)));
+    if (after.isUp && before.store && after.store) changes.push(...this.#storeChanges(before.store, after.store));
     return changes.join('; ') || words.nothing;
+  }
+
+  /**
+   * @param {Pair[]} before
+   * @param {Pair[]} after
+   */
+  #storeChanges(before, after) {
+    const keys = new Set(after.map(({ key }) => key));
+    const deleted = before.filter(({ key }) => !keys.has(key));
+    const applied = newPairs(before, after);
+    const changes = [];
+    if (applied.length > 0) changes.push(this.words.applied(this.#listPairs(applied)));
+    if (deleted.length > 0) changes.push(this.words.deleted(this.#listPairs(deleted)));
+    return changes;
   }
 }
 

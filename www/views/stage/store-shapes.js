@@ -15,6 +15,9 @@ const LINE_HEIGHT = 1.25;
 const PADDING = 0.4;
 const WORD_GAP = 0.3;
 
+/** Between two highlighted pairs, in units. */
+const HIGHLIGHT_GAP = 0.4;
+
 /**
  * @param {number} lines
  * @param {Pick<Pen, 'min'>} pen
@@ -74,6 +77,22 @@ function wordsOf({ pairs, size }, shown) {
 }
 
 /**
+ * The key gives way first, because it is the values that tell two stores apart.
+ *
+ * @param {Pair} pair
+ * @param {number} width
+ * @param {Pen} pen
+ * @returns {string | undefined} undefined if it would end before the equals sign
+ */
+function shortenPair({ key, value }, width, pen) {
+  const size = pen.min ?? 0;
+  const keyWidth = Math.max(width - textWidth(`=${value}`, size), width / 3);
+  const start = `${fit([key], size, keyWidth, pen).text || '…'}=`;
+  const { text } = fit([start + value], size, width, pen);
+  return text.startsWith(start) ? text : undefined;
+}
+
+/**
  * Fills a strip with the most important pairs.
  *
  * @param {Store} store
@@ -96,11 +115,11 @@ function chooseLines(store, importantKeys, strip, pen) {
   }
   if (best) return best;
 
-  // A single pair is too long, so its value loses its end.
+  // Even a single pair is too long.
   const [first, ...rest] = wordsOf(store, [ranked[0]]);
   const taken = WORD_GAP * size + (strip.lines > 1 ? 0 : lineWidth(rest, size));
-  const { text } = fit([first.text], size, strip.width - taken, pen);
-  return text.startsWith(`${first.key}=`) ? wrap([{ ...first, text }, ...rest], strip, size) : undefined;
+  const text = shortenPair(ranked[0], strip.width - taken, pen);
+  return text ? wrap([{ ...first, text }, ...rest], strip, size) : undefined;
 }
 
 /**
@@ -117,7 +136,13 @@ function drawLine(words, { y, size }, changedKeys) {
     const width = lineWidth([word], size);
     const isChanged = word.key !== undefined && changedKeys.includes(word.key);
     if (isChanged) {
-      const box = { x: round(left), y: round(y - height / 2), width: round(width), height, rx: 0.5 };
+      const box = {
+        x: round(left + HIGHLIGHT_GAP / 2),
+        y: round(y - height / 2),
+        width: round(width - HIGHLIGHT_GAP),
+        height,
+        rx: 0.5,
+      };
       shapes.push(['rect', { class: 'store-change', ...box }]);
     }
     const className = isChanged ? 'store-text changed' : 'store-text';

@@ -11,6 +11,7 @@ export const texts = {
   noStore: 'keiner',
   more: (count) => `und ${count} mehr`,
   applied: (pairs) => `sein Speicher enthält jetzt ${pairs}`,
+  deleted: (pairs) => `sein Speicher enthält ${pairs} nicht mehr`,
   readFrom: (name) => `Die Antwort stammt aus dem Speicher von ${name}.`,
   voted: (candidate) => `hat für ${candidate} gestimmt`,
   nextIndex: (leader, index) => `sein nextIndex bei ${leader} ist ${index}`,

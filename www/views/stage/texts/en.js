@@ -10,6 +10,7 @@ export const texts = {
   noStore: 'none',
   more: (/** @type {number} */ count) => `and ${count} more`,
   applied: (/** @type {string} */ pairs) => `its store now has ${pairs}`,
+  deleted: (/** @type {string} */ pairs) => `its store no longer has ${pairs}`,
   readFrom: (/** @type {string} */ name) => `The answer comes from the store of ${name}.`,
   voted: (/** @type {string} */ candidate) => `voted for ${candidate}`,
   nextIndex: (/** @type {string} */ leader, /** @type {number} */ index) => `${leader}’s nextIndex for it is ${index}`,
