@@ -88,7 +88,7 @@ const CONFIGURATION_ENTRY = 11.6;
 
 // Heights in units.
 /** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
-const STAGE_HEIGHT = 84;
+const STAGE_HEIGHT = 80;
 const SMALL_STAGE_HEIGHT = 72;
 const TALL_STAGE_HEIGHT = 84;
 /** The sky above the heads: as it should be, as it may be if the logs need the room, and at the very least. */
@@ -119,14 +119,17 @@ const HEAD_MARGIN = 1.85;
 const SINGLE_CANYON = 16;
 const ONE_OF_SEVERAL_CANYONS = 10.7;
 const ROW_NUMBERS = 9;
-/** An entry takes `BLOCK_SHARE` of its column, within these limits. */
-const MIN_BLOCK = 18;
+/**
+ * For the words beside the logs. It is generous, so that the size of their text rarely moves a column: the front page
+ * scales one recording to all windows, and the live picture must coincide with that.
+ */
+const WORD_MARGIN = 20;
+/** An entry is wider only if its text needs that. */
 const MAX_BLOCK = 29;
 /** Between the entries of two neighbors, and between their shafts, at least. */
 const BLOCK_GAP = 1.8;
 const SHAFT_GAP = 0.7;
 
-const BLOCK_SHARE = 0.84;
 // Shares of the width of the stage.
 const MAX_CANYONS_SHARE = 0.11;
 const TALL_ROW_NUMBERS_SHARE = 0.055;
@@ -203,7 +206,7 @@ function legibleSize(room, unit) {
 function placeGroundWord(input, unit) {
   const { width, nodes, isTall } = input;
   const size = Math.max(legibleSize(input, unit), (isTall ? 3 : 2.5) * unit);
-  const sideMargin = textWidth('committed', size) + 3 * unit;
+  const sideMargin = Math.max(WORD_MARGIN * unit, textWidth('committed', size) + unit);
   // The columns are centered, so a margin on the right costs as much on the left.
   const columnWidth = (width - 2 * sideMargin) / nodes;
   const isBelow = isTall || columnWidth < MIN_COLUMN_BESIDE_WORD * unit;
@@ -234,11 +237,10 @@ function layoutColumns(input, unit, wordMargin) {
   // The smallest text stays as long as it is when the unit shrinks.
   const hasConfigurations = input.configurations.some(({ length }) => length > 0);
   const longEntry = (hasConfigurations ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleSize(input, unit);
-  const maxColumn = Math.max(MAX_COLUMN * unit, longEntry / BLOCK_SHARE);
+  const maxColumn = Math.max(MAX_COLUMN * unit, longEntry + 2 * BLOCK_GAP * unit);
   const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, maxColumn);
   const u = Math.min(unit, columnWidth / MIN_COLUMN);
-  const preferredBlock = Math.min(Math.max(columnWidth * BLOCK_SHARE, MIN_BLOCK * u), MAX_BLOCK * u);
-  const blockWidth = Math.min(Math.max(preferredBlock, longEntry), columnWidth - BLOCK_GAP * u);
+  const blockWidth = Math.min(Math.max(MAX_BLOCK * u, longEntry), columnWidth - BLOCK_GAP * u);
   return {
     u,
     columnWidth,
