@@ -86,11 +86,11 @@ test('a pre-vote does not bring back the votes of the last election', () => {
 test('a long store shows the newest keys and the one that is read, and highlights its last change', () => {
   const writes = [...'abcdefghijkl'].map((key) => `put c1 ${key} 1 to n1\nsettle`).join('\n');
   const written = endOf(lastSceneOf(`${ELECTED}\n${writes}`));
-  assert.deepEqual(written.textsOf('store n1'), ['j=1', 'k=1', 'l=1', '+9']);
+  assert.deepEqual(written.textsOf('store n1'), ['i=1', 'j=1', 'k=1', 'l=1', '+8']);
   assert.deepEqual(written.highlightsOf('store n1'), ['l=1']);
 
   const read = endOf(lastSceneOf(`${ELECTED}\n${writes}\nsay "Read."\nget c1 c to n1\nsettle`));
-  assert.deepEqual(read.textsOf('store n1'), ['c=1', 'k=1', 'l=1', '+9']);
+  assert.deepEqual(read.textsOf('store n1'), ['c=1', 'j=1', 'k=1', 'l=1', '+8']);
 });
 
 test('a long key is shortened before its value, in the store and in the answer to a read', () => {

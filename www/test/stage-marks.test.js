@@ -285,7 +285,7 @@ test('a retry is marked, and takes effect once only with a session; another requ
 });
 
 test('a joint entry names its members', () => {
-  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3→n3 n4 n5');
+  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3 → n3 n4 n5');
 });
 
 test('once the members have changed, each server shows its own configuration and what it needs', () => {

@@ -88,7 +88,7 @@ const CONFIGURATION_ENTRY = 11.6;
 
 // Heights in units.
 /** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
-const STAGE_HEIGHT = 80;
+const STAGE_HEIGHT = 84;
 const SMALL_STAGE_HEIGHT = 72;
 const TALL_STAGE_HEIGHT = 84;
 /** The sky above the heads: as it should be, as it may be if the logs need the room, and at the very least. */
@@ -123,9 +123,9 @@ const ROW_NUMBERS = 9;
  * For the words beside the logs. It is generous, so that the size of their text rarely moves a column: the front page
  * scales one recording to all windows, and the live picture must coincide with that.
  */
-const WORD_MARGIN = 20;
+const WORD_MARGIN = 21;
 /** An entry is wider only if its text needs that. */
-const MAX_BLOCK = 29;
+const MAX_BLOCK = 31;
 /** Between the entries of two neighbors, and between their shafts, at least. */
 const BLOCK_GAP = 1.8;
 const SHAFT_GAP = 0.7;
@@ -162,10 +162,21 @@ const SCROLL_MS = 250;
 
 /**
  * The input of the layout, with the defaults filled in. Here `isBare` means the same as in `Layout`. `isTight` asks for
- * as many rows as can be read.
+ * as many rows as can be read, and `omitsWords` gives them the line between the logs and the stores as well.
  *
  * @typedef {Room & Required<Content> & { isTall: boolean, isTight?: boolean, omitsWords?: boolean }} Input
  */
+
+const DEFAULT_CONTENT = {
+  overwritten: 0,
+  partitions: 1,
+  isJoint: false,
+  configurations: [],
+  hasStores: false,
+  hasSeveralKeys: false,
+  hasQuestion: false,
+  firstConflict: Infinity,
+};
 
 /**
  * The length of a unit in pixels, before narrow columns reduce it.
@@ -337,18 +348,8 @@ function hasRoomForConfigurations(layout) {
 export function layoutStage(size) {
   const isTall = size.height > size.width;
   const isBare = Boolean(size.isBare) && size.lastEntry > MAX_TALL_ROWS;
-  const defaults = { overwritten: 0, partitions: 1, isJoint: false, hasQuestion: false, firstConflict: Infinity };
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
-  const input = {
-    ...defaults,
-    configurations: [],
-    hasStores: false,
-    hasSeveralKeys: false,
-    ...size,
-    hasCounts: true,
-    isTall,
-    isBare,
-  };
+  const input = { ...DEFAULT_CONTENT, ...size, hasCounts: true, isTall, isBare };
   const needed = neededRows(input);
   const usual = layoutWithUnit(input, preferredUnit(input));
   const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);

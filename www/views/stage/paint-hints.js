@@ -100,7 +100,7 @@ function bracketCommits(canvas) {
   if (layout.word.isBelow || rows < 2) return;
   const x = Math.max(...[...heads.values()].map((head) => head.x)) + layout.columnWidth / 2;
   const height = canvas.units(rows * layout.rowHeight - 2 * layout.u);
-  paintPointer(canvas, 'committed', { x, y: layout.floor - layout.u }, `M0 0h1v${-height}h-1`);
+  paintPointer(canvas, 'committed', { x, y: layout.floor - layout.u }, `M-.4 0h.8v${-height}h-.8`);
 }
 
 /**
