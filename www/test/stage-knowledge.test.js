@@ -90,7 +90,7 @@ test('a long store shows the newest keys and the one that is read, and highlight
   assert.deepEqual(written.highlightsOf('store n1'), ['l=1']);
 
   const read = endOf(lastSceneOf(`${ELECTED}\n${writes}\nsay "Read."\nget c1 c to n1\nsettle`));
-  assert.deepEqual(read.textsOf('store n1'), ['c=1', 'j=1', 'k=1', 'l=1', '+8']);
+  assert.deepEqual(read.textsOf('store n1'), ['c=1', 'k=1', 'l=1', '+9']);
 });
 
 test('a long key is shortened before its value, in the store and in the answer to a read', () => {
