@@ -177,7 +177,8 @@ export function courseOf(canvas, flight) {
   const { now, before, since } = canvas.network;
   const route = routeOf(canvas, flight.message);
   if (!route) return undefined;
-  const open = { route, blocked: 0, ...wholeSky(canvas) };
+  const { left, right } = wholeSky(canvas);
+  const open = { route, blocked: 0, left, right };
   if (now.cuts.length + before.cuts.length === 0) return open;
 
   let course = courseIn(canvas, now, flight, open);

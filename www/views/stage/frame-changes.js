@@ -6,13 +6,29 @@ import { sameData } from './same-data.js';
 /** @typedef {import('./frame.js').FrameClient} FrameClient */
 
 /**
+ * By the frame after a step. A scene is scheduled several times, and can have hundreds of messages in each frame.
+ *
+ * @type {WeakMap<Frame, { earlier: Frame['messages'], changes: ReturnType<typeof findMessageChanges> }>}
+ */
+const knownSteps = new WeakMap();
+
+/** @type {typeof findMessageChanges} */
+export function compareMessages(before, after) {
+  const known = knownSteps.get(after);
+  if (known?.earlier === before.messages) return known.changes;
+  const changes = findMessageChanges(before, after);
+  knownSteps.set(after, { earlier: before.messages, changes });
+  return changes;
+}
+
+/**
  * What a step did to the messages. A lost message stays in the frames for a while, so one that vanishes without being
  * marked as lost has arrived. If there are several of those, the first counts as the cause of the step.
  *
  * @param {Frame} before
  * @param {Frame} after
  */
-export function compareMessages(before, after) {
+function findMessageChanges(before, after) {
   const earlier = new Map(before.messages.map((message) => [message.id, message]));
   const remaining = new Set(after.messages.map(({ id }) => id));
   // A disconnected client retries forever, which is not worth showing.

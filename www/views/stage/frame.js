@@ -389,10 +389,17 @@ function readOf(id, { reads }) {
 export function frameMessage(message, carried) {
   const { id, from, to, label, content, epoch, lost, held } = message;
   const kind = messageKind(message);
-  const common = { id, from, to, kind, ...wordsOf(label, content), isLost: lost !== undefined, isHeld: held };
-  if (kind !== 'entry') return { ...common, epoch };
-  const runs = carried?.map((run) => ({ epoch: run.epoch, count: run.count, ...wordsOf(run.text, run.content) }));
-  return { ...common, runs };
+  return {
+    id,
+    from,
+    to,
+    kind,
+    epoch: kind === 'entry' ? undefined : epoch,
+    runs: carried?.map((run) => ({ epoch: run.epoch, count: run.count, ...wordsOf(run.text, run.content) })),
+    isLost: lost !== undefined,
+    isHeld: held,
+    ...wordsOf(label, content),
+  };
 }
 
 /**

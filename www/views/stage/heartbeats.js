@@ -52,8 +52,8 @@ export function findShownHeartbeats(frames, { isSteady, showsAll }) {
     const changesRole = rolesOf(frame) !== rolesOf(before);
     const sendsRejection = sent.some(({ kind }) => kind === 'no');
     if (changesRole || sendsRejection) {
-      const arrived = before.messages.filter(({ id }) => !frame.messages.some((other) => other.id === id));
-      causes.push(...arrived);
+      const remaining = new Set(frame.messages.map(({ id }) => id));
+      causes.push(...before.messages.filter(({ id }) => !remaining.has(id)));
     }
   }
 

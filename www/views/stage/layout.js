@@ -464,9 +464,10 @@ export function layoutScene(frames, { entries, network }, room) {
   for (const { node, until } of entries) {
     if (until < Infinity) overwritten[node] = (overwritten[node] ?? 0) + 1;
   }
-  const allNodes = frames.flatMap(({ nodes }) => nodes);
+  const allNodes = [...new Set(frames.flatMap(({ nodes }) => nodes))];
   const noOps = entries.filter(({ entry }) => entry.text === NO_OP);
-  const configurations = frames.flatMap(({ nodes }) => {
+  const framesWithConfigurations = frames.filter(({ nodes }) => nodes.some(({ configuration }) => configuration));
+  const configurations = framesWithConfigurations.flatMap(({ nodes }) => {
     const bandOwner = findBandOwner(nodes);
     return nodes.map((node) => shownConfiguration(node, bandOwner) ?? []);
   });

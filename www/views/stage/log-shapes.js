@@ -31,7 +31,7 @@ export const NO_OP = 'no-op';
  * @param {number} height
  * @param {number} [gap]
  */
-export const boxOf = (width, height, gap = GAP) => ({
+const boxOf = (width, height, gap = GAP) => ({
   x: round(-width / 2),
   y: gap,
   rx: ENTRY_CORNER,

@@ -1,7 +1,7 @@
 // The marks of messages, around their own middle; see shapes.js.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
-import { ENTRY_CORNER, GAP, boxOf, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
+import { ENTRY_CORNER, GAP, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
 import { BASELINE, epochTexts, fit, round, say, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
@@ -91,7 +91,7 @@ function drawFlyingSnapshot(labels, pen) {
   const width = textWidth(say(pen, 'snapshot'), small) + BLOCK_PADDING;
   // Two lines and the cap.
   const height = 2.5 * small + 2.6;
-  return shifted(drawSnapshot([labels], width, height, pen), 'y', -height / 2);
+  return shifted(drawSnapshot([labels], width, height, pen), 0, -height / 2);
 }
 
 /**
@@ -135,34 +135,43 @@ function limitRuns(runs) {
  * @param {{ isWordless: boolean }} how
  */
 function drawFlyingEntries(runs, pen, { isWordless }) {
-  const height = isWordless ? BLANK_HEIGHT + 2 * GAP : twoLineHeight(pen) + 1.2;
+  const rowHeight = twoLineHeight(pen) + 1.2;
+  const height = isWordless ? BLANK_HEIGHT : round(rowHeight - 2 * GAP);
+  /** @type {(className: string, left: number, width: number) => Shape} */
+  const drawBox = (className, left, width) => [
+    'rect',
+    { class: className, x: round(left), y: -height / 2, width: round(width), height, rx: ENTRY_CORNER },
+  ];
+
   const isBrief = runs.length > MAX_WORDED_RUNS;
   const blank = { text: '', width: runs.length > 1 ? BLANK_HEIGHT : BLANK_WIDTH };
-  const boxes = runs.map((run) => ({ epoch: run.epoch, ...(isWordless ? blank : measureRun(run, pen, { isBrief })) }));
+  const boxes = runs.map((run) => (isWordless ? blank : measureRun(run, pen, { isBrief })));
   const totalWidth = boxes.reduce((sum, { width }) => sum + width, 0);
 
-  /** @type {Shape[]} */
-  const shapes = [['rect', { class: 'entry-back', ...boxOf(totalWidth, height) }]];
   let left = -totalWidth / 2;
-  for (const { text, epoch, width } of boxes) {
-    const className = epoch ? `entry-box ${epochClass(epoch)}` : 'entry-box';
-    shapes.push(['rect', { class: className, ...boxOf(width, height), x: round(left) }]);
-    if (!isWordless) shapes.push(...shifted(drawEntryText({ text, epoch }, width, height, pen), 'x', left + width / 2));
+  const shapes = [drawBox('entry-back', left, totalWidth)];
+  for (const [at, { text, width }] of boxes.entries()) {
+    const { epoch } = runs[at];
+    shapes.push(drawBox(epoch ? `entry-box ${epochClass(epoch)}` : 'entry-box', left, width));
+    if (!isWordless) {
+      const texts = drawEntryText({ text, epoch }, width, rowHeight, pen);
+      shapes.push(...shifted(texts, left + width / 2, -rowHeight / 2));
+    }
     left += width;
   }
-  return shifted(shapes, 'y', -height / 2);
+  return shapes;
 }
 
 /**
  * @param {Shape[]} shapes
- * @param {'x' | 'y'} axis
- * @param {number} by
+ * @param {number} dx
+ * @param {number} dy
  * @returns {Shape[]}
  */
-const shifted = (shapes, axis, by) =>
+const shifted = (shapes, dx, dy) =>
   shapes.map(([tag, attributes, ...text]) => [
     tag,
-    { ...attributes, [axis]: round(Number(attributes[axis]) + by) },
+    { ...attributes, x: round(Number(attributes.x) + dx), y: round(Number(attributes.y) + dy) },
     ...text,
   ]);
 

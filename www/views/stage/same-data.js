@@ -12,6 +12,13 @@ export function sameData(a, b, ignored) {
   if (a === b) return true;
   if (!(a instanceof Object && b instanceof Object)) return false;
   if (Array.isArray(a)) return a.length === b.length && a.every((item, at) => sameData(item, b[at], ignored));
-  const isSameField = (/** @type {string} */ name) => ignored?.has(name) || sameData(a[name], b[name], ignored);
-  return Object.keys(a).every(isSameField) && Object.keys(b).every((name) => name in a || isSameField(name));
+
+  // These loops allocate nothing, unlike `Object.keys`.
+  for (const name in a) {
+    if (!ignored?.has(name) && !sameData(a[name], b[name], ignored)) return false;
+  }
+  for (const name in b) {
+    if (a[name] === undefined && b[name] !== undefined && !ignored?.has(name)) return false;
+  }
+  return true;
 }
