@@ -1804,7 +1804,9 @@ export interface AnsweredRequest {
   outcome?: LabelContent;
 }
 
-export interface View extends Partial<ClusterActivity> {
+export interface View extends Partial<ClusterActivity> {}
+
+export interface View {
   /** The rules of Raft that the last step has fired, for the page. Their encoding can change with any release. */
   rules?: Array<number>;
   /** The slots near the end of the log whose put or delete the store has refused. */

@@ -178,8 +178,8 @@ fn everything_that_crosses_to_javascript_is_as_declared() {
     check_exercises(&mut declarations);
     check_stories(&mut declarations);
     check_test_run(&mut declarations);
-    // Only parts of `Explained`, `LoggedEvent`, `ExplainedQuestion`, `NodeCard` and `ProtocolCard`.
-    let never = ["Answer", "EventLine", "GradedQuestion", "NodeDetails", "Vocabulary"];
+    // Only parts of `Explained`, `View`, `LoggedEvent`, `ExplainedQuestion`, `NodeCard` and `ProtocolCard`.
+    let never = ["Answer", "ClusterActivity", "EventLine", "GradedQuestion", "NodeDetails", "Vocabulary"];
     let unchecked: Vec<&String> =
         declarations.interfaces.keys().filter(|name| !declarations.checked.contains(*name)).collect();
     assert_eq!(unchecked, never, "interfaces that did not occur");
