@@ -17,6 +17,8 @@ mod event_log;
 mod interruption;
 mod moment;
 mod observed_run;
+pub(super) mod reads;
+pub(super) mod repairs;
 mod strip;
 mod travel;
 mod tree;

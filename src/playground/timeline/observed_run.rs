@@ -7,7 +7,8 @@ use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::{Metrics, MetricsCollector};
 use crate::playground::timeline::event_log::{EventLine, EventLog, LoggedEvent};
-use crate::playground::view::activity::{ReadTracker, RepairTracker};
+use crate::playground::timeline::reads::ReadTracker;
+use crate::playground::timeline::repairs::RepairTracker;
 use crate::protocol::view::{AppliedRequest, DescribeNote, Epoch, Landmark, SlotRun, Window};
 use crate::protocol::{Protocol, Refusal, refusal};
 use crate::sim::{Cluster, FlightView, Refused, Setup, Step, StepEvent, schedule};

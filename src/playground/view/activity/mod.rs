@@ -3,22 +3,18 @@
 //! No node remembers that a follower has rejected entries, or that it has answered a read. Adding that to a node would
 //! multiply the states of the model checker, so the [`ObservedRun`] keeps track of both, also in its snapshots.
 
-mod reads;
-mod repairs;
 #[cfg(all(test, feature = "room"))]
 mod tests;
 
 use serde::Serialize;
 
 use crate::playground::timeline::ObservedRun;
+use crate::playground::timeline::reads::StoreRead;
+use crate::playground::timeline::repairs::LogRepair;
 use crate::playground::view::MessageCard;
 use crate::protocol::Protocol;
 use crate::protocol::view::{DescribeMessage, SlotRun};
 use crate::types::MessageId;
-pub(crate) use reads::ReadTracker;
-use reads::StoreRead;
-use repairs::LogRepair;
-pub(crate) use repairs::RepairTracker;
 
 /// What the stage gets in addition to the fields of a view.
 #[derive(Clone, PartialEq, Debug, Serialize)]

@@ -44,7 +44,7 @@ impl ReadTracker {
     }
 
     /// The reads, including those whose answers still wait for a disk.
-    pub(super) fn current<P: Protocol>(&self, cluster: &Cluster<P>) -> Vec<StoreRead> {
+    pub(crate) fn current<P: Protocol>(&self, cluster: &Cluster<P>) -> Vec<StoreRead> {
         let mut all = self.clone();
         for node in NodeId::all(cluster.count()) {
             for (_, to, payload) in cluster.host(node).disk.waiting_messages() {

@@ -61,7 +61,7 @@ impl RepairTracker {
         });
     }
 
-    pub(super) fn current(&self) -> Vec<LogRepair> {
+    pub(crate) fn current(&self) -> Vec<LogRepair> {
         self.open.iter().map(|open| open.shown).collect()
     }
 }
