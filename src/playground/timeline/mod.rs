@@ -17,11 +17,14 @@ mod event_log;
 mod interruption;
 mod moment;
 mod observed_run;
-pub(super) mod reads;
-pub(super) mod repairs;
+mod reads;
+mod repairs;
 mod strip;
 mod travel;
 mod tree;
+
+pub(crate) use reads::StoreRead;
+pub(crate) use repairs::LogRepair;
 
 pub(crate) use branch::RoleStep;
 pub use event_log::LoggedEvent;

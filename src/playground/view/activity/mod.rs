@@ -8,9 +8,7 @@ mod tests;
 
 use serde::Serialize;
 
-use crate::playground::timeline::ObservedRun;
-use crate::playground::timeline::reads::StoreRead;
-use crate::playground::timeline::repairs::LogRepair;
+use crate::playground::timeline::{LogRepair, ObservedRun, StoreRead};
 use crate::playground::view::MessageCard;
 use crate::protocol::Protocol;
 use crate::protocol::view::{DescribeMessage, SlotRun};
