@@ -20,8 +20,8 @@ import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
  */
 const LIMITS = {
   'until the front page moves': 18_500,
-  'until the three buttons answer': 87_600,
-  'until the first story moves': 89_300,
+  'until the three buttons answer': 88_100,
+  'until the first story moves': 89_800,
   'until any other first action': 842_000,
   'until the last scene on a phone': 152_500,
   'the largest lesson with its figures': 127_000,

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { animate, clockAt } from '../views/stage/animation.js';
+import { overlap } from '../views/stage/boxes.js';
 import { Canvas } from '../views/stage/canvas.js';
 import { pointAt } from '../views/stage/curves.js';
 import { pinMessages } from '../views/stage/flight-progress.js';
@@ -135,5 +136,26 @@ test('a cut link is one mark that is no path, and it stops messages only in a di
     for (const mark of withKey(marks, /^(message|lost|path) n3->n1/)) assertOnSideOf('n3', mark, marks, bothWays);
     for (const mark of withKey(marks, /^(message|lost|path) n5->n3/)) assertOnSideOf('n5', mark, marks, oneWay);
     for (const path of withKey(marks, /^path n3->n5/)) assert.ok(extentOf(path).right > oneWay);
+  }
+});
+
+test('in a busy sky, each cut is clear of the other cuts, the clients and the resting messages', () => {
+  const cuts = 'cut n2->n8\ncut n1--n5\ncut n3--n4\ncut n3--n7';
+  const script = `say "Write."\ntimeout n2\ntraffic on\nwhen committed 20\n${cuts}\nsay "Look."\nwhen committed 22`;
+  const frames = record(`num_nodes = 9\nnum_clients = 3\nscript = '''\n${script}\n'''`).at(-1);
+  const animation = animate(frames);
+  for (const room of [ROOMS.laptop, ROOMS.projector, ROOMS.phone]) {
+    const layout = layoutScene(frames, animation, room);
+    const { marks } = drawPicture(animation, animation.duration, layout, { epochWord: 'term' });
+    assert.equal(withKey(marks, /^cut/).length, 4);
+    const inFront = withKey(marks, /^(cut|client|message) /).filter(({ key }) => !key.endsWith('behind'));
+    for (const cut of withKey(marks, /^cut/)) {
+      const covering = inFront.filter((mark) => mark !== cut && overlap(mark.target, cut.target));
+      assert.deepEqual(
+        covering.map(({ key }) => key),
+        [],
+        cut.key,
+      );
+    }
   }
 });

@@ -8,6 +8,7 @@ import { changeAt } from './animation.js';
 import { between, mix, pointAt, progress, split } from './curves.js';
 import { routeOf, wallTop } from './routes.js';
 import { FLIGHT_MS, SLIDE_MS } from './timing.js';
+import { cutBox } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./animation.js').Network} Network */
@@ -30,9 +31,6 @@ const CLEARANCE = 2.4;
 const BELOW_WALL_TOP = 2.5;
 /** With less room than this between a head and a wall, a message there would hide the name. */
 const MESSAGE_WIDTH = 11;
-/** How far the cut of a link is above the heads: between neighbors, and at most. */
-const LOWEST_CUT = 4;
-const HIGHEST_CUT = 22;
 
 /**
  * The x of each wall, from left to right. Walls move with the columns while those slide.
@@ -47,20 +45,6 @@ export function wallPlaces({ heads }, groups) {
     columnsBefore += ids.length;
     return (centers[columnsBefore - 1] + centers[columnsBefore]) / 2;
   });
-}
-
-/**
- * Where the link between two heads is cut. Longer links are higher, so that they pass over shorter ones.
- *
- * @param {Canvas} canvas
- * @param {Point} a
- * @param {Point} b
- * @returns {Point}
- */
-export function cutPlace({ layout: { u, top, headY, radius, columnWidth } }, a, b) {
-  const columns = Math.max(1, Math.abs(a.x - b.x) / columnWidth);
-  const highest = Math.min(HIGHEST_CUT * u, headY - radius - top - LOWEST_CUT * u);
-  return { x: (a.x + b.x) / 2, y: headY - radius - mix(highest, LOWEST_CUT * u, 1 / columns) };
 }
 
 /** @type {(canvas: Canvas) => Side} */
@@ -99,12 +83,13 @@ export const isLostAtBarrier = (canvas, flight) =>
  * The course from a node up to the barrier that separates it from another one.
  *
  * @param {Canvas} canvas
- * @param {string[][]} groups
+ * @param {Network} network
  * @param {{ from: string, to: string }} link
  * @param {Point} start beside the head of `from`
  * @returns {Course}
  */
-function courseToBarrier(canvas, groups, { from, to }, start) {
+function courseToBarrier(canvas, network, { from, to }, start) {
+  const { groups } = network;
   const { u, headY, radius } = canvas.layout;
   const order = groups.flat();
   const goesRight = order.indexOf(to) > order.indexOf(from);
@@ -114,7 +99,7 @@ function courseToBarrier(canvas, groups, { from, to }, start) {
 
   let y;
   if (partition.includes(to)) {
-    const cut = cutPlace(canvas, canvas.heads.get(from) ?? start, canvas.heads.get(to) ?? start);
+    const cut = cutBox(canvas, network, { from, to });
     side[edge] = cut.x + (goesRight ? -CLEARANCE : CLEARANCE) * u;
     y = cut.y;
   } else {
@@ -151,9 +136,9 @@ function courseIn(canvas, network, flight, open) {
     return isCut(network, flight) && !isHeld ? { ...open, route: split(open.route, 0.5)[0], blocked: 1 } : open;
   }
   if (!isCut(network, flight)) return { ...open, ...sideOf(canvas, network.groups, from) };
-  if (!isHeld) return courseToBarrier(canvas, network.groups, { from, to }, open.route[0]);
+  if (!isHeld) return courseToBarrier(canvas, network, { from, to }, open.route[0]);
 
-  const beyond = courseToBarrier(canvas, network.groups, { from: to, to: from }, open.route[3]);
+  const beyond = courseToBarrier(canvas, network, { from: to, to: from }, open.route[3]);
   beyond.route.reverse();
   return { ...beyond, blocked: 0 };
 }

@@ -10,6 +10,7 @@ import { progress } from './curves.js';
 import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
 import { stripHeight } from './store-shapes.js';
 import { SMALL_TEXT, smallSize, textWidth } from './text.js';
+import { skyForLane, topLane, wiresOf } from './wires.js';
 
 /**
  * Lengths are in pixels, except for `minText` and `configurationHeight`.
@@ -150,6 +151,7 @@ const SCROLL_MS = 250;
  * @property {number} lastEntry the highest index in the scene
  * @property {number} [overwritten] how many entries a log loses in the scene: they are shown above it
  * @property {number} [partitions] the highest number of partitions in the scene
+ * @property {number} [wireLane] the highest lane of a cut link in the scene
  * @property {boolean} [isBare] whether most entries have no command, so that their epoch says all
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
  * @property {import('./configurations.js').Configuration[]} [configurations] those that the nodes show in the scene
@@ -170,6 +172,7 @@ const SCROLL_MS = 250;
 const DEFAULT_CONTENT = {
   overwritten: 0,
   partitions: 1,
+  wireLane: 0,
   isJoint: false,
   configurations: [],
   hasStores: false,
@@ -271,13 +274,14 @@ function layoutColumns(input, unit, wordMargin) {
  * @param {number} u
  * @param {{ min: number }} pen
  */
-function layoutRows({ lastEntry, isTall, isBare, isTight }, space, u, pen) {
+function layoutRows({ lastEntry, isTall, isBare, isTight, wireLane }, space, u, pen) {
   // An epoch has no letters that reach below the line, so it can do without padding.
   const padding = isTight && isBare ? 0 : 2 * GAP;
   const oneLine = LINE_HEIGHT * pen.min + padding;
   const minRow = Math.max(oneLine, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * u;
-  const roomWithFullSky = space - FULL_SKY * u;
-  const roomWithLowSky = space - LOW_SKY * u;
+  const skyForWires = wireLane > 0 ? skyForLane(wireLane, pen) : 0;
+  const roomWithFullSky = space - Math.max(FULL_SKY, skyForWires) * u;
+  const roomWithLowSky = space - Math.max(LOW_SKY, skyForWires) * u;
 
   let maxRows = Math.min(MAX_ROWS, Math.max(MIN_ROWS, Math.floor(roomWithLowSky / minRow)));
   let twoLineRow = 0;
@@ -361,8 +365,8 @@ export function layoutStage(size) {
     if (fits(layout)) return layout;
   }
 
-  // As a last resort, the logs get the room of absent counts, and of the words between them and the stores.
-  const tightest = { ...tight, hasCounts: size.hasCounts ?? true, omitsWords: input.hasStores };
+  // As a last resort, the logs get the room of absent counts, of wires, and of the words above the stores.
+  const tightest = { ...tight, hasCounts: size.hasCounts ?? true, wireLane: 0, omitsWords: input.hasStores };
   return layoutWithUnit(tightest, Math.min(usual.u, MIN_UNIT_PIXELS));
 }
 
@@ -484,6 +488,7 @@ export function layoutScene(frames, { entries, network }, room) {
     configurations,
     firstConflict: findFirstConflict(entries),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
+    wireLane: topLane(network.flatMap(({ value }) => wiresOf(value))),
   });
 }
 

@@ -1,11 +1,11 @@
 // A wall between partitions, and a broken wire for a link that is cut inside a partition. Both have straight lines and
 // sharp corners, so that neither looks like the path of a message.
 
-import { listCuts } from '../../core/model/partitions.js';
-import { cutPlace, wallPlaces } from './barriers.js';
+import { wallPlaces } from './barriers.js';
 import { canyonOpenness } from './ground.js';
 import { wallTop } from './routes.js';
 import { round } from './text.js';
+import { cutBox, wiresOf } from './wires.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Point} Point */
@@ -18,8 +18,7 @@ const MAX_WIRES = 8;
 const WALL_STEP = 4;
 const WALL_SWING = 1;
 /** A cut is a short piece of wall, in a gap of its wire. */
-const CUT = 'M.8 -3l-1.6 2l1.6 2l-1.6 2';
-const HALF_CUT_HEIGHT = 3;
+const CUT = 'M.8 -2.1l-1.6 1.4l1.6 1.4l-1.6 1.4';
 const HALF_GAP = 2.4;
 
 /**
@@ -53,7 +52,7 @@ export function paintWalls(canvas) {
 }
 
 /**
- * Half of a wire, measured from its cut. It rises beside the crown and then slopes, so that no two wires merge.
+ * Half of a wire, measured from its cut. It rises beside the crown and then follows its lane.
  *
  * @param {Canvas} canvas
  * @param {Point} head
@@ -66,8 +65,8 @@ function halfWire(canvas, head, cut, { hasArrow }) {
   // With these shares of the radius, it starts on the rim of the head.
   const x = canvas.units(head.x - side * 0.8 * radius - cut.x);
   const y = canvas.units(head.y - 0.6 * radius - cut.y);
-  const wire = `M${x} ${y}V${round(y / 5)}L${side * HALF_GAP} 0`;
-  return hasArrow ? `${wire}m${2 * side} -1.6l${-2 * side} 1.6l${2 * side} 1.8` : wire;
+  const wire = `M${x} ${y}V0H${side * HALF_GAP}`;
+  return hasArrow ? `${wire}m${2 * side} -1.6l${-2 * side} 1.6l${2 * side} 1.6` : wire;
 }
 
 /**
@@ -76,17 +75,14 @@ function halfWire(canvas, head, cut, { hasArrow }) {
  * @param {Canvas} canvas
  */
 export function paintCuts(canvas) {
-  const { groups, cuts } = canvas.network.now;
-  if (cuts.length === 0) return;
-  const { u } = canvas.layout;
-  const inside = groups.flatMap((ids) => listCuts(ids, new Set(cuts)));
-  for (const { from, to, isBothWays } of inside) {
+  const wires = wiresOf(canvas.network.now);
+  for (const { from, to, isBothWays } of wires) {
     const sender = canvas.heads.get(from);
     const receiver = canvas.heads.get(to);
     if (!sender || !receiver) continue;
-    const cut = cutPlace(canvas, sender, receiver);
+    const cut = cutBox(canvas, canvas.network.now, { from, to });
     let wire = '';
-    if (inside.length <= MAX_WIRES) {
+    if (wires.length <= MAX_WIRES) {
       wire += halfWire(canvas, sender, cut, { hasArrow: !isBothWays });
       wire += halfWire(canvas, receiver, cut, { hasArrow: false });
     }
@@ -94,7 +90,7 @@ export function paintCuts(canvas) {
       key: `cut ${from} ${to}`,
       layer: 'paths',
       thing: { kind: 'link', from, to },
-      target: { ...cut, halfWidth: u, halfHeight: HALF_CUT_HEIGHT * u },
+      target: cut,
       transform: canvas.at(cut.x, cut.y),
       content: wire,
       draw: () => [

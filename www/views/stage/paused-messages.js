@@ -11,6 +11,7 @@ import { rowY } from './layout.js';
 import { drawMessage } from './message-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
 import { BASELINE, round, say, smallSize, textAt, textWidth } from './text.js';
+import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./barriers.js').Side} Side */
@@ -119,10 +120,7 @@ const findObstacle = (box, taken) => taken.find((other) => overlap(other, box));
  */
 function obstaclesOf(canvas) {
   const { radius, statusHeight } = canvas.layout;
-  const boxes = [...canvas.clientBoxes, ...headBoxes(canvas, { isWhole: true })];
-  for (const { thing, target } of canvas.marks) {
-    if (thing?.kind === 'link' && target) boxes.push(target);
-  }
+  const boxes = [...canvas.clientBoxes, ...headBoxes(canvas, { isWhole: true }), ...cutBoxes(canvas)];
   for (const [id, { x, y }] of canvas.heads) {
     if (canvas.nodes.get(id)?.counts.length)
       boxes.push({ x, y: y + radius, halfWidth: radius, halfHeight: statusHeight });

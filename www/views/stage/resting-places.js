@@ -7,6 +7,8 @@ import { boxAround, overlap } from './boxes.js';
 import { Canvas } from './canvas.js';
 import { drawMessage } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
+import { CANDIDATE_CROWN, LEADER_CROWN } from './routes.js';
+import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./boxes.js').Box} Box */
@@ -32,9 +34,7 @@ const MAX_REARRANGED = 8;
 /** The scale of a message without words. */
 export const WORDLESS_SCALE = 0.6;
 
-/** How far a crown reaches above the rim of a head, in units. That of a candidate floats above its timer. */
-const LEADER_CROWN = 6;
-const CANDIDATE_CROWN = 8;
+/** In units. */
 const HALF_CROWN_WIDTH = 5;
 
 /**
@@ -141,6 +141,9 @@ class Sky {
 const sharesNear = (share) =>
   share ? [...REST_SHARES].sort((a, b) => Math.abs(a - share) - Math.abs(b - share)) : REST_SHARES;
 
+/** @param {Flight} flight */
+const isBatch = ({ message: { runs = [] } }) => runs.length > 1;
+
 /**
  * Gives each message a place. Those that are in a free place stay there, and of the others, older ones choose first.
  * Only if that costs a message its words or its place do all of them move.
@@ -150,7 +153,7 @@ const sharesNear = (share) =>
  * @param {(flight: Flight) => number | undefined} shareOf where a message is now; 0 or undefined if it has no place yet
  */
 export function placeMessages(canvas, flights, shareOf) {
-  const obstacles = [...paintClients(canvas), ...headBoxes(canvas)];
+  const obstacles = [...paintClients(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
   const sky = new Sky(canvas, obstacles);
   for (const isSmall of [false, true]) {
     for (const flight of flights) {
@@ -164,7 +167,8 @@ export function placeMessages(canvas, flights, shareOf) {
   const smallCount = [...places.values()].filter(({ isSmall }) => isSmall).length;
   // There is little room in front of a barrier, and a pile there is better than a sky without words.
   const needsPlace = flights.some((flight) => !places.has(flight) && !courseOf(canvas, flight)?.blocked);
-  const maxSmall = needsPlace ? flights.length : smallCount - 1;
+  const hasSmallBatch = flights.some((flight) => isBatch(flight) && places.get(flight)?.isSmall);
+  const maxSmall = needsPlace || hasSmallBatch ? flights.length : smallCount - 1;
   const better = flights.length <= MAX_REARRANGED && rearrange(canvas, obstacles, flights, maxSmall);
   if (better) return better;
   for (const flight of flights) {
@@ -175,12 +179,13 @@ export function placeMessages(canvas, flights, shareOf) {
 
 /**
  * Looks for free places for all messages, wherever they are now. A short route has the fewest places to offer, so its
- * message chooses first, and is the first to give up its words.
+ * message chooses first, and is the first to give up its words. A batch comes before them all, because without its
+ * words only colors would tell its epochs.
  *
  * @param {Canvas} canvas
  * @param {Box[]} obstacles
  * @param {Flight[]} flights
- * @param {number} maxSmall how many may lose their words
+ * @param {number} maxSmall how many may lose their words, besides the batches that have no room
  */
 function rearrange(canvas, obstacles, flights, maxSmall) {
   const spanOf = (/** @type {Flight} */ flight) => {
@@ -190,6 +195,9 @@ function rearrange(canvas, obstacles, flights, maxSmall) {
   const shortFirst = [...flights].sort((a, b) => spanOf(a) - spanOf(b));
   for (let smallCount = 0; smallCount <= maxSmall; smallCount++) {
     const sky = new Sky(canvas, obstacles);
+    for (const isSmall of [false, true]) {
+      for (const flight of shortFirst.filter(isBatch)) sky.place(flight, REST_SHARES, { isSmall });
+    }
     for (const [i, flight] of shortFirst.entries()) sky.place(flight, REST_SHARES, { isSmall: i < smallCount });
     if (sky.places.size === flights.length) return sky.places;
   }

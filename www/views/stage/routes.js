@@ -2,11 +2,13 @@
 
 import { between, mix, overpass } from './curves.js';
 import { canyonOpenness } from './ground.js';
+import { twoLineHeight } from './log-shapes.js';
 import { smallSize } from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Curve} Curve */
 /** @typedef {import('./curves.js').Point} Point */
+/** @typedef {{ from: string, to: string, kind?: string, runs?: unknown[] }} Message */
 
 // Lengths in units.
 /** Between the row of clients and each side of the picture. */
@@ -25,6 +27,11 @@ const BASE_ARC_OF_QUESTION = 11;
 const ARC_GROWTH = 12;
 /** Between the top of the sky and the highest arc. */
 const CEILING_GAP = 5;
+/** Above and below the text of a batch. */
+const BATCH_MARGIN = 0.7;
+/** How far a crown reaches above the rim of a head. That of a candidate floats above its timer. */
+export const LEADER_CROWN = 6;
+export const CANDIDATE_CROWN = 8;
 /** The routes of a client start this far below its middle. */
 const CLIENT_LANE = 5;
 
@@ -100,15 +107,16 @@ export const wallTop = (canvas) => mix(clientLane(canvas), canvas.layout.headY -
  * The way of a message that nothing stops: from head to head through the sky, or to or from a client.
  *
  * @param {Canvas} canvas
- * @param {{ from: string, to: string, kind?: string }} message
+ * @param {Message} message
  * @returns {Curve | undefined} undefined if one of its ends is not in sight
  */
-export function routeOf(canvas, { from, to, kind }) {
+export function routeOf(canvas, message) {
+  const { from, to } = message;
   const sender = canvas.heads.get(from);
   const receiver = canvas.heads.get(to);
   if (!sender) return receiver && routeFromClient(canvas, from, receiver);
   if (!receiver) return /** @type {Curve | undefined} */ (routeFromClient(canvas, to, sender)?.reverse());
-  return arcBetween(canvas, sender, receiver, kind);
+  return arcBetween(canvas, sender, receiver, message);
 }
 
 /**
@@ -164,15 +172,25 @@ function arcHeight(canvas, columns, direction, kind) {
 }
 
 /**
+ * The y at which a flying entry clears a leader's crown, or else the highest at which it stays in the sky.
+ *
+ * @param {Canvas} canvas
+ */
+function batchLane({ layout: { u, top, headY, radius }, pen }) {
+  const halfHeight = twoLineHeight(pen) / 2 + BATCH_MARGIN;
+  return Math.max(top + halfHeight * u, headY - radius - (LEADER_CROWN + halfHeight) * u);
+}
+
+/**
  * An arc through the sky from one head to another.
  *
  * @param {Canvas} canvas
  * @param {Point} sender
  * @param {Point} receiver
- * @param {string | undefined} kind of the message
+ * @param {Message} message
  * @returns {Curve}
  */
-function arcBetween(canvas, sender, receiver, kind) {
+function arcBetween(canvas, sender, receiver, { kind, runs = [] }) {
   const { u, radius, columnWidth, isTall } = canvas.layout;
   const direction = directionOf(sender, receiver);
   const columns = Math.abs(receiver.x - sender.x) / columnWidth;
@@ -186,8 +204,11 @@ function arcBetween(canvas, sender, receiver, kind) {
   const start = { x: sender.x + dx * startReach, y: sender.y - dy * startReach };
   const end = { x: receiver.x - dx * endReach, y: receiver.y - dy * endReach };
 
+  // A batch with several boxes doesn't fit between two heads, so it passes above the crowns.
+  const minHeight = runs.length > 1 ? (start.y + end.y) / 2 - batchLane(canvas) : 0;
+
   // The control points are almost straight above the ends.
-  const rise = arcHeight(canvas, columns, direction, kind) / BEZIER_RISE;
+  const rise = Math.max(minHeight, arcHeight(canvas, columns, direction, kind)) / BEZIER_RISE;
   const lean = direction * 2 * u;
   return [start, { x: start.x + lean, y: start.y - rise }, { x: end.x - lean, y: end.y - rise }, end];
 }
