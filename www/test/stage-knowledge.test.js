@@ -2,12 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ENGLISH } from '../core/texts/languages.js';
+import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { animate } from '../views/stage/animation.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { drawMessage } from '../views/stage/message-shapes.js';
 import { drawPicture } from '../views/stage/picture.js';
 import { describeScene } from '../views/stage/scene-table.js';
+import { sayWord } from '../views/stage/text.js';
 import { animationEvidence } from '../views/stage/verdicts.js';
 import { ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';
@@ -127,4 +128,21 @@ test('a batch with too many terms for the sky still counts all its entries', () 
   const runs = Array.from({ length: 10 }, (_, at) => ({ count: 2, epoch: { number: at + 1, text: `${at + 1}` } }));
   const shapes = drawMessage({ kind: 'entry', text: '+20', runs }, { epochWord: 'term', min: 3 });
   assert.equal(textsIn(shapes).join(' '), '×2 t1 ×2 t2 ×2 t3 ×2 t4 ×2 t5 ×2 t6 ×2 t7 ×6');
+});
+
+test('a batch of many terms keeps its words between neighbors, although replies are in its way', () => {
+  const settings = `hints = false
+    given.n1 = { log = "1 put a 1, 2 put b 2, 2 put c 3, 4 put d 4, 5 put e 5, 6 put f 6, 8 put g 7" }
+    given.n2 = { term = 8, log = "1 put a 1, 3 put z 9, 3 put w 9" }
+    given.n3 = { term = 8, log = "1 put a 1" }`;
+  const { picture } = endOf(lastSceneOf('timeout n1\nwhen leader\nwhen next n1 n2 = 2', settings));
+  assert.match(picture, /^message n1->n2\S+ .* ×2,t2,×1,t4,/m);
+});
+
+test('the everyday words of the picture are translated, but not a caption that consists of one', async () => {
+  const { translate } = await loadLanguage('de');
+  for (const word of ['read', 'from', 'store', 'empty']) {
+    assert.notEqual(sayWord({ translate }, word), word);
+    assert.equal(translate(word), word);
+  }
 });

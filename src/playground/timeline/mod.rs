@@ -23,13 +23,12 @@ mod strip;
 mod travel;
 mod tree;
 
-pub(crate) use reads::StoreRead;
-pub(crate) use repairs::LogRepair;
-
 pub(crate) use branch::RoleStep;
 pub use event_log::LoggedEvent;
 pub(crate) use interruption::Future;
 pub use moment::Moment;
+pub(crate) use reads::StoreRead;
+pub(crate) use repairs::LogRepair;
 pub use tree::BranchCard;
 #[doc(hidden)]
 pub use {

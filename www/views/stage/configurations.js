@@ -32,7 +32,7 @@ export function shownConfiguration({ configuration }, bandOwner) {
  * @returns {{ texts: string[], isNames?: boolean }[]} for each line, its wordings from long to short
  */
 function linesOf(configuration, columnWidth, size) {
-  if (configuration === 'as the bands') return [{ texts: ['uses old + new', 'old + new', 'both', ''] }];
+  if (configuration === 'as the bands') return [{ texts: ['uses old + new', 'old + new', 'joint', ''] }];
   return configuration.flatMap(({ voters, needed }, group) => {
     const verb = needed === undefined ? 'uses' : 'needs';
     const word = group === 0 ? verb : 'and';

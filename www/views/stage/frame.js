@@ -106,6 +106,7 @@ import { wordsOf } from './frame-words.js';
  * @property {string} [request]
  * @property {string} [wanted] the key whose value it waits for
  * @property {string} [answer] missing while it waits
+ * @property {string} [value] that it has read
  * @property {{ node: string, key: string }} [read] the store that has answered its request for a value
  * @property {boolean} [isOk]
  * @property {string} [failure] the end of `answer` if it is not ok: `refused`, `not found`
@@ -364,7 +365,8 @@ function frameClient({ id, running, last, leader }) {
   const request = wordsOf(last.text, content).text;
   if (last.ok) {
     const hasReadValue = content?.type === 'get' && outcome?.type === 'value';
-    return { id, to, request, isOk: true, answer: hasReadValue ? `${content.key}=${outcome.value}` : request };
+    if (!hasReadValue) return { id, to, request, isOk: true, answer: request };
+    return { id, to, request, isOk: true, answer: `${content.key}=${outcome.value}`, value: outcome.value };
   }
   const failure = wordsOf(last.answer, outcome).text;
   const subject = outcome?.type === 'key_not_found' ? outcome.key : request;

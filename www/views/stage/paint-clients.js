@@ -6,7 +6,7 @@ import { drawPill } from './message-shapes.js';
 import { paintPath } from './paint-paths.js';
 import { clientPlace, routeOf } from './routes.js';
 import { drawClient } from './shapes.js';
-import { say, smallSize } from './text.js';
+import { say, sayWord, smallSize } from './text.js';
 
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -116,12 +116,11 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
  * @param {Canvas} canvas
  * @param {FrameClient} client
  */
-function noteTexts({ pen, nodes }, { request, answer, failure, read }) {
+function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
   if (answer === undefined) return [`${request} …`, `${request}`, '…'];
-  if (read && !failure) {
-    const text = `${say(pen, 'read')} ${answer}`;
-    const value = answer.slice(`${read.key}=`.length);
-    return [`${text} ${say(pen, 'from')} ${nodes.get(read.node)?.name}`, text, `← ${answer}`, `← ${value}`, '←'];
+  if (read && value !== undefined) {
+    const text = `${sayWord(pen, 'read')} ${answer}`;
+    return [`${text} ${sayWord(pen, 'from')} ${nodes.get(read.node)?.name}`, text, `← ${answer}`, `← ${value}`, '←'];
   }
   if (!failure) return [`${answer} ✓`, '✓'];
   const translated = answer.replace(failure, say(pen, failure));

@@ -3,7 +3,7 @@
 
 import { clamp } from './curves.js';
 import { rowY } from './layout.js';
-import { BASELINE, round, say, textAt, textWidth } from './text.js';
+import { BASELINE, round, say, sayWord, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {{ key: string, className: string, opacity?: number }} Word */
@@ -61,10 +61,12 @@ export function paintStoreWord(canvas) {
   if (layout.word.isOmitted) return;
 
   const word = { key: 'word for stores', className: 'store-note' };
-  const text = say(pen, 'key-value store');
-  const firstLineY = layout.base - 1.5 * LINE_HEIGHT * layout.word.size;
+  const text = sayWord(pen, 'key-value store');
+  const line = LINE_HEIGHT * layout.word.size;
+  // Two lines can be higher than the stores. They are light, so they must stay on the ground.
+  const firstLineY = Math.max(layout.base - 1.5 * line, layout.floor + 0.55 * line);
   if (layout.word.isBelow) paintBelowLogs(canvas, word, `${text} ↓`, 'right');
-  else paintBesideLogs(canvas, word, [say(pen, 'key-value'), say(pen, 'store')], firstLineY);
+  else paintBesideLogs(canvas, word, [sayWord(pen, 'key-value'), sayWord(pen, 'store')], firstLineY);
 }
 
 /**

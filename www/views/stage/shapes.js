@@ -4,6 +4,7 @@
 // verdicts are hidden, a thin gray outline says neither. Lengths are in units (see layout.js); the group of a mark
 // scales them to pixels.
 
+import { shortName } from '../../core/model/names.js';
 import { isFull } from './counts.js';
 import { BASELINE, epochTexts, label, round, say, smallSize } from './text.js';
 
@@ -106,10 +107,11 @@ function drawNameAndEpoch(name, epoch, r, pen) {
   const footY = epochY + 0.3 * small;
   const halfChord = Math.sqrt(Math.max(0, r ** 2 - footY ** 2));
   const epochShapes = label('epoch', [...epochTexts(epoch, pen), ''], { y: epochY, width: 2.12 * halfChord }, pen);
-  // `acceptor 2` becomes `A2`.
-  const shortName = name.replace(/^(.)\S* (?=\d)/, (_, letter) => letter.toUpperCase());
   const nameY = epochShapes.length > 0 ? -0.3 - BASELINE * small : 0;
-  return [...label('name', [name, shortName], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen), ...epochShapes];
+  return [
+    ...label('name', [name, shortName(name)], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen),
+    ...epochShapes,
+  ];
 }
 
 /**

@@ -1,7 +1,7 @@
 // The mark of a key-value store: a strip with as many pairs as fit. Its origin is the middle of its upper edge.
 
 import { ENTRY_CORNER } from './log-shapes.js';
-import { BASELINE, fit, label, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, label, round, say, sayWord, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').Pair} Pair */
 /** @typedef {import('./text.js').Shape} Shape */
@@ -166,7 +166,7 @@ export function drawStore(store, keys, strip, pen) {
     back,
     ...label('store-note', [...texts, ''], { y: height / 2, width }, pen),
   ];
-  if (store.size === 0) return withNote([say(pen, 'empty')]);
+  if (store.size === 0) return withNote([sayWord(pen, 'empty')]);
 
   const lines = chooseLines(store, keys.important, strip, pen);
   if (!lines) return withNote([say(pen, store.size === 1 ? '1 key' : `${store.size} keys`), `+${store.size}`]);

@@ -134,6 +134,14 @@ export const smallSize = ({ min = 0 }) => Math.max(SMALL_TEXT, min);
 export const say = ({ translate }, text) => translate?.(text) ?? text;
 
 /**
+ * The same for an everyday word. Its phrase has a prefix, or a user's caption such as "read" would be translated too.
+ *
+ * @param {Pen} pen
+ * @param {string} word
+ */
+export const sayWord = (pen, word) => say(pen, `picture: ${word}`).replace('picture: ', '');
+
+/**
  * The wordings of an epoch: `term 2` and `t2`. None if there is no epoch.
  *
  * @param {{ text: string } | undefined} epoch
