@@ -31,6 +31,8 @@ const DEFAULT_REST = 0.55;
 const REST_SHARES = [DEFAULT_REST, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2, 0.9];
 /** With more messages than this, one that finds no room does not make the others move. */
 const MAX_REARRANGED = 8;
+/** No sky has room for more messages than this, and looking for it would stall a busy run. */
+const MAX_PLACED = 64;
 /** The scale of a message without words. */
 export const WORDLESS_SCALE = 0.6;
 
@@ -155,12 +157,13 @@ const isBatch = ({ message: { runs = [] } }) => runs.length > 1;
 export function placeMessages(canvas, flights, shareOf) {
   const obstacles = [...paintClients(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
   const sky = new Sky(canvas, obstacles);
+  const oldest = flights.slice(0, MAX_PLACED);
   for (const isSmall of [false, true]) {
-    for (const flight of flights) {
+    for (const flight of oldest) {
       const share = shareOf(flight);
       if (share) sky.place(flight, [share], { isSmall });
     }
-    for (const flight of flights) sky.place(flight, sharesNear(shareOf(flight)), { isSmall });
+    for (const flight of oldest) sky.place(flight, sharesNear(shareOf(flight)), { isSmall });
   }
 
   const { places } = sky;

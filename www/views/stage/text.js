@@ -59,7 +59,11 @@ const widthOf = (/** @type {string} */ letter) => ASCII_WIDTHS[letter.charCodeAt
  * @param {string} text
  * @param {number} size
  */
-export const textWidth = (text, size) => [...text].reduce((sum, letter) => sum + widthOf(letter), 0) * size;
+export function textWidth(text, size) {
+  let width = 0;
+  for (const letter of text) width += widthOf(letter);
+  return width * size;
+}
 
 /**
  * The largest size up to `size` at which a text fits.

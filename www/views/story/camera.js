@@ -64,10 +64,13 @@ export class Camera {
   async film(scenes) {
     const run = this.#run;
     const yieldIfDue = startSlicing();
+    const yieldAfterLongFilm = startSlicing();
     for (const scene of scenes) {
       while (!this.#isFilmed(scene)) {
         this.#filmNextFrame(scene);
-        await yieldIfDue();
+        // A scene that is slow to film is also slow to draw, so the drawing gets a task of its own.
+        if (this.#isFilmed(scene)) await yieldAfterLongFilm();
+        else await yieldIfDue();
         if (this.#run !== run) return;
       }
     }
