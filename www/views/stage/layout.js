@@ -87,6 +87,9 @@ const USUAL_ENTRY = 9.6;
 /** Enough for `n1 n2 n3 → n3 n4 n5`. */
 const CONFIGURATION_ENTRY = 11.6;
 
+/** The ground must hold both lines of the label beside the stores: this many times the size of its text. */
+const STORE_LABEL = 2.25;
+
 // Heights in units.
 /** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
 const STAGE_HEIGHT = 84;
@@ -415,7 +418,9 @@ function layoutWithUnit(input, unit) {
   const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : legibleSize(input, u);
   const pen = { min: Math.max(MIN_TEXT_UNITS, minPixels / u) };
   const store = layoutStores(input, columns, pen);
-  const floor = store.y - Math.max(bottomMargin, input.hasStores ? STORE_MARGIN * u : 0);
+  const aboveStores = store.y - Math.max(bottomMargin, input.hasStores ? STORE_MARGIN * u : 0);
+  const labelHeight = input.hasStores && !word.isBelow ? STORE_LABEL * word.size : 0;
+  const floor = Math.min(aboveStores, height - bottom - labelHeight);
   const configurationUnits = configurationHeight(input.configurations, columns.columnWidth / u, pen.min);
   const statusHeight = (statusUnits(input, pen) + configurationUnits) * u;
   const rowLayout = layoutRows(input, floor - top - 2 * radius - statusHeight, u, pen);

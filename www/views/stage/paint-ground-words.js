@@ -62,9 +62,7 @@ export function paintStoreWord(canvas) {
 
   const word = { key: 'word for stores', className: 'store-note' };
   const text = sayWord(pen, 'key-value store');
-  const line = LINE_HEIGHT * layout.word.size;
-  // Two lines can be higher than the stores. They are light, so they must stay on the ground.
-  const firstLineY = Math.max(layout.base - 1.5 * line, layout.floor + 0.55 * line);
+  const firstLineY = layout.base - 1.5 * LINE_HEIGHT * layout.word.size;
   if (layout.word.isBelow) paintBelowLogs(canvas, word, `${text} ↓`, 'right');
   else paintBesideLogs(canvas, word, [sayWord(pen, 'key-value'), sayWord(pen, 'store')], firstLineY);
 }
