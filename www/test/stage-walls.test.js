@@ -159,3 +159,16 @@ test('in a busy sky, each cut is clear of the other cuts, the clients and the re
     }
   }
 });
+
+test('no resting message hides the arrow of a one-way cut', () => {
+  const deafLeader = 'timeout n1\nsettle\ncut n2->n1\ncut n3->n1\ncut n4->n1\ncut n5->n1';
+  const frames = framesOf(deafLeader, WRITE.replaceAll('n3', 'n1'));
+  const marks = [...picturesOf(frames, ROOMS.laptop)].at(-1);
+  const messages = withKey(marks, /^message/);
+  assert.equal(messages.length, 4);
+  for (const { key, transform } of withKey(marks, /^cut/)) {
+    const [x, y, unit] = numbersOf(transform);
+    const arrow = { x: x + 3.4 * unit, y, halfWidth: unit, halfHeight: unit };
+    assert.ok(!messages.some(({ target }) => overlap(target, arrow)), key);
+  }
+});

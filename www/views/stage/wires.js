@@ -13,7 +13,9 @@ import { smallSize } from './text.js';
  * @typedef {import('../../core/model/partitions.js').Cut & { left: number, right: number, lane: number }} Wire
  */
 
-// Heights in units.
+// Lengths in units.
+/** Beside a cut, on the side of the sender. */
+const ARROW_ROOM = 3.6;
 const HALF_CUT_HEIGHT = 2.4;
 /** From the heads to the lowest lane, and from each lane to the next. */
 const LOWEST_LANE = 3;
@@ -90,11 +92,17 @@ export function cutBox({ layout, heads, pen }, network, { from, to }) {
 }
 
 /**
- * The room that the cuts take now.
+ * The room that the cuts take now. That includes their arrows, without which a cut would seem to stop both directions.
  *
  * @param {Canvas} canvas
  */
 export function cutBoxes(canvas) {
   const { now } = canvas.network;
-  return wiresOf(now).map((wire) => cutBox(canvas, now, wire));
+  const halfArrow = (ARROW_ROOM / 2) * canvas.layout.u;
+  return wiresOf(now).map((wire) => {
+    const box = cutBox(canvas, now, wire);
+    if (wire.isBothWays) return box;
+    const towardSender = Math.sign((canvas.heads.get(wire.from)?.x ?? 0) - box.x);
+    return { ...box, x: box.x + towardSender * halfArrow, halfWidth: box.halfWidth + halfArrow };
+  });
 }
