@@ -69,6 +69,7 @@ const settingStep = ([name, value]) =>
 /**
  * @typedef {object} RefusedStep
  * @property {string} step
+ * @property {import('../model/types.js').StepParts} [parts] of that step
  * @property {string | undefined} kind of the refusal; see docs/kinds.md
  * @property {import('../model/types.js').View} view at that moment
  */
@@ -294,7 +295,11 @@ export class App {
       for (const step of keepClientsDisconnected(this.session.view, steps)) {
         const error = this.player.applyNow(step, this.session);
         if (error === undefined) continue;
-        this.refusedStep = { step, kind: this.session.refusalOf(error)?.kind, view: this.session.view };
+
+        const { view, wasm, vocabulary } = this.session;
+        const kind = this.session.refusalOf(error)?.kind;
+        const parts = kind ? wasm.read_step(step, vocabulary.protocol) : undefined;
+        this.refusedStep = { step, parts, kind, view };
         return error;
       }
       return undefined;

@@ -7,7 +7,7 @@ import { boxAround, overlap } from './boxes.js';
 import { Canvas } from './canvas.js';
 import { drawMessage } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
-import { CANDIDATE_CROWN, LEADER_CROWN } from './routes.js';
+import { CANDIDATE_CROWN, LEADER_CROWN, hasSeveralEpochs } from './routes.js';
 import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -31,7 +31,7 @@ const DEFAULT_REST = 0.55;
 const REST_SHARES = [DEFAULT_REST, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2, 0.9];
 /** With more messages than this, one that finds no room does not make the others move. */
 const MAX_REARRANGED = 8;
-/** No sky has room for more messages than this, and looking for it would stall a busy run. */
+/** Only this many messages look for a free place, because a search for hundreds would stall a busy run. */
 const MAX_PLACED = 64;
 /** The scale of a message without words. */
 export const WORDLESS_SCALE = 0.6;
@@ -143,9 +143,6 @@ class Sky {
 const sharesNear = (share) =>
   share ? [...REST_SHARES].sort((a, b) => Math.abs(a - share) - Math.abs(b - share)) : REST_SHARES;
 
-/** @param {Flight} flight */
-const isBatch = ({ message: { runs = [] } }) => runs.length > 1;
-
 /**
  * Gives each message a place. Those that are in a free place stay there, and of the others, older ones choose first.
  * Only if that costs a message its words or its place do all of them move.
@@ -170,7 +167,7 @@ export function placeMessages(canvas, flights, shareOf) {
   const smallCount = [...places.values()].filter(({ isSmall }) => isSmall).length;
   // There is little room in front of a barrier, and a pile there is better than a sky without words.
   const needsPlace = flights.some((flight) => !places.has(flight) && !courseOf(canvas, flight)?.blocked);
-  const hasSmallBatch = flights.some((flight) => isBatch(flight) && places.get(flight)?.isSmall);
+  const hasSmallBatch = flights.some((flight) => hasSeveralEpochs(flight.message) && places.get(flight)?.isSmall);
   const maxSmall = needsPlace || hasSmallBatch ? flights.length : smallCount - 1;
   const better = flights.length <= MAX_REARRANGED && rearrange(canvas, obstacles, flights, maxSmall);
   if (better) return better;
@@ -182,8 +179,8 @@ export function placeMessages(canvas, flights, shareOf) {
 
 /**
  * Looks for free places for all messages, wherever they are now. A short route has the fewest places to offer, so its
- * message chooses first, and is the first to give up its words. A batch comes before them all, because without its
- * words only colors would tell its epochs.
+ * message chooses first, and is the first to give up its words. A batch of several epochs comes before them all,
+ * because without its words only colors would tell those apart.
  *
  * @param {Canvas} canvas
  * @param {Box[]} obstacles
@@ -196,10 +193,12 @@ function rearrange(canvas, obstacles, flights, maxSmall) {
     return route ? Math.abs(route[3].x - route[0].x) : 0;
   };
   const shortFirst = [...flights].sort((a, b) => spanOf(a) - spanOf(b));
+  const batches = shortFirst.filter(({ message }) => hasSeveralEpochs(message));
+
   for (let smallCount = 0; smallCount <= maxSmall; smallCount++) {
     const sky = new Sky(canvas, obstacles);
     for (const isSmall of [false, true]) {
-      for (const flight of shortFirst.filter(isBatch)) sky.place(flight, REST_SHARES, { isSmall });
+      for (const flight of batches) sky.place(flight, REST_SHARES, { isSmall });
     }
     for (const [i, flight] of shortFirst.entries()) sky.place(flight, REST_SHARES, { isSmall: i < smallCount });
     if (sky.places.size === flights.length) return sky.places;

@@ -171,6 +171,9 @@ function arcHeight(canvas, columns, direction, kind) {
   return (takesUpperLane ? 1 : LOWER_LANE) * Math.min(preferred, available);
 }
 
+/** @param {Message} message */
+export const hasSeveralEpochs = ({ runs = [] }) => runs.length > 1;
+
 /**
  * The y at which a flying entry clears a leader's crown, or else the highest at which it stays in the sky.
  *
@@ -190,7 +193,8 @@ function batchLane({ layout: { u, top, headY, radius }, pen }) {
  * @param {Message} message
  * @returns {Curve}
  */
-function arcBetween(canvas, sender, receiver, { kind, runs = [] }) {
+function arcBetween(canvas, sender, receiver, message) {
+  const { kind } = message;
   const { u, radius, columnWidth, isTall } = canvas.layout;
   const direction = directionOf(sender, receiver);
   const columns = Math.abs(receiver.x - sender.x) / columnWidth;
@@ -204,8 +208,8 @@ function arcBetween(canvas, sender, receiver, { kind, runs = [] }) {
   const start = { x: sender.x + dx * startReach, y: sender.y - dy * startReach };
   const end = { x: receiver.x - dx * endReach, y: receiver.y - dy * endReach };
 
-  // A batch with several boxes doesn't fit between two heads, so it passes above the crowns.
-  const minHeight = runs.length > 1 ? (start.y + end.y) / 2 - batchLane(canvas) : 0;
+  // A batch with a box for each of several epochs doesn't fit between two heads, so it passes above the crowns.
+  const minHeight = hasSeveralEpochs(message) ? (start.y + end.y) / 2 - batchLane(canvas) : 0;
 
   // The control points are almost straight above the ends.
   const rise = Math.max(minHeight, arcHeight(canvas, columns, direction, kind)) / BEZIER_RISE;

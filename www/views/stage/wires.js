@@ -25,7 +25,7 @@ const CLIENT_HEIGHT = 8.5;
 /** The logs give up room for the lanes up to this one. With more, all lanes move closer together. */
 const MAX_SPACED_LANE = 3;
 
-/** Every message on a cut link needs them for every picture. @type {WeakMap<Network, Wire[]>} */
+/** Every message on a cut link looks up its wire for every picture. @type {WeakMap<Network, Wire[]>} */
 const cache = new WeakMap();
 
 /**
@@ -85,7 +85,8 @@ export function cutBox({ layout, heads, pen }, network, { from, to }) {
 
   const sky = (headY - radius - top) / u;
   const roomForLanes = Math.max(LANE_HEIGHT, sky - skyForLane(0, pen));
-  const laneHeight = Math.min(LANE_HEIGHT, roomForLanes / topLane(wires));
+  const laneHeight = Math.min(LANE_HEIGHT, roomForLanes / Math.max(1, topLane(wires)));
+
   const [fromX, toX] = ends.map((id) => heads.get(id)?.x ?? 0);
   const y = headY - radius - (LOWEST_LANE + lane * laneHeight) * u;
   return { x: (fromX + toX) / 2, y, halfWidth: u, halfHeight: HALF_CUT_HEIGHT * u };

@@ -16,9 +16,9 @@ import { findLeader } from '../../../core/model/selectors.js';
  */
 export function offerForBlockedChange(app) {
   if (app.refusedStep?.kind !== 'no-commit-in-term') return undefined;
-  const { step, view: viewThen } = app.refusedStep;
-  const { view, wasm, vocabulary } = app.session;
-  const [id, verb, target] = wasm.read_step(step, vocabulary.protocol)?.arguments ?? [];
+  const { step, parts, view: viewThen } = app.refusedStep;
+  const { view } = app.session;
+  const [id, verb, target] = parts?.arguments ?? [];
   const leaderThen = viewThen.nodes.find((card) => card.id === id);
   const leader = findLeader(view);
   const term = leader?.node.epoch?.number;
