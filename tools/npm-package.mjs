@@ -3,8 +3,8 @@
 //
 //   node tools/npm-package.mjs [folder]
 //
-// The README is the embedding guide followed by its reference, whose tables also supply the attributes and events in
-// custom-elements.json. The version comes from Cargo.toml.
+// The README joins the embedding guide, the simulator guide and the element's reference, whose tables also supply the
+// attributes and events in custom-elements.json. The version comes from Cargo.toml.
 import { build } from 'esbuild';
 import { cp, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
@@ -16,6 +16,7 @@ import { copySourceFiles } from './shared/source-files.mjs';
 import { findEarlierBuild } from './site/earlier-builds.mjs';
 
 const GUIDE = 'docs/embedding.md';
+const SIM_GUIDE = 'docs/sim.md';
 const REFERENCE = 'docs/embedding/reference.md';
 
 const cargo = /** @type {{ package: Record<string, string> }} */ (
@@ -68,6 +69,7 @@ function readTable(text, heading) {
 }
 
 const guide = await readPage(GUIDE);
+const simGuide = await readPage(SIM_GUIDE);
 const reference = await readPage(REFERENCE);
 const manifest = {
   schemaVersion: '1.0.0',
@@ -143,7 +145,7 @@ async function writePackage(folder) {
   await cp('src/wasm/wasm.d.ts', join(folder, 'wasm.d.ts'));
   await cp('src/wasm/input.d.ts', join(folder, 'wasm/input.d.ts'));
   for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) await cp(name, join(folder, name));
-  await writeFile(join(folder, 'README.md'), `${guide}\n${reference}`);
+  await writeFile(join(folder, 'README.md'), `${guide}\n${simGuide}\n${reference}`);
 
   // npm would otherwise publish whatever else is in the output directory.
   const published = (await readdir(folder)).map((name) => `!/${name}\n`);

@@ -1,40 +1,237 @@
 // `raft-playground/sim`: the simulation for a front end of your own, in browsers and in Node. See docs/sim.md.
 
-import init, { Playground } from './pkg/raft/raft.js';
+import init, { Playground, read_time as readTime } from './pkg/raft/raft.js';
+import { readRequest, readWasmUrl, warn, warnOfExtra } from './sim-arguments.js';
 
-/** @type {Promise<unknown> | undefined} */
+/** @typedef {import('../tools/npm/sim.js').ClientRequest} ClientRequest */
+/** @typedef {import('../tools/npm/sim.js').Duration} Duration */
+
+/** As long as `when` waits in a scenario. */
+const DEFAULT_LIMIT = '60s';
+
+/** @type {{ wasmUrl?: string, done: Promise<void> } | undefined} */
 let loading;
 
-function load() {
-  const url = new URL('raft_bg.wasm', import.meta.url);
+/** @param {string} [wasmUrl] */
+async function instantiate(wasmUrl) {
+  const url = wasmUrl ?? new URL('raft_bg.wasm', import.meta.url).href;
   // Node cannot fetch a file. An import of its module for files would break the bundlers of web pages.
-  const files = url.protocol === 'file:' && Reflect.get(globalThis, 'process')?.getBuiltinModule?.('node:fs');
-  return init(files ? { module_or_path: files.readFileSync(url) } : undefined);
+  const files = Reflect.get(globalThis, 'process')?.getBuiltinModule?.('node:fs');
+  if (files && !/^(https?|data|blob):/.test(url)) {
+    await init({ module_or_path: files.readFileSync(url.startsWith('file:') ? new URL(url) : url) });
+  } else {
+    await init({ module_or_path: wasmUrl });
+  }
+}
+
+/** @param {string} [wasmUrl] */
+async function load(wasmUrl) {
+  loading ??= { wasmUrl, done: instantiate(wasmUrl) };
+  if (wasmUrl !== undefined && wasmUrl !== loading.wasmUrl) {
+    warn('createCluster() ignores this wasmUrl, because only the first call loads the wasm');
+  }
+  const name = loading.wasmUrl ?? 'raft_bg.wasm';
+  await loading.done.catch((cause) => {
+    loading = undefined;
+    const advice = "pass the URL of the package's raft_bg.wasm, as in createCluster(settings, { wasmUrl })";
+    throw new Error(`cannot load ${name} (${cause.message}): ${advice}`, { cause });
+  });
 }
 
 /**
- * The bindings would take a number for a broken text.
+ * A text without a unit, such as the value of an input field, counts as microseconds.
  *
- * @param {unknown} value
+ * @param {Duration} duration
  */
-const optionalText = (value) => (value === undefined || value === null ? undefined : String(value));
+function toMicros(duration) {
+  const number = Number(duration);
+  if (typeof duration === 'number' || !Number.isNaN(number)) return number;
+  if (typeof duration === 'string') return readTime(duration);
+  throw new Error("invalid duration: expected microseconds, or a text such as '500ms'");
+}
 
-/** @type {typeof import('../tools/npm/sim.js').createCluster} */
-export async function createCluster(settings = {}) {
-  loading ??= load();
-  await loading.catch((error) => {
-    loading = undefined;
-    throw error;
-  });
-  const cluster = new Playground(settings);
+/** Runs a cluster one event at a time, because a client remembers only its latest response. */
+class Driver {
+  /** @type {Playground | undefined} */
+  #core;
+  /**
+   * The submitted requests without a response, by client and oldest first. No list is empty.
+   *
+   * @type {Map<string, { seq: number, request: ClientRequest }[]>}
+   */
+  #waiting = new Map();
+  /** The events from before the first step, until they are read. */
+  #startEvents;
+
+  /** @param {Playground} core */
+  constructor(core) {
+    this.#core = core;
+    this.#startEvents = core.unread_events();
+  }
+
+  get core() {
+    if (!this.#core) throw new Error('this cluster cannot be used after free(): create another with createCluster()');
+    return this.#core;
+  }
+
+  get #now() {
+    return this.core.time_after(0);
+  }
+
+  #collectResponses() {
+    for (const [client, queue] of this.#waiting) {
+      const [{ seq, request }] = queue;
+      const response = this.core.response(client, seq);
+      if (!response) continue;
+      Object.assign(request, { done: true }, response);
+      queue.shift();
+      if (queue.length === 0) this.#waiting.delete(client);
+    }
+  }
+
+  /**
+   * @param {number} deadline
+   * @returns {'event' | 'violation' | 'deadline'} `violation` for the event that first violates an invariant
+   */
+  #stepUntil(deadline) {
+    const wasSafe = !this.core.has_violation();
+    if (!this.core.step_until(deadline)) return 'deadline';
+    this.#collectResponses();
+    return wasSafe && this.core.has_violation() ? 'violation' : 'event';
+  }
+
+  step() {
+    const hasEvent = this.core.step();
+    this.#collectResponses();
+    return hasEvent;
+  }
+
+  /** @param {Duration} duration */
+  tick(duration) {
+    const deadline = this.core.time_after(toMicros(duration));
+    for (let count = 0; ; count += 1) {
+      const outcome = this.#stepUntil(deadline);
+      if (outcome === 'deadline') return count;
+      if (outcome === 'violation') return count + 1;
+    }
+  }
+
+  /**
+   * @param {unknown} condition
+   * @returns {() => string | undefined} says why the condition doesn't hold, if it doesn't
+   */
+  #readCondition(condition) {
+    if (typeof condition === 'string') {
+      const text = this.core.read_condition(condition);
+      return () => this.core.why_unmet(text);
+    }
+    if (typeof condition !== 'function') {
+      throw new Error("invalid condition: expected a text such as 'leader', or a function such as () => request.done");
+    }
+    return () => {
+      const result = condition();
+      // Every promise would count as true.
+      if (result instanceof Promise) throw new Error('the condition returned a promise: expected a plain function');
+      return result ? undefined : `the function returns ${result}`;
+    };
+  }
+
+  /**
+   * @param {string | (() => unknown)} condition
+   * @param {Duration} limit
+   */
+  runUntil(condition, limit = DEFAULT_LIMIT) {
+    const start = this.#now;
+    const deadline = this.core.time_after(toMicros(limit));
+    const whyUnmet = this.#readCondition(condition);
+    const name = typeof condition === 'string' ? `\`${condition}\`` : 'the condition';
+    let outcome = 'event';
+    for (let why = whyUnmet(); why !== undefined; why = whyUnmet()) {
+      if (outcome === 'deadline') {
+        const error = new Error(`${name} does not hold after ${(deadline - start) / 1000}ms: ${why}`);
+        throw Object.assign(error, { kind: 'limit-reached', values: { limit: deadline - start } });
+      }
+      if (outcome === 'violation') {
+        const [invariant] = this.core.view().broken;
+        const error = new Error(`${invariant} was violated before ${name} held: see view().violation`);
+        throw Object.assign(error, { kind: 'violation', values: { invariant } });
+      }
+      outcome = this.#stepUntil(deadline);
+    }
+    return this.#now - start;
+  }
+
+  /** @param {import('../tools/npm/sim.js').NewRequest} fields */
+  submit({ client, operation, key, value, to, by }) {
+    this.core.submit(client, operation, key, value, to, by);
+    /** @type {ClientRequest} */
+    const request = { client, operation, key, submitted: this.#now, done: false };
+    const queue = this.#waiting.get(client) ?? [];
+    queue.push({ seq: this.core.last_request(client), request });
+    this.#waiting.set(client, queue);
+    return request;
+  }
+
+  /** @param {string} step */
+  apply(step) {
+    this.core.apply(step);
+    // The step may have delivered a response.
+    this.#collectResponses();
+  }
+
+  leader() {
+    const id = this.core.working_leader();
+    return id === undefined ? undefined : this.core.view().nodes.find((card) => card.id === id);
+  }
+
+  events() {
+    return this.#startEvents.splice(0).concat(this.core.unread_events());
+  }
+
+  free() {
+    this.#core?.free();
+    this.#core = undefined;
+  }
+}
+
+/**
+ * Adds a warning about arguments beyond the parameters of a function.
+ *
+ * @template {(...args: any[]) => unknown} F
+ * @param {string} signature
+ * @param {F} call without default or rest parameters
+ */
+const checked = (signature, call) =>
+  /** @type {F} */ (
+    (...args) => {
+      warnOfExtra(signature, args.slice(call.length));
+      return call(...args);
+    }
+  );
+
+/**
+ * @param {import('../tools/npm/sim.js').Settings} [settings]
+ * @param {unknown} [options]
+ * @param {unknown[]} extra
+ * @returns {Promise<import('../tools/npm/sim.js').SimulatedCluster>}
+ */
+export async function createCluster(settings = {}, options = {}, ...extra) {
+  warnOfExtra('createCluster(settings, options)', extra);
+  if (Symbol.iterator in Object(settings)) warn('createCluster() reads settings only from a plain object');
+  await load(readWasmUrl(options));
+  const driver = new Driver(new Playground(settings));
+  // Programs destructure and spread a cluster, so its methods are own properties that need no `this`.
   return {
-    step: () => cluster.step(),
-    tick: (micros) => cluster.tick(micros),
-    submit: (client, operation, key, value, to) =>
-      cluster.submit(String(client), String(operation), optionalText(key) ?? '', optionalText(value), optionalText(to)),
-    apply: (step) => cluster.apply(String(step)),
-    view: (fromSlot) => cluster.view(fromSlot),
-    why: (question) => cluster.why(String(question)),
-    free: () => cluster.free(),
+    step: checked('step()', () => driver.step()),
+    tick: checked('tick(duration)', (duration) => driver.tick(duration)),
+    runUntil: checked('runUntil(condition, limit)', (condition, limit) => driver.runUntil(condition, limit)),
+    submit: (/** @type {unknown[]} */ ...args) =>
+      /** @type {ClientRequest & void} */ (driver.submit(readRequest(args))),
+    apply: checked('apply(step)', (step) => driver.apply(String(step))),
+    leader: checked('leader()', () => driver.leader()),
+    events: checked('events()', () => driver.events()),
+    view: checked('view(fromSlot)', (fromSlot) => driver.core.view(fromSlot)),
+    why: checked('why(question)', (question) => driver.core.why(String(question))),
+    free: checked('free()', () => driver.free()),
   };
 }

@@ -44,6 +44,8 @@ pub(super) trait AnyRun: RunState + Any {
     fn activity(&self, shown: &[MessageCard]) -> ClusterActivity;
     fn command_in_slot(&self, node: NodeId, slot: u64) -> Option<Command>;
     fn events(&self, since: u64) -> Vec<LoggedEvent>;
+    #[cfg(target_arch = "wasm32")]
+    fn log_single_steps(&mut self);
     fn record(&mut self);
     fn requests(&self) -> Vec<&RequestRow>;
     fn options(&self) -> Vec<OptionCard>;
@@ -119,6 +121,11 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn events(&self, since: u64) -> Vec<LoggedEvent> {
         self.logged_events(since)
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    fn log_single_steps(&mut self) {
+        self.log_single_steps();
     }
 
     fn record(&mut self) {

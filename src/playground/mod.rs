@@ -39,6 +39,8 @@ pub mod timeline;
 #[doc(hidden)]
 pub mod tla_trace;
 mod travel;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod unread_events;
 pub mod view;
 pub(crate) mod why;
 

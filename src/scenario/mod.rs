@@ -75,6 +75,8 @@ mod warnings;
 pub(crate) use ask::ExplainedQuestion;
 pub(crate) use backslashes::{backslash_warnings, unknown_escape};
 pub use builtin::shipped;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use condition::awaited;
 pub use file::ScenarioError;
 pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]

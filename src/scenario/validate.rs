@@ -85,7 +85,7 @@ impl<'a> Validator<'a> {
             ScriptAction::ByRole(text) => {
                 let words: Vec<&str> = text.split(' ').collect();
                 let card = self.card;
-                first_success(self.possible_roles().into_iter().map(|roles| {
+                first_success(roles_in(&self.cluster, card).into_iter().map(|roles| {
                     let action = ScriptAction::parse_step(&words, card, roles)?;
                     self.check_action(&action)
                 }))
@@ -107,12 +107,6 @@ impl<'a> Validator<'a> {
             _ if has_goal => Ok(()),
             _ => Err(format!("`{line}` needs a goal: add a `goal` line above it")),
         }
-    }
-
-    fn possible_roles(&self) -> Vec<Roles> {
-        let has_followers = self.card.words.roles.iter().any(|role| role.name == "follower");
-        let count = u8::try_from(self.cluster.view(Some(1)).nodes.len()).unwrap_or(u8::MAX);
-        possible_roles(count).filter(|roles| has_followers || roles.follower.is_none()).collect()
     }
 
     fn check_step(&mut self, step: &Step) -> Result<(), String> {
@@ -169,27 +163,43 @@ impl<'a> Validator<'a> {
     }
 
     fn check_condition(&self, condition: &Condition) -> Result<(), String> {
-        match condition {
-            Condition::ByRole(text) => {
-                let check = |roles| self.check_condition(&Formula::read(text, roles)?.plain);
-                return first_success(self.possible_roles().into_iter().map(check));
-            }
-            Condition::Node(_, NodeField::Role, role) => {
-                let roles = self.card.words.roles.iter().map(|role| role.name);
-                one_of("a role", role, roles.chain(["down"]).collect())?;
-            }
-            Condition::Violation(Some(name)) => {
-                let checks = self.cluster.checks();
-                let mut known: Vec<&str> = checks.iter().map(|check| check.invariant).collect();
-                if !known.contains(&LINEARIZABILITY) {
-                    known.push(LINEARIZABILITY);
-                }
-                one_of("an invariant", name, known)?;
-            }
-            _ => {}
-        }
-        condition.evaluate(&self.cluster).map(drop)
+        validate_condition(condition, &self.cluster, self.card)
     }
+}
+
+/// Every way to assign the roles in this cluster.
+fn roles_in(cluster: &Playground, card: &ProtocolCard) -> Vec<Roles> {
+    let has_followers = card.words.roles.iter().any(|role| role.name == "follower");
+    let count = u8::try_from(cluster.view(Some(1)).nodes.len()).unwrap_or(u8::MAX);
+    possible_roles(count).filter(|roles| has_followers || roles.follower.is_none()).collect()
+}
+
+/// Fails if the condition names something that this cluster does not have.
+pub(super) fn validate_condition(
+    condition: &Condition,
+    cluster: &Playground,
+    card: &ProtocolCard,
+) -> Result<(), String> {
+    match condition {
+        Condition::ByRole(text) => {
+            let check = |roles| validate_condition(&Formula::read(text, roles)?.plain, cluster, card);
+            return first_success(roles_in(cluster, card).into_iter().map(check));
+        }
+        Condition::Node(_, NodeField::Role, role) => {
+            let roles = card.words.roles.iter().map(|role| role.name);
+            one_of("a role", role, roles.chain(["down"]).collect())?;
+        }
+        Condition::Violation(Some(name)) => {
+            let checks = cluster.checks();
+            let mut known: Vec<&str> = checks.iter().map(|check| check.invariant).collect();
+            if !known.contains(&LINEARIZABILITY) {
+                known.push(LINEARIZABILITY);
+            }
+            one_of("an invariant", name, known)?;
+        }
+        _ => {}
+    }
+    condition.evaluate(cluster).map(drop)
 }
 
 fn one_of(what: &str, name: &str, known: Vec<&str>) -> Result<(), String> {

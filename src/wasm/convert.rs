@@ -71,12 +71,18 @@ pub(super) fn plain<T: JsCast>(value: &(impl Serialize + ?Sized)) -> Result<T, J
 #[inline(never)]
 pub(super) fn plain_events(events: &[LoggedEvent]) -> Result<JsValue, JsError> {
     let array = js_sys::Array::new();
+    push_events(&array, events)?;
+    Ok(array.into())
+}
+
+#[inline(never)]
+pub(super) fn push_events(array: &js_sys::Array, events: &[LoggedEvent]) -> Result<(), JsError> {
     for event in events {
         let object = plain(&event.line)?;
         set_kind(&object, event.kind, &event.values);
         array.push(&object);
     }
-    Ok(array.into())
+    Ok(())
 }
 
 /// The entries of a plain object, as texts. Entries that are `undefined` are left out.

@@ -15,6 +15,7 @@
 mod bugs;
 mod compat;
 mod convert;
+mod driver;
 mod explore_options;
 mod files;
 #[cfg(feature = "histories")]
@@ -56,9 +57,11 @@ pub use workers::*;
 use wasm_bindgen::prelude::*;
 
 use crate::playground::past_steps::StepReader;
+use crate::playground::unread_events::EventCursor;
 use crate::playground::{self, Submission};
 use crate::protocol::Refusal;
 use crate::scenario::{ReplayCheck, Run, Scenario, SeekTarget};
+use crate::types::Span;
 use convert::{
     add_node_details, candidates, micros, plain, plain_events, refuse, refuse_step, scenario, set, settings, text,
 };
@@ -76,6 +79,8 @@ pub struct Playground {
     reader: Option<StepReader>,
     /// The same for [`Playground::step_sayings`].
     caption_reader: Option<crate::story::step_captions::CaptionReader>,
+    /// Where `unread_events` has stopped.
+    event_cursor: EventCursor,
 }
 
 #[wasm_bindgen]
@@ -105,13 +110,7 @@ impl Playground {
     ///
     /// If the number is not a length of time, or is more than an hour.
     pub fn tick(&mut self, micros: f64) -> Result<f64, JsError> {
-        // A program in `tests/released/` compares both of these messages word for word.
-        let span = self::micros(micros).map_err(|_| {
-            refuse(format!("`{}` is not a length of time: expected microseconds, 0 or more", text(&micros.into())))
-        })?;
-        if span > MAX_SPAN {
-            return Err(refuse(format!("{span} at once would freeze the page: expected at most {MAX_SPAN}")));
-        }
+        let span = tick_span(micros)?;
         #[allow(clippy::cast_precision_loss)]
         self.opened_run().advance(span).map(|count| count as f64).map_err(refuse)
     }
@@ -320,7 +319,14 @@ impl Playground {
 
 impl Playground {
     fn with_run(run: Run) -> Playground {
-        Playground { run, checked: 0, is_opening: false, reader: None, caption_reader: None }
+        Playground {
+            run,
+            checked: 0,
+            is_opening: false,
+            reader: None,
+            caption_reader: None,
+            event_cursor: EventCursor::default(),
+        }
     }
 
     /// The run, after a scenario has come to the moment at which it opens.
@@ -331,6 +337,18 @@ impl Playground {
         }
         &mut self.run
     }
+}
+
+/// Checks how far one call may advance the time.
+fn tick_span(micros: f64) -> Result<Span, JsError> {
+    // A program in `tests/released/` compares both of these messages word for word.
+    let span = self::micros(micros).map_err(|_| {
+        refuse(format!("`{}` is not a length of time: expected microseconds, 0 or more", text(&micros.into())))
+    })?;
+    if span > MAX_SPAN {
+        return Err(refuse(format!("{span} at once would freeze the page: expected at most {MAX_SPAN}")));
+    }
+    Ok(span)
 }
 
 /// With the feature `serve`, the `main` of the user is the start function, and calls this one.

@@ -9,7 +9,7 @@ import { readSources, sources } from './sources.js';
 const LAYERS = [
   ['shell/startup/'],
   ['addons/'],
-  ['sim.js', 'site/', 'teaching/course/'],
+  ['sim.js', 'sim-arguments.js', 'site/', 'teaching/course/'],
   ['shell/embed/'],
   ['teaching/recorder/', 'teaching/lecture/'],
   ['shell/front-page/'],

@@ -94,6 +94,8 @@ pub(super) struct EventLog {
     lost: VecDeque<LostFlight>,
     /// What the last step marks on the timeline.
     landmarks: Vec<Landmark>,
+    /// Whether it keeps exactly the events of the last step, however many those are.
+    pub(super) keeps_single_step: bool,
 }
 
 impl EventLog {
@@ -112,6 +114,10 @@ impl EventLog {
     /// Logs the events of the last step.
     pub(super) fn record_step<P: Protocol>(&mut self, cluster: &Cluster<P>) {
         self.landmarks.clear();
+        if self.keeps_single_step {
+            self.story.clear();
+            self.details.clear();
+        }
         for event in cluster.events() {
             debug_assert_eq!(event.has_text(), event.describe(&|id| id.to_string()).is_some(), "{event:?}");
             if let Some((who, text)) = event.describe_with_kind(&|id| P::node_name(cluster.config(), id)) {
@@ -141,7 +147,7 @@ impl EventLog {
         self.landmarks.extend(event.landmark);
         let lines = if event.weight == Weight::Detail { &mut self.details } else { &mut self.story };
         lines.push_back(Entry { number: self.count, at, who, event, is_fault, line: OnceLock::new() });
-        if lines.len() > KEPT_EVENTS {
+        if lines.len() > KEPT_EVENTS && !self.keeps_single_step {
             lines.pop_front();
         }
     }

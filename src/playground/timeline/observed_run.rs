@@ -221,6 +221,12 @@ impl<P: Protocol> ObservedRun<P> {
         self.event_log.write(since, &|id| P::node_name(self.cluster().config(), id))
     }
 
+    /// From the next step on, the log keeps all events of the last step, and no others.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn log_single_steps(&mut self) {
+        self.event_log.keeps_single_step = true;
+    }
+
     /// The rules that the last step has fired, as numbers that only the protocol and the page understand.
     pub(crate) fn rules(&self) -> &[u64] {
         &self.rules

@@ -49,22 +49,11 @@ impl Condition {
 
     /// Whether the condition holds, and what is true of the things that it names. Fails like [`Condition::evaluate`].
     pub(in crate::scenario) fn observe(&self, cluster: &Playground) -> Result<(bool, String), String> {
-        let formula = match self.formula(cluster) {
-            Ok(formula) => formula,
+        match self.formula(cluster) {
+            Ok(formula) => formula.observe(cluster),
             // No node has the role.
-            Err(why) => return Ok((false, why)),
-        };
-        let seen = check_plain(&formula, cluster)?;
-        let Formula { plain, is_negated, accepts, .. } = formula;
-        let holds = match accepts {
-            None => seen.holds,
-            Some(accepts) => match seen.number.zip(plain.number()) {
-                Some((actual, written)) => accepts.contains(&actual.cmp(&written)),
-                // There is nothing to compare, such as the matchIndex in a node that does not lead.
-                None => false,
-            },
-        };
-        Ok((holds != is_negated, seen.text))
+            Err(why) => Ok((false, why)),
+        }
     }
 
     /// What the condition is about: itself without `not`, and with nodes in place of roles. A comparison stays as it
@@ -90,6 +79,23 @@ impl Condition {
         };
         let from = if let Condition::Committed(slot) = self { (*slot).min(u64::MAX - WINDOW) } else { 1 };
         cluster.brief_view(Some(from), keys)
+    }
+}
+
+impl Formula {
+    /// See [`Condition::observe`].
+    pub(super) fn observe(self, cluster: &Playground) -> Result<(bool, String), String> {
+        let seen = check_plain(&self, cluster)?;
+        let Formula { plain, is_negated, accepts, .. } = self;
+        let holds = match accepts {
+            None => seen.holds,
+            Some(accepts) => match seen.number.zip(plain.number()) {
+                Some((actual, written)) => accepts.contains(&actual.cmp(&written)),
+                // There is nothing to compare, such as the matchIndex in a node that does not lead.
+                None => false,
+            },
+        };
+        Ok((holds != is_negated, seen.text))
     }
 }
 

@@ -34,6 +34,8 @@
 //! Before `=`, `leader` and `follower` can stand for a node: `last leader = 9`. The condition `leader n2` needs a
 //! number.
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod awaited;
 mod check;
 mod formula;
 mod text;

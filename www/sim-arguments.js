@@ -1,0 +1,113 @@
+// Checks the arguments of `raft-playground/sim`. What an earlier release ignored gets a warning, and not an error.
+
+/** @typedef {import('../tools/npm/sim.js').NewRequest} NewRequest */
+
+const REQUIRED_FIELDS = ['client', 'operation', 'key'];
+const REQUEST_FIELDS = [...REQUIRED_FIELDS, 'value', 'to', 'by'];
+
+/** @type {Set<string>} */
+const warnings = new Set();
+
+/**
+ * Prints each warning only once, because the call may be in a loop.
+ *
+ * @param {string} text
+ */
+export function warn(text) {
+  if (!warnings.has(text)) console.warn(`raft-playground/sim: ${text}`);
+  warnings.add(text);
+}
+
+/** @param {unknown} value */
+const isGiven = (value) => value !== undefined && value !== null;
+
+/**
+ * @param {unknown} value
+ * @returns {value is Record<string, unknown>}
+ */
+const isRecord = (value) => Object.prototype.toString.call(value) === '[object Object]';
+
+/**
+ * The bindings would take a number for a broken text.
+ *
+ * @param {unknown} value
+ */
+const optionalText = (value) => (isGiven(value) ? String(value) : undefined);
+
+/**
+ * @param {string} signature such as `tick(duration)`
+ * @param {unknown[]} extra the arguments after those of the signature
+ */
+export function warnOfExtra(signature, extra) {
+  if (extra.some(isGiven)) warn(`${signature} ignores extra arguments`);
+}
+
+/**
+ * @param {object} object
+ * @param {string[]} known
+ * @param {string} noun what a field is called in the error
+ */
+function rejectUnknown(object, known, noun) {
+  const unknown = Object.keys(object).find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Error(`unknown ${noun} \`${unknown}\`: expected ${known.join(', ')}`);
+}
+
+/**
+ * @param {unknown} options the second argument of `createCluster`
+ * @returns {string | undefined}
+ */
+export function readWasmUrl(options) {
+  if (!isRecord(options)) {
+    if (isGiven(options)) warn('createCluster() ignores its second argument: expected options, such as { wasmUrl }');
+    return undefined;
+  }
+  rejectUnknown(options, ['wasmUrl'], 'option');
+  return optionalText(options.wasmUrl);
+}
+
+/** @param {Record<string, unknown>} fields */
+const toRequest = ({ client, operation, key, value, to, by }) =>
+  /** @type {NewRequest} */ ({
+    client: String(client),
+    operation: String(operation),
+    key: optionalText(key) ?? '',
+    value: optionalText(value),
+    to: optionalText(to),
+    by: optionalText(by),
+  });
+
+/**
+ * An empty value doesn't count, because it only fills the place before `to`.
+ *
+ * @param {NewRequest} request
+ */
+const hasUnusedValue = ({ operation, value }) => ['get', 'delete'].includes(operation) && Boolean(value);
+
+/** @param {Record<string, unknown>} fields */
+function readNamedRequest(fields) {
+  rejectUnknown(fields, REQUEST_FIELDS, 'request field');
+  const missing = REQUIRED_FIELDS.find((name) => !isGiven(fields[name]));
+  if (missing) throw new Error(`the request has no \`${missing}\`: expected ${REQUIRED_FIELDS.join(', ')}`);
+  const request = toRequest(fields);
+  if (hasUnusedValue(request)) throw new Error(`\`value\` applies only to a put, not to a ${request.operation}`);
+  return request;
+}
+
+/**
+ * @param {unknown[]} args of `submit`, in either form
+ * @returns {NewRequest}
+ */
+export function readRequest(args) {
+  const [first, ...others] = args;
+  if (isRecord(first) && typeof others[0] !== 'string') {
+    warnOfExtra('submit(request)', others);
+    return readNamedRequest(first);
+  }
+  const [client, operation, key, value, to, ...extra] = args;
+  warnOfExtra('submit(client, operation, key, value, to)', extra);
+  const request = toRequest({ client, operation, key, value, to });
+  if (hasUnusedValue(request)) {
+    warn(`submit() ignores the value of a ${operation}. To choose a node, use submit({ client, operation, key, to })`);
+  }
+  return request;
+}
