@@ -1,68 +1,107 @@
-// Draws nodes and moving messages with `raft-playground/sim` alone. docs/sim.md says how to run it.
+// Connects the controls to a simulated cluster. docs/sim.md describes the API, and how to run this example.
 
 import { createCluster } from 'raft-playground/sim';
+import { addEvents, drawNetwork, drawRequest, drawServer, find, formatTime } from './draw.js';
 
-/** Virtual microseconds for each real millisecond: 25 times slower than life. */
-const SPEED = 40;
-/** @type {Record<string, string>} */
-const COLORS = { leader: '#8fd694', candidate: '#ffd166', follower: '#cfe3ff', down: '#ddd' };
+/** A hidden tab gets no frames, and the cluster shouldn't jump ahead when it is shown again. */
+const MAX_FRAME_MS = 100;
 
-const cluster = await createCluster({ num_nodes: 5, num_clients: 1 });
-const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
-let [isPlaying, writes, lastFrame] = [true, 0, performance.now()];
+const cluster = await createCluster({ num_nodes: 5, num_clients: 1, overwrite: true }).catch((error) => {
+  find('#error').textContent = error.message;
+  throw error;
+});
+const speed = /** @type {HTMLSelectElement} */ (find('#speed'));
+const form = /** @type {HTMLFormElement} */ (find('#request'));
 
-/** Nodes stand in a circle, and the client in its middle. @param {string} name such as `n2` or `c1` */
-function place(name) {
-  const angle = (2 * Math.PI * (Number(name.slice(1)) - 1)) / 5;
-  return name.startsWith('n') ? [120 * Math.sin(angle), -120 * Math.cos(angle)] : [0, 0];
-}
+/** @type {Map<import('raft-playground/sim').ClientRequest, HTMLElement>} */
+const waitingRequests = new Map();
+let isPlaying = false;
+let lastFrame = performance.now();
 
 function draw() {
-  const { now, nodes, messages } = cluster.view();
-  const dots = messages.map(({ from, to, sent, arrives, reply }) => {
-    const [[x0, y0], [x1, y1]] = [place(from), place(to)];
-    const part = Math.min(1, (now - sent) / (arrives - sent || 1));
-    const [x, y] = [x0 + (x1 - x0) * part, y0 + (y1 - y0) * part];
-    return `<circle class="message" cx="${x}" cy="${y}" r="4" stroke="black" fill="${reply ? 'white' : 'black'}"/>`;
-  });
-  const circles = nodes.map(({ id, up, node }) => {
-    const role = up ? node.role : 'down';
-    return `<g class="${role}" transform="translate(${place(id)})"><circle r="34" fill="${COLORS[role]}"/>
-      <text y="-9">${id}</text><text y="3">${role}</text><text y="15">${node.committed} committed</text></g>`;
-  });
-  find('svg').innerHTML = `${dots.join('')}${circles.join('')}<circle r="14" fill="#eee"/><text y="3">c1</text>`;
+  const view = cluster.view();
+  find('#time').textContent = formatTime(view.now);
+  drawNetwork(view);
+  for (const server of view.nodes) drawServer(server);
+  // While playing, details such as heartbeats would crowd out the other events.
+  addEvents(cluster.events().filter(({ weight }) => !isPlaying || weight !== 'detail'));
+  for (const [request, item] of waitingRequests) {
+    drawRequest(request, item);
+    if (request.done) waitingRequests.delete(request);
+  }
 }
 
-/** @param {boolean} playing */
-function play(playing) {
-  isPlaying = playing;
-  find('#play').textContent = playing ? 'Pause' : 'Play';
-}
-
-find('#play').onclick = () => play(!isPlaying);
-find('#step').onclick = () => {
-  play(false);
-  cluster.step();
-};
-find('#write').onclick = () => cluster.submit('c1', 'put', `key_${(writes += 1)}`, 'value');
-find('#crash').onclick = () => {
-  const leader = cluster.view().nodes.find(({ up, node }) => up && node.role === 'leader');
-  if (leader) cluster.apply(`crash ${leader.id}`);
-};
-find('#why').onclick = () => {
-  const when = `(Asked at ${Math.round(cluster.view().now / 1000)} ms.)`;
-  find('#answer').textContent = [when, ...cluster.why('leader').reasons.map(({ text }) => text)].join(' ');
-};
-find('#restart').onclick = () => {
-  for (const { id, up } of cluster.view().nodes) if (!up) cluster.apply(`restart ${id}`);
-};
-
-// Skips the wait for the first election timeout.
-while (cluster.view().messages.length === 0) cluster.step();
-requestAnimationFrame(function frame(time) {
-  // A hidden tab gets no frames, so the time between two can be long.
-  if (isPlaying) cluster.tick(SPEED * Math.min(100, Math.max(0, time - lastFrame)));
-  lastFrame = time;
+/** @param {() => void} change throws if the cluster rejects it, as for a key with a space */
+function act(change) {
+  try {
+    change();
+    find('#error').textContent = '';
+  } catch (error) {
+    find('#error').textContent = /** @type {Error} */ (error).message;
+  }
   draw();
-  requestAnimationFrame(frame);
+}
+
+/** @param {boolean} shouldPlay */
+function setPlaying(shouldPlay) {
+  isPlaying = shouldPlay;
+  find('#play').textContent = isPlaying ? 'Pause' : 'Play';
+}
+
+/** @param {import('raft-playground/sim').Operation} operation */
+function submit(operation) {
+  const fields = new FormData(form);
+  const key = String(fields.get('key')).trim();
+  const value = operation === 'put' ? String(fields.get('value')).trim() : undefined;
+  const request = cluster.submit({ client: 'c1', operation, key, value });
+  const item = document.createElement('li');
+  item.append(`${operation} ${key} ${value ?? ''} → `, document.createElement('b'));
+  find('#requests').prepend(item);
+  waitingRequests.set(request, item);
+}
+
+/**
+ * Each panel is created once and then updated, so that its buttons keep the keyboard focus.
+ *
+ * @param {string} id
+ */
+function addServerPanel(id) {
+  const template = /** @type {HTMLTemplateElement} */ (find('#server'));
+  const panel = find('article', document.importNode(template.content, true));
+  const isUp = () => cluster.view().nodes.some((server) => server.id === id && server.up);
+  panel.id = id;
+  find('.power', panel).onclick = () => act(() => cluster.apply(isUp() ? `crash ${id}` : `restart ${id}`));
+  find('.isolate', panel).onclick = () => act(() => cluster.apply(`isolate ${id}`));
+  find('.isolate', panel).textContent = `Isolate ${id}`;
+  find('#servers').append(panel);
+}
+
+function animate() {
+  const now = performance.now();
+  const elapsedMicros = 1000 * Math.min(now - lastFrame, MAX_FRAME_MS);
+  lastFrame = now;
+  if (isPlaying) {
+    cluster.tick(elapsedMicros * Number(speed.value));
+    draw();
+  }
+  requestAnimationFrame(animate);
+}
+
+find('#play').onclick = () => setPlaying(!isPlaying);
+find('#step').onclick = () => {
+  setPlaying(false);
+  act(() => cluster.step());
+};
+find('#heal').onclick = () => act(() => cluster.apply('heal'));
+form.addEventListener('submit', (event) => {
+  event.preventDefault();
+  const operation = event.submitter?.getAttribute('value') ?? 'put';
+  act(() => submit(/** @type {import('raft-playground/sim').Operation} */ (operation)));
 });
+
+for (const { id } of cluster.view().nodes) addServerPanel(id);
+// Skips the wait for the first election timeout.
+cluster.runUntil(() => cluster.view().messages.length > 0);
+setPlaying(!matchMedia('(prefers-reduced-motion: reduce)').matches);
+draw();
+animate();

@@ -6,6 +6,8 @@ import { once } from 'node:events';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
+import { build } from 'esbuild';
+import { MINIMAL_FILES } from '../../tools/bundle/minimal.mjs';
 import { staticServer } from '../../tools/shared/serve.mjs';
 import { cleanups, expect, HOME, newPage, seeLeader, serve } from './user.js';
 
@@ -21,7 +23,7 @@ function runInNode(code) {
 /** The first block of code in this language. @param {string} file @param {string} language */
 const readBlock = (file, language) => readFileSync(file, 'utf8').split(`\`\`\`${language}\n`)[1].split('```')[0];
 
-for (const file of ['index.html', 'main.js']) cpSync(join('examples/front-end', file), join(HOME, file));
+for (const file of MINIMAL_FILES) cpSync(join('examples/front-end', file), join(HOME, file));
 writeFileSync(join(HOME, 'package.json'), '{ "type": "module" }');
 const filename = run('npm', 'pack', '--loglevel=error', resolve('target/npm')).trim();
 run('npm', 'install', '--offline', '--no-audit', '--no-fund', `./${filename}`);
@@ -62,13 +64,26 @@ for (const browser of /** @type {const} */ (['chromium', 'firefox'])) {
   test(`in ${browser}, the small front end draws messages and a leader, also after a crash`, async () => {
     const page = await newPage(browser);
     await page.goto(url);
+    await expect(page.locator('article')).toHaveCount(5);
+    for (const name of ['Step', 'Play']) await page.getByRole('button', { name }).click();
     await page.waitForFunction(() => document.querySelector('.leader') && document.querySelector('.message'));
-    await page.getByRole('button', { name: 'Crash the leader' }).click();
+    await page.getByLabel('Speed').selectOption('Real time');
+    await page.locator('article', { hasText: 'leader' }).getByRole('button', { name: 'Crash' }).click();
     await expect(page.locator('.down')).toHaveCount(1);
     await expect(page.locator('.leader')).toHaveCount(1);
     await page.close();
   });
 }
+
+test('the recipe for esbuild loads the wasm in a browser', async () => {
+  const contents = `${readBlock('docs/sim/reference.md', 'js')}document.title = cluster.step();`;
+  const options = { bundle: true, format: 'esm', loader: { '.wasm': 'file' }, publicPath: '/out' };
+  await build({ ...options, stdin: { contents, resolveDir: HOME }, outfile: join(HOME, 'out/bundle.js') });
+  writeFileSync(join(HOME, 'bundled.html'), '<script type="module" src="out/bundle.js"></script>');
+  const page = await newPage();
+  await page.goto(`${url}bundled.html`);
+  await expect(page).toHaveTitle('true');
+});
 
 test('the element shows a leader', async () => {
   const script = '<script type="module" src="node_modules/raft-playground/raft-playground.js"></script>';

@@ -179,6 +179,8 @@ test('a lesson rejects a picture of a newer version and offers a reload, and eac
     await page.locator('#figure-1').scrollIntoViewIfNeeded();
     await expect(page.locator('#figure-1 .stage .head').first()).toBeVisible();
   }
+  await page.goto(`${url}minimal/`);
+  await expect(page.locator('#servers article')).toHaveCount(5);
   await page.goto(`${url}docs/hosting.html`);
   await expect(page.locator('h1')).toContainText('Host your own site');
   await page.goto(`${url}?lecture=ten_minutes&lang=de`);

@@ -15,6 +15,7 @@ import { withFirstScreen } from './first-screen.mjs';
 import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { frontPage } from '../site/front-page.mjs';
 import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
+import { copyMinimal } from './minimal.mjs';
 import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
 import { writeSearchIndex } from '../search/search-index.mjs';
@@ -481,6 +482,7 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
     bundleRoom(from, join(to, 'room'), options),
     bundleCluster(from, join(to, 'cluster'), options),
     bundleTest(from, to, options),
+    copyMinimal(join(from, '../examples/front-end'), join(to, 'minimal')),
   ]);
   // After an error, no part may still write into the folder when it is removed.
   await Promise.allSettled(parts);

@@ -23,7 +23,7 @@ const ZIP = 'raft-playground.zip';
 const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
 
 /** The folders that have pages. */
-const FOLDERS = ['s', 'stories', 'teach', 'learn', 'docs', 'room', 'cluster'];
+const FOLDERS = ['s', 'stories', 'teach', 'learn', 'docs', 'room', 'cluster', 'minimal'];
 
 const HOW_TO_START = `Raft Playground, for a computer without a network
 

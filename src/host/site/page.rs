@@ -12,7 +12,7 @@ use crate::host::{output, source};
 use crate::sim::Refused;
 
 /// If one of these has changed in a clone, its page is out of date.
-const SOURCES: [&str; 6] = ["src", "www", "tools", "docs", "README.md", "CHANGELOG.md"];
+const SOURCES: [&str; 7] = ["src", "www", "tools", "docs", "examples/front-end", "README.md", "CHANGELOG.md"];
 
 pub(crate) fn load() -> Result<Files, Refused> {
     if let Some(clone) = source::clone()? {
