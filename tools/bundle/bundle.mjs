@@ -263,8 +263,9 @@ async function bundleElement(from, to, wasm, options) {
   const viewOptions = { ...hashed, entryPoints: [view], splitting: true, plugins };
   const { metafile } = await build({ ...(await withFewChunks(viewOptions, view)), metafile: true });
   const viewOutput = Object.keys(metafile.outputs).find((path) => metafile.outputs[path].entryPoint === view) ?? '';
-  const entries = { 'view.js': basename(viewOutput), 'raft-playground.js': 'raft-playground.js' };
-  const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, 'shell/embed', entry));
+  const unversioned = ['raft-playground.js', 'latest-view.js', 'frame.js'];
+  const entries = { 'view.js': basename(viewOutput), ...Object.fromEntries(unversioned.map((name) => [name, name])) };
+  const entryPoints = unversioned.map((entry) => join(from, 'shell/embed', entry));
   await build({ ...shared, entryPoints, plugins: [...(shared.plugins ?? []), separateFiles(entries)] });
   await build({ ...shared, entryPoints: [join(from, 'shell/startup/worker.js')], splitting: true });
   const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));

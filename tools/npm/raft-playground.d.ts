@@ -18,7 +18,7 @@ export interface FigureAttributes {
   src?: string;
   scene?: string | number;
   moment?: string;
-  controls?: 'none' | 'step' | 'full';
+  controls?: 'none' | 'playback' | 'step' | 'full';
   questions?: boolean | '';
   rules?: boolean | '';
   theme?: 'light' | 'dark' | 'auto';
@@ -50,13 +50,13 @@ export type Selected = { kind: 'node' | 'client' | 'message'; id: string } | { k
 
 /** The events. They bubble, also out of a shadow root. */
 export interface FigureEventMap {
-  /** The content is visible. */
+  /** The content has loaded. */
   ready: CustomEvent<null>;
   /** Another scene began. */
   scene: CustomEvent<Scene>;
   /** The reader has answered a question. */
   answered: CustomEvent<{ question: string; isRight: boolean }>;
-  /** An attribute has a wrong value. */
+  /** An attribute has a wrong value, or the content could not be loaded. */
   refused: CustomEvent<string>;
   /** In the Lab: something happened in the cluster. */
   'cluster-event': CustomEvent<LoggedEvent>;
@@ -111,6 +111,8 @@ type AllEvents = Omit<HTMLElementEventMap, keyof FigureEventMap> & FigureEventMa
 export class RaftPlayground extends HTMLElement {
   /** Undefined before `ready`, and while the recording of a chosen story plays. */
   get session(): Session | undefined;
+  /** Loads the figure wherever it is on the page, as the other methods do. Rejects if it has nothing to show. */
+  load(): Promise<void>;
   play(): void;
   pause(): void;
   /** Goes forwards by so many scenes, or back with a negative number. */

@@ -56,7 +56,7 @@ export async function planSite() {
     '(style|late|site|overview|picture|lab|plots|break|learn|test).css',
     '(main|first-paint|worker|theme|footer|gallery|test|raft-playground|frame|frame-error|sim).js',
     `(learn|results|sliders|practice|practice-${language}).js`,
-    '(open-story|register-worker|service-worker).js',
+    '(latest-view|open-story|register-worker|service-worker).js',
     'reload-offer.(js|css)',
     'pack-[0-9a-f]{16}.json',
     '(raft|fast|all_protocols)(.js|_bg.wasm)',

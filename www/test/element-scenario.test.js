@@ -1,9 +1,12 @@
 // Where the element gets its scenario from, and what it tells an author if that fails.
 
 import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { fetchText } from '../shell/embed/fetch-text.js';
-import { isCutOff } from '../shell/embed/inline-scenario.js';
+import { findIgnoredAttributes } from '../shell/embed/ignored-attributes.js';
+import { intactText } from '../shell/embed/inline-damage.js';
+import { looksLikeScenario } from '../shell/embed/inline-scenario.js';
 
 const FILE = new URL('https://docs.example/guide/failover/ours.toml');
 
@@ -20,15 +23,58 @@ test('a file that does not load is named with its status, and CORS only if there
 });
 
 /** An element at the end of its parent. */
-const lastIn = (localName, textContent) => ({ textContent, parentElement: { localName }, nextSibling: null });
+const lastIn = (localName) => ({ parentElement: { localName }, nextSibling: null });
+const read = (text, element = lastIn('div')) => intactText({ text, isBare: true }, element);
 
 test('a scenario is cut off if its paragraph ends before or inside its script', () => {
   for (const text of ["\nscript = '''\ntimeout n1", 'seed = 2\nscript = """', '\ntitle = "Ours"\nnum_nodes = 3']) {
-    assert.ok(isCutOff(lastIn('p', text)), text);
-    assert.ok(!isCutOff(lastIn('pre', text)), text);
-    assert.ok(!isCutOff({ ...lastIn('p', text), nextSibling: {} }), text);
+    assert.throws(() => read(text, lastIn('p')), /incomplete/);
+    assert.equal(read(text, lastIn('pre')), text);
+    assert.equal(read(text, { ...lastIn('p'), nextSibling: {} }), text);
   }
-  for (const text of ['', 'An election.', 'script = "crash n1"', `script = '''\nsay """\n'''`]) {
-    assert.ok(!isCutOff(lastIn('p', text)), text);
+  for (const text of ['script = "crash n1"', `script = '''\nsay """\n'''`]) assert.equal(read(text, lastIn('p')), text);
+});
+
+test('every built-in scenario is recognized, and rejected once its lines are joined', () => {
+  for (const name of readdirSync('www/scenarios').filter((name) => name.endsWith('.toml') && name !== 'list.toml')) {
+    const text = readFileSync(`www/scenarios/${name}`, 'utf8').trim();
+    const joined = text.replace(/\s+/g, ' ');
+    const refilled = joined.replace(/(.{1,72}) /g, '$1\n  ');
+    assert.ok([text, joined, refilled].every(looksLikeScenario), name);
+    assert.equal(read(text), text);
+    // Settings alone are left to the parser, which rejects two on one line.
+    if (/^script/m.test(text)) assert.throws(() => read(joined), /line breaks/, name);
+  }
+});
+
+test('a comment cannot swallow the lines that were joined to it', () => {
+  for (const text of ['# Small num_nodes = 3', "script = ''' crash n1 # first crash n2 '''"]) {
+    assert.throws(() => read(text), /line breaks/, text);
+  }
+  for (const text of ['seed = 2\n# script = "crash n1"', "script = ''' drop n1->n2#7 '''"])
+    assert.equal(read(text), text);
+});
+
+test('settings or steps alone are meant as a scenario, and a caption is not', () => {
+  for (const text of ['num_nodes = 3', 'seed = 2 traffic = true', '[network]\nloss = "5%"', 'say "One."\ncrash n1']) {
+    assert.ok(looksLikeScenario(text), text);
+  }
+  const captions = [
+    '',
+    'Loading…',
+    'x=1 is committed.',
+    'term = 2 on all servers',
+    'Enable JavaScript.',
+    '#3: n1 wins',
+  ];
+  for (const text of captions) assert.ok(!looksLikeScenario(text), text);
+});
+
+test('attributes without an effect get a warning, and those of HTML and frameworks do not', () => {
+  globalThis.HTMLElement = { prototype: { id: '', tabIndex: 0 } };
+  const quiet = 'id tabindex class role aria-label data-v-1a x-show :scene @ready _ngcontent-c1 client:load nodes';
+  assert.deepEqual(findIgnoredAttributes(quiet.split(' '), false), []);
+  for (const name of ['story', 'pre_vote', 'pre-vote', 'senario', 'src', 'seed']) {
+    assert.match(findIgnoredAttributes(['scenario', name], false).join(), new RegExp(`^The attribute “${name}”`));
   }
 });

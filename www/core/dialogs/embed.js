@@ -4,9 +4,9 @@ import { html, nothing, render } from 'lit-html';
 import { oneLine } from '../model/control-characters.js';
 import { errorMessage } from '../model/format.js';
 import { FORMATS } from '../model/formats.js';
+import { inlineElement } from '../model/inline-element.js';
 import { exportSvg, toPng } from '../../views/stage/export.js';
 import { pictureFile } from '../../views/stage/picture-file.js';
-import { escapeXml } from '../../views/stage/to-svg.js';
 import css from '../styles/picture-file.css?text';
 import { copyText } from '../widgets/clipboard.js';
 import { openDialog } from '../widgets/dialog.js';
@@ -36,7 +36,7 @@ export function elementSnippet({ story, scene, text, hasQuestions }) {
   const script = `<script type="module" src="${fileUrl('raft-playground.js')}"></script>`;
   const element = story
     ? `<raft-playground scenario="${story}" scene="${scene}"></raft-playground>`
-    : `<raft-playground${hasQuestions ? ' questions' : ''}>\n${escapeXml(text.trim())}\n</raft-playground>`;
+    : inlineElement(text, hasQuestions);
   return `${script}\n${element}`;
 }
 

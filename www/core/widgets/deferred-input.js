@@ -5,6 +5,7 @@
 
 import { focusedElement } from './focus.js';
 import { focusContextOf } from './focus-context.js';
+import { isElement, isKeyEvent } from './any-window.js';
 import { commandFor, shortcutKey } from './keys.js';
 import { readPreference } from './preferences.js';
 
@@ -21,14 +22,15 @@ const awaitingField = new WeakSet();
  */
 export function deferKey(event, app, root) {
   const { inputs } = app;
-  if (!inputs.isBlocked || !(event instanceof KeyboardEvent)) return;
+  if (!inputs.isBlocked || !isKeyEvent(event)) return;
 
   const focus = focusContextOf(event.target);
   const allowsCharacters = readPreference('keys') !== 'off';
   const command = commandFor(event, focus, allowsCharacters)?.command;
   // Lectures and the selected thing use characters that have no command.
   const isCharacter = shortcutKey(event, focus, allowsCharacters)?.length === 1;
-  const repeatsClick = event.repeat && event.key === 'Enter' && event.target instanceof HTMLButtonElement;
+  const repeatsClick =
+    event.repeat && event.key === 'Enter' && isElement(event.target) && event.target.matches('button');
   if (!command && !isCharacter && !repeatsClick) return;
 
   const opensField = opensTextField(command, app);
@@ -78,7 +80,7 @@ function opensTextField(command, app) {
  */
 export function deferClick(event, inputs) {
   // A script that clicks, as for a download, expects the effect right away.
-  if (!inputs.isBlocked || !event.isTrusted || !(event.target instanceof Element)) return false;
+  if (!inputs.isBlocked || !event.isTrusted || !isElement(event.target)) return false;
 
   // The next scene can replace the icon in a button.
   const receiver = event.target.closest('button') ?? event.target;
@@ -102,10 +104,10 @@ export function deferClick(event, inputs) {
  */
 export function deferValues(event, inputs) {
   const { target } = event;
-  if (!inputs.isBlocked || !(target instanceof Element)) return false;
+  if (!inputs.isBlocked || !isElement(target)) return false;
 
-  const isForm = target instanceof HTMLFormElement;
-  const controls = isForm ? [...target.elements] : [target];
+  const isForm = target.localName === 'form';
+  const controls = isForm ? Array.from(/** @type {HTMLFormElement} */ (target).elements) : [target];
   const fields = /** @type {HTMLInputElement[]} */ (controls.filter((control) => focusContextOf(control).isText));
   // A checkbox has waited with its click.
   if (!isForm && fields.length === 0) return false;

@@ -1,5 +1,7 @@
 // What the focused element does with keys itself. A recording needs this long before keyboard.js has an app to control.
 
+import { isElement } from './any-window.js';
+
 /** @typedef {import('./keys.js').FocusContext} FocusContext */
 
 const INPUTS_WITHOUT_TEXT = new Set([
@@ -20,15 +22,14 @@ const INPUTS_WITHOUT_TEXT = new Set([
  */
 export function focusContextOf(target) {
   // A closed dialog keeps the focus until the browser draws again. A key pressed before that is meant for the page.
-  const isGone = target instanceof Element && target.closest('dialog:not([open])') !== null;
-  const element = target instanceof Element && !isGone ? target : document.body;
+  const isGone = isElement(target) && target.closest('dialog:not([open])') !== null;
+  const element = isElement(target) && !isGone ? target : document.body;
   const isInside = (/** @type {string} */ selector) => element.closest(selector) !== null;
-  const field = element.closest('input, textarea, select, [contenteditable]');
-  const isText = field !== null && !(field instanceof HTMLInputElement && INPUTS_WITHOUT_TEXT.has(field.type));
+  const field = /** @type {HTMLInputElement | null} */ (element.closest('input, textarea, select, [contenteditable]'));
+  const isText = field !== null && !INPUTS_WITHOUT_TEXT.has(field.type);
   const scrolls = isInside('input, [role="slider"], .scroll, .panel');
   const { scrollHeight, clientHeight } = document.documentElement;
-  const root = element.getRootNode();
-  const scope = root instanceof ShadowRoot ? root : document;
+  const scope = element.isConnected ? /** @type {Document | ShadowRoot} */ (element.getRootNode()) : document;
   return {
     isText,
     // Things in the ring are buttons for screen readers, but shortcuts work there.

@@ -1,15 +1,21 @@
 // Where the focus is and where it goes, also inside of custom elements, of which the document knows only the outermost.
 
-/** The element that has the focus. */
-export function focusedElement() {
-  let element = document.activeElement;
-  while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
-  return element;
+import { isElement } from './any-window.js';
+
+/**
+ * The element that has the focus, also inside an iframe into which a page has moved a figure.
+ *
+ * @param {DocumentOrShadowRoot} [root]
+ * @returns {Element | null}
+ */
+export function focusedElement({ activeElement } = document) {
+  const inner = activeElement?.shadowRoot ?? /** @type {HTMLIFrameElement | null} */ (activeElement)?.contentDocument;
+  return inner?.activeElement ? focusedElement(inner) : activeElement;
 }
 
 /** @param {Element | null | undefined} element */
 function focus(element) {
-  if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });
+  if (isElement(element)) element.focus({ preventScroll: true });
 }
 
 /** The figure of the stage that contains the focus. It takes the focus, but leaves the keys to the shortcuts. */
@@ -18,7 +24,7 @@ const figureNearFocus = () => focusedElement()?.closest('.stage-page')?.querySel
 /** The part of an embedded element that keeps the focus when no control should have it. The page itself needs none. */
 function focusedGroup() {
   const active = focusedElement();
-  const isEmbedded = active?.getRootNode() instanceof ShadowRoot;
+  const isEmbedded = active?.getRootNode() !== active?.ownerDocument;
   const group = active?.closest('[role="group"][tabindex="-1"]:not(svg)');
   return group ?? (isEmbedded ? figureNearFocus() : undefined);
 }
@@ -28,7 +34,7 @@ export function leaveControl() {
   const active = focusedElement();
   const group = focusedGroup();
   if (group) focus(group);
-  else if (active instanceof HTMLElement || active instanceof SVGElement) active.blur();
+  else if (isElement(active)) active.blur();
 }
 
 /** The same for a user of the keyboard, who must still see where the focus is: on a stage it goes to the figure. */

@@ -6,6 +6,7 @@
 import { deferClick, deferKey, deferValues } from './deferred-input.js';
 import { focusedElement, leaveControl, leaveControlByKey } from './focus.js';
 import { focusContextOf } from './focus-context.js';
+import { isElement, isKeyEvent } from './any-window.js';
 import { commandFor, shortcutKey } from './keys.js';
 import { readPreference } from './preferences.js';
 
@@ -57,7 +58,7 @@ export function listenToKeys(target, app, signal, actionWithKey) {
   target.addEventListener('keydown', (event) => deferKey(event, app, target), capturing);
 
   const onKey = (/** @type {Event} */ event) => {
-    if (!(event instanceof KeyboardEvent) || event.defaultPrevented) return;
+    if (!isKeyEvent(event) || event.defaultPrevented) return;
     const isUsed = handleKey(event, app, actionWithKey);
     if (isUsed) event.preventDefault();
   };
@@ -110,11 +111,11 @@ function closeEverything(app) {
  */
 function releaseFocus({ type, target }) {
   const active = focusedElement();
-  const isOnActive = active && target instanceof Node && active.contains(target);
+  const isOnActive = active && isElement(target) && active.contains(target);
   if (!isOnActive) return;
   const { isText, isControl, isModal } = focusContextOf(active);
   // A select element is open after a click, and done after a change.
-  const isDone = active instanceof HTMLSelectElement ? type === 'change' : !isText;
+  const isDone = active.matches('select') ? type === 'change' : !isText;
   const takesKeys = isControl || active.matches('.scroll, .panel');
   if (isDone && takesKeys && !isModal) leaveControl();
 }

@@ -1,5 +1,7 @@
 // Where a menu appears: beside what it is about, or on a phone as a sheet at the edge of the screen.
 
+import { windowOf } from './any-window.js';
+
 /**
  * In window coordinates.
  *
@@ -29,8 +31,9 @@ export function placeMenu(menu, at) {
   // Slides around an embedded figure are scaled. A popover is still placed in window coordinates.
   menu.popover = 'manual';
   menu.showPopover?.();
+  const { innerWidth, innerHeight } = windowOf(menu);
   const isTouch = matchMedia('(pointer: coarse)').matches;
-  const isNarrow = matchMedia('(max-width: 40rem)').matches;
+  const isNarrow = windowOf(menu).matchMedia('(max-width: 40rem)').matches;
   // A list that covers no figure can stay a list on a tablet, or in a narrow window with a mouse.
   const isSheet = at.subject ? isTouch || isNarrow : isTouch && isNarrow;
   if (isSheet) {

@@ -1,6 +1,7 @@
 // A popup menu. Arrow keys, Home and End move in it, Esc and a click elsewhere close it. At most one menu is open.
 
 import { focusedElement, rememberFocus } from './focus.js';
+import { isElement, windowOf } from './any-window.js';
 import { placeMenu } from './menu-place.js';
 
 /** @typedef {import('../model/thing-actions.js').Action} Action */
@@ -48,12 +49,12 @@ export function openMenu(host, at, title, actions, facts = '') {
     if (action && !action.disabledReason) close(action, { byPointer });
   };
 
+  host.append(menu);
   const controls = { menu, items, actions, choose, close };
   listenToPointer(controls, signal);
   menu.addEventListener('keydown', (event) => handleKey(event, controls));
-  window.addEventListener('resize', () => close(), { signal });
+  windowOf(host).addEventListener('resize', () => close(), { signal });
 
-  host.append(menu);
   placeMenu(menu, at);
   at.element?.setAttribute('data-selected', '');
   (items[0] ?? menu).focus({ preventScroll: true });
@@ -119,12 +120,12 @@ function listenToPointer({ menu, items, actions, choose, close }, signal) {
     const path = event.composedPath();
     if (path.includes(menu)) return;
     // Time stands still while a menu is open. The play button must see that, so the menu outlasts its press.
-    const isPlayButton = path.some((each) => each instanceof Element && each.matches(PLAY_BUTTON));
+    const isPlayButton = path.some((each) => isElement(each) && each.matches(PLAY_BUTTON));
     const closingEvent = isPlayButton ? 'click' : 'pointerdown';
     if (event.type === closingEvent) close(undefined, { restoresFocus: false });
   };
-  window.addEventListener('pointerdown', closeIfOutside, { signal, capture: true });
-  window.addEventListener('click', closeIfOutside, { signal });
+  windowOf(menu).addEventListener('pointerdown', closeIfOutside, { signal, capture: true });
+  windowOf(menu).addEventListener('click', closeIfOutside, { signal });
 }
 
 /**
@@ -171,7 +172,8 @@ function handleKey(event, { items, actions, choose, close }) {
 export async function openButtonMenu(button, commands) {
   const { left, top, bottom } = button.getBoundingClientRect();
   const host = /** @type {HTMLElement} */ (button.closest('.playground'));
-  const at = top < innerHeight / 2 ? { x: left, y: bottom + 4 } : { x: left, y: top - 4, isAbove: true };
+  const at =
+    top < windowOf(button).innerHeight / 2 ? { x: left, y: bottom + 4 } : { x: left, y: top - 4, isAbove: true };
   const chosen = await openMenu(host, at, button.getAttribute('aria-label') ?? button.innerText, commands);
   await commands.find((command) => command === chosen)?.run();
 }

@@ -6,6 +6,7 @@
 // The figures are SVG and no canvas, so that focus, tooltips and clicks work as on any page.
 
 import { focusedElement } from './focus.js';
+import { isElement } from './any-window.js';
 
 /** @typedef {[tag: string, attributes: Record<string, string | number>, text?: string]} Shape */
 
@@ -104,7 +105,7 @@ export class SvgRenderer {
 
   /** @param {EventTarget | null} target the element of a mark, or one of its shapes */
   markAt(target) {
-    const element = target instanceof Element ? target.closest('[data-key]') : null;
+    const element = isElement(target) ? target.closest('[data-key]') : null;
     return this.drawn.get(element?.getAttribute('data-key') ?? '')?.mark;
   }
 

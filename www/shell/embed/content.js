@@ -1,5 +1,7 @@
 // One thing that the element shows, until another one is ready: a story on the stage, or the Lab.
 
+import { isElement } from '../../core/widgets/any-window.js';
+
 /** @typedef {import('../../views/story/player.js').StoryPlayer} StoryPlayer */
 /**
  * What the stage and the Lab have in common.
@@ -42,7 +44,7 @@ export class Content {
     this.page.replaceChildren(sentence, create('div', 'stage'), create('div', 'stage-controls'));
     // These keys press a button. Slides around the figure would turn.
     this.page.addEventListener('keydown', (event) => {
-      const isButton = event.target instanceof Element && event.target.closest('button') !== null;
+      const isButton = isElement(event.target) && event.target.closest('button') !== null;
       if (isButton && [' ', 'Enter'].includes(event.key)) event.stopPropagation();
     });
   }

@@ -13,10 +13,10 @@ const METHODS = ['play', 'pause', 'step', 'goTo', 'ask', 'open'];
 const figure = /** @type {import('./raft-playground.js').RaftPlayground} */ (document.createElement('raft-playground'));
 const query = new URLSearchParams(location.search);
 for (const [name, value] of query) {
-  if (/^[a-z][\w-]*$/i.test(name)) figure.setAttribute(name, value);
+  if (name !== 'format' && /^[a-z][\w-]*$/i.test(name)) figure.setAttribute(name, value);
 }
 Object.assign(document.body.style, { margin: '0' });
-Object.assign(figure.style, { height: '100vh', aspectRatio: 'auto', margin: '0' });
+Object.assign(figure.style, { height: '100vh', margin: '0' });
 if (!isNewer('link', query.get('format'))) document.body.append(figure);
 else document.body.append(NEWER.link);
 
@@ -29,7 +29,7 @@ const send = (event, detail) => parent.postMessage({ raftPlayground: event, deta
 for (const type of ['ready', 'scene', 'answered', 'refused']) {
   figure.addEventListener(type, (event) => send(type, /** @type {CustomEvent} */ (event).detail));
 }
-/** As in shell/embed/host-styles.js. */
+/** As in styles/shadow-root.css. */
 const [narrow, wide] = query.has('rules') ? [2, 2 / 3] : [5 / 4, 9 / 16];
 const sendHeight = () => send('height', Math.round(innerWidth * (innerWidth < 500 ? narrow : wide)));
 let width = 0;

@@ -1,46 +1,97 @@
 // Follows the theme of the page around the element, also when the reader switches it.
 
+import { ancestorsOf } from './ancestors.js';
+
+/** Text that is lighter than this is hard to read on white, so it is meant for a dark background. */
+const LIGHT_TEXT = 0.7;
+const POLL_MS = 250;
+
 /**
- * @param {string} color as in a computed style, for example `rgb(20, 20, 20)`
- * @returns {number | undefined} from 0 to 1; undefined if it is transparent
+ * How light the first color in a computed style is. Browsers compute every notation to one of these few functions.
+ *
+ * @param {string} value such as `oklch(0.2 0.04 265)`, or a gradient
+ * @returns {number | undefined} from 0 to 1; undefined if there is no color, or it is mostly transparent
  */
-function brightness(color) {
-  const [red, green, blue, alpha = 1] = (color.match(/[\d.]+/g) ?? []).map(Number);
-  return alpha < 0.5 || blue === undefined ? undefined : (0.3 * red + 0.6 * green + 0.1 * blue) / 255;
+export function lightnessOf(value) {
+  const match = /\b(rgba?|(?:ok)?(?:lab|lch)|color)\((.*?)\)/.exec(value);
+  if (!match) return undefined;
+  const words = match[2].split(/[\s,/]+/);
+  const space = match[1] === 'color' ? String(words.shift()) : match[1];
+  // A channel can be `none`.
+  const [first, second, third, alpha = 1] = words.map((word) => Number(word) || 0);
+  if (alpha < 0.5) return undefined;
+
+  if (space.startsWith('ok')) return first;
+  if (['lab', 'lch'].includes(space)) return first / 100;
+  const mean = 0.3 * first + 0.6 * second + 0.1 * third;
+  if (space.startsWith('rgb')) return mean / 255;
+  return /linear|xyz/.test(space) ? Math.sqrt(mean) : mean;
 }
 
 /**
- * The first background behind the element decides.
+ * The nearest background decides. If that is a photo, or the page has none, its text color and color scheme do.
  *
  * @param {HTMLElement} element
- * @returns {'light' | 'dark'}
  */
-function readTheme(element) {
-  const wanted = element.getAttribute('theme');
-  if (wanted === 'light' || wanted === 'dark') return wanted;
-  for (let parent = element.parentElement; parent; parent = parent.parentElement) {
-    const bright = brightness(getComputedStyle(parent).backgroundColor);
-    if (bright !== undefined) return bright < 0.5 ? 'dark' : 'light';
+function isOnDarkPage(element) {
+  for (const ancestor of ancestorsOf(element)) {
+    const { backgroundColor, backgroundImage } = getComputedStyle(ancestor);
+    // A gradient on top of a color is often only a pattern, such as dots.
+    const lightness = lightnessOf(backgroundColor) ?? lightnessOf(backgroundImage);
+    if (lightness !== undefined) return lightness < 0.5;
+    if (backgroundImage.includes('url(')) break;
   }
-  const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
-  const supportsDark = getComputedStyle(document.documentElement).colorScheme.includes('dark');
-  return isDark && supportsDark ? 'dark' : 'light';
+
+  const { color, colorScheme } = getComputedStyle(element);
+  const hasLightText = (lightnessOf(color) ?? 0) > LIGHT_TEXT;
+  const usesLightScheme = colorScheme.includes('light') && !matchMedia('(prefers-color-scheme: dark)').matches;
+  return hasLightText || (colorScheme.includes('dark') && !usesLightScheme);
 }
 
-/**
- * @param {HTMLElement} element
- * @param {(theme: 'light' | 'dark') => void} onChange called at once, and after each change
- * @returns {AbortController} ends the observation
- */
-export function hostTheme(element, onChange) {
-  const controller = new AbortController();
-  const update = () => onChange(readTheme(element));
-  // Pages switch their theme with a class or an attribute of the root or the body.
-  const observer = new MutationObserver(() => requestAnimationFrame(update));
-  for (const root of [document.documentElement, document.body]) observer.observe(root, { attributes: true });
-  observer.observe(element, { attributeFilter: ['theme'] });
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', update, { signal: controller.signal });
-  controller.signal.addEventListener('abort', () => observer.disconnect());
-  update();
-  return controller;
+export class HostTheme {
+  #element;
+  #onChange;
+  #observer = new MutationObserver(() => this.#update());
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #timer;
+  /** `light` or `dark`. */
+  name = '';
+
+  /**
+   * @param {HTMLElement} element
+   * @param {(name: string) => void} onChange
+   */
+  constructor(element, onChange) {
+    this.#element = element;
+    this.#onChange = onChange;
+    // Most pages switch their theme with a class or another attribute, and the figure follows in the same frame.
+    for (const each of [element, ...ancestorsOf(element)]) this.#observer.observe(each, { attributes: true });
+    this.#update();
+  }
+
+  /**
+   * A transition, a media query or another style sheet can change the colors too. No event covers them all, so a
+   * visible figure polls.
+   *
+   * @param {boolean} isVisible
+   */
+  setVisible(isVisible) {
+    clearInterval(this.#timer);
+    if (!isVisible) return;
+    this.#timer = setInterval(() => this.#update(), POLL_MS);
+    this.#update();
+  }
+
+  #update() {
+    let name = this.#element.getAttribute('theme');
+    if (name !== 'light' && name !== 'dark') name = isOnDarkPage(this.#element) ? 'dark' : 'light';
+    if (name === this.name) return;
+    this.name = name;
+    this.#onChange(name);
+  }
+
+  destroy() {
+    clearInterval(this.#timer);
+    this.#observer.disconnect();
+  }
 }

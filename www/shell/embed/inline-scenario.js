@@ -1,31 +1,56 @@
 // A scenario between the tags of the element. Anything else there, such as a picture, is visible until it is ready.
 
-/** @typedef {Pick<Element, 'textContent' | 'parentElement' | 'nextSibling'>} Host */
+/**
+ * @typedef {object} InlineScenario
+ * @property {string} text
+ * @property {boolean} isBare whether it lacks a <pre> or <script>, so that a formatter may have changed its lines
+ */
 
-const SCRIPT = /^[^\S\r\n]*script\s*=/m;
-const STARTS_WITH_KEY = /^\s*[a-z_]+ *= *["'\d]/;
-const MULTILINE_SCRIPT = /^\s*script\s*=\s*('''|""")(.*)/ms;
+/** A setting with a TOML value, which is followed by another one if the line breaks are lost. `x=1` is a caption. */
+const SETTING = /^\s*[a-z][\w.]{2,} *= *(["'[]|(\d\S*|true|false) *($|#|\[|[\w.]+ *=))/m;
+const SCRIPT = /^ *script\s*=|\sscript\s*=\s*["']/m;
+/** Lines of a script, without `script =` around them. */
+export const STEPS = /^\s*(say "|at \d+m?s\b|(timeout|crash|partition|isolate|put) [nc]\d)/;
 
 /**
- * @param {Host} element
- * @returns {string | undefined} undefined if it has none
+ * Whether an author meant a text as a scenario, and not as a fallback. It need not be valid.
+ *
+ * @param {string} text
  */
-export function inlineScenario({ textContent }) {
-  const text = textContent?.trim() ?? '';
-  return SCRIPT.test(text) ? text : undefined;
+export function looksLikeScenario(text) {
+  const startsLikeToml = text.search(SETTING) === 0 || /^\s*(#|\[\w+\]).*\w{3} *=/s.test(text);
+  return startsLikeToml || SCRIPT.test(text) || STEPS.test(text);
 }
 
 /**
- * Whether the element has only the start of a scenario. Python-Markdown ends a paragraph at a blank line, and the
- * browser then closes the element with that paragraph. The rest has become other paragraphs, and cannot be recovered.
+ * Like `textContent`, but with the line breaks that editors and syntax highlighters write as elements.
  *
- * @param {Host} element
+ * @param {Node} node
+ * @returns {string}
  */
-export function isCutOff({ textContent, parentElement, nextSibling }) {
-  const endsParagraph = parentElement?.localName === 'p' && nextSibling === null;
-  if (!endsParagraph) return false;
-  const text = textContent ?? '';
-  if (!SCRIPT.test(text)) return STARTS_WITH_KEY.test(text);
-  const [, quotes, rest] = MULTILINE_SCRIPT.exec(text) ?? [];
-  return quotes !== undefined && !rest.includes(quotes);
+function textOf(node) {
+  if (node.nodeType === Node.TEXT_NODE) return node.textContent ?? '';
+  const text = [...node.childNodes].map(textOf).join('');
+  const endsLine = ['BR', 'P', 'DIV'].includes(node.nodeName) && !text.endsWith('\n');
+  return endsLine ? `${text}\n` : text;
+}
+
+/**
+ * @param {Element} element
+ * @returns {InlineScenario | undefined} undefined if it has none
+ */
+export function findInlineScenario(element) {
+  const blocks = [...element.querySelectorAll('script, pre, textarea, template')];
+  // In a paragraph, the parser ends the element at its <pre>, which then follows that paragraph.
+  const afterParagraph = element.matches('p > :last-child') ? element.parentElement?.nextElementSibling : undefined;
+  if (afterParagraph?.matches('pre[hidden]')) blocks.push(afterParagraph);
+
+  for (const block of blocks) {
+    const { content } = /** @type {Partial<HTMLTemplateElement>} */ (block);
+    // Only the <code> of a Markdown code block is free of buttons and labels.
+    const text = textOf(content ?? block.querySelector('code') ?? block).trim();
+    if (block.matches('pre[hidden], [type$="toml"]') || looksLikeScenario(text)) return { text, isBare: false };
+  }
+  const text = textOf(element).trim();
+  return looksLikeScenario(text) ? { text, isBare: !element.closest('pre') } : undefined;
 }

@@ -57,6 +57,7 @@ export class LiveRun {
   #panelNames;
   /** The last settings in the attributes, as text. */
   #settings = '';
+  #firstRunId = 0;
   app;
 
   /**
@@ -105,11 +106,22 @@ export class LiveRun {
     }
     if (signal.aborted) close();
     else signal.addEventListener('abort', close);
-    listenToKeys(root, app, signal, actionWithKey);
-    keepUsedKeys(root, signal);
     sendTold(app, context.send, root.dataset.mode === 'stage');
+    run.#firstRunId = session.runId;
     run.refuse(errors);
     return run;
+  }
+
+  /** False once a script or an attribute has started another run. */
+  get isFirstRun() {
+    return this.app.session.runId === this.#firstRunId;
+  }
+
+  /** Turns on the keyboard shortcuts, many of which change the cluster. */
+  listenToKeys() {
+    const { root, signal } = this.#context;
+    listenToKeys(root, this.app, signal, actionWithKey);
+    keepUsedKeys(root, signal);
   }
 
   /** After a change of the attributes: other settings start another cluster. */

@@ -3,68 +3,146 @@
 //   <raft-playground scenario="figure_8_overwritten" scene="3"></raft-playground>
 //
 // docs/embedding/reference.md lists the attributes, methods and events. Importing this file only defines the element,
-// so it is safe on a server. Everything else loads when the element comes near the visible part of the page.
+// so it is safe on a server. Everything else loads when the reader comes near the element, or a script calls it.
 
-import { createShadowRoot } from './host-styles.js';
+import { loadLatestView, loadView } from './load-view.js';
 import { PLAY_AND_ASK } from './private-methods.js';
+import { LOAD_ERROR, createShadowRoot, preparePrintedImage, showPlaceholder } from './shadow-root.js';
+import { addStyles } from './shadow-styles.js';
+import rootStyles from './styles/shadow-root.css?text';
+
+/** @typedef {import('./view.js').ElementView} ElementView */
+/** @typedef {import('./view.js').KeptRun} KeptRun */
 
 /** How far outside of the window an element starts to load. */
 const NEAR = '400px';
 /** On a server there are no elements. */
 const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
 
+/**
+ * Waits until a document has reached one of these states.
+ *
+ * @param {Document} page
+ * @param {DocumentReadyState[]} states
+ */
+async function waitForState(page, states) {
+  while (!states.includes(page.readyState)) {
+    await new Promise((done) => page.addEventListener('readystatechange', done, { once: true }));
+  }
+}
+
 export class RaftPlayground extends Base {
-  /** @type {import('./view.js').ElementView | undefined} */
+  #root = createShadowRoot(this);
+  /** @type {ElementView | undefined} */
   #view;
   /** @type {IntersectionObserver | undefined} */
   #observer;
-  /** What it showed when it left the document. @type {import('./view.js').KeptRun | undefined} */
+  /** What it showed when it left the document. @type {KeptRun | undefined} */
   #kept;
   #isVisible = false;
+  /** Calls that wait for the figure to load. The first one may be running. @type {(() => Promise<void>)[]} */
+  #waitingCalls = [];
+  #isRunningCalls = false;
 
   connectedCallback() {
+    const { defaultView } = this.ownerDocument;
+    if (!defaultView) return;
+    this.#runWaitingCalls();
     // A move within the page removes and adds the element at once. Then it keeps its run.
     if (this.#observer) return;
-    createShadowRoot(this);
-    // A busy browser reports several changes at once, the newest one last.
-    this.#observer = new IntersectionObserver((entries) => this.#setVisible(Boolean(entries.at(-1)?.isIntersecting)), {
-      rootMargin: NEAR,
-    });
+
+    addStyles(this.#root, rootStyles);
+    this.#observer = new defaultView.IntersectionObserver(
+      // A busy browser reports several changes at once, the newest one last.
+      (entries) => this.#setVisible(Boolean(entries.at(-1)?.isIntersecting)),
+      { rootMargin: NEAR },
+    );
     this.#observer.observe(this);
+    this.#prepareForPrinting();
   }
 
   disconnectedCallback() {
     setTimeout(() => {
-      if (this.isConnected) return;
-      this.#observer?.disconnect();
-      this.#observer = undefined;
       // Otherwise its run would stay in memory with the element.
-      this.#kept = this.#view?.destroy() ?? this.#kept;
-      this.#view = undefined;
+      if (!this.isConnected) this.#stop();
     });
   }
 
+  /** Styles, observers and listeners belong to one document, so a figure that moves to another one starts again. */
+  adoptedCallback() {
+    this.#stop();
+  }
+
+  #stop() {
+    this.#observer?.disconnect();
+    this.#observer = undefined;
+    this.#kept = this.#view?.destroy() ?? this.#kept;
+    this.#view = undefined;
+  }
+
+  /** Printing doesn't wait for scripts, so a figure of which there is no image must have loaded before. */
+  async #prepareForPrinting() {
+    await waitForState(this.ownerDocument, ['complete']);
+    if (!this.#view && !preparePrintedImage(this.#root)) this.#loadView();
+  }
+
   /** @param {boolean} isVisible */
-  async #setVisible(isVisible) {
+  #setVisible(isVisible) {
     this.#isVisible = isVisible;
-    if (isVisible) await this.#load();
-    this.#view?.setVisible(this.#isVisible);
+    this.#view?.setVisible(isVisible);
+    if (isVisible) this.#loadView();
   }
 
-  async #load() {
+  async #loadView() {
     if (this.#view) return;
-    const loaded = await import('./view.js').catch(() => this.#showLoadError());
-    if (!loaded || !this.#observer || this.#view) return;
-    this.#view = new loaded.ElementView(this, this.#kept);
+    const View = await loadView();
+    // With an `async` script, the parser may still be in the middle of an inline scenario.
+    if (!this.hasAttribute('scenario')) await waitForState(this.ownerDocument, ['interactive', 'complete']);
+    if (!View) showPlaceholder(this.#root, LOAD_ERROR);
+    else if (this.#observer && !this.#view) this.#startView(View, this.#kept);
   }
 
-  /** The element's own children stay visible, such as a picture. */
-  #showLoadError() {
-    if (this.shadowRoot?.querySelector('[role="alert"]')) return;
-    const paragraph = document.createElement('p');
-    paragraph.setAttribute('role', 'alert');
-    paragraph.textContent = 'This figure could not be loaded. Reload the page.';
-    this.shadowRoot?.prepend(paragraph);
+  /**
+   * @param {import('./load-view.js').ViewClass} View
+   * @param {KeptRun} [kept]
+   */
+  #startView(View, kept) {
+    const view = new View(this, kept, async (run) => {
+      const Latest = await loadLatestView();
+      if (!Latest || Latest === View || view !== this.#view) return;
+      view.destroy();
+      this.#startView(Latest, run);
+    });
+    this.#view = view;
+    view.setVisible(this.#isVisible);
+  }
+
+  /**
+   * Runs an action at once if the figure is ready. Otherwise it loads the figure, and the action waits for its turn.
+   *
+   * @param {() => unknown} action
+   * @returns {Promise<void>}
+   */
+  #whenLoaded(action) {
+    const run = async () => void (await action());
+    const isReady = this.#view && !this.#view.pendingLoad();
+    if (isReady && this.#waitingCalls.length === 0) return run();
+    return new Promise((resolve, reject) => {
+      this.#waitingCalls.push(() => run().then(resolve, reject));
+      this.#runWaitingCalls();
+    });
+  }
+
+  async #runWaitingCalls() {
+    if (this.#isRunningCalls) return;
+    this.#isRunningCalls = true;
+    while (this.isConnected && this.#waitingCalls.length > 0) {
+      await this.#loadView();
+      while (this.#view?.pendingLoad()) await this.#view.pendingLoad();
+      await this.#waitingCalls[0]();
+      this.#waitingCalls.shift();
+    }
+    this.#isRunningCalls = false;
   }
 
   /** The run, for pages that want to control the cluster. Undefined while the recording of a chosen story plays. */
@@ -72,12 +150,20 @@ export class RaftPlayground extends Base {
     return this.#view?.session;
   }
 
+  /** Loads the figure wherever it is on the page. Rejects if it has nothing to show. */
+  load() {
+    return this.#whenLoaded(() => {
+      const error = this.#view ? this.#view.error : LOAD_ERROR;
+      if (error) throw new Error(error);
+    });
+  }
+
   play() {
-    this.#view?.play();
+    this.#whenLoaded(() => this.#view?.play());
   }
 
   pause() {
-    this.#view?.pause();
+    this.#whenLoaded(() => this.#view?.pause());
   }
 
   /**
@@ -86,12 +172,16 @@ export class RaftPlayground extends Base {
    * @param {number} [count]
    */
   step(count = 1) {
-    return this.#view?.step(count);
+    return this.#whenLoaded(() => this.#view?.step(count));
   }
 
   /** @param {number | string} scene its number, from 1, or its name */
   goTo(scene) {
-    this.setAttribute('scene', String(scene));
+    const setScene = () => this.setAttribute('scene', String(scene));
+    setScene();
+    // An earlier `step` that still waits would otherwise count from this scene.
+    if (this.#waitingCalls.length > 0) this.#whenLoaded(setScene);
+    else this.#loadView();
   }
 
   /**
@@ -99,9 +189,8 @@ export class RaftPlayground extends Base {
    *
    * @param {number | string} scene its number, from 1, or its name
    */
-  async ask(scene) {
-    await this.#load();
-    await this.#view?.ask(String(scene));
+  ask(scene) {
+    return this.#whenLoaded(() => this.#view?.ask(String(scene)));
   }
 
   /**
@@ -110,7 +199,7 @@ export class RaftPlayground extends Base {
    * @param {string} scene its ID
    */
   async [PLAY_AND_ASK](scene) {
-    await this.#load();
+    await this.#loadView();
     await this.#view?.playAndAsk(scene);
   }
 

@@ -1,7 +1,7 @@
 // Style sheets inside of shadow roots. All elements of a page share them.
 
-/** @type {Map<string, CSSStyleSheet>} */
-const sheets = new Map();
+/** A sheet works only in the document that made it. @type {WeakMap<Document, Map<string, CSSStyleSheet>>} */
+const sheetsByDocument = new WeakMap();
 /** The texts that each root has as <style> elements. @type {WeakMap<ShadowRoot, string[]>} */
 const added = new WeakMap();
 
@@ -34,8 +34,12 @@ function addStyleElement(root, css) {
  */
 export function addStyles(root, css) {
   if (!root.adoptedStyleSheets) return addStyleElement(root, css);
+  const { ownerDocument } = root;
+  const sheets = sheetsByDocument.get(ownerDocument) ?? new Map();
+  sheetsByDocument.set(ownerDocument, sheets);
   let sheet = sheets.get(css);
   if (!sheet) {
+    const { CSSStyleSheet } = ownerDocument.defaultView ?? window;
     sheet = new CSSStyleSheet();
     sheet.replaceSync(css);
     sheets.set(css, sheet);
@@ -44,12 +48,19 @@ export function addStyles(root, css) {
 }
 
 /**
- * Replaces all that a root shows, and keeps its styles.
+ * Adds styles that were written for our own pages. Two things reach into a shadow root despite `all: initial`, and must
+ * not change the figure: the page's root font size, and its custom properties.
  *
  * @param {ShadowRoot} root
- * @param {Element} content
+ * @param {string} css
  */
-export function setContent(root, content) {
-  for (const child of [...root.children]) if (child.localName !== 'style') child.remove();
-  root.prepend(content);
+export function addIsolatedStyles(root, css) {
+  // This box has the font size that the reader has chosen in the browser.
+  const { fontSize } = getComputedStyle(/** @type {Element} */ (root.querySelector('.figure-size')));
+  const rem = parseFloat(fontSize) || 16;
+  const inPixels = css.replace(/([\d.]+)rem\b/g, (_, count) => `${count * rem}px`);
+
+  const privateProperties = new Set(css.match(/--(?!raft-playground)[\w-]+/g));
+  const resets = [...privateProperties].map((name) => `${name}:initial;`).join('');
+  addStyles(root, `:where(.playground){${resets}}${inPixels}`);
 }

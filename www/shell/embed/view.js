@@ -8,7 +8,7 @@ import { StoryPlayer } from '../../views/story/player.js';
 import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
 import { FIRST_STORY } from '../../views/story/recording.js';
 import elementStyles from './styles/element.css?text';
-import { texts } from './texts/en.js';
+import { texts } from './texts/en/element.js';
 import { recordedLanguages } from '../../pkg/recorded-languages.js';
 import { chooseLanguage } from '../../core/texts/choose-language.js';
 import {
@@ -19,11 +19,14 @@ import {
   useTranslation,
   withTexts,
 } from '../../core/texts/languages.js';
+import { ancestorsOf } from './ancestors.js';
 import { Content } from './content.js';
-import { hostTheme } from './host-theme.js';
-import { inlineScenario, isCutOff } from './inline-scenario.js';
+import { HostTheme } from './host-theme.js';
+import { findIgnoredAttributes } from './ignored-attributes.js';
+import { findInlineScenario } from './inline-scenario.js';
 import { playToQuestion } from './play-to-question.js';
-import { addStyles, setContent } from './shadow-styles.js';
+import { LOAD_ERROR, showContent, showPlaceholder } from './shadow-root.js';
+import { addIsolatedStyles } from './shadow-styles.js';
 
 /** @typedef {import('../../core/model/moment.js').Moment} Moment */
 /** @typedef {import('../../core/session/session.js').Session} Session */
@@ -42,7 +45,11 @@ import { addStyles, setContent } from './shadow-styles.js';
 /** @typedef {Opening & { source: string }} KeptRun `source` are the attributes that led to it */
 
 /** Attributes with a fixed choice. An empty value is the default. */
-const CHOICES = { controls: ['none', 'step', 'full'], theme: ['light', 'dark', 'auto'], view: ['stage', 'lab'] };
+const CHOICES = {
+  controls: ['none', 'playback', 'step', 'full'],
+  theme: ['light', 'dark', 'auto'],
+  view: ['stage', 'lab'],
+};
 /** Attributes that say that a story is wanted, and not a cluster. */
 const STORY_ATTRIBUTES = ['scenario', 'scene', 'moment', 'controls', 'questions', 'rules'];
 /** The stage of the page follows the shape of the window, and that of the element its own shape. */
@@ -50,6 +57,10 @@ const stageStyles = globalThis.CSS?.supports('container-type: size')
   ? elementStyles.replace(/@media ?(?:screen and )?(\((?:max|min)-aspect-ratio:[^)]*\)) ?\{/g, '@container $1{')
   : elementStyles;
 
+/**
+ * After a redeploy, a cached raft-playground.js of an earlier release drives this class; see load-view.js. So keep what
+ * that file uses compatible.
+ */
 export class ElementView {
   #element;
   #root;
@@ -61,8 +72,8 @@ export class ElementView {
   #shown = { source: '', form: '' };
   /** The last call of `#open`. @type {Opening | undefined} */
   #opening;
-  /** Resolves when what the attributes name is on screen, or has failed. */
-  #opened = Promise.resolve();
+  /** Resolves when what the attributes name is on screen, or has failed. @type {Promise<void> | undefined} */
+  #loading;
   /** @type {import('./attributes.js').ClusterAttributes | undefined} */
   #attributes;
   /** An error from before there was anything to show it in. */
@@ -71,26 +82,38 @@ export class ElementView {
   #spareSession;
   /** Each call of `step` waits for the one before. @type {Promise<unknown>} */
   #steps = Promise.resolve();
+  /** Why there is nothing to show. */
+  error = '';
   #isVisible = true;
-  #theme = 'light';
-  #themeObserver;
+  #theme;
+  #restartIfOutdated;
+  /** Each warning is logged once. @type {Set<string>} */
+  #warnings = new Set();
   #stopWatchingTranslations = onMissingTranslation(() => this.#refuse(texts.noTranslation));
-  #observer = new MutationObserver((changes) => this.#update(changes.map(({ attributeName }) => attributeName ?? '')));
+  #observer = new MutationObserver((changes) => this.#followChanges(changes));
 
   /**
    * @param {HTMLElement} element with a shadow root
-   * @param {KeptRun} [kept] what it showed before it left the document
+   * @param {KeptRun | undefined} kept what it showed before it left the document
+   * @param {(run: KeptRun) => Promise<void>} restartIfOutdated destroys this view if the server has a newer one
    */
-  constructor(element, kept) {
+  constructor(element, kept, restartIfOutdated) {
     this.#element = element;
     this.#root = /** @type {ShadowRoot} */ (element.shadowRoot);
-    addStyles(this.#root, stageStyles);
-    this.#themeObserver = hostTheme(element, (theme) => {
-      this.#theme = theme;
+    addIsolatedStyles(this.#root, stageStyles);
+    this.#restartIfOutdated = restartIfOutdated;
+    this.#theme = new HostTheme(element, (theme) => {
       if (this.#content) this.#content.page.dataset.theme = theme;
     });
-    this.#observer.observe(element, { attributes: true });
+    // A framework may fill in an inline scenario at any time.
+    this.#observer.observe(element, { attributes: true, childList: true, characterData: true, subtree: true });
     this.#update(Object.keys(CHOICES), kept);
+  }
+
+  /** What a call has to wait for, if anything. That includes a story that the script has only just chosen. */
+  pendingLoad() {
+    this.#followChanges(this.#observer.takeRecords());
+    return this.#loading;
   }
 
   /** The live run, if there is one. */
@@ -135,6 +158,7 @@ export class ElementView {
   /** @param {boolean} isVisible */
   setVisible(isVisible) {
     this.#isVisible = isVisible;
+    this.#theme.setVisible(isVisible);
     this.#content?.story?.setVisible(isVisible);
   }
 
@@ -148,24 +172,38 @@ export class ElementView {
     return (panels !== null && panels !== 'none') || this.#get('view') === 'lab';
   }
 
+  /** The attributes `scenario` and `src` win over it. */
+  get #inline() {
+    return this.#get('scenario') || this.#get('src') ? undefined : findInlineScenario(this.#element);
+  }
+
+  get #isPlaybackOnly() {
+    return this.#get('controls') === 'playback';
+  }
+
+  /** @param {MutationRecord[]} changes */
+  #followChanges(changes) {
+    if (changes.length > 0) this.#update(changes.map(({ attributeName }) => attributeName ?? ''));
+  }
+
   /**
    * @param {string[]} changed names of attributes
    * @param {KeptRun} [kept]
    */
   #update(changed, kept) {
-    for (const [name, values] of Object.entries(CHOICES)) {
-      const value = this.#get(name);
-      if (value && changed.includes(name) && !values.includes(value))
-        this.#refuse(texts.wrongChoice(name, values, value));
-    }
+    this.#checkAttributes(changed);
     const names = ['scenario', 'src', 'moment', 'lang'];
-    const source = JSON.stringify([...names.map((name) => this.#get(name)), this.#settings.length > 0]);
-    const form = this.#showsLab ? `lab ${this.#get('panels')}` : 'stage';
+    const source = JSON.stringify([
+      ...names.map((name) => this.#get(name)),
+      this.#settings.length > 0,
+      this.#inline?.text,
+    ]);
+    const form = this.#showsLab ? `lab ${this.#get('panels')}` : `stage ${this.#isPlaybackOnly}`;
     const before = this.#shown;
     this.#shown = { source, form };
-    if (source !== before.source) this.#opened = this.#open(kept?.source === source ? kept : {});
+    if (source !== before.source) this.#load(kept?.source === source ? kept : {});
     // Other panels show the same run.
-    else if (form !== before.form) this.#opened = this.#open(this.#keep());
+    else if (form !== before.form) this.#load(this.#keep());
     else {
       this.run?.applyAttributes();
       this.#applyControls();
@@ -175,13 +213,43 @@ export class ElementView {
     }
   }
 
+  /** @param {string[]} changed names of attributes */
+  #checkAttributes(changed) {
+    for (const [name, values] of Object.entries(CHOICES)) {
+      const value = this.#get(name);
+      if (value && changed.includes(name) && !values.includes(value))
+        this.#refuse(texts.wrongChoice(name, values, value));
+    }
+    for (const warning of findIgnoredAttributes(this.#element.getAttributeNames(), this.#inline !== undefined)) {
+      if (!this.#warnings.has(warning)) console.warn(`<raft-playground>: ${warning}`, this.#element);
+      this.#warnings.add(warning);
+    }
+  }
+
+  /**
+   * Opens what the attributes name, and makes the element's calls wait for it.
+   *
+   * @param {Opening} opening
+   */
+  #load(opening) {
+    const loading = this.#open(opening).then(() => {
+      if (this.#loading === loading) this.#loading = undefined;
+    });
+    this.#loading = loading;
+  }
+
   /**
    * How to open the current run again.
    *
    * @returns {Opening}
    */
   #keep() {
-    return this.run ? { text: this.run.app.session.script() } : { scene: this.#player?.scenes.id };
+    const scenes = this.#player?.scenes;
+    if (!this.run) return { scene: scenes?.id };
+    // A saved run has lost the boundaries of its scenes, so a story that nobody has changed opens from its source.
+    const isAtOwnScene = scenes && 'app' in scenes && scenes.number <= scenes.names.length && !scenes.isBehind;
+    const isUnchanged = isAtOwnScene && scenes.isScripted && this.run.isFirstRun && !this.#content?.isAtMoment;
+    return isUnchanged ? { scene: scenes.id, isLive: this.#opening?.isLive } : { text: this.run.app.session.script() };
   }
 
   #applyControls() {
@@ -197,10 +265,11 @@ export class ElementView {
     if (!content || !(player instanceof StoryPlayer) || (!isWanted && !content.page.dataset.panel)) return;
     try {
       const { toggleRules, styles } = await import('./rules.js').then(withTexts);
-      addStyles(this.#root, styles);
+      addIsolatedStyles(this.#root, styles);
       if (isWanted !== Boolean(content.page.dataset.panel)) toggleRules(content.page, player);
     } catch (error) {
-      this.#refuse(errorMessage(error));
+      const message = await this.#recoverFrom(error, this.#keep());
+      if (!content.signal.aborted) this.#refuse(message);
     }
   }
 
@@ -247,12 +316,13 @@ export class ElementView {
       if (opening !== this.#opening || content.signal.aborted) return content.destroy();
       this.#content?.destroy();
       this.#content = content;
+      this.error = '';
       this.#next = undefined;
       this.#spareSession = undefined;
-      page.dataset.theme = this.#theme;
-      setContent(this.#root, page);
-      this.setVisible(this.#isVisible);
+      page.dataset.theme = this.#theme.name;
       this.#applyControls();
+      showContent(this.#root, page);
+      this.setVisible(this.#isVisible);
       if (this.#player && !opening.isLive) this.#send('scene', this.#player.scene);
       if (!isThere) this.#refuse(texts.noScene(String(scene)));
       if (this.#get('scene') !== attribute) await this.#followScene();
@@ -260,14 +330,37 @@ export class ElementView {
       if (this.#firstError !== '') content.story?.setError(this.#firstError);
       this.#firstError = '';
       if (!content.run) await this.#prepareSession(opening);
+      if (opening !== this.#opening) return;
+      // Calls from a listener of `ready` take effect at once.
+      this.#loading = undefined;
       // A script that has got the session has had its `ready`.
-      if (!opening.session && opening === this.#opening) this.#send('ready');
+      if (!opening.session) this.#send('ready');
     } catch (error) {
       if (opening !== this.#opening) return;
       this.#cancel();
-      this.#refuse(errorMessage(error));
-      if (!this.#content) this.#showError(errorMessage(error));
+      const message = await this.#recoverFrom(error, opening);
+      if (opening !== this.#opening) return;
+      if (this.#content) return this.#refuse(message);
+      this.error = message;
+      showPlaceholder(this.#root, message);
+      this.#send('refused', message);
     }
+  }
+
+  /**
+   * Hands over to a newer view if the cause of an error is that the site has been redeployed.
+   *
+   * @param {unknown} error
+   * @param {Opening} opening what the newer view should show
+   * @returns {Promise<string>} the message to show otherwise
+   */
+  async #recoverFrom(error, { text, scene, isLive }) {
+    const message = errorMessage(error);
+    // Our own messages are plain errors. A missing module is a `TypeError`, and a mismatched wasm a `LinkError`.
+    const isOwnMessage = error instanceof Error && error.name === 'Error';
+    if (isOwnMessage) return message;
+    await this.#restartIfOutdated({ text, scene, isLive, source: this.#shown.source });
+    return `${LOAD_ERROR} (${message})`;
   }
 
   /** Ends what still loads. */
@@ -292,26 +385,24 @@ export class ElementView {
       import('./attributes.js'),
       import('./lab-styles.js'),
     ]);
-    addStyles(this.#root, styles);
+    addIsolatedStyles(this.#root, styles);
     this.#attributes ??= new ClusterAttributes(this.#element);
     const send = (/** @type {string} */ type, /** @type {unknown} */ detail) => this.#send(type, detail);
     return { attributes: this.#attributes, root: page, send, signal };
   }
 
   /**
+   * Opens a live run with the text of the run that was on screen, or else with the element's scenario.
+   *
+   * @template T
+   * @param {string | undefined} keptText
    * @param {string | null} name of a shipped scenario
-   * @returns {Promise<string | undefined>} undefined if the attributes describe a cluster
+   * @param {(text?: string) => Promise<T>} open
    */
-  async #fetchText(name) {
-    const src = this.#get('src');
-    const { fetchText } = await import('./fetch-text.js');
-    if (name) {
-      const url = new URL(`./scenarios/${encodeURIComponent(name)}.toml`, import.meta.url);
-      return fetchText(url, texts.checkName(name));
-    }
-    if (src) return fetchText(new URL(src, document.baseURI), texts.checkPath(document.baseURI));
-    if (isCutOff(this.#element)) throw new Error(texts.cutOff);
-    return inlineScenario(this.#element);
+  async #openScenario(keptText, name, open) {
+    if (keptText !== undefined) return open(keptText);
+    const { openScenario } = await import('./scenario-source.js');
+    return openScenario(this.#element, name, open);
   }
 
   /** The moment in the attributes. */
@@ -339,8 +430,9 @@ export class ElementView {
     const content = this.#createContent('lab');
     const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
     const moment = text === undefined ? await this.#readMoment() : undefined;
-    const scenario = text ?? (await this.#fetchText(this.#get('scenario')));
-    const lab = await LabElement.open(context, { text: scenario, moment, session });
+    const lab = await this.#openScenario(text, this.#get('scenario'), (scenario) =>
+      LabElement.open(context, { text: scenario, moment, session }),
+    );
     content.story = lab;
     content.run = lab.run;
     content.isAtMoment = text !== undefined || moment !== undefined;
@@ -353,8 +445,7 @@ export class ElementView {
    */
   async #openStory(opening) {
     const { text, isLive } = opening;
-    const hasInline = inlineScenario(this.#element) !== undefined || isCutOff(this.#element);
-    const hasOther = this.#get('src') || hasInline || this.#settings.length > 0;
+    const hasOther = this.#get('src') || this.#inline || this.#settings.length > 0;
     const name = this.#get('scenario') || (hasOther ? null : FIRST_STORY);
     const moment = text === undefined ? await this.#readMoment() : undefined;
     // Other shipped scenarios have no scenes of their own, and run live.
@@ -364,21 +455,28 @@ export class ElementView {
     const isStory = isNumbered(names) || names.includes(opening.scene ?? this.#get('scene') ?? '');
     /** @type {StoryPlayer['scenes'] | undefined} */
     let scenes = isStory && (!moment || recording?.goToMoment(moment)) ? recording : undefined;
-    const tag = chooseLanguage([languageOf(this.#element)]);
+    const withLanguage = [this.#element, ...ancestorsOf(this.#element)].find((each) => each.hasAttribute('lang'));
+    const tag = chooseLanguage([languageOf(withLanguage ?? this.#element)]);
     const language = await (name && scenes && tag !== 'en' ? loadRecordedLanguage(tag, name) : loadLanguage(tag));
     const content = this.#createContent('stage');
     content.page.lang = language.tag;
     content.isAtMoment = text !== undefined || moment !== undefined;
+    let isInteractive = false;
     if (!scenes) {
       const [{ openLive }, context] = await Promise.all([import('./live.js'), this.#createContext(content)]);
-      const live = await openLive(context, { text: text ?? (await this.#fetchText(name)), moment }, language);
+      const live = await this.#openScenario(text, name, (scenario) =>
+        openLive(context, { text: scenario, moment }, language),
+      );
       content.run = live.run;
       scenes = live.scenes;
+      // A task can be solved only by changing the cluster.
+      isInteractive = !this.#isPlaybackOnly || live.run.app.session.outline.task !== undefined;
+      if (isInteractive) live.run.listenToKeys();
     }
     const player = new StoryPlayer(content.page, {
       language,
       signal: content.signal,
-      isInteractive: content.run !== undefined,
+      isInteractive,
       goLive: () => this.#goLive(),
       tools: () => this.#rulesButton(content, language.texts.rules),
       send: (type, detail) => content === this.#content && this.#send(type, detail),
@@ -398,15 +496,6 @@ export class ElementView {
     // The button with the focus has gone.
     /** @type {SVGElement | null | undefined} */ (this.#content?.page.querySelector('.stage-figure'))?.focus();
     return scenes;
-  }
-
-  /** @param {string} text */
-  #showError(text) {
-    const paragraph = document.createElement('p');
-    paragraph.className = 'error-text';
-    paragraph.setAttribute('role', 'alert');
-    paragraph.textContent = text;
-    setContent(this.#root, paragraph);
   }
 
   /**
@@ -435,7 +524,8 @@ export class ElementView {
     this.#opening = undefined;
     this.#cancel();
     this.#content?.destroy();
-    this.#themeObserver.abort();
+    showPlaceholder(this.#root);
+    this.#theme.destroy();
     this.#stopWatchingTranslations();
     return kept;
   }
@@ -455,7 +545,6 @@ export class ElementView {
 
   /** @param {string} scene its ID or its name */
   async ask(scene) {
-    await this.#opened;
     if (!this.#element.hasAttribute('questions')) return this.#refuse(texts.asksNothing);
     if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
     this.#focusFirstChoice();
@@ -464,7 +553,7 @@ export class ElementView {
   /** @param {string} scene its ID */
   async playAndAsk(scene) {
     const focused = document.activeElement;
-    await this.#opened;
+    await this.#loading;
     const isAsking = () => this.#root.querySelector('.quiz') !== null && !this.#root.querySelector('.verdict');
     if (!this.#player || !(await playToQuestion(this.#player, scene, isAsking))) return;
     // The scenes take a while, and the reader may be typing somewhere else by now.

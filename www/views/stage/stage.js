@@ -390,7 +390,8 @@ export class Stage {
       onMenu: (mark, at) => this.#openMenu(mark, at),
     };
     const endPress = listenToPresses(this.#host, pressHandlers, signal);
-    this.#svg.addEventListener('focusin', () => this.updateNames());
+    // Chrome makes an SVG element with a focus listener a Tab stop.
+    this.#host.addEventListener('focusin', () => this.updateNames());
     this.#host.addEventListener('keydown', (event) => this.#handleKey(event));
     listenToDrags(
       this.#svg,

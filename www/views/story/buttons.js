@@ -23,7 +23,7 @@ import { suggestChanges } from './suggestions.js';
  * @property {import('./player.js').StoryPlayer} player
  * @property {import('./source.js').SceneSource} source
  * @property {import('./surroundings.js').Host} host
- * @property {string} controls `none`, `step` or `full`
+ * @property {string} controls `none`, `playback`, `step` or `full`
  * @property {OwnParts} own
  * @property {import('./task.js').Task} [task]
  */

@@ -91,8 +91,9 @@ export class Navigation {
   /** @returns {Promise<void>} */
   async nextScene() {
     const player = this.#player;
+    if (!player.isInteractive && player.scenes.isOver) return player.pause();
     // After the story, the cluster goes on.
-    if (this.#source.recorded?.isOver && player.isInteractive) return player.whenLive(() => this.nextScene());
+    if (this.#source.recorded?.isOver) return player.whenLive(() => this.nextScene());
     const before = this.#display.scene;
     if (!this.#entersByEvent) this.#playhead.unfreeze();
     await this.#source.move(() => player.scenes.next());

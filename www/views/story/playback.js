@@ -57,9 +57,9 @@ export class Playback {
   play({ stopsWhenCalm = false } = {}) {
     const player = this.#player;
     const { scene, motion } = this.#display;
-    const { recorded, live, isBusy } = this.#source;
+    const { scenes, live, isBusy } = this.#source;
     this.overridesSeek = live !== undefined && (isBusy || live.isBehind);
-    if (recorded?.isOver && !player.isInteractive && !motion.isMoving) this.#source.move(() => recorded.goTo(1));
+    if (scenes.isOver && !player.isInteractive && !motion.isMoving) this.#source.move(() => scenes.goTo(1));
     const letsTimeRun = player.halt && !player.sequence;
     // Every scene of a stuck cluster is a last one, so Play would stop again after one round of heartbeats.
     const wouldStopAgain = scene?.ending === 'stuck';

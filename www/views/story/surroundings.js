@@ -52,7 +52,7 @@ export class Surroundings {
   error = '';
   /** What the selected thing is and knows, or a hint. */
   facts = '';
-  /** `none`: figure and sentence. `step`: with buttons. `full`: a recording also offers to go live. */
+  /** `none`: figure and sentence. `playback`, `step`: with buttons. `full`: a recording also offers to go live. */
   controls = 'step';
   /** @type {import('./buttons.js').OwnParts} */
   own = {};

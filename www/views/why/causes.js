@@ -40,7 +40,7 @@ const hasFuture = ({ schedule, experiment }) => schedule.length > 0 || experimen
 async function playUntilInput(future, button) {
   const listening = new AbortController();
   const stop = (/** @type {Event} */ event) => {
-    const key = event instanceof KeyboardEvent ? event.key : undefined;
+    const { key } = /** @type {Partial<KeyboardEvent>} */ (event);
     const pressesButton = event.composedPath().includes(button) && [undefined, ' ', 'Enter'].includes(key);
     if (pressesButton || key === 'Tab' || key === 'Shift' || !future.isPlaying) return;
     // These keys mean "stop" now, and not "close" or "play".
@@ -48,7 +48,7 @@ async function playUntilInput(future, button) {
     future.stop();
   };
   for (const type of ['click', 'contextmenu', 'keydown']) {
-    document.addEventListener(type, stop, { capture: true, signal: listening.signal });
+    button.ownerDocument.addEventListener(type, stop, { capture: true, signal: listening.signal });
   }
   await future.play(prefersStillness() ? undefined : (pause) => new Promise((done) => setTimeout(done, pause)));
   listening.abort();

@@ -34,8 +34,8 @@ export class ClientsPanel {
   focus({ client, to, operation } = {}) {
     const { elements } = /** @type {HTMLFormElement} */ (this.#host.querySelector('form'));
     for (const [name, value] of Object.entries({ client, to })) {
-      const field = elements.namedItem(name);
-      if (value !== undefined && field instanceof HTMLSelectElement) field.value = value;
+      const field = /** @type {HTMLSelectElement | null} */ (elements.namedItem(name));
+      if (value !== undefined && field) field.value = value;
     }
     if (operation || this.#field?.value === this.#suggestion) this.#suggest(operation);
     this.#field?.focus();

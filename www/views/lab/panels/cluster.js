@@ -169,7 +169,7 @@ export class ClusterPanel {
     const seed = String(data.get('seed') ?? '').trim();
     if (!/^\d+$/.test(seed)) return this.#fail('seed', 'Seed must be a non-negative integer.');
     const active = focusedElement();
-    const focused = active instanceof HTMLInputElement && active.name;
+    const focused = active?.localName === 'input' && active.getAttribute('name');
     if (!(await this.#app.start({ ...settings, seed }))) return this.#fail('seed', this.#app.feedback('header'));
     // The new run has new fields. The focus moves to the same one.
     this.render();

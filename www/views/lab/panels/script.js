@@ -39,8 +39,8 @@ export class ScriptPanel {
     if (next === this.#shownLine) return;
     this.#shownLine = next;
     // `scrollIntoView` would scroll the page as well.
-    const line = this.#host.querySelector('[aria-current]');
-    if (!(line instanceof HTMLElement) || !line.parentElement) return;
+    const line = /** @type {HTMLElement | null} */ (this.#host.querySelector('[aria-current]'));
+    if (!line?.parentElement) return;
     line.parentElement.scrollTop = line.offsetTop - line.parentElement.clientHeight / 2;
   }
 

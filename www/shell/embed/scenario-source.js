@@ -1,0 +1,34 @@
+// Gets the scenario of a live figure: a built-in one, a file, or the text between the element's tags.
+
+import { errorMessage } from '../../core/model/format.js';
+import { isRefusal } from '../../core/session/wasm.js';
+import { fetchText } from './fetch-text.js';
+import { intactText } from './inline-damage.js';
+import { findInlineScenario } from './inline-scenario.js';
+import { texts } from './texts/en/source.js';
+
+/**
+ * @template T
+ * @param {HTMLElement} element
+ * @param {string | null} name of a built-in scenario
+ * @param {(text?: string) => Promise<T>} open gets no text if the attributes describe a cluster
+ */
+export async function openScenario(element, name, open) {
+  if (name) {
+    const url = new URL(`./scenarios/${encodeURIComponent(name)}.toml`, import.meta.url);
+    return open(await fetchText(url, texts.checkName(name)));
+  }
+  const src = element.getAttribute('src');
+  if (src) return open(await fetchText(new URL(src, document.baseURI), texts.checkPath(document.baseURI)));
+
+  const inline = findInlineScenario(element);
+  if (!inline) return open();
+  const text = intactText(inline, element);
+  try {
+    return await open(text);
+  } catch (error) {
+    // The author's file may be right, and only its formatted version wrong.
+    if (!inline.isBare || !isRefusal(error)) throw error;
+    throw new Error(`${errorMessage(error)}\n\n${texts.protectLines}`, { cause: error });
+  }
+}

@@ -1,0 +1,17 @@
+// What the element tells an author whose scenario can't be read. A figure that plays a recording doesn't load this.
+
+export const texts = {
+  noText: (/** @type {string} */ url) => `${url} is not a text file.`,
+  noResponse: (/** @type {string} */ url) =>
+    `${url} could not be loaded. If it is on another origin, its server must allow cross-origin requests (CORS).`,
+  errorStatus: (/** @type {string} */ url, /** @type {number} */ status) =>
+    `${url} could not be loaded: the server responded with HTTP status ${status}.`,
+  checkName: (/** @type {string} */ name) => `Check the name “${name}”: “raft-playground list” shows all scenarios.`,
+  checkPath: (/** @type {string} */ page) => `Check the path in src: a relative one starts from this page, ${page}`,
+  cutOff: 'The scenario between the tags is incomplete, probably because Markdown ended it at a blank line.',
+  lostLineBreaks: 'The scenario between the tags has lost its line breaks.',
+  protectLines:
+    'To keep formatters and Markdown from changing an inline scenario, write <div><raft-playground><pre hidden>…' +
+    '</pre></raft-playground></div> without blank lines. Or move it to a file, and use src.',
+  noScript: "The steps between the tags need a line script = ''' before them, and a line ''' after them.",
+};
