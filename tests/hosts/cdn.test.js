@@ -8,13 +8,18 @@ import { after, before, test } from 'node:test';
 import {
   Browser,
   checkFigure,
+  checkInline,
   checkSimulation,
   checkTheme,
   copyBuild,
   fillCdn,
+  INLINE,
+  installPackages,
   LIMIT,
   readRecipe,
   run,
+  SCENARIO,
+  waitForSentence,
   writeProject,
 } from './host.js';
 
@@ -23,19 +28,6 @@ const browser = new Browser();
 const options = { timeout: LIMIT };
 before(() => fillCdn('reveal.js@6'), options);
 after(() => browser.close());
-
-/** A scenario between the tags, in the form that all Markdown tools leave alone. */
-const { 'docs/guide/inline.md': INLINE } = await readRecipe('mkdocs');
-
-/** @param {import('@playwright/test').Page} page @param {string} text */
-const waitForSentence = (page, text) => page.locator('raft-playground .sentence', { hasText: text }).waitFor();
-
-/** The scene after the blank line is there. @param {import('@playwright/test').Page} page */
-async function checkInline(page) {
-  await waitForSentence(page, 'n1 wins the first election.');
-  await page.locator('raft-playground').getByRole('button', { name: 'Next' }).click();
-  await waitForSentence(page, 'The leader crashes.');
-}
 
 test('plain HTML', options, async () => {
   const cwd = await writeProject('html', await readRecipe('html'));
@@ -46,6 +38,22 @@ test('plain HTML', options, async () => {
   assert.ok(y + height <= 650, 'the figure does not fit the window of a laptop');
   await checkFigure(page);
   await checkSimulation(page);
+});
+
+test('Prettier keeps inline scenarios, and bare text that it has refilled gets an error', options, async () => {
+  const start = '<!doctype html><script type="module" src="raft/raft-playground.js"></script>';
+  const inScript = `<raft-playground><script type="text/toml">\n${SCENARIO}\n</script></raft-playground>`;
+  const cwd = await writeProject('prettier', {
+    'package.json': '{}',
+    'index.html': `${start}${INLINE}${inScript}`,
+    'bare.html': `${start}<raft-playground>\n${SCENARIO}\n</raft-playground>`,
+  });
+  await installPackages(cwd, 'prettier@3');
+  await run(cwd, 'node_modules/.bin/prettier', '--no-config', '--write', 'index.html', 'bare.html');
+  await copyBuild(cwd, 'raft');
+  const url = await browser.serve(cwd);
+  await checkInline(await browser.open(url), 3);
+  await (await browser.open(`${url}bare.html`)).getByText('has lost its line breaks').waitFor();
 });
 
 test('the npm package also works from a CDN', options, async () => {
@@ -73,8 +81,9 @@ ${recipe['mkdocs.yml']}`,
     'docs/index.md': `# Notes\n\n${recipe['docs/index.md']}\n[Continue](more.md)\n`,
     'docs/more.md': '# More\n\n[Return](index.md), [our file](guide/failover.md), [our text](guide/inline.md)\n',
     'docs/guide/failover.md': `# Failover\n\n${recipe['docs/guide/failover.md']}`,
-    'docs/guide/inline.md': `# Inline\n\n${INLINE}`,
-    'docs/guide/ours.toml': INLINE.replace(/<.*>\n/g, ''),
+    // Earlier releases documented the last form.
+    'docs/guide/inline.md': `# Inline\n\n${INLINE}\n<pre>\n<raft-playground>\n${SCENARIO}\n</raft-playground>\n</pre>\n`,
+    'docs/guide/ours.toml': SCENARIO,
   });
   await copyBuild(cwd, 'docs/raft');
   await run(cwd, join(PYTHON, 'mkdocs'), 'build', '--quiet');
@@ -90,7 +99,7 @@ ${recipe['mkdocs.yml']}`,
 
   await page.goBack();
   await page.getByRole('link', { name: 'our text' }).click();
-  await checkInline(page);
+  await checkInline(page, 3);
   await page.goBack();
   await page.getByRole('link', { name: 'our file' }).click();
   await waitForSentence(page, 'n1 wins the first election.');

@@ -6,6 +6,7 @@ import { dirname, extname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { browsers, openPage } from '../../tools/shared/browsers.js';
 import { staticServer, TYPES } from '../../tools/shared/serve.mjs';
+import { inlineElement } from '../../www/core/model/inline-element.js';
 
 const FOLDER = resolve('target/hosts');
 /** The longest time for one command and for one test, in milliseconds. */
@@ -133,4 +134,25 @@ export async function checkTheme(page, chooseDark) {
   await page.locator('raft-playground [data-theme="light"]').waitFor();
   await chooseDark();
   await page.locator('raft-playground [data-theme="dark"]').waitFor();
+}
+
+const [GUIDE_FIGURE, GUIDE_SCENARIO] = /<div>.*?<pre hidden>\n(.*?)\n<\/pre>.*?<\/div>/s.exec(
+  await readFile('docs/embedding.md', 'utf8'),
+);
+/** The guide's story, with a blank line and characters that mean something in Markdown, HTML and Vue. */
+export const SCENARIO = GUIDE_SCENARIO.replace('settle\n', 'settle\n\n# 1 < 2 & {{ 3 4 }}\n');
+/** Two figures with that story: as the guide writes it, and as "Embed" does. */
+export const INLINE = `${GUIDE_FIGURE}\n\n${inlineElement(SCENARIO)}\n`;
+
+/** @param {import('@playwright/test').Page | import('@playwright/test').Locator} scope @param {string} text */
+export const waitForSentence = (scope, text) => scope.locator('.sentence', { hasText: text }).waitFor();
+
+/** Each figure of the page has both scenes of that story. @param {import('@playwright/test').Page} page */
+export async function checkInline(page, count = 2) {
+  for (let i = 0; i < count; i += 1) {
+    const figure = page.locator('raft-playground').nth(i);
+    await waitForSentence(figure, 'n1 wins the first election.');
+    await figure.getByRole('button', { name: 'Next' }).click();
+    await waitForSentence(figure, 'The leader crashes.');
+  }
 }

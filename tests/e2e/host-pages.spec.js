@@ -1,0 +1,310 @@
+// The element in other people's pages: their layout, colors, fonts, formatter and timing must not matter.
+//
+// To cover another situation, add a row to the table at the end. tests/hosts/ runs the real documentation tools.
+
+import { inlineElement } from '../../www/core/model/inline-element.js';
+import { expect, test } from './fixtures.js';
+import { openDocument } from './page.js';
+import { openCachingSite } from './redeployed-site.js';
+
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 375, height: 667 };
+const SCENARIO = `num_nodes = 3
+script = '''
+say "Ours begins: 1 < 2 & {{ 3 }}."
+timeout n1
+settle
+
+say "Ours ends."
+crash n1
+'''`;
+
+const element = (attributes, children = '') => `<raft-playground ${attributes}>${children}</raft-playground>`;
+const story = (attributes = '', children = '') => element(`scenario="partition" scene="2" ${attributes}`, children);
+const own = (attributes = '') => element(attributes, `<pre hidden>${SCENARIO}</pre>`);
+const styled = (css, content = story()) => `<style>${css}</style><section>${content}</section>`;
+const farDown = (content) => `<a href="#">Before</a><p style="height: 4000px"></p>${content}<a href="#">After</a>`;
+const IMAGE = '<img src="/pictures/partition-2.svg" alt="A partition">';
+
+// ---------------------------------------------------------------------------------------------------- checks
+
+const button = (figure, name) => figure.getByRole('button', { name, exact: true });
+const says =
+  (text) =>
+  ({ figure }) =>
+    expect(figure.locator('.sentence')).toContainText(text);
+const showsStory = says('A client stores x=1,');
+const showsOwn = says('Ours begins: 1 < 2 & {{ 3 }}.');
+const showsServers =
+  (count) =>
+  ({ figure }) =>
+    expect(figure.locator('.head')).toHaveCount(count);
+const showsError =
+  (text) =>
+  ({ figure }) =>
+    expect(figure.getByRole('alert')).toContainText(text);
+const showsImage = ({ page }) => expect(page.getByAltText('A partition')).toBeVisible();
+const hasTheme =
+  (name) =>
+  ({ figure }) =>
+    expect(figure.locator('.playground')).toHaveAttribute('data-theme', name);
+const hasSize =
+  (size) =>
+  async ({ figure }) =>
+    expect(await figure.boundingBox()).toMatchObject(size);
+const warns =
+  (...texts) =>
+  ({ warnings }) =>
+    expect.poll(() => warnings).toEqual(texts.map((text) => expect.stringContaining(text)));
+const script =
+  (run, argument) =>
+  ({ figure }) =>
+    figure.evaluate(run, argument);
+const press =
+  (name) =>
+  ({ figure }) =>
+    button(figure, name).click();
+const toggleDark = script((figure) => figure.parentElement.classList.toggle('dark'));
+
+async function fitsWindow({ page, figure }) {
+  for (const viewport of [PHONE, LAPTOP]) {
+    await page.setViewportSize(viewport);
+    await expect(figure.locator('.head')).toHaveCount(5);
+    await expect(button(figure, 'Next')).toBeInViewport({ ratio: 1 });
+    const { x, width, height } = await figure.boundingBox();
+    expect(Math.min(width, height)).toBeGreaterThan(300);
+    expect(x + width).toBeLessThanOrEqual(viewport.width);
+  }
+}
+
+/** Compares the figure with itself after the page's style sheet has gone. */
+async function ignoresStyles({ page, figure }) {
+  await showsServers(5)({ figure });
+  const describe = () =>
+    figure.locator('.sentence, .action-bar *, svg text').evaluateAll((parts) =>
+      parts.map((part) => {
+        const { fontSize, fontFamily, direction, writingMode, color, fill, padding } = getComputedStyle(part);
+        return [fontSize, fontFamily, direction, writingMode, color, fill, padding].join();
+      }),
+    );
+  const withStyles = await describe();
+  await page.locator('main > style').evaluate((style) => style.remove());
+  expect(withStyles).toEqual(await describe());
+}
+
+async function takesTab({ page, figure }) {
+  await page.getByRole('link', { name: 'Before' }).press('Tab');
+  await expect(figure.locator('button:focus')).toBeVisible();
+}
+
+async function cannotBeChanged({ page, figure }) {
+  await expect(figure.locator('.bar-actions button')).toHaveCount(0);
+  await figure.locator('.head').nth(1).click({ button: 'right' });
+  await button(figure, 'Next').focus();
+  await page.keyboard.type('2x');
+  await figure.evaluate((figure) => figure.step(5));
+  await expect(figure.locator('.bar-time')).toContainText('2 of 2');
+  await expect(figure.getByRole('menu')).toHaveCount(0);
+  expect(await figure.evaluate(({ session }) => session.view.nodes.map(({ up }) => up))).toEqual([false, true, true]);
+}
+
+async function moveIntoFrame(host) {
+  await host.figure.evaluate(async (figure) => {
+    const frame = Object.assign(document.createElement('iframe'), { width: 900, height: 550, srcdoc: '<p>' });
+    figure.after(frame);
+    await new Promise((done) => (frame.onload = done));
+    frame.contentDocument.body.append(figure);
+  });
+  host.figure = host.page.frameLocator('iframe').locator('raft-playground');
+}
+
+async function crashesByMenuAndUndoesByKey({ figure }) {
+  const server = figure.locator('.stage').getByRole('button', { name: /^n2,/ });
+  await server.press('Enter');
+  await figure.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+  await expect(server).toHaveAccessibleName(/crashed/);
+  await button(figure, 'Undo').press('Control+z');
+  await expect(server).not.toHaveAccessibleName(/crashed/);
+}
+
+async function redeployAndReturn({ page, site }) {
+  site.redeploy();
+  await page.reload();
+}
+
+// ---------------------------------------------------------------------------------------------------- situations
+
+const DARK_ON_TOGGLE = [hasTheme('light'), toggleDark, hasTheme('dark'), toggleDark, hasTheme('light')];
+const FIXED_SIZE = story('style="width: 800px; height: 450px"');
+
+/** Each row has a page and the steps that must succeed in it. A page is its HTML, or an object with more options. */
+const SITUATIONS = {
+  'layout @firefox': {
+    'a bare page': [story(), fitsWindow, hasSize({ width: 1350 })],
+    'a flex row': [styled('section { display: flex }'), fitsWindow],
+    'a centered column': [styled('section { display: flex; flex-flow: column; align-items: center }'), fitsWindow],
+    'a centered grid': [styled('section { display: grid; place-items: center }'), fitsWindow],
+    'a table': [styled('section { display: table }'), fitsWindow],
+    'a wrapper in a flex row': [styled('section { display: flex }', `<div>${story()}</div>`), fitsWindow],
+    'a narrow column': [styled('section { width: 320px }'), hasSize({ width: 320, height: 400 })],
+    'a short flex column': [styled('section { display: flex; flex-flow: column; height: 90px }'), fitsWindow],
+    'its own height': [story('style="height: 900px"'), hasSize({ width: 1350, height: 900 })],
+    'its own ratio': [story('style="width: 900px; aspect-ratio: 3"'), hasSize({ width: 900, height: 300 })],
+    'the Lab in a flex row': [styled('section { display: flex }', element('view="lab"')), hasSize({ width: 800 })],
+    'a move into an iframe': [
+      own(),
+      showsOwn,
+      moveIntoFrame,
+      showsOwn,
+      press('Next'),
+      says('Ours ends.'),
+      crashesByMenuAndUndoesByKey,
+    ],
+  },
+  'colors @firefox': {
+    'oklch()': [
+      styled('body { background: oklch(98% 0 0) } .dark { background: oklch(21% 0.04 265) }'),
+      ...DARK_ON_TOGGLE,
+    ],
+    'lab()': [styled('body { background: lab(98 0 0) } .dark { background: lab(8 2 -15) }'), ...DARK_ON_TOGGLE],
+    'color-mix()': [styled('body { background: color-mix(in srgb, white 90%, blue) }'), hasTheme('light')],
+    'color-scheme alone': [styled(':root:has(.dark) { color-scheme: dark }'), ...DARK_ON_TOGGLE],
+    'a gradient': [styled('.dark { background: linear-gradient(#111, #224) }'), ...DARK_ON_TOGGLE],
+    'a transition': [
+      styled('section { background: #fff; transition: 0.3s } .dark { background: #000 }'),
+      ...DARK_ON_TOGGLE,
+    ],
+    'another style sheet': [
+      styled('body { background: #000 }'),
+      hasTheme('dark'),
+      script(() => (document.styleSheets[0].disabled = true)),
+      hasTheme('light'),
+    ],
+    'a slot of a web component': [
+      `<div><template shadowrootmode="open"><p style="background: #000"><slot></slot></template>${story()}</div>`,
+      hasTheme('dark'),
+    ],
+  },
+  'inherited styles': {
+    'right to left': [styled(':root { direction: rtl }', FIXED_SIZE), ignoresStyles],
+    'a small root font': [styled(':root { font: italic 62.5% cursive }', FIXED_SIZE), ignoresStyles],
+    'custom properties': [styled(':root { --fill: red; --stroke: red; --on-epoch: red }', FIXED_SIZE), ignoresStyles],
+    'a hidden slide': [
+      styled('section { visibility: hidden }'),
+      showsStory,
+      ({ figure }) => expect(figure.locator('.sentence')).toBeHidden(),
+    ],
+  },
+  'inline scenarios': {
+    'what Embed emits': [inlineElement(SCENARIO), showsOwn, press('Next'), says('Ours ends.')],
+    'a script beside fallback text': [
+      { html: element('', `Loading… <script type="text/toml">${SCENARIO}</script>`), addsScript: true },
+      showsOwn,
+    ],
+    '<br>': [element('', SCENARIO.replaceAll('\n', '<br>')), showsOwn],
+    'in a paragraph': [`<p>${own()}</p>`, showsOwn],
+    'only settings': [element('', 'num_nodes = 3'), showsServers(3)],
+    'only steps': [element('', 'say "One."\ncrash n1'), showsError('script')],
+    'collapsed whitespace': [element('', SCENARIO.replaceAll('\n', ' ')), showsError(/line breaks.*<pre hidden>/s)],
+    'fallback text': [element('', 'x=1 is stored after an election.'), says('Five servers have to agree')],
+    'filled in later': [
+      element('scene="1"'),
+      showsServers(5),
+      script((figure, text) => figure.append(text), SCENARIO),
+      showsOwn,
+    ],
+  },
+  timing: {
+    'step() far down': [farDown(story()), script((figure) => figure.step()), says('The network splits')],
+    'step() in an own story': [farDown(own()), script((figure) => figure.step()), says('Ours ends.')],
+    'calls in their order': [
+      farDown(story()),
+      script((figure) => Promise.all([figure.step(3), figure.goTo(4), figure.step(-1)])),
+      says('The network splits'),
+    ],
+    'step() right after open()': [
+      story(),
+      showsStory,
+      script((figure) => Promise.all([figure.open('election'), figure.step()])),
+      says('n1 is the first'),
+    ],
+    'play() far down': [
+      farDown(story()),
+      script((figure) => figure.play()),
+      showsStory,
+      script((figure) => figure.scrollIntoView()),
+      press('Pause'),
+    ],
+    'load()': [
+      farDown(element('nodes="4"', IMAGE)),
+      script((figure) => figure.load().then(() => figure.session.view.now)),
+      showsServers(4),
+    ],
+    'Tab before and after loading': [farDown(story()), takesTab, takesTab],
+    'an own figure is drawn before printing': [farDown(own()), showsOwn, showsServers(3)],
+  },
+  loading: {
+    'a redeploy before the first figure': [
+      { html: farDown(story()), isCached: true },
+      redeployAndReturn,
+      script((figure) => figure.scrollIntoView()),
+      showsStory,
+    ],
+    'a redeploy before another story': [
+      { html: story(), isCached: true },
+      showsStory,
+      redeployAndReturn,
+      script((figure) => figure.open('election')),
+      says('Five servers have to agree'),
+    ],
+    'a redeploy before the simulator': [
+      { html: story('controls="full"'), isCached: true },
+      showsStory,
+      redeployAndReturn,
+      press('Try it yourself'),
+      crashesByMenuAndUndoesByKey,
+    ],
+    'a missing recording': [{ html: story('', IMAGE), missing: '**/partition-*.js' }, showsError('Reload'), showsImage],
+    'a missing file': [
+      { html: element('src="ours.toml"', IMAGE), missing: '**/ours.toml' },
+      showsError('ours.toml'),
+      showsImage,
+    ],
+    'Trusted Types': [
+      { html: own(), policy: "require-trusted-types-for 'script'; trusted-types lit-html" },
+      crashesByMenuAndUndoesByKey,
+    ],
+  },
+  attributes: {
+    'ignored ones': [
+      element('id="a" class="b" story="partition" pre_vote="true"'),
+      warns('Use “scenario”', 'pre_vote'),
+    ],
+    'playback only': [own('controls="playback"'), showsOwn, cannotBeChanged, press('Back'), showsOwn],
+    'playback only, later': [
+      own('scene="2"'),
+      says('Ours ends.'),
+      script((figure) => figure.setAttribute('controls', 'playback')),
+      cannotBeChanged,
+    ],
+  },
+};
+
+test.use({ viewport: LAPTOP });
+
+for (const [kind, rows] of Object.entries(SITUATIONS)) {
+  for (const [name, [hostPage, ...steps]] of Object.entries(rows)) {
+    test(`${kind} › ${name}`, async ({ page, pageErrors }) => {
+      const { html = hostPage, addsScript, isCached, missing, policy } = hostPage;
+      const host = { page, figure: page.locator('raft-playground'), warnings: [] };
+      page.on('console', (message) => message.type() === 'warning' && host.warnings.push(message.text()));
+      if (isCached || missing) pageErrors.allow(/Failed to load resource/);
+      if (missing) await page.route(missing, (route) => route.fulfill({ status: 404 }));
+
+      if (isCached) host.site = await openCachingSite(page, html);
+      else await openDocument(page, html, policy && { 'content-security-policy': policy });
+      if (addsScript) await page.addScriptTag({ type: 'module', url: '/raft-playground.js' });
+      for (const step of steps) await step(host);
+    });
+  }
+}
