@@ -337,3 +337,20 @@ test('"Embed" gives the snippet for the scene on screen, and pictures', async ({
     );
   }
 });
+
+test('"Embed" gives a story of the user with all its scenes', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '?view=stage');
+  const text = `script = '''\nsay "One."\ntimeout n1\nsay "Two."\nsettle\nsay "Three."\ncrash n1\n'''`;
+  await page.evaluate((text) => window.raftPlayground.session.open(text), text);
+  await expect(page.locator('.sentence')).toContainText('One.');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(page.locator('.sentence')).toContainText('Two.');
+  await page.keyboard.press('e');
+  await page.getByRole('button', { name: 'Embed…' }).click();
+
+  await openDocument(page, await page.getByLabel('Element', { exact: true }).inputValue());
+  await expect(figure(page).locator('.bar-time')).toContainText('2 of 3');
+  await figure(page).getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(sentence(page)).toContainText('One.');
+});

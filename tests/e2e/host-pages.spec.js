@@ -92,6 +92,9 @@ async function ignoresStyles({ page, figure }) {
   expect(withStyles).toEqual(await describe());
 }
 
+/** A PDF without text has no fonts. */
+const printsText = async ({ page }) => expect((await page.pdf()).includes('/FontName')).toBe(true);
+
 async function takesTab({ page, figure }) {
   await page.getByRole('link', { name: 'Before' }).press('Tab');
   await expect(figure.locator('button:focus')).toBeVisible();
@@ -146,9 +149,13 @@ const SITUATIONS = {
     'a centered grid': [styled('section { display: grid; place-items: center }'), fitsWindow],
     'a table': [styled('section { display: table }'), fitsWindow],
     'a wrapper in a flex row': [styled('section { display: flex }', `<div>${story()}</div>`), fitsWindow],
+    'a tall row': [styled('section { display: flex; height: 2000px }'), fitsWindow],
     'a narrow column': [styled('section { width: 320px }'), hasSize({ width: 320, height: 400 })],
     'a short flex column': [styled('section { display: flex; flex-flow: column; height: 90px }'), fitsWindow],
-    'its own height': [story('style="height: 900px"'), hasSize({ width: 1350, height: 900 })],
+    'its own height': [
+      styled('section { width: 700px }', story('style="height: 900px"')),
+      hasSize({ width: 700, height: 900 }),
+    ],
     'its own ratio': [story('style="width: 900px; aspect-ratio: 3"'), hasSize({ width: 900, height: 300 })],
     'the Lab in a flex row': [styled('section { display: flex }', element('view="lab"')), hasSize({ width: 800 })],
     'a move into an iframe': [
@@ -241,7 +248,8 @@ const SITUATIONS = {
       showsServers(4),
     ],
     'Tab before and after loading': [farDown(story()), takesTab, takesTab],
-    'an own figure is drawn before printing': [farDown(own()), showsOwn, showsServers(3)],
+    'printing with viewport units': [story('style="width: 80vw; height: 60vh"'), showsStory, printsText],
+    'printing an own figure far down': [farDown(own()), showsOwn, showsServers(3), printsText],
   },
   loading: {
     'a redeploy before the first figure': [

@@ -47,8 +47,12 @@ test('every built-in scenario is recognized, and rejected once its lines are joi
   }
 });
 
-test('a comment cannot swallow the lines that were joined to it', () => {
-  for (const text of ['# Small num_nodes = 3', "script = ''' crash n1 # first crash n2 '''"]) {
+test('a comment or a caption cannot swallow the lines that were joined to it', () => {
+  for (const text of [
+    '# Small num_nodes = 3',
+    `script = ''' say "One." say "Two."\ncrash n1 '''`,
+    "script = ''' crash n1 # first crash n2 '''",
+  ]) {
     assert.throws(() => read(text), /line breaks/, text);
   }
   for (const text of ['seed = 2\n# script = "crash n1"', "script = ''' drop n1->n2#7 '''"])

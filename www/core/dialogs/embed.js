@@ -5,6 +5,7 @@ import { oneLine } from '../model/control-characters.js';
 import { errorMessage } from '../model/format.js';
 import { FORMATS } from '../model/formats.js';
 import { inlineElement } from '../model/inline-element.js';
+import { WITHOUT_MOMENT, editScenario } from '../session/edit-scenario.js';
 import { exportSvg, toPng } from '../../views/stage/export.js';
 import { pictureFile } from '../../views/stage/picture-file.js';
 import css from '../styles/picture-file.css?text';
@@ -19,6 +20,7 @@ import { saveFile } from '../widgets/save-file.js';
  * @property {string} [story] the name of a shipped scenario, if the user has changed nothing
  * @property {string} scene its ID
  * @property {string} text the run as a scenario file
+ * @property {string} [sceneInText] where the figure must go, if `text` opens at its start
  * @property {boolean} hasQuestions whether its script asks any
  * @property {import('../../views/stage/picture-file.js').Story} recording that ends with this scene
  * @property {import('../../views/stage/verdicts.js').Hidden} hidden
@@ -31,12 +33,28 @@ import { saveFile } from '../widgets/save-file.js';
  */
 const fileUrl = (name) => new URL(name, location.href.replace(/[?#].*/, '')).href;
 
+/**
+ * The run as an inline scenario. One that opens at a moment joins all scenes before it into one, so a story that the
+ * user hasn't changed names its scene instead.
+ *
+ * @param {import('../session/session.js').Session} session
+ * @param {{ id: string, number: number, isScripted: boolean, current?: { sentence: string } }} [scenes] if the stage is
+ *   at the end of one
+ * @returns {Pick<Moment, 'text' | 'sceneInText'>}
+ */
+export function ownScenario(session, scenes) {
+  const text = session.script();
+  const scripted = scenes?.isScripted ? session.outline.scenes[scenes.number - 1] : undefined;
+  if (!scripted || scripted.sentence !== scenes?.current?.sentence) return { text };
+  return { text: editScenario(session.wasm, text, WITHOUT_MOMENT), sceneInText: scenes.id };
+}
+
 /** @param {Partial<Moment> & { text: string }} moment */
-export function elementSnippet({ story, scene, text, hasQuestions }) {
+export function elementSnippet({ story, scene, text, sceneInText, hasQuestions }) {
   const script = `<script type="module" src="${fileUrl('raft-playground.js')}"></script>`;
   const element = story
     ? `<raft-playground scenario="${story}" scene="${scene}"></raft-playground>`
-    : inlineElement(text, hasQuestions);
+    : inlineElement(text, { scene: sceneInText, hasQuestions });
   return `${script}\n${element}`;
 }
 

@@ -3,13 +3,13 @@
  * lines of a <pre>, whereas Vue removes a <script>. Markdown passes a <div> through, up to the first blank line.
  *
  * @param {string} scenario
- * @param {boolean} [hasQuestions]
+ * @param {{ scene?: string, hasQuestions?: boolean }} [options]
  */
-export function inlineElement(scenario, hasQuestions) {
+export function inlineElement(scenario, { scene, hasQuestions } = {}) {
   const toEntity = (/** @type {string} */ character) => `&#${character.charCodeAt(0)};`;
   // Template engines would evaluate what is between braces.
   const escaped = scenario.trim().replace(/[&<{}]/g, toEntity);
   const withoutBlankLines = escaped.replace(/\r?\n(?=\s*\n)/g, toEntity('\n'));
-  const tag = hasQuestions ? '<raft-playground questions>' : '<raft-playground>';
-  return `<div>${tag}<pre hidden>\n${withoutBlankLines}\n</pre></raft-playground></div>`;
+  const tag = ['raft-playground', scene && `scene="${scene}"`, hasQuestions && 'questions'].filter(Boolean).join(' ');
+  return `<div><${tag}><pre hidden>\n${withoutBlankLines}\n</pre></raft-playground></div>`;
 }

@@ -1,5 +1,8 @@
 // Changes some entries of a scenario file, and keeps the others.
 
+/** The changes with which a saved run opens at its start. */
+export const WITHOUT_MOMENT = { opens_at: undefined, opens_hash: undefined, length: undefined, hash: undefined };
+
 /**
  * @param {import('./wasm.js').Wasm} wasm
  * @param {string} text as the program has written it

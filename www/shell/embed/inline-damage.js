@@ -9,15 +9,16 @@ const SCRIPT_LINE = /^\s*script\s*=/m;
 const MULTILINE_SCRIPT = /^\s*script\s*=\s*('''|""")(.*)/ms;
 
 /**
- * Whether lines have been joined. A comment would then swallow all that follows it.
+ * Whether lines have been joined. A comment or a caption would then swallow what follows it.
  *
  * @param {string} text
  */
 function hasLostLineBreaks(text) {
   const isOneComment = /^#.*=.*$/.test(text);
   const hasScriptWithinLine = !SCRIPT_LINE.test(text) && /[^#\s] +script\s*=\s*["']/.test(text);
-  const hasCommentBesideQuotes = /script\s*=\s*('''|""")( .*)? #.*\1/.test(text);
-  return isOneComment || hasScriptWithinLine || hasCommentBesideQuotes;
+  // A script normally has its quotes on lines of their own.
+  const [, , joinedScript = ''] = /script\s*=\s*('''|""")( .*\S) \1/s.exec(text) ?? [];
+  return isOneComment || hasScriptWithinLine || / #|say ".*say "/.test(joinedScript);
 }
 
 /**

@@ -296,14 +296,16 @@ export class Views {
   }
 
   async #embed() {
-    const [{ openEmbed }] = await Promise.all([import('../../core/dialogs/embed.js'), loadLateStyles()]);
+    const [{ openEmbed, ownScenario }] = await Promise.all([import('../../core/dialogs/embed.js'), loadLateStyles()]);
     const { session } = this.#app;
     const { id, current, earlier } = this.#scenes;
     const recording = { epoch: session.vocabulary.epoch, scenes: current ? [...earlier, current] : [] };
     const hasQuestions = session.outline.questions.length > 0;
     // The attribute `scene` names the end of a scene, so a moment inside one needs the text of the run.
     const story = this.#pausedEvent === undefined ? this.#visibleStory : undefined;
-    const moment = { story, scene: id, text: session.script(), hasQuestions, recording, hidden: this.#stage.hidden };
+    const endsScene = this.#pausedEvent === undefined && this.#stage.isVisible;
+    const scenario = ownScenario(session, endsScene ? this.#scenes : undefined);
+    const moment = { story, scene: id, ...scenario, hasQuestions, recording, hidden: this.#stage.hidden };
     openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment);
   }
 

@@ -3,7 +3,7 @@
 // The stage tells a run without sentences in scenes of its own. This writes those scenes into the script, as `say`
 // lines between its steps. No step moves, so the story is the same run.
 
-import { editScenario } from '../../core/session/edit-scenario.js';
+import { WITHOUT_MOMENT, editScenario } from '../../core/session/edit-scenario.js';
 import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
 import { viewAt } from '../../views/story/seek.js';
@@ -12,8 +12,6 @@ import { texts as words } from './texts/en/editor.js';
 
 /** What comes after so many scenes is one more. */
 const MAX_SCENES = 40;
-/** These keys open a saved run at its moment, or end it there. */
-const WITHOUT_MOMENT = { opens_at: undefined, opens_hash: undefined, length: undefined, hash: undefined };
 
 /** @typedef {Pick<import('../../core/model/types.js').ScriptLine, 'text' | 'wait'>} Line */
 
