@@ -176,6 +176,7 @@ const SITUATIONS = {
     'lab()': [styled('body { background: lab(98 0 0) } .dark { background: lab(8 2 -15) }'), ...DARK_ON_TOGGLE],
     'color-mix()': [styled('body { background: color-mix(in srgb, white 90%, blue) }'), hasTheme('light')],
     'color-scheme alone': [styled(':root:has(.dark) { color-scheme: dark }'), ...DARK_ON_TOGGLE],
+    'its own background': [styled('body { background: #000; --raft-playground-background: ivory }'), hasTheme('light')],
     'a gradient': [styled('.dark { background: linear-gradient(#111, #224) }'), ...DARK_ON_TOGGLE],
     'a transition': [
       styled('section { background: #fff; transition: 0.3s } .dark { background: #000 }'),
@@ -248,7 +249,7 @@ const SITUATIONS = {
       showsServers(4),
     ],
     'Tab before and after loading': [farDown(story()), takesTab, takesTab],
-    'printing with viewport units': [story('style="width: 80vw; height: 60vh"'), showsStory, printsText],
+    'printing with viewport units': [story('rules style="width: 80vw; height: 60vh"'), showsStory, printsText],
     'printing an own figure far down': [farDown(own()), showsOwn, showsServers(3), printsText],
   },
   loading: {
@@ -287,6 +288,18 @@ const SITUATIONS = {
     'ignored ones': [
       element('id="a" class="b" story="partition" pre_vote="true"'),
       warns('Use “scenario”', 'pre_vote'),
+    ],
+    'a false binding in Vue': [
+      element('scenario="figure_8_overwritten" scene="8" questions="false"'),
+      press('Next'),
+      ({ figure }) => expect(figure.locator('.bar-time')).toContainText('9 of 12'),
+    ],
+    'a scene after the reader’s change': [
+      own(),
+      press('Write a value'),
+      ({ figure }) => expect(button(figure, 'Undo')).toBeVisible(),
+      script((figure) => figure.goTo(2)),
+      says('Ours ends.'),
     ],
     'playback only': [own('controls="playback"'), showsOwn, cannotBeChanged, press('Back'), showsOwn],
     'playback only, later': [

@@ -7,12 +7,15 @@ import { pathToFileURL } from 'node:url';
 import {
   Browser,
   checkFigure,
+  checkInline,
   checkSimulation,
   checkTheme,
+  INLINE,
   installPackages,
   LIMIT,
   readRecipe,
   run,
+  SCENARIO,
   writeProject,
 } from './host.js';
 
@@ -76,6 +79,7 @@ test('VitePress', options, async () => {
   const cwd = await writeProject('vitepress', {
     'package.json': '{ "type": "module" }',
     ...(await readRecipe('vitepress')),
+    'ours.md': `${INLINE}\n${(await readRecipe('docusaurus'))['docs/ours.mdx']}`,
   });
   await installPackages(cwd, 'vitepress@1');
   await run(cwd, 'node_modules/.bin/vitepress', 'build');
@@ -83,10 +87,12 @@ test('VitePress', options, async () => {
   await checkFigure(page);
   await checkTheme(page, () => page.getByRole('switch', { name: 'dark' }).click());
   await checkSimulation(page);
+  await checkInline(await browser.open(`${page.url()}ours.html`), 3);
 });
 
 test('Docusaurus', options, async () => {
   const recipe = await readRecipe('docusaurus');
+  const asJsx = `<raft-playground><pre hidden>{${JSON.stringify(SCENARIO)}}</pre></raft-playground>`;
   const cwd = await writeProject('docusaurus', {
     ...recipe,
     'package.json': '{}',
@@ -98,6 +104,7 @@ test('Docusaurus', options, async () => {
       themeConfig: { colorMode: { respectPrefersColorScheme: false } },
       ${recipe['docusaurus.config.js']}
     };\n`,
+    'docs/ours.mdx': `${recipe['docs/ours.mdx']}\n${asJsx}\n`,
     'docs/index.mdx': `---\nslug: /\n---\n\n${recipe['docs/index.mdx']}`,
   });
   await installPackages(cwd, '@docusaurus/core@3', '@docusaurus/preset-classic@3', 'react@19', 'react-dom@19');
@@ -106,4 +113,5 @@ test('Docusaurus', options, async () => {
   await checkFigure(page);
   await checkTheme(page, () => page.getByRole('button', { name: 'dark' }).click());
   await checkSimulation(page);
+  await checkInline(await browser.open(`${page.url()}ours/`));
 });

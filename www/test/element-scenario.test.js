@@ -78,6 +78,7 @@ test('attributes without an effect get a warning, and those of HTML and framewor
   globalThis.HTMLElement = { prototype: { id: '', tabIndex: 0 } };
   const quiet = 'id tabindex class role aria-label data-v-1a x-show :scene @ready _ngcontent-c1 client:load nodes';
   assert.deepEqual(findIgnoredAttributes(quiet.split(' '), false), []);
+  assert.match(findIgnoredAttributes(['src'], true).join(), /inline scenario is ignored/);
   for (const name of ['story', 'pre_vote', 'pre-vote', 'senario', 'src', 'seed']) {
     assert.match(findIgnoredAttributes(['scenario', name], false).join(), new RegExp(`^The attribute “${name}”`));
   }

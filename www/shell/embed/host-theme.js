@@ -1,6 +1,7 @@
 // Follows the theme of the page around the element, also when the reader switches it.
 
 import { ancestorsOf } from './ancestors.js';
+import { sizeBoxOf } from './shadow-root.js';
 
 /** Text that is lighter than this is hard to read on white, so it is meant for a dark background. */
 const LIGHT_TEXT = 0.7;
@@ -29,13 +30,14 @@ export function lightnessOf(value) {
 }
 
 /**
- * The nearest background decides. If that is a photo, or the page has none, its text color and color scheme do.
+ * The figure's own background decides, or else the nearest one behind it. If that is a photo, or there is none, the
+ * page's text color and color scheme do.
  *
  * @param {HTMLElement} element
  */
 function isOnDarkPage(element) {
-  for (const ancestor of ancestorsOf(element)) {
-    const { backgroundColor, backgroundImage } = getComputedStyle(ancestor);
+  for (const box of [sizeBoxOf(element), ...ancestorsOf(element)]) {
+    const { backgroundColor, backgroundImage } = getComputedStyle(box);
     // A gradient on top of a color is often only a pattern, such as dots.
     const lightness = lightnessOf(backgroundColor) ?? lightnessOf(backgroundImage);
     if (lightness !== undefined) return lightness < 0.5;

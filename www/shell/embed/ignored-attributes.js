@@ -26,6 +26,7 @@ export function findIgnoredAttributes(names, hasInlineScenario) {
   return names.flatMap((name) => {
     if (name === 'story') return texts.useScenario;
     if (name === 'src' && names.includes('scenario')) return texts.ignoredSrc;
+    if (hasInlineScenario && ['scenario', 'src'].includes(name)) return texts.ignoredInline(name);
     if (settingNames.includes(name)) return hasScenario ? texts.ignoredSetting(name) : [];
     const isKnown = OWN.includes(name) || FOREIGN.test(name) || isGlobal(name);
     return isKnown ? [] : texts.unknownAttribute(name);

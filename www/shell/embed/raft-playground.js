@@ -178,6 +178,7 @@ export class RaftPlayground extends Base {
   /** @param {number | string} scene its number, from 1, or its name */
   goTo(scene) {
     const setScene = () => this.setAttribute('scene', String(scene));
+    this.#view?.forgetChangesBefore(String(scene));
     setScene();
     // An earlier `step` that still waits would otherwise count from this scene.
     if (this.#waitingCalls.length > 0) this.#whenLoaded(setScene);

@@ -12,6 +12,13 @@ const create = (tag, name) => Object.assign(document.createElement(tag), { class
 /** @param {ShadowRoot} root */
 const placeholderOf = (root) => /** @type {HTMLElement} */ (root.querySelector('.figure-placeholder'));
 
+/**
+ * The empty box that gives the element its size. It inherits only custom properties from the page.
+ *
+ * @param {Element} element
+ */
+export const sizeBoxOf = (element) => /** @type {Element} */ (element.shadowRoot?.querySelector('.figure-size'));
+
 /** @param {HTMLElement} element */
 export function createShadowRoot(element) {
   // Otherwise Tab would skip a figure that hasn't loaded. The focus scrolls it into view, which loads it.

@@ -1,5 +1,7 @@
 // Style sheets inside of shadow roots. All elements of a page share them.
 
+import { sizeBoxOf } from './shadow-root.js';
+
 /** A sheet works only in the document that made it. @type {WeakMap<Document, Map<string, CSSStyleSheet>>} */
 const sheetsByDocument = new WeakMap();
 /** The texts that each root has as <style> elements. @type {WeakMap<ShadowRoot, string[]>} */
@@ -56,7 +58,7 @@ export function addStyles(root, css) {
  */
 export function addIsolatedStyles(root, css) {
   // This box has the font size that the reader has chosen in the browser.
-  const { fontSize } = getComputedStyle(/** @type {Element} */ (root.querySelector('.figure-size')));
+  const { fontSize } = getComputedStyle(sizeBoxOf(root.host));
   const rem = parseFloat(fontSize) || 16;
   const inPixels = css.replace(/([\d.]+)rem\b/g, (_, count) => `${count * rem}px`);
 

@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../../core/model/format.js';
 import { parsePlainMoment, readMoment } from '../../core/model/moment.js';
-import { isNumbered } from '../../core/model/scene-ids.js';
+import { findScene, isNumbered } from '../../core/model/scene-ids.js';
 import { settingNames } from '../../pkg/recordings/index.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
@@ -155,6 +155,15 @@ export class ElementView {
     return this.#element.getAttribute(name);
   }
 
+  /**
+   * Vue turns a false binding into the text `false`, instead of removing the attribute.
+   *
+   * @param {string} name
+   */
+  #isOn(name) {
+    return ![null, 'false'].includes(this.#get(name));
+  }
+
   /** @param {boolean} isVisible */
   setVisible(isVisible) {
     this.#isVisible = isVisible;
@@ -207,7 +216,7 @@ export class ElementView {
     else {
       this.run?.applyAttributes();
       this.#applyControls();
-      if (changed.includes('rules')) this.#showRules(this.#content, this.#element.hasAttribute('rules'));
+      if (changed.includes('rules')) this.#showRules(this.#content, this.#isOn('rules'));
       // Otherwise the reader stays at the scene that they have reached.
       if (changed.includes('scene')) this.#followScene();
     }
@@ -220,7 +229,8 @@ export class ElementView {
       if (value && changed.includes(name) && !values.includes(value))
         this.#refuse(texts.wrongChoice(name, values, value));
     }
-    for (const warning of findIgnoredAttributes(this.#element.getAttributeNames(), this.#inline !== undefined)) {
+    const hasInline = findInlineScenario(this.#element) !== undefined;
+    for (const warning of findIgnoredAttributes(this.#element.getAttributeNames(), hasInline)) {
       if (!this.#warnings.has(warning)) console.warn(`<raft-playground>: ${warning}`, this.#element);
       this.#warnings.add(warning);
     }
@@ -253,7 +263,7 @@ export class ElementView {
   }
 
   #applyControls() {
-    this.#player?.setControls(this.#get('controls') ?? 'step', this.#element.hasAttribute('questions'));
+    this.#player?.setControls(this.#get('controls') ?? 'step', this.#isOn('questions'));
   }
 
   /**
@@ -280,9 +290,22 @@ export class ElementView {
    * @param {string} label
    */
   #rulesButton(content, label) {
-    if (!this.#element.hasAttribute('rules')) return [];
+    if (!this.#isOn('rules')) return [];
     const toggle = () => this.#showRules(content, !content.page.dataset.panel);
     return [{ name: 'rules', label, isExpanded: Boolean(content.page.dataset.panel), run: toggle }];
+  }
+
+  /**
+   * If someone has changed the cluster before a scene, another scene now has its number. The next update then opens the
+   * story anew. The attribute `scene` alone must not do that, because pages copy each `scene` event into it.
+   *
+   * @param {string} scene its ID or its name
+   */
+  forgetChangesBefore(scene) {
+    const scenes = this.#player?.scenes;
+    if (!scenes || !('app' in scenes) || !this.run?.isFirstRun) return;
+    const number = findScene(scenes.names, scene);
+    if (scenes.all.some(({ isScripted }, at) => at < number && !isScripted)) this.#shown.source = '';
   }
 
   async #followScene() {
@@ -311,7 +334,7 @@ export class ElementView {
         if (opening.picture.isPaused) story.freeze();
         story.playhead.showPosition(opening.picture.position);
       }
-      const hasRules = this.#element.hasAttribute('rules');
+      const hasRules = this.#isOn('rules');
       await this.#showRules(content, hasRules);
       if (opening !== this.#opening || content.signal.aborted) return content.destroy();
       this.#content?.destroy();
@@ -326,7 +349,7 @@ export class ElementView {
       if (this.#player && !opening.isLive) this.#send('scene', this.#player.scene);
       if (!isThere) this.#refuse(texts.noScene(String(scene)));
       if (this.#get('scene') !== attribute) await this.#followScene();
-      if (this.#element.hasAttribute('rules') !== hasRules) await this.#showRules(content, !hasRules);
+      if (this.#isOn('rules') !== hasRules) await this.#showRules(content, !hasRules);
       if (this.#firstError !== '') content.story?.setError(this.#firstError);
       this.#firstError = '';
       if (!content.run) await this.#prepareSession(opening);
@@ -545,7 +568,7 @@ export class ElementView {
 
   /** @param {string} scene its ID or its name */
   async ask(scene) {
-    if (!this.#element.hasAttribute('questions')) return this.#refuse(texts.asksNothing);
+    if (!this.#isOn('questions')) return this.#refuse(texts.asksNothing);
     if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
     this.#focusFirstChoice();
   }

@@ -6,7 +6,8 @@ export const texts = {
     `${url} could not be loaded. If it is on another origin, its server must allow cross-origin requests (CORS).`,
   errorStatus: (/** @type {string} */ url, /** @type {number} */ status) =>
     `${url} could not be loaded: the server responded with HTTP status ${status}.`,
-  checkName: (/** @type {string} */ name) => `Check the name “${name}”: “raft-playground list” shows all scenarios.`,
+  checkName: (/** @type {string} */ name) =>
+    `Check the name “${name}”: “raft-playground list” shows all scenarios. For a file, use src.`,
   checkPath: (/** @type {string} */ page) => `Check the path in src: a relative one starts from this page, ${page}`,
   cutOff: 'The scenario between the tags is incomplete, probably because Markdown ended it at a blank line.',
   lostLineBreaks: 'The scenario between the tags has lost its line breaks.',
