@@ -42,6 +42,8 @@
 
 mod action;
 mod ask;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod awaited;
 mod backslashes;
 mod builtin;
 mod condition;
@@ -75,8 +77,6 @@ mod warnings;
 pub(crate) use ask::ExplainedQuestion;
 pub(crate) use backslashes::{backslash_warnings, unknown_escape};
 pub use builtin::shipped;
-#[cfg(target_arch = "wasm32")]
-pub(crate) use condition::awaited;
 pub use file::ScenarioError;
 pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]

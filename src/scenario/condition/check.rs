@@ -84,7 +84,7 @@ impl Condition {
 
 impl Formula {
     /// See [`Condition::observe`].
-    pub(super) fn observe(self, cluster: &Playground) -> Result<(bool, String), String> {
+    pub(in crate::scenario) fn observe(self, cluster: &Playground) -> Result<(bool, String), String> {
         let seen = check_plain(&self, cluster)?;
         let Formula { plain, is_negated, accepts, .. } = self;
         let holds = match accepts {

@@ -168,7 +168,7 @@ fn sign_position(words: &[&str]) -> Option<usize> {
 /// A number, or the two numbers of a ballot such as `2.1`.
 pub(super) type Number = Vec<u64>;
 
-pub(super) fn number_in(text: &str) -> Option<Number> {
+pub(in crate::scenario) fn number_in(text: &str) -> Option<Number> {
     text.split('.').map(|part| part.parse().ok()).collect()
 }
 

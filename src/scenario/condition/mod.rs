@@ -34,14 +34,14 @@
 //! Before `=`, `leader` and `follower` can stand for a node: `last leader = 9`. The condition `leader n2` needs a
 //! number.
 
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod awaited;
 mod check;
 mod formula;
 mod text;
 
 pub(super) use check::{client_card, node_card};
 pub(super) use formula::Formula;
+#[cfg(target_arch = "wasm32")]
+pub(super) use formula::number_in;
 
 use crate::types::{ClientId, NodeId, NodeSet, Span, Text};
 
