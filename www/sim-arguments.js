@@ -43,16 +43,6 @@ export function warnOfExtra(signature, extra) {
 }
 
 /**
- * @param {object} object
- * @param {string[]} known
- * @param {string} noun what a field is called in the error
- */
-function rejectUnknown(object, known, noun) {
-  const unknown = Object.keys(object).find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new Error(`unknown ${noun} \`${unknown}\`: expected ${known.join(', ')}`);
-}
-
-/**
  * @param {unknown} options the second argument of `createCluster`
  * @returns {string | undefined}
  */
@@ -61,7 +51,8 @@ export function readWasmUrl(options) {
     if (isGiven(options)) warn('createCluster() ignores its second argument: expected options, such as { wasmUrl }');
     return undefined;
   }
-  rejectUnknown(options, ['wasmUrl'], 'option');
+  const unknown = Object.keys(options).find((name) => name !== 'wasmUrl');
+  if (unknown) warn(`createCluster() ignores the option \`${unknown}\`: expected wasmUrl`);
   return optionalText(options.wasmUrl);
 }
 
@@ -85,7 +76,8 @@ const hasUnusedValue = ({ operation, value }) => ['get', 'delete'].includes(oper
 
 /** @param {Record<string, unknown>} fields */
 function readNamedRequest(fields) {
-  rejectUnknown(fields, REQUEST_FIELDS, 'request field');
+  const unknown = Object.keys(fields).find((name) => !REQUEST_FIELDS.includes(name));
+  if (unknown) throw new Error(`unknown request field \`${unknown}\`: expected ${REQUEST_FIELDS.join(', ')}`);
   const missing = REQUIRED_FIELDS.find((name) => !isGiven(fields[name]));
   if (missing) throw new Error(`the request has no \`${missing}\`: expected ${REQUIRED_FIELDS.join(', ')}`);
   const request = toRequest(fields);

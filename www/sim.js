@@ -130,7 +130,8 @@ class Driver {
     }
     return () => {
       const result = condition();
-      // Every promise would count as true.
+      // Every promise or request would count as true.
+      if (result?.done === false) throw new Error('the condition returned a request: expected () => request.done');
       if (result instanceof Promise) throw new Error('the condition returned a promise: expected a plain function');
       return result ? undefined : `the function returns ${result}`;
     };
@@ -163,7 +164,9 @@ class Driver {
 
   /** @param {import('../tools/npm/sim.js').NewRequest} fields */
   submit({ client, operation, key, value, to, by }) {
-    this.core.submit(client, operation, key, value, to, by);
+    const node = to === 'leader' ? this.core.working_leader() : to;
+    if (to && !node) throw new Error("no node leads a quorum: omit `to`, or call runUntil('leader') first");
+    this.core.submit(client, operation, key, value, node, by);
     /** @type {ClientRequest} */
     const request = { client, operation, key, submitted: this.#now, done: false };
     const queue = this.#waiting.get(client) ?? [];

@@ -8,6 +8,7 @@ const TIMER_RADIUS = 38;
 const CLIENT_RADIUS = 16;
 const LOST_VISIBLE_MICROS = 15_000;
 const SHOWN_EVENTS = 6;
+const MAX_LABEL_LENGTH = 20;
 
 /**
  * @param {string} selector
@@ -84,7 +85,7 @@ function serverShape(server, view) {
 /** @param {MessageCard} message */
 function labelOf({ kind, label, sign, lost }) {
   if (lost !== undefined) return 'lost';
-  if (label) return label;
+  if (label) return label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH)}…` : label;
   if (kind === 'AppendEntries') return 'heartbeat';
   if (kind === 'AppendEntriesReply') return sign === 'plus' ? 'ack' : 'reject';
   if (kind === 'RequestVoteReply') return sign === 'plus' ? 'yes' : 'no';
@@ -140,7 +141,8 @@ export function drawServer(server) {
   find('.log', panel).replaceChildren(...entries);
 
   const store = node.store?.map(([key, value]) => `${key} = ${value}`).join(', ');
-  setText(find('.store', panel), `Commit index: ${node.committed} · Store: ${store || 'empty'}`);
+  const memory = `Commit index: ${node.committed} · Store: ${store || 'empty'}`;
+  setText(find('.store', panel), up ? memory : 'Its log is on disk. It rebuilds its store after a restart.');
 }
 
 /**

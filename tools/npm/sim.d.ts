@@ -32,7 +32,7 @@ export interface NewRequest {
   key: string;
   /** Only for a `put`. */
   value?: string;
-  /** The node that gets the first attempt. By default the client chooses. */
+  /** The node that gets the first attempt, such as `n2` or `leader`. By default the client chooses. */
   to?: string;
   /** How Raft answers a `get`, such as `index`. By default the setting `reads` decides. */
   by?: string;

@@ -141,7 +141,6 @@ test('an invalid call says what is wrong, and changes nothing', async () => {
     assert.throws(() => cluster[method](argument), message);
   }
   assert.deepEqual(cluster.view(), before);
-  await assert.rejects(createCluster({}, { wasmURL: 'a' }), /unknown option `wasmURL`/);
 
   const { free, ...methods } = cluster;
   free();
@@ -164,6 +163,7 @@ test('an ignored argument gets one warning', async (context) => {
     () => cluster.view(1, 5),
     () => cluster.why('leader', 'n1'),
     () => createCluster({}, 7),
+    () => createCluster({}, { url: 'other.wasm' }),
     () => createCluster(new Map([['seed', 7]])),
     () => createCluster({}, { wasmUrl: 'other.wasm' }),
   ]) {
@@ -172,6 +172,16 @@ test('an ignored argument gets one warning', async (context) => {
     await call();
     assert.equal(mock.callCount(), 1, String(call));
   }
+});
+
+test('a request can go to `leader`, and is no condition itself', async () => {
+  const cluster = await withLeader();
+  const fields = { client: 'c1', operation: 'get', key: 'a', to: 'leader' };
+  const request = cluster.submit(fields);
+  assert.equal(cluster.view().messages.find(({ from }) => from === 'c1').to, cluster.leader().id);
+  assert.throws(() => cluster.runUntil(() => request), /request\.done/);
+  cluster.apply('isolate leader');
+  assert.throws(() => cluster.submit(fields), /no node leads/);
 });
 
 test('the documented formula keeps messages on their path, and stops a lost one', async () => {
