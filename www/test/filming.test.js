@@ -229,6 +229,7 @@ test('after a jump, the rules panel finds the last rule of an earlier scene in s
 
 test('a click on a server during the seek of Back opens its menu after all earlier presses', async (t) => {
   const player = await openLive(t, TRAFFIC);
+  player.isInteractive = true;
   const { app, number } = player.scenes;
   const openedIn = [];
   app.addPanel('stage-menu', () => openedIn.push(player.scenes.number));

@@ -17,7 +17,6 @@ const NEWER_IN_SCRIPTS = {
   '.showPopover': 'without it, a menu or an overlay is a fixed element',
   '.hidePopover': 'the same',
   '.adoptedStyleSheets': 'shell/embed/shadow-styles.js uses <style> instead',
-  'new CSSStyleSheet': 'the same',
   '.replaceSync': 'the same',
   '.captureStackTrace': 'fflate calls it only if it exists',
   '.wakeLock': 'without it, a lecture does not keep the screen awake',

@@ -3,28 +3,27 @@
 import { errorMessage } from '../../core/model/format.js';
 import { parsePlainMoment, readMoment } from '../../core/model/moment.js';
 import { findScene, isNumbered } from '../../core/model/scene-ids.js';
-import { settingNames } from '../../pkg/recordings/index.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
-import { FIRST_STORY } from '../../views/story/recording.js';
 import elementStyles from './styles/element.css?text';
 import { texts } from './texts/en/element.js';
 import { recordedLanguages } from '../../pkg/recorded-languages.js';
-import { chooseLanguage } from '../../core/texts/choose-language.js';
-import {
-  ENGLISH,
-  languageOf,
-  loadLanguage,
-  onMissingTranslation,
-  useTranslation,
-  withTexts,
-} from '../../core/texts/languages.js';
-import { ancestorsOf } from './ancestors.js';
+import { ENGLISH, loadLanguage, onMissingTranslation, useTranslation, withTexts } from '../../core/texts/languages.js';
 import { Content } from './content.js';
 import { HostTheme } from './host-theme.js';
 import { findIgnoredAttributes } from './ignored-attributes.js';
 import { findInlineScenario } from './inline-scenario.js';
 import { playToQuestion } from './play-to-question.js';
+import {
+  builtInName,
+  describeContent,
+  findWrongChoices,
+  isOn,
+  isPlaybackOnly,
+  languageTag,
+  showsLab,
+  wantsStory,
+} from './requested-content.js';
 import { LOAD_ERROR, showContent, showPlaceholder } from './shadow-root.js';
 import { addIsolatedStyles } from './shadow-styles.js';
 
@@ -44,14 +43,6 @@ import { addIsolatedStyles } from './shadow-styles.js';
 
 /** @typedef {Opening & { source: string }} KeptRun `source` are the attributes that led to it */
 
-/** Attributes with a fixed choice. An empty value is the default. */
-const CHOICES = {
-  controls: ['none', 'playback', 'step', 'full'],
-  theme: ['light', 'dark', 'auto'],
-  view: ['stage', 'lab'],
-};
-/** Attributes that say that a story is wanted, and not a cluster. */
-const STORY_ATTRIBUTES = ['scenario', 'scene', 'moment', 'controls', 'questions', 'rules'];
 /** The stage of the page follows the shape of the window, and that of the element its own shape. */
 const stageStyles = globalThis.CSS?.supports('container-type: size')
   ? elementStyles.replace(/@media ?(?:screen and )?(\((?:max|min)-aspect-ratio:[^)]*\)) ?\{/g, '@container $1{')
@@ -107,7 +98,7 @@ export class ElementView {
     });
     // A framework may fill in an inline scenario at any time.
     this.#observer.observe(element, { attributes: true, childList: true, characterData: true, subtree: true });
-    this.#update(Object.keys(CHOICES), kept);
+    this.#update(element.getAttributeNames(), kept);
   }
 
   /** What a call has to wait for, if anything. That includes a story that the script has only just chosen. */
@@ -142,7 +133,7 @@ export class ElementView {
    * @param {Opening} opening
    */
   async #prepareSession(opening) {
-    if (STORY_ATTRIBUTES.some((name) => this.#element.hasAttribute(name))) return;
+    if (wantsStory(this.#element)) return;
     // The story plays without the simulation, too.
     const session = await import('../../core/session/compat.js')
       .then((compat) => compat.startDefaultSession())
@@ -155,39 +146,11 @@ export class ElementView {
     return this.#element.getAttribute(name);
   }
 
-  /**
-   * Vue turns a false binding into the text `false`, instead of removing the attribute.
-   *
-   * @param {string} name
-   */
-  #isOn(name) {
-    return ![null, 'false'].includes(this.#get(name));
-  }
-
   /** @param {boolean} isVisible */
   setVisible(isVisible) {
     this.#isVisible = isVisible;
     this.#theme.setVisible(isVisible);
     this.#content?.story?.setVisible(isVisible);
-  }
-
-  /** The attributes that describe a cluster. */
-  get #settings() {
-    return settingNames.filter((name) => this.#element.hasAttribute(name));
-  }
-
-  get #showsLab() {
-    const panels = this.#get('panels');
-    return (panels !== null && panels !== 'none') || this.#get('view') === 'lab';
-  }
-
-  /** The attributes `scenario` and `src` win over it. */
-  get #inline() {
-    return this.#get('scenario') || this.#get('src') ? undefined : findInlineScenario(this.#element);
-  }
-
-  get #isPlaybackOnly() {
-    return this.#get('controls') === 'playback';
   }
 
   /** @param {MutationRecord[]} changes */
@@ -201,13 +164,7 @@ export class ElementView {
    */
   #update(changed, kept) {
     this.#checkAttributes(changed);
-    const names = ['scenario', 'src', 'moment', 'lang'];
-    const source = JSON.stringify([
-      ...names.map((name) => this.#get(name)),
-      this.#settings.length > 0,
-      this.#inline?.text,
-    ]);
-    const form = this.#showsLab ? `lab ${this.#get('panels')}` : `stage ${this.#isPlaybackOnly}`;
+    const { source, form } = describeContent(this.#element);
     const before = this.#shown;
     this.#shown = { source, form };
     if (source !== before.source) this.#load(kept?.source === source ? kept : {});
@@ -216,7 +173,7 @@ export class ElementView {
     else {
       this.run?.applyAttributes();
       this.#applyControls();
-      if (changed.includes('rules')) this.#showRules(this.#content, this.#isOn('rules'));
+      if (changed.includes('rules')) this.#showRules(this.#content, isOn(this.#element, 'rules'));
       // Otherwise the reader stays at the scene that they have reached.
       if (changed.includes('scene')) this.#followScene();
     }
@@ -224,11 +181,7 @@ export class ElementView {
 
   /** @param {string[]} changed names of attributes */
   #checkAttributes(changed) {
-    for (const [name, values] of Object.entries(CHOICES)) {
-      const value = this.#get(name);
-      if (value && changed.includes(name) && !values.includes(value))
-        this.#refuse(texts.wrongChoice(name, values, value));
-    }
+    for (const error of findWrongChoices(this.#element, changed)) this.#refuse(error);
     const hasInline = findInlineScenario(this.#element) !== undefined;
     for (const warning of findIgnoredAttributes(this.#element.getAttributeNames(), hasInline)) {
       if (!this.#warnings.has(warning)) console.warn(`<raft-playground>: ${warning}`, this.#element);
@@ -263,7 +216,7 @@ export class ElementView {
   }
 
   #applyControls() {
-    this.#player?.setControls(this.#get('controls') ?? 'step', this.#isOn('questions'));
+    this.#player?.setControls(this.#get('controls') ?? 'step', isOn(this.#element, 'questions'));
   }
 
   /**
@@ -290,7 +243,7 @@ export class ElementView {
    * @param {string} label
    */
   #rulesButton(content, label) {
-    if (!this.#isOn('rules')) return [];
+    if (!isOn(this.#element, 'rules')) return [];
     const toggle = () => this.#showRules(content, !content.page.dataset.panel);
     return [{ name: 'rules', label, isExpanded: Boolean(content.page.dataset.panel), run: toggle }];
   }
@@ -323,7 +276,8 @@ export class ElementView {
     this.#opening = opening;
     this.#spareSession = opening.session;
     try {
-      const content = await (this.#showsLab || opening.session ? this.#openLab(opening) : this.#openStory(opening));
+      const isLab = showsLab(this.#element) || opening.session;
+      const content = await (isLab ? this.#openLab(opening) : this.#openStory(opening));
       const { story, page } = content;
       const attribute = this.#get('scene');
       const scene = opening.scene ?? attribute;
@@ -334,7 +288,7 @@ export class ElementView {
         if (opening.picture.isPaused) story.freeze();
         story.playhead.showPosition(opening.picture.position);
       }
-      const hasRules = this.#isOn('rules');
+      const hasRules = isOn(this.#element, 'rules');
       await this.#showRules(content, hasRules);
       if (opening !== this.#opening || content.signal.aborted) return content.destroy();
       this.#content?.destroy();
@@ -349,7 +303,7 @@ export class ElementView {
       if (this.#player && !opening.isLive) this.#send('scene', this.#player.scene);
       if (!isThere) this.#refuse(texts.noScene(String(scene)));
       if (this.#get('scene') !== attribute) await this.#followScene();
-      if (this.#isOn('rules') !== hasRules) await this.#showRules(content, !hasRules);
+      if (isOn(this.#element, 'rules') !== hasRules) await this.#showRules(content, !hasRules);
       if (this.#firstError !== '') content.story?.setError(this.#firstError);
       this.#firstError = '';
       if (!content.run) await this.#prepareSession(opening);
@@ -468,8 +422,7 @@ export class ElementView {
    */
   async #openStory(opening) {
     const { text, isLive } = opening;
-    const hasOther = this.#get('src') || this.#inline || this.#settings.length > 0;
-    const name = this.#get('scenario') || (hasOther ? null : FIRST_STORY);
+    const name = builtInName(this.#element);
     const moment = text === undefined ? await this.#readMoment() : undefined;
     // Other shipped scenarios have no scenes of their own, and run live.
     const recording = name && isRecorded(name) && text === undefined && !isLive ? await loadRecording(name) : undefined;
@@ -478,8 +431,7 @@ export class ElementView {
     const isStory = isNumbered(names) || names.includes(opening.scene ?? this.#get('scene') ?? '');
     /** @type {StoryPlayer['scenes'] | undefined} */
     let scenes = isStory && (!moment || recording?.goToMoment(moment)) ? recording : undefined;
-    const withLanguage = [this.#element, ...ancestorsOf(this.#element)].find((each) => each.hasAttribute('lang'));
-    const tag = chooseLanguage([languageOf(withLanguage ?? this.#element)]);
+    const tag = languageTag(this.#element);
     const language = await (name && scenes && tag !== 'en' ? loadRecordedLanguage(tag, name) : loadLanguage(tag));
     const content = this.#createContent('stage');
     content.page.lang = language.tag;
@@ -493,7 +445,7 @@ export class ElementView {
       content.run = live.run;
       scenes = live.scenes;
       // A task can be solved only by changing the cluster.
-      isInteractive = !this.#isPlaybackOnly || live.run.app.session.outline.task !== undefined;
+      isInteractive = !isPlaybackOnly(this.#element) || live.run.app.session.outline.task !== undefined;
       if (isInteractive) live.run.listenToKeys();
     }
     const player = new StoryPlayer(content.page, {
@@ -568,7 +520,7 @@ export class ElementView {
 
   /** @param {string} scene its ID or its name */
   async ask(scene) {
-    if (!this.#isOn('questions')) return this.#refuse(texts.asksNothing);
+    if (!isOn(this.#element, 'questions')) return this.#refuse(texts.asksNothing);
     if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
     this.#focusFirstChoice();
   }

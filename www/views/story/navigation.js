@@ -91,7 +91,7 @@ export class Navigation {
   /** @returns {Promise<void>} */
   async nextScene() {
     const player = this.#player;
-    if (!player.isInteractive && player.scenes.isOver) return player.pause();
+    if (player.hasNothingToPlay) return player.pause();
     // After the story, the cluster goes on.
     if (this.#source.recorded?.isOver) return player.whenLive(() => this.nextScene());
     const before = this.#display.scene;

@@ -59,7 +59,7 @@ export class Playback {
     const { scene, motion } = this.#display;
     const { scenes, live, isBusy } = this.#source;
     this.overridesSeek = live !== undefined && (isBusy || live.isBehind);
-    if (scenes.isOver && !player.isInteractive && !motion.isMoving) this.#source.move(() => scenes.goTo(1));
+    if (player.hasNothingToPlay && !motion.isMoving) this.#source.move(() => scenes.goTo(1));
     const letsTimeRun = player.halt && !player.sequence;
     // Every scene of a stuck cluster is a last one, so Play would stop again after one round of heartbeats.
     const wouldStopAgain = scene?.ending === 'stuck';

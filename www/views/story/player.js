@@ -369,6 +369,11 @@ export class StoryPlayer {
     return this.scenes.isOver;
   }
 
+  /** A figure that the reader can't change ends with its story, unless a script has changed the cluster. */
+  get hasNothingToPlay() {
+    return !this.isInteractive && this.isOver && this.#source.live?.isScripted !== false;
+  }
+
   /** Whether the last scene of a story that has scenes of its own has ended, and Next has nothing more to show. */
   get isAtEnd() {
     const { scenes } = this;
