@@ -95,6 +95,11 @@ async function ignoresStyles({ page, figure }) {
 /** A PDF without text has no fonts. */
 const printsText = async ({ page }) => expect((await page.pdf()).includes('/FontName')).toBe(true);
 
+async function fillsItsBox({ figure }) {
+  const isToScale = (svg) => Math.abs(svg.viewBox.baseVal.width - svg.clientWidth) < 2;
+  await expect.poll(() => figure.locator('.stage-figure').evaluate(isToScale)).toBe(true);
+}
+
 async function takesTab({ page, figure }) {
   await page.getByRole('link', { name: 'Before' }).press('Tab');
   await expect(figure.locator('button:focus')).toBeVisible();
@@ -150,6 +155,10 @@ const SITUATIONS = {
     'a table': [styled('section { display: table }'), fitsWindow],
     'a wrapper in a flex row': [styled('section { display: flex }', `<div>${story()}</div>`), fitsWindow],
     'a tall row': [styled('section { display: flex; height: 2000px }'), fitsWindow],
+    'beside a float': [
+      styled('aside { float: right; width: 550px; height: 300px }', `<aside></aside>${story()}`),
+      hasSize({ width: 800, height: 450 }),
+    ],
     'a narrow column': [styled('section { width: 320px }'), hasSize({ width: 320, height: 400 })],
     'a short flex column': [styled('section { display: flex; flex-flow: column; height: 90px }'), fitsWindow],
     'its own height': [
@@ -249,7 +258,19 @@ const SITUATIONS = {
       showsServers(4),
     ],
     'Tab before and after loading': [farDown(story()), takesTab, takesTab],
-    'printing with viewport units': [story('rules style="width: 80vw; height: 60vh"'), showsStory, printsText],
+    'a German figure, of which there is no image to print': [farDown(story('lang="de"')), showsServers(5)],
+    'printing a figure that is hidden on screen': [
+      styled('@media screen { section { display: none } }', own()),
+      showsOwn,
+      printsText,
+      showsServers(3),
+    ],
+    'printing with viewport units': [
+      story('rules style="width: 80vw; height: 60vh"'),
+      showsStory,
+      printsText,
+      fillsItsBox,
+    ],
     'printing an own figure far down': [farDown(own()), showsOwn, showsServers(3), printsText],
   },
   loading: {
@@ -300,6 +321,11 @@ const SITUATIONS = {
       ({ figure }) => expect(button(figure, 'Undo')).toBeVisible(),
       script((figure) => figure.goTo(2)),
       says('Ours ends.'),
+    ],
+    'a scene link in a web component': [
+      `<div><template shadowrootmode="open"><a href="#it" data-scene="3">Then</a>${story('id="it"')}</template></div>`,
+      ({ page }) => page.getByRole('link').click(),
+      says('The network splits'),
     ],
     'playback only': [own('controls="playback"'), showsOwn, cannotBeChanged, press('Back'), showsOwn],
     'playback only, later': [

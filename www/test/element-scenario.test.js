@@ -74,12 +74,15 @@ test('settings or steps alone are meant as a scenario, and a caption is not', ()
   for (const text of captions) assert.ok(!looksLikeScenario(text), text);
 });
 
-test('attributes without an effect get a warning, and those of HTML and frameworks do not', () => {
+test('attributes without an effect get a warning, and those of HTML and frameworks do not', async () => {
   globalThis.HTMLElement = { prototype: { id: '', tabIndex: 0 } };
   const quiet = 'id tabindex class role aria-label data-v-1a x-show :scene @ready _ngcontent-c1 client:load nodes';
-  assert.deepEqual(findIgnoredAttributes(quiet.split(' '), false), []);
-  assert.match(findIgnoredAttributes(['src'], true).join(), /inline scenario is ignored/);
+  assert.deepEqual(await findIgnoredAttributes(quiet.split(' '), false), []);
+  assert.match((await findIgnoredAttributes(['src'], true)).join(), /inline scenario is ignored/);
   for (const name of ['story', 'pre_vote', 'pre-vote', 'senario', 'src', 'seed']) {
-    assert.match(findIgnoredAttributes(['scenario', name], false).join(), new RegExp(`^The attribute “${name}”`));
+    assert.match(
+      (await findIgnoredAttributes(['scenario', name], false)).join(),
+      new RegExp(`^The attribute “${name}”`),
+    );
   }
 });

@@ -50,7 +50,7 @@ let now = 0;
 /** The callback of each observed element's `IntersectionObserver`. */
 const viewObservers = new WeakMap();
 
-export const media = { matches: false };
+export const media = { matches: false, addEventListener() {} };
 
 Object.assign(globalThis, {
   window: globalThis,

@@ -2,7 +2,6 @@
 // working.
 
 import { settingNames } from '../../pkg/recordings/index.js';
-import { texts } from './texts/en/element.js';
 
 const OWN = 'scenario src scene moment controls questions rules theme view panels speed'.split(' ');
 /** Global attributes that have no property of their name, and those of frameworks, such as `x-show` and `:class`. */
@@ -19,16 +18,25 @@ function isGlobal(name) {
 /**
  * @param {string[]} names of the element's attributes
  * @param {boolean} hasInlineScenario
- * @returns {string[]} warnings
+ * @returns {Promise<string[]>} warnings
  */
-export function findIgnoredAttributes(names, hasInlineScenario) {
+export async function findIgnoredAttributes(names, hasInlineScenario) {
   const hasScenario = hasInlineScenario || names.includes('scenario') || names.includes('src');
-  return names.flatMap((name) => {
-    if (name === 'story') return texts.useScenario;
-    if (name === 'src' && names.includes('scenario')) return texts.ignoredSrc;
-    if (hasInlineScenario && ['scenario', 'src'].includes(name)) return texts.ignoredInline(name);
-    if (settingNames.includes(name)) return hasScenario ? texts.ignoredSetting(name) : [];
+  const problemWith = (/** @type {string} */ name) => {
+    if (name === 'story') return 'useScenario';
+    if (name === 'src' && names.includes('scenario')) return 'ignoredSrc';
+    if (hasInlineScenario && ['scenario', 'src'].includes(name)) return 'ignoredInline';
+    if (settingNames.includes(name)) return hasScenario ? 'ignoredSetting' : undefined;
     const isKnown = OWN.includes(name) || FOREIGN.test(name) || isGlobal(name);
-    return isKnown ? [] : texts.unknownAttribute(name);
-  });
+    return isKnown ? undefined : 'unknownAttribute';
+  };
+
+  const warnings = [];
+  for (const name of names) {
+    const problem = problemWith(name);
+    if (!problem) continue;
+    const { texts } = await import('./texts/en/warnings.js');
+    warnings.push(texts[problem](name));
+  }
+  return warnings;
 }

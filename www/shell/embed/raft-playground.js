@@ -128,7 +128,9 @@ export class RaftPlayground extends Base {
     const isReady = this.#view && !this.#view.pendingLoad();
     if (isReady && this.#waitingCalls.length === 0) return run();
     return new Promise((resolve, reject) => {
-      this.#waitingCalls.push(() => run().then(resolve, reject));
+      // The call leaves the queue before its caller continues, whose next call then needn't wait.
+      const leaveQueue = () => this.#waitingCalls.shift();
+      this.#waitingCalls.push(() => run().finally(leaveQueue).then(resolve, reject));
       this.#runWaitingCalls();
     });
   }
@@ -140,7 +142,6 @@ export class RaftPlayground extends Base {
       await this.#loadView();
       while (this.#view?.pendingLoad()) await this.#view.pendingLoad();
       await this.#waitingCalls[0]();
-      this.#waitingCalls.shift();
     }
     this.#isRunningCalls = false;
   }
@@ -226,7 +227,8 @@ function targetOf(link) {
   if (!isThisPage && !link.getAttribute('href')?.startsWith('#')) return undefined;
   // A URL encodes the letters of an ID that are not ASCII.
   const isTarget = (/** @type {Element} */ { id }) => id !== '' && new URL(`#${id}`, link.href).hash === link.hash;
-  return [...document.querySelectorAll('raft-playground')].find(isTarget);
+  const roots = [/** @type {Document | ShadowRoot} */ (link.getRootNode()), document];
+  return roots.flatMap((root) => [...root.querySelectorAll('raft-playground')]).find(isTarget);
 }
 
 /**
@@ -235,7 +237,8 @@ function targetOf(link) {
  * @param {MouseEvent} event
  */
 function followLink(event) {
-  const link = event.target instanceof Element ? event.target.closest('a[data-scene][href]') : null;
+  // The link may be inside a web component.
+  const link = event.composedPath().find((each) => each instanceof Element && each.matches('a[data-scene][href]'));
   if (!(link instanceof HTMLAnchorElement)) return;
   const figure = targetOf(link);
   if (!(figure instanceof RaftPlayground)) return;

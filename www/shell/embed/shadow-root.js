@@ -1,6 +1,8 @@
 // The element's shadow root. Its box shows either the content or a placeholder, which has the element's own children,
 // such as a fallback image.
 
+import { chooseLanguage } from '../../core/texts/choose-language.js';
+
 export const LOAD_ERROR = 'This figure could not be loaded. Reload the page.';
 
 /**
@@ -49,7 +51,8 @@ export function preparePrintedImage(root) {
 
   const scene = host.getAttribute('scene') ?? '1';
   const isBuiltInScene = host.matches('[scenario]:not([moment], [panels], [view="lab"])') && /^\d/.test(scene);
-  if (!isBuiltInScene) return false;
+  const isEnglish = chooseLanguage([host.closest('[lang]')?.getAttribute('lang') ?? 'en']) === 'en';
+  if (!isBuiltInScene || !isEnglish) return false;
 
   const name = `${host.getAttribute('scenario')}-${scene}.svg`;
   const image = /** @type {HTMLImageElement} */ (create('img', 'print'));

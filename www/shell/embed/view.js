@@ -13,7 +13,6 @@ import { Content } from './content.js';
 import { HostTheme } from './host-theme.js';
 import { findIgnoredAttributes } from './ignored-attributes.js';
 import { findInlineScenario } from './inline-scenario.js';
-import { playToQuestion } from './play-to-question.js';
 import {
   builtInName,
   describeContent,
@@ -180,10 +179,11 @@ export class ElementView {
   }
 
   /** @param {string[]} changed names of attributes */
-  #checkAttributes(changed) {
+  async #checkAttributes(changed) {
     for (const error of findWrongChoices(this.#element, changed)) this.#refuse(error);
     const hasInline = findInlineScenario(this.#element) !== undefined;
-    for (const warning of findIgnoredAttributes(this.#element.getAttributeNames(), hasInline)) {
+    const warnings = await findIgnoredAttributes(this.#element.getAttributeNames(), hasInline).catch(() => []);
+    for (const warning of warnings) {
       if (!this.#warnings.has(warning)) console.warn(`<raft-playground>: ${warning}`, this.#element);
       this.#warnings.add(warning);
     }
@@ -211,7 +211,8 @@ export class ElementView {
     if (!this.run) return { scene: scenes?.id };
     // A saved run has lost the boundaries of its scenes, so a story that nobody has changed opens from its source.
     const isAtOwnScene = scenes && 'app' in scenes && scenes.number <= scenes.names.length && !scenes.isBehind;
-    const isUnchanged = isAtOwnScene && scenes.isScripted && this.run.isFirstRun && !this.#content?.isAtMoment;
+    const followsScript = isAtOwnScene && scenes.all.every(({ isScripted }) => isScripted);
+    const isUnchanged = followsScript && this.run.isFirstRun && !this.#content?.isAtMoment;
     return isUnchanged ? { scene: scenes.id, isLive: this.#opening?.isLive } : { text: this.run.app.session.script() };
   }
 
@@ -528,9 +529,12 @@ export class ElementView {
   /** @param {string} scene its ID */
   async playAndAsk(scene) {
     const focused = document.activeElement;
+    // Only lessons need this, and without it the question opens at once.
+    const loaded = await import('./play-to-question.js').catch(() => undefined);
     await this.#loading;
+    if (!loaded) return this.ask(scene);
     const isAsking = () => this.#root.querySelector('.quiz') !== null && !this.#root.querySelector('.verdict');
-    if (!this.#player || !(await playToQuestion(this.#player, scene, isAsking))) return;
+    if (!this.#player || !(await loaded.playToQuestion(this.#player, scene, isAsking))) return;
     // The scenes take a while, and the reader may be typing somewhere else by now.
     const hasMovedOn = ![focused, this.#element, document.body].includes(document.activeElement);
     if (!hasMovedOn) this.#focusFirstChoice();

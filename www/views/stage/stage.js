@@ -123,11 +123,14 @@ export class Stage {
     });
     host.append(this.#svg);
     this.#listen(signal);
-    watchSize(host, signal, () => {
+    const resize = () => {
       this.#size = { width: host.clientWidth, height: host.clientHeight };
       this.#layout = undefined;
       this.redraw();
-    });
+    };
+    watchSize(host, signal, resize);
+    // Observers don't run for printing, where a figure can have another shape, or be visible for the first time.
+    matchMedia('print').addEventListener('change', resize, { signal });
   }
 
   /** How long the scene lasts, in milliseconds. */

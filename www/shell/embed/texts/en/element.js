@@ -9,10 +9,4 @@ export const texts = {
     `${name} must be ${values.slice(0, -1).join(', ')} or ${values.at(-1)}, not “${value}”.`,
   wrongMoment: (/** @type {string} */ value) =>
     `moment must be a time such as “850 ms”, or an event such as “#312”, not “${value}”.`,
-  useScenario: 'The attribute “story” is ignored. Use “scenario” instead.',
-  ignoredSrc: 'The attribute “src” is ignored, because “scenario” names a built-in story.',
-  ignoredInline: (/** @type {string} */ name) => `The inline scenario is ignored, because “${name}” names another one.`,
-  ignoredSetting: (/** @type {string} */ name) => `The attribute “${name}” does not apply to a scenario.`,
-  unknownAttribute: (/** @type {string} */ name) =>
-    `The attribute “${name}” is unknown and ignored. Protocol and network options belong in a scenario.`,
 };
