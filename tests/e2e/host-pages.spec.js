@@ -205,7 +205,10 @@ const SITUATIONS = {
   'inherited styles': {
     'right to left': [styled(':root { direction: rtl }', FIXED_SIZE), ignoresStyles],
     'a small root font': [styled(':root { font: italic 62.5% cursive }', FIXED_SIZE), ignoresStyles],
-    'custom properties': [styled(':root { --fill: red; --stroke: red; --on-epoch: red }', FIXED_SIZE), ignoresStyles],
+    'custom properties': [
+      styled(':root { --bar-button: 90px }', element('view="lab"')),
+      ({ figure }) => expect(figure.locator('.action-bar')).not.toHaveCSS('--button', '90px'),
+    ],
     'a hidden slide': [
       styled('section { visibility: hidden }'),
       showsStory,
