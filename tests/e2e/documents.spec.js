@@ -76,7 +76,7 @@ test('a scenario that Markdown has cut at a blank line says what to do', async (
     page,
     `<p><raft-playground>\nscript = '''\ntimeout n1</p>\n<p>crash n1\n'''\n</raft-playground></p>`,
   );
-  await expect(figure(page).getByRole('alert')).toContainText('Put <pre> and </pre>');
+  await expect(figure(page).getByRole('alert')).toContainText(/ended it at a blank line.*<pre hidden>/);
 });
 
 test('ask() opens a question in a figure that has yet to load, and refuses a scene without one', async ({ page }) => {
