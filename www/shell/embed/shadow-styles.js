@@ -1,7 +1,5 @@
 // Style sheets inside of shadow roots. All elements of a page share them.
 
-import { sizeBoxOf } from './shadow-root.js';
-
 /** A sheet works only in the document that made it. @type {WeakMap<Document, Map<string, CSSStyleSheet>>} */
 const sheetsByDocument = new WeakMap();
 /** The texts that each root has as <style> elements. @type {WeakMap<ShadowRoot, string[]>} */
@@ -47,22 +45,4 @@ export function addStyles(root, css) {
     sheets.set(css, sheet);
   }
   if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
-}
-
-/**
- * Adds styles that were written for our own pages. Two things reach into a shadow root despite `all: initial`, and must
- * not change the figure: the page's root font size, and its custom properties.
- *
- * @param {ShadowRoot} root
- * @param {string} css
- */
-export function addIsolatedStyles(root, css) {
-  // This box has the font size that the reader has chosen in the browser.
-  const { fontSize } = getComputedStyle(sizeBoxOf(root.host));
-  const rem = parseFloat(fontSize) || 16;
-  const inPixels = css.replace(/([\d.]+)rem\b/g, (_, count) => `${count * rem}px`);
-
-  const privateProperties = new Set(css.match(/--(?!raft-playground)[\w-]+/g));
-  const resets = [...privateProperties].map((name) => `${name}:initial;`).join('');
-  addStyles(root, `:where(.playground){${resets}}${inPixels}`);
 }

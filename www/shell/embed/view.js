@@ -24,7 +24,7 @@ import {
   wantsStory,
 } from './requested-content.js';
 import { LOAD_ERROR, showContent, showPlaceholder } from './shadow-root.js';
-import { addIsolatedStyles } from './shadow-styles.js';
+import { addIsolatedStyles } from './isolated-styles.js';
 
 /** @typedef {import('../../core/model/moment.js').Moment} Moment */
 /** @typedef {import('../../core/session/session.js').Session} Session */
