@@ -26,6 +26,7 @@ export function lightnessOf(value) {
   if (['lab', 'lch'].includes(space)) return first / 100;
   const mean = 0.3 * first + 0.6 * second + 0.1 * third;
   if (space.startsWith('rgb')) return mean / 255;
+  // The square root approximates the gamma curve that the other color spaces include.
   return /linear|xyz/.test(space) ? Math.sqrt(mean) : mean;
 }
 

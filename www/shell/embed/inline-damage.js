@@ -18,7 +18,8 @@ function hasLostLineBreaks(text) {
   const hasScriptWithinLine = !SCRIPT_LINE.test(text) && /[^#\s] +script\s*=\s*["']/.test(text);
   // A script normally has its quotes on lines of their own.
   const [, , joinedScript = ''] = /script\s*=\s*('''|""")( .*\S) \1/s.exec(text) ?? [];
-  return isOneComment || hasScriptWithinLine || / #|say ".*say "/.test(joinedScript);
+  const maySwallowSteps = / #|say ".*say "/.test(joinedScript);
+  return isOneComment || hasScriptWithinLine || maySwallowSteps;
 }
 
 /**

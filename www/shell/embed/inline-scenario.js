@@ -8,6 +8,8 @@
 
 /** A setting with a TOML value, which is followed by another one if the line breaks are lost. `x=1` is a caption. */
 const SETTING = /^\s*[a-z][\w.]{2,} *= *(["'[]|(\d\S*|true|false) *($|#|\[|[\w.]+ *=))/m;
+/** A comment or a table header first, and a setting somewhere after it. */
+const SETTING_AFTER_HEADER = /^\s*(#|\[\w+\]).*\w{3} *=/s;
 const SCRIPT = /^ *script\s*=|\sscript\s*=\s*["']/m;
 /** Lines of a script, without `script =` around them. */
 export const STEPS = /^\s*(say "|at \d+m?s\b|(timeout|crash|partition|isolate|put) [nc]\d)/;
@@ -18,7 +20,7 @@ export const STEPS = /^\s*(say "|at \d+m?s\b|(timeout|crash|partition|isolate|pu
  * @param {string} text
  */
 export function looksLikeScenario(text) {
-  const startsLikeToml = text.search(SETTING) === 0 || /^\s*(#|\[\w+\]).*\w{3} *=/s.test(text);
+  const startsLikeToml = text.search(SETTING) === 0 || SETTING_AFTER_HEADER.test(text);
   return startsLikeToml || SCRIPT.test(text) || STEPS.test(text);
 }
 

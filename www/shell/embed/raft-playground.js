@@ -3,7 +3,8 @@
 //   <raft-playground scenario="figure_8_overwritten" scene="3"></raft-playground>
 //
 // docs/embedding/reference.md lists the attributes, methods and events. Importing this file only defines the element,
-// so it is safe on a server. Everything else loads when the reader comes near the element, or a script calls it.
+// so it is safe on a server. Everything else loads when the reader comes near the element or a script calls it, or
+// right after the page if there is no image to print.
 
 import { loadLatestView, loadView } from './load-view.js';
 import { PLAY_AND_ASK } from './private-methods.js';
@@ -107,12 +108,15 @@ export class RaftPlayground extends Base {
    * @param {KeptRun} [kept]
    */
   #startView(View, kept) {
-    const view = new View(this, kept, async (run) => {
+    const restartIfOutdated = async (/** @type {KeptRun} */ run) => {
       const Latest = await loadLatestView();
-      if (!Latest || Latest === View || view !== this.#view) return;
+      const isOutdated = Latest !== undefined && Latest !== View;
+      if (!isOutdated || view !== this.#view) return;
       view.destroy();
       this.#startView(Latest, run);
-    });
+    };
+
+    const view = new View(this, kept, restartIfOutdated);
     this.#view = view;
     view.setVisible(this.#isVisible);
   }

@@ -15,7 +15,7 @@ const create = (tag, name) => Object.assign(document.createElement(tag), { class
 const placeholderOf = (root) => /** @type {HTMLElement} */ (root.querySelector('.figure-placeholder'));
 
 /**
- * The empty box that gives the element its size. It inherits only custom properties from the page.
+ * The empty box that gives the element its size. It doesn't inherit the page's font or colors.
  *
  * @param {Element} element
  */
