@@ -85,15 +85,18 @@ function readNamedRequest(fields) {
   return request;
 }
 
+/** @param {unknown[]} args of `submit` */
+export const isPositional = ([first, second]) => !isRecord(first) || typeof second === 'string';
+
 /**
  * @param {unknown[]} args of `submit`, in either form
  * @returns {NewRequest}
  */
 export function readRequest(args) {
-  const [first, ...others] = args;
-  if (isRecord(first) && typeof others[0] !== 'string') {
+  if (!isPositional(args)) {
+    const [fields, ...others] = args;
     warnOfExtra('submit(request)', others);
-    return readNamedRequest(first);
+    return readNamedRequest(/** @type {Record<string, unknown>} */ (fields));
   }
   const [client, operation, key, value, to, ...extra] = args;
   warnOfExtra('submit(client, operation, key, value, to)', extra);

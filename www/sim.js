@@ -1,10 +1,11 @@
 // `raft-playground/sim`: the simulation for a front end of your own, in browsers and in Node. See docs/sim.md.
 
 import init, { Playground, read_time as readTime } from './pkg/raft/raft.js';
-import { readRequest, readWasmUrl, warn, warnOfExtra } from './sim-arguments.js';
+import { isPositional, readRequest, readWasmUrl, warn, warnOfExtra } from './sim-arguments.js';
 
 /** @typedef {import('../tools/npm/sim.js').ClientRequest} ClientRequest */
 /** @typedef {import('../tools/npm/sim.js').Duration} Duration */
+/** @typedef {import('../tools/npm/sim.js').SimulatedCluster} SimulatedCluster */
 
 /** As long as `when` waits in a scenario. */
 const DEFAULT_LIMIT = '60s';
@@ -216,20 +217,25 @@ const checked = (signature, call) =>
  * @param {import('../tools/npm/sim.js').Settings} [settings]
  * @param {unknown} [options]
  * @param {unknown[]} extra
- * @returns {Promise<import('../tools/npm/sim.js').SimulatedCluster>}
+ * @returns {Promise<SimulatedCluster>}
  */
 export async function createCluster(settings = {}, options = {}, ...extra) {
   warnOfExtra('createCluster(settings, options)', extra);
   if (Symbol.iterator in Object(settings)) warn('createCluster() reads settings only from a plain object');
   await load(readWasmUrl(options));
   const driver = new Driver(new Playground(settings));
+  const submit = (/** @type {unknown[]} */ ...args) => {
+    const request = driver.submit(readRequest(args));
+    // Programs return the positional call from callbacks that must return nothing, such as a React effect.
+    return isPositional(args) ? undefined : request;
+  };
+
   // Programs destructure and spread a cluster, so its methods are own properties that need no `this`.
   return {
     step: checked('step()', () => driver.step()),
     tick: checked('tick(duration)', (duration) => driver.tick(duration)),
     runUntil: checked('runUntil(condition, limit)', (condition, limit) => driver.runUntil(condition, limit)),
-    submit: (/** @type {unknown[]} */ ...args) =>
-      /** @type {ClientRequest & void} */ (driver.submit(readRequest(args))),
+    submit: /** @type {SimulatedCluster['submit']} */ (submit),
     apply: checked('apply(step)', (step) => driver.apply(String(step))),
     leader: checked('leader()', () => driver.leader()),
     events: checked('events()', () => driver.events()),

@@ -105,6 +105,27 @@ async function takesTab({ page, figure }) {
   await expect(figure.locator('button:focus')).toBeVisible();
 }
 
+async function takesShiftTab({ page, figure }) {
+  await page.getByRole('link', { name: 'After' }).evaluate((link) => link.focus({ preventScroll: true }));
+  await page.keyboard.press('Shift+Tab');
+  await expect(figure.getByLabel('Speed')).toBeFocused();
+}
+
+/** A script may hold on to the session, and a page may copy each `scene` event into the attribute. */
+async function returnsToStory({ figure }) {
+  const seen = await figure.evaluateHandle(async (figure) => {
+    await figure.load();
+    const scenes = [];
+    figure.addEventListener('scene', ({ detail }) => scenes.push(detail.number));
+    figure.session.apply('crash n3');
+    figure.goTo(2);
+    return { session: figure.session, scenes };
+  });
+  await says('Ours ends.')({ figure });
+  expect(await seen.evaluate(({ session }) => session.view.nodes.map(({ up }) => up))).toEqual([false, true, true]);
+  expect(await seen.evaluate(({ scenes }) => scenes)).not.toContain(1);
+}
+
 async function cannotBeChanged({ page, figure }) {
   await expect(figure.locator('.bar-actions button')).toHaveCount(0);
   await figure.locator('.head').nth(1).click({ button: 'right' });
@@ -187,6 +208,15 @@ const SITUATIONS = {
     'color-scheme alone': [styled(':root:has(.dark) { color-scheme: dark }'), ...DARK_ON_TOGGLE],
     'its own background': [styled('body { background: #000; --raft-playground-background: ivory }'), hasTheme('light')],
     'a gradient': [styled('.dark { background: linear-gradient(#111, #224) }'), ...DARK_ON_TOGGLE],
+    'white text on a dark overlay': [
+      styled(`body { background: #fff } .dark { color: #fff }
+        .dark::before { content: ''; position: fixed; inset: 0; background: #000 }`),
+      ...DARK_ON_TOGGLE,
+    ],
+    'a white card in a dark page': [
+      styled('body { background: #000; color: #fff } section { background: #fff }'),
+      hasTheme('light'),
+    ],
     'a transition': [
       styled('section { background: #fff; transition: 0.3s } .dark { background: #000 }'),
       ...DARK_ON_TOGGLE,
@@ -261,6 +291,21 @@ const SITUATIONS = {
       showsServers(4),
     ],
     'Tab before and after loading': [farDown(story()), takesTab, takesTab],
+    'Shift+Tab before and after loading': [farDown(story()), takesShiftTab, takesShiftTab],
+    'a removal during load()': [
+      farDown(story()),
+      script((figure) => {
+        const loading = figure.load();
+        figure.remove();
+        setTimeout(() => document.body.append(figure), 500);
+        return loading;
+      }),
+      showsStory,
+    ],
+    'a German page around a web component': [
+      farDown(`<div lang="de"><template shadowrootmode="open">${story()}</template></div>`),
+      showsServers(5),
+    ],
     'a German figure, of which there is no image to print': [farDown(story('lang="de"')), showsServers(5)],
     'printing a figure that is hidden on screen': [
       styled('@media screen { section { display: none } }', own()),
@@ -302,6 +347,9 @@ const SITUATIONS = {
       { html: element('src="ours.toml"', IMAGE), missing: '**/ours.toml' },
       showsError('ours.toml'),
       showsImage,
+      ({ page }) => page.route('**/ours.toml', (route) => route.fulfill({ body: SCENARIO })),
+      script((figure) => figure.load()),
+      showsOwn,
     ],
     'Trusted Types': [
       { html: own(), policy: "require-trusted-types-for 'script'; trusted-types lit-html" },
@@ -322,8 +370,18 @@ const SITUATIONS = {
       own(),
       press('Write a value'),
       ({ figure }) => expect(button(figure, 'Undo')).toBeVisible(),
-      script((figure) => figure.goTo(2)),
-      says('Ours ends.'),
+      returnsToStory,
+      press('Back'),
+      showsOwn,
+    ],
+    'a scene after a script’s change far down': [farDown(own()), returnsToStory],
+    'a question after the reader’s change': [
+      element('scenario="figure_8_overwritten" controls="full" questions'),
+      press('Try it yourself'),
+      press('Write a value'),
+      ({ figure }) => expect(button(figure, 'Undo')).toBeVisible(),
+      script((figure) => figure.ask(8)),
+      ({ figure }) => expect(figure.locator('.quiz')).toBeVisible(),
     ],
     'a scene link in a web component': [
       `<div><template shadowrootmode="open"><a href="#it" data-scene="3">Then</a>${story('id="it"')}</template></div>`,

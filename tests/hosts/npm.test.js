@@ -65,6 +65,10 @@ test('Vite, built and while the author writes', options, async () => {
   await checkSimulation(built);
   await built.waitForFunction(() => document.title === 'true');
 
+  // The bundle has no images to print, so even a figure far down must load.
+  await built.evaluate((html) => (document.body.innerHTML = html), `<p style="height: 9000px"></p>${figure}`);
+  await built.locator('.sentence').waitFor();
+
   const { createServer } = await import(pathToFileURL(join(cwd, 'node_modules/vite/dist/node/index.js')).href);
   const server = await createServer({ root: cwd, logLevel: 'error', server: { host: '127.0.0.1' } });
   try {

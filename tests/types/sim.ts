@@ -11,7 +11,7 @@ export const writeLater = async (): Promise<void> => cluster.submit('c1', 'put',
 export const positions: Parameters<typeof cluster.submit> = ['c1', 'get', 'a'];
 export const createAll = (settings: Settings[]): Promise<Cluster>[] => settings.map(createCluster);
 
-export const isDone: boolean = cluster.submit('c1', 'get', 'a').done;
+export const isDone: boolean = cluster.submit({ client: 'c1', operation: 'get', key: 'a' }).done;
 export const value: string | undefined = cluster.submit({ client: 'c1', operation: 'get', key: 'a' }).value;
 export const elapsed: number = cluster.runUntil(() => cluster.leader(), '2s');
 // @ts-expect-error

@@ -90,8 +90,8 @@ export interface SimulatedCluster extends Cluster {
   runUntil(condition: string | (() => unknown), limit?: Duration): number;
   /** Gives a client a request, which it sends after its earlier ones. */
   submit(request: NewRequest): ClientRequest;
-  /** The same by position. With `void`, a function that is declared to return nothing can return this call. */
-  submit(client: string, operation: Operation, key: string, value?: string, to?: string): ClientRequest & void;
+  /** The same by position. To get the result, pass an object instead. */
+  submit(client: string, operation: Operation, key: string, value?: string, to?: string): void;
   /** The leader that a quorum can follow, as in `view().nodes`. An isolated, paused or replaced leader doesn't count. */
   leader(): NodeCard | undefined;
   /** All events since the last call, or since the start. */

@@ -24,10 +24,12 @@ test('each queued request gets its own result, in every protocol, despite traffi
     const loss = protocol === 'raft' ? '20%' : '0%';
     const { submit, apply, tick, free } = await createCluster({ protocol, traffic: true, 'network.loss': loss });
     tick('1s');
-    const requests = [submit('c1', 'get', 'x'), submit('c1', 'put', 'x', 'OK'), submit('c1', 'put', 'x', '2')];
+    const ask = (operation, key, value) => submit({ client: 'c1', operation, key, value });
+    const requests = [ask('get', 'x'), ask('put', 'x', 'OK'), ask('put', 'x', '2')];
     apply('put c1 y 3');
-    for (const key of ['x', 'y']) requests.push(submit({ client: 'c1', operation: 'get', key }));
-    requests.push(submit('c1', 'delete', 'x'), submit('c2', 'delete', 'z'));
+    assert.equal(submit('c1', 'get', 'y'), undefined);
+    requests.push(ask('get', 'x'), ask('get', 'y'), ask('delete', 'x'));
+    requests.push(submit({ client: 'c2', operation: 'delete', key: 'z' }));
     assert.deepEqual(requests[0], { client: 'c1', operation: 'get', key: 'x', submitted: 1e6, done: false });
     tick('30s');
     free();
@@ -41,7 +43,7 @@ test('each queued request gets its own result, in every protocol, despite traffi
 test('a response also arrives through step and apply', async () => {
   const cluster = await withLeader({ protocol: 'single_server' });
   for (const deliver of [() => cluster.step(), (id) => cluster.apply(`deliver ${id}`)]) {
-    const request = cluster.submit('c1', 'get', 'a');
+    const request = cluster.submit({ client: 'c1', operation: 'get', key: 'a' });
     const response = () => cluster.view().messages.find(({ to }) => to === 'c1');
     cluster.runUntil(response);
     assert.equal(request.done, false);

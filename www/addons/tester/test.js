@@ -5,9 +5,9 @@
 //
 // `?run=NAME` opens the file that `serve` offers, and `?dropped=ID` the one that was dropped on another page.
 
-import { isRefusal, loadWorkerPackage } from '../../core/session/wasm.js';
+import { loadWorkerPackage } from '../../core/session/wasm.js';
 import { decodeText } from '../../core/model/decode-text.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage, isRefusal } from '../../core/model/format.js';
 import { InputQueue } from '../../core/session/input-queue.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';

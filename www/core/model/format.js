@@ -53,6 +53,15 @@ export function errorMessage(error) {
 }
 
 /**
+ * Whether something was refused, with a message for the user. Panics are a `WebAssembly.RuntimeError`, and
+ * mistakes in this page are a `TypeError` or the like.
+ *
+ * @param {unknown} error
+ * @returns {error is Error}
+ */
+export const isRefusal = (error) => error instanceof Error && error.constructor === Error;
+
+/**
  * `election-safety` as `election safety`.
  *
  * @param {string} name

@@ -1,8 +1,7 @@
 // Opens scenario texts: as a new run, or as branches of the current run.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage, isRefusal } from '../model/format.js';
 import { CANCELLED, DONE, refused } from './result.js';
-import { isRefusal } from './wasm.js';
 
 /** @typedef {import('./result.js').Result} Result */
 /** @typedef {import('./result.js').Refused} Refused */

@@ -6,6 +6,7 @@
 //
 // The public members are released API, so they return an `ErrorText`. Private methods return a `Result`; see result.js.
 
+import { isRefusal } from '../model/format.js';
 import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
 import { loadFormerSentences } from '../texts/languages.js';
@@ -16,7 +17,6 @@ import { RunCopy } from './run-copy.js';
 import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
 import { StepLog } from './step-log.js';
 import { runSlice, whenReady } from './time-slice.js';
-import { isRefusal } from './wasm.js';
 
 /** @typedef {import('./wasm.js').Wasm} Wasm */
 /** @typedef {import('./wasm.js').Core} Core */

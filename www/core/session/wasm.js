@@ -15,15 +15,6 @@ import init, * as exported from '../../pkg/raft/raft.js';
 /** @typedef {exported.Playground} Core one run of the simulation */
 
 /**
- * Whether the simulation refused something, with a message for the user. Panics are a `WebAssembly.RuntimeError`, and
- * mistakes in this page are a `TypeError` or the like.
- *
- * @param {unknown} error
- * @returns {error is Error}
- */
-export const isRefusal = (error) => error instanceof Error && error.constructor === Error;
-
-/**
  * Says what to do if the page forbids WebAssembly.
  *
  * @param {unknown} error

@@ -44,13 +44,6 @@ export function plainText(text, [open, close] = '“”') {
   });
 }
 
-/**
- * The language of the text around an element.
- *
- * @param {Element} element
- */
-export const languageOf = (element) => element.closest('[lang]')?.getAttribute('lang') ?? 'en';
-
 /** The tags of the translations that this page shows. Its figures can differ in their language. @type {Set<string>} */
 const tagsInUse = new Set();
 /** One for each product whose script has loaded. @type {((tag: string) => Promise<void>)[]} */

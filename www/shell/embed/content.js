@@ -16,6 +16,8 @@ export class Content {
   story;
   /** A recording has none. @type {import('./live-run.js').LiveRun | undefined} */
   run;
+  /** Only a live run on the stage has these. @type {import('./figure-scenes.js').FigureScenes | undefined} */
+  liveScenes;
   /** Whether it already shows the moment that was asked for, so that no scene has to be chosen. */
   isAtMoment = false;
 

@@ -5,6 +5,8 @@ import { sizeBoxOf } from './shadow-root.js';
 
 /** Text that is lighter than this is hard to read on white, so it is meant for a dark background. */
 const LIGHT_TEXT = 0.7;
+/** Text that is lighter than this is not just muted. */
+const WHITE_TEXT = 0.85;
 const POLL_MS = 250;
 
 /**
@@ -37,16 +39,22 @@ export function lightnessOf(value) {
  * @param {HTMLElement} element
  */
 function isOnDarkPage(element) {
-  for (const box of [sizeBoxOf(element), ...ancestorsOf(element)]) {
-    const { backgroundColor, backgroundImage } = getComputedStyle(box);
+  const { color, colorScheme } = getComputedStyle(element);
+  const textLightness = lightnessOf(color) ?? 0;
+  const sizeBox = sizeBoxOf(element);
+  for (const box of [sizeBox, ...ancestorsOf(element)]) {
+    const { backgroundColor, backgroundImage, color: boxColor } = getComputedStyle(box);
+    // If the text turns white only inside this box, then something dark covers it, such as an overlay or a video.
+    const isCovered = box !== sizeBox && textLightness > WHITE_TEXT && boxColor !== color;
+    if (isCovered) return true;
+
     // A gradient on top of a color is often only a pattern, such as dots.
     const lightness = lightnessOf(backgroundColor) ?? lightnessOf(backgroundImage);
     if (lightness !== undefined) return lightness < 0.5;
     if (backgroundImage.includes('url(')) break;
   }
 
-  const { color, colorScheme } = getComputedStyle(element);
-  const hasLightText = (lightnessOf(color) ?? 0) > LIGHT_TEXT;
+  const hasLightText = textLightness > LIGHT_TEXT;
   const usesLightScheme = colorScheme.includes('light') && !matchMedia('(prefers-color-scheme: dark)').matches;
   return hasLightText || (colorScheme.includes('dark') && !usesLightScheme);
 }

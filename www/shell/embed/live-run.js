@@ -10,11 +10,13 @@ import { loadWasm } from '../../core/session/wasm.js';
 import { sendTold } from '../../core/session/compat.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
+import { withScenarioText } from './scenario-source.js';
 import { keepUsedKeys } from './used-keys.js';
 
 /**
  * @typedef {object} RunSource
- * @property {string} [text] a scenario; without it, the settings of the attributes start a cluster
+ * @property {string} [text] a scenario to open instead of the element's
+ * @property {string | null} [name] of the element's built-in scenario, if it has one
  * @property {import('../../core/model/moment.js').Moment} [moment] where it opens
  * @property {Session} [session] a cluster that has started already
  */
@@ -23,6 +25,7 @@ import { keepUsedKeys } from './used-keys.js';
  * What the element gives to everything that it shows.
  *
  * @typedef {object} ElementContext
+ * @property {HTMLElement} element
  * @property {import('./attributes.js').ClusterAttributes} attributes
  * @property {HTMLElement} root gets the content
  * @property {(type: string, detail?: unknown) => void} send sends an event of the element
@@ -58,6 +61,8 @@ export class LiveRun {
   /** The last settings in the attributes, as text. */
   #settings = '';
   #firstRunId = 0;
+  /** The scenario of the first run. */
+  #text = '';
   app;
 
   /**
@@ -77,7 +82,17 @@ export class LiveRun {
    * @param {readonly string[]} [panelNames]
    * @throws {Error} if the run cannot be opened
    */
-  static async open(context, { text, moment, session: started }, panelNames = []) {
+  static open(context, source, panelNames = []) {
+    const start = (/** @type {string | undefined} */ text) => LiveRun.#start(context, { ...source, text }, panelNames);
+    return source.text === undefined ? withScenarioText(context.element, source.name, start) : start(source.text);
+  }
+
+  /**
+   * @param {ElementContext} context
+   * @param {RunSource} source without a text, the settings in the attributes start a cluster
+   * @param {readonly string[]} panelNames
+   */
+  static async #start(context, { text, moment, session: started }, panelNames) {
     const { attributes, signal, root } = context;
     const wasm = await loadWasm();
     const { settings, speed, errors } = attributes.read(wasm, panelNames);
@@ -99,6 +114,7 @@ export class LiveRun {
     if (text !== undefined) {
       const isOpen = await app.open('open', text, { isPaused: true });
       if (!isOpen) closeAndThrow('open');
+      run.#text = text;
     }
     if (moment) {
       const result = await app.player.travel(() => simulateUntil(session, moment));
@@ -115,6 +131,17 @@ export class LiveRun {
   /** False once a script or an attribute has started another run. */
   get isFirstRun() {
     return this.app.session.runId === this.#firstRunId;
+  }
+
+  /**
+   * Starts the first run again, in the same session because scripts hold on to that.
+   *
+   * @returns {Promise<boolean>} false if a script has opened another run meanwhile
+   */
+  async reopen() {
+    const isOpen = await this.app.open('caption', this.#text, { isPaused: true });
+    if (isOpen) this.#firstRunId = this.app.session.runId;
+    return isOpen;
   }
 
   /** Turns on the keyboard shortcuts, many of which change the cluster. */

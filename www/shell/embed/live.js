@@ -2,7 +2,7 @@
 // shows a run that has no recording.
 
 import { openThingMenu } from '../../core/session/thing-menu.js';
-import { LiveScenes } from '../../views/story/live-scenes.js';
+import { FigureScenes } from './figure-scenes.js';
 import { LiveRun } from './live-run.js';
 
 /**
@@ -16,5 +16,5 @@ export async function openLive(context, source, language) {
   const menus = Object.assign(document.createElement('div'), { className: 'menus' });
   context.root.append(menus);
   run.app.addPanel('menu', (request) => openThingMenu(run.app, menus, request, language));
-  return { run, scenes: new LiveScenes(run.app) };
+  return { run, scenes: new FigureScenes(run) };
 }

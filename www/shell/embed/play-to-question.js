@@ -33,10 +33,11 @@ function playUntilStopped(player) {
  *
  * @param {StoryPlayer} player
  * @param {string} scene the ID of the scene that the question follows
- * @param {() => boolean} isAsking whether a question on screen waits for its answer
+ * @param {ShadowRoot} root of the figure
  * @returns {Promise<boolean>} false if the reader has stopped the story on the way
  */
-export async function playToQuestion(player, scene, isAsking) {
+export async function playToQuestion(player, scene, root) {
+  const isAsking = () => root.querySelector('.quiz') !== null && !root.querySelector('.verdict');
   const target = findScene(player.scenes.names, scene);
   // This ends an earlier call that is still playing.
   player.pause();

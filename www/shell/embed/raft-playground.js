@@ -144,8 +144,9 @@ export class RaftPlayground extends Base {
     this.#isRunningCalls = true;
     while (this.isConnected && this.#waitingCalls.length > 0) {
       await this.#loadView();
-      while (this.#view?.pendingLoad()) await this.#view.pendingLoad();
-      await this.#waitingCalls[0]();
+      const loading = this.#view?.pendingLoad();
+      if (loading) await loading;
+      else if (this.isConnected) await this.#waitingCalls[0]();
     }
     this.#isRunningCalls = false;
   }
@@ -157,6 +158,7 @@ export class RaftPlayground extends Base {
 
   /** Loads the figure wherever it is on the page. Rejects if it has nothing to show. */
   load() {
+    this.#view?.retry();
     return this.#whenLoaded(() => {
       const error = this.#view ? this.#view.error : LOAD_ERROR;
       if (error) throw new Error(error);
@@ -182,8 +184,10 @@ export class RaftPlayground extends Base {
 
   /** @param {number | string} scene its number, from 1, or its name */
   goTo(scene) {
-    const setScene = () => this.setAttribute('scene', String(scene));
-    this.#view?.forgetChangesBefore(String(scene));
+    const setScene = () => {
+      this.#view?.forgetChangesBefore(String(scene));
+      this.setAttribute('scene', String(scene));
+    };
     setScene();
     // An earlier `step` that still waits would otherwise count from this scene.
     if (this.#waitingCalls.length > 0) this.#whenLoaded(setScene);

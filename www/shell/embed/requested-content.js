@@ -1,10 +1,7 @@
 // What a page asks the element to show, through its attributes and children. attributes.js reads a cluster's settings.
 
-import { languageOf } from '../../core/texts/languages.js';
 import { settingNames } from '../../pkg/recordings/index.js';
 import { FIRST_STORY } from '../../views/story/recording.js';
-import { chooseLanguage } from '../../core/texts/choose-language.js';
-import { ancestorsOf } from './ancestors.js';
 import { findInlineScenario } from './inline-scenario.js';
 import { texts } from './texts/en/element.js';
 
@@ -44,12 +41,6 @@ const hasSettings = (element) => settingNames.some((name) => element.hasAttribut
 export function builtInName(element) {
   const hasOwn = element.getAttribute('src') || findInlineScenario(element) || hasSettings(element);
   return element.getAttribute('scenario') || (hasOwn ? null : FIRST_STORY);
-}
-
-/** @param {Element} element */
-export function languageTag(element) {
-  const nearest = [element, ...ancestorsOf(element)].find((each) => each.hasAttribute('lang'));
-  return chooseLanguage([languageOf(nearest ?? element)]);
 }
 
 /**

@@ -1,7 +1,6 @@
 // Gets the scenario of a live figure: a built-in one, a file, or the text between the element's tags.
 
-import { errorMessage } from '../../core/model/format.js';
-import { isRefusal } from '../../core/session/wasm.js';
+import { errorMessage, isRefusal } from '../../core/model/format.js';
 import { fetchText } from './fetch-text.js';
 import { intactText } from './inline-damage.js';
 import { findInlineScenario } from './inline-scenario.js';
@@ -10,10 +9,10 @@ import { texts } from './texts/en/source.js';
 /**
  * @template T
  * @param {HTMLElement} element
- * @param {string | null} name of a built-in scenario
+ * @param {string | null | undefined} name of a built-in scenario
  * @param {(text?: string) => Promise<T>} open gets no text if the attributes describe a cluster
  */
-export async function openScenario(element, name, open) {
+export async function withScenarioText(element, name, open) {
   if (name) {
     const url = new URL(`./scenarios/${encodeURIComponent(name)}.toml`, import.meta.url);
     return open(await fetchText(url, texts.checkName(name)));

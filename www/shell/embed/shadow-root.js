@@ -1,7 +1,7 @@
 // The element's shadow root. Its box shows either the content or a placeholder, which has the element's own children,
 // such as a fallback image.
 
-import { chooseLanguage } from '../../core/texts/choose-language.js';
+import { languageTag } from './host-language.js';
 
 export const LOAD_ERROR = 'This figure could not be loaded. Reload the page.';
 
@@ -29,6 +29,10 @@ export function createShadowRoot(element) {
   placeholder.setAttribute('role', 'group');
   placeholder.setAttribute('aria-label', 'Raft Playground');
   placeholder.append(document.createElement('slot'));
+  placeholder.addEventListener('focus', ({ relatedTarget }) => {
+    const position = element.compareDocumentPosition(/** @type {Node | null} */ (relatedTarget) ?? element);
+    placeholder.classList.toggle('entered-backward', Boolean(position & Node.DOCUMENT_POSITION_FOLLOWING));
+  });
 
   const box = create('div', 'box');
   box.append(placeholder);
@@ -51,8 +55,9 @@ export function preparePrintedImage(root) {
 
   const scene = host.getAttribute('scene') ?? '1';
   const isBuiltInScene = host.matches('[scenario]:not([moment], [panels], [view="lab"])') && /^\d/.test(scene);
-  const isEnglish = chooseLanguage([host.closest('[lang]')?.getAttribute('lang') ?? 'en']) === 'en';
-  if (!isBuiltInScene || !isEnglish) return false;
+  // A bundler renames this script, and doesn't copy the images.
+  const hasImages = /^http.*\/raft-playground\.js/.test(import.meta.url);
+  if (!hasImages || !isBuiltInScene || languageTag(host) !== 'en') return false;
 
   const name = `${host.getAttribute('scenario')}-${scene}.svg`;
   const image = /** @type {HTMLImageElement} */ (create('img', 'print'));
@@ -92,9 +97,11 @@ export function showContent(root, content) {
   placeholder.before(content);
   if (!hadFocus) return;
 
-  for (const button of content.querySelectorAll('button')) {
-    // A hidden or disabled button doesn't take the focus.
-    button.focus({ preventScroll: true });
-    if (root.activeElement === button) return;
+  const controls = /** @type {HTMLElement[]} */ ([...content.querySelectorAll('button, select')]);
+  if (placeholder.matches('.entered-backward')) controls.reverse();
+  for (const control of controls) {
+    // A hidden or disabled control doesn't take the focus.
+    control.focus({ preventScroll: true });
+    if (root.activeElement === control) return;
   }
 }

@@ -1,8 +1,7 @@
 // What the element <raft-playground> shows in its shadow root: the recording of a story, a live cluster, or the Lab.
 
-import { errorMessage } from '../../core/model/format.js';
-import { parsePlainMoment, readMoment } from '../../core/model/moment.js';
-import { findScene, isNumbered } from '../../core/model/scene-ids.js';
+import { errorMessage, isRefusal } from '../../core/model/format.js';
+import { isNumbered } from '../../core/model/scene-ids.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
 import elementStyles from './styles/element.css?text';
@@ -10,6 +9,7 @@ import { texts } from './texts/en/element.js';
 import { recordedLanguages } from '../../pkg/recorded-languages.js';
 import { ENGLISH, loadLanguage, onMissingTranslation, useTranslation, withTexts } from '../../core/texts/languages.js';
 import { Content } from './content.js';
+import { languageTag } from './host-language.js';
 import { HostTheme } from './host-theme.js';
 import { findIgnoredAttributes } from './ignored-attributes.js';
 import { findInlineScenario } from './inline-scenario.js';
@@ -19,14 +19,12 @@ import {
   findWrongChoices,
   isOn,
   isPlaybackOnly,
-  languageTag,
   showsLab,
   wantsStory,
 } from './requested-content.js';
 import { LOAD_ERROR, showContent, showPlaceholder } from './shadow-root.js';
 import { addIsolatedStyles } from './isolated-styles.js';
 
-/** @typedef {import('../../core/model/moment.js').Moment} Moment */
 /** @typedef {import('../../core/session/session.js').Session} Session */
 
 /**
@@ -104,6 +102,11 @@ export class ElementView {
   pendingLoad() {
     this.#followChanges(this.#observer.takeRecords());
     return this.#loading;
+  }
+
+  /** Loads the content again if that has failed. */
+  retry() {
+    if (this.error && !this.pendingLoad()) this.#load({});
   }
 
   /** The live run, if there is one. */
@@ -207,13 +210,11 @@ export class ElementView {
    * @returns {Opening}
    */
   #keep() {
-    const scenes = this.#player?.scenes;
-    if (!this.run) return { scene: scenes?.id };
+    const scene = this.#player?.scenes.id;
+    if (!this.run) return { scene };
     // A saved run has lost the boundaries of its scenes, so a story that nobody has changed opens from its source.
-    const isAtOwnScene = scenes && 'app' in scenes && scenes.number <= scenes.names.length && !scenes.isBehind;
-    const followsScript = isAtOwnScene && scenes.all.every(({ isScripted }) => isScripted);
-    const isUnchanged = followsScript && this.run.isFirstRun && !this.#content?.isAtMoment;
-    return isUnchanged ? { scene: scenes.id, isLive: this.#opening?.isLive } : { text: this.run.app.session.script() };
+    const isUnchanged = this.#content?.liveScenes?.isUnchanged && !this.#content.isAtMoment;
+    return isUnchanged ? { scene, isLive: this.#opening?.isLive } : { text: this.run.app.session.script() };
   }
 
   #applyControls() {
@@ -249,17 +250,9 @@ export class ElementView {
     return [{ name: 'rules', label, isExpanded: Boolean(content.page.dataset.panel), run: toggle }];
   }
 
-  /**
-   * If someone has changed the cluster before a scene, another scene now has its number. The next update then opens the
-   * story anew. The attribute `scene` alone must not do that, because pages copy each `scene` event into it.
-   *
-   * @param {string} scene its ID or its name
-   */
+  /** @param {string} scene its ID or its name; see `FigureScenes` */
   forgetChangesBefore(scene) {
-    const scenes = this.#player?.scenes;
-    if (!scenes || !('app' in scenes) || !this.run?.isFirstRun) return;
-    const number = findScene(scenes.names, scene);
-    if (scenes.all.some(({ isScripted }, at) => at < number && !isScripted)) this.#shown.source = '';
+    this.#content?.liveScenes?.forgetChangesBefore(scene);
   }
 
   async #followScene() {
@@ -334,9 +327,8 @@ export class ElementView {
    */
   async #recoverFrom(error, { text, scene, isLive }) {
     const message = errorMessage(error);
-    // Our own messages are plain errors. A missing module is a `TypeError`, and a mismatched wasm a `LinkError`.
-    const isOwnMessage = error instanceof Error && error.name === 'Error';
-    if (isOwnMessage) return message;
+    // A missing module is a `TypeError`, and a mismatched wasm a `LinkError`.
+    if (isRefusal(error)) return message;
     await this.#restartIfOutdated({ text, scene, isLive, source: this.#shown.source });
     return `${LOAD_ERROR} (${message})`;
   }
@@ -359,44 +351,21 @@ export class ElementView {
    * @returns {Promise<import('./live-run.js').ElementContext>}
    */
   async #createContext({ page, signal }) {
-    const [{ ClusterAttributes }, { default: styles }] = await Promise.all([
-      import('./attributes.js'),
-      import('./lab-styles.js'),
-    ]);
+    const { ClusterAttributes, styles } = await import('./live-parts.js');
     addIsolatedStyles(this.#root, styles);
     this.#attributes ??= new ClusterAttributes(this.#element);
     const send = (/** @type {string} */ type, /** @type {unknown} */ detail) => this.#send(type, detail);
-    return { attributes: this.#attributes, root: page, send, signal };
-  }
-
-  /**
-   * Opens a live run with the text of the run that was on screen, or else with the element's scenario.
-   *
-   * @template T
-   * @param {string | undefined} keptText
-   * @param {string | null} name of a shipped scenario
-   * @param {(text?: string) => Promise<T>} open
-   */
-  async #openScenario(keptText, name, open) {
-    if (keptText !== undefined) return open(keptText);
-    const { openScenario } = await import('./scenario-source.js');
-    return openScenario(this.#element, name, open);
+    return { element: this.#element, attributes: this.#attributes, root: page, send, signal };
   }
 
   /** The moment in the attributes. */
   async #readMoment() {
     const text = this.#get('moment');
     if (!text) return undefined;
-    const plain = parsePlainMoment(text);
-    if (plain) return plain;
-    const { loadWasm } = await import('../../core/session/wasm.js');
-    const wasm = await loadWasm();
-    try {
-      return readMoment(text, wasm);
-    } catch {
-      this.#refuse(texts.wrongMoment(text));
-      return undefined;
-    }
+    const { parseMoment } = await import('./parse-moment.js');
+    const moment = await parseMoment(text);
+    if (!moment) this.#refuse(texts.wrongMoment(text));
+    return moment;
   }
 
   /**
@@ -408,9 +377,7 @@ export class ElementView {
     const content = this.#createContent('lab');
     const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
     const moment = text === undefined ? await this.#readMoment() : undefined;
-    const lab = await this.#openScenario(text, this.#get('scenario'), (scenario) =>
-      LabElement.open(context, { text: scenario, moment, session }),
-    );
+    const lab = await LabElement.open(context, { text, name: this.#get('scenario'), moment, session });
     content.story = lab;
     content.run = lab.run;
     content.isAtMoment = text !== undefined || moment !== undefined;
@@ -440,9 +407,8 @@ export class ElementView {
     let isInteractive = false;
     if (!scenes) {
       const [{ openLive }, context] = await Promise.all([import('./live.js'), this.#createContext(content)]);
-      const live = await this.#openScenario(text, name, (scenario) =>
-        openLive(context, { text: scenario, moment }, language),
-      );
+      const live = await openLive(context, { text, name, moment }, language);
+      content.liveScenes = live.scenes;
       content.run = live.run;
       scenes = live.scenes;
       // A task can be solved only by changing the cluster.
@@ -467,8 +433,8 @@ export class ElementView {
     const recorded = this.#player;
     const picture = recorded && { position: recorded.position, isPaused: recorded.isPaused };
     if (!this.run) await this.#open({ ...this.#keep(), picture, isLive: true });
-    const scenes = this.#player?.scenes;
-    if (!scenes || !('app' in scenes)) return undefined;
+    const scenes = this.#content?.liveScenes;
+    if (!scenes) return undefined;
     // The button with the focus has gone.
     /** @type {SVGElement | null | undefined} */ (this.#content?.page.querySelector('.stage-figure'))?.focus();
     return scenes;
@@ -522,6 +488,7 @@ export class ElementView {
   /** @param {string} scene its ID or its name */
   async ask(scene) {
     if (!isOn(this.#element, 'questions')) return this.#refuse(texts.asksNothing);
+    this.forgetChangesBefore(scene);
     if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
     this.#focusFirstChoice();
   }
@@ -532,9 +499,10 @@ export class ElementView {
     // Only lessons need this, and without it the question opens at once.
     const loaded = await import('./play-to-question.js').catch(() => undefined);
     await this.#loading;
-    if (!loaded) return this.ask(scene);
-    const isAsking = () => this.#root.querySelector('.quiz') !== null && !this.#root.querySelector('.verdict');
-    if (!this.#player || !(await loaded.playToQuestion(this.#player, scene, isAsking))) return;
+    // A changed cluster never comes to the question.
+    const isChanged = this.#content?.liveScenes?.isUnchanged === false;
+    if (!loaded || isChanged) return this.ask(scene);
+    if (!this.#player || !(await loaded.playToQuestion(this.#player, scene, this.#root))) return;
     // The scenes take a while, and the reader may be typing somewhere else by now.
     const hasMovedOn = ![focused, this.#element, document.body].includes(document.activeElement);
     if (!hasMovedOn) this.#focusFirstChoice();

@@ -3,7 +3,8 @@
 export const texts = {
   noText: (/** @type {string} */ url) => `${url} is not a text file.`,
   noResponse: (/** @type {string} */ url) =>
-    `${url} could not be loaded. If it is on another origin, its server must allow cross-origin requests (CORS).`,
+    `${url} could not be loaded. Check your connection. ` +
+    'If the file is on another origin, its server must allow cross-origin requests (CORS).',
   errorStatus: (/** @type {string} */ url, /** @type {number} */ status) =>
     `${url} could not be loaded: the server responded with HTTP status ${status}.`,
   checkName: (/** @type {string} */ name) =>
