@@ -9,6 +9,8 @@ import { isPositional, readRequest, readWasmUrl, warn, warnOfExtra } from './sim
 
 /** As long as `when` waits in a scenario. */
 const DEFAULT_LIMIT = '60s';
+/** A check for typos reads the whole run, so it would slow down a program that generates ever new steps. */
+const MAX_CHECKED_LINES = 1000;
 
 /** @type {{ wasmUrl?: string, done: Promise<void> } | undefined} */
 let loading;
@@ -51,6 +53,12 @@ function toMicros(duration) {
   throw new Error("invalid duration: expected microseconds, or a text such as '500ms'");
 }
 
+/**
+ * @param {string} message
+ * @param {string} kind
+ */
+const refusal = (message, kind, values = {}) => Object.assign(new Error(message), { kind, values });
+
 /** Runs a cluster one event at a time, because a client remembers only its latest response. */
 class Driver {
   /** @type {Playground | undefined} */
@@ -63,6 +71,8 @@ class Driver {
   #waiting = new Map();
   /** The events from before the first step, until they are read. */
   #startEvents;
+  /** @type {Set<string>} */
+  #checkedLines = new Set();
 
   /** @param {Playground} core */
   constructor(core) {
@@ -77,6 +87,24 @@ class Driver {
 
   get #now() {
     return this.core.time_after(0);
+  }
+
+  /**
+   * Warns if a line is valid but looks like a mistake, such as `300m` for `300ms`.
+   *
+   * @param {string} line as in a scenario's script
+   */
+  warnOfTypo(line) {
+    if (this.#checkedLines.has(line) || this.#checkedLines.size >= MAX_CHECKED_LINES) return;
+    this.#checkedLines.add(line);
+    const warning = this.core.step_warning(line);
+    if (warning) warn(warning);
+  }
+
+  /** @param {Duration} duration */
+  #timeAfter(duration) {
+    if (typeof duration === 'string') this.warnOfTypo(`until ${duration}`);
+    return this.core.time_after(toMicros(duration));
   }
 
   #collectResponses() {
@@ -109,7 +137,7 @@ class Driver {
 
   /** @param {Duration} duration */
   tick(duration) {
-    const deadline = this.core.time_after(toMicros(duration));
+    const deadline = this.#timeAfter(duration);
     for (let count = 0; ; count += 1) {
       const outcome = this.#stepUntil(deadline);
       if (outcome === 'deadline') return count;
@@ -131,9 +159,10 @@ class Driver {
     }
     return () => {
       const result = condition();
-      // Every promise or request would count as true.
+      // Every request, promise or function would count as true.
       if (result?.done === false) throw new Error('the condition returned a request: expected () => request.done');
       if (result instanceof Promise) throw new Error('the condition returned a promise: expected a plain function');
+      if (typeof result === 'function') throw new Error('the condition returned a function: add () to call it');
       return result ? undefined : `the function returns ${result}`;
     };
   }
@@ -144,19 +173,19 @@ class Driver {
    */
   runUntil(condition, limit = DEFAULT_LIMIT) {
     const start = this.#now;
-    const deadline = this.core.time_after(toMicros(limit));
+    const deadline = this.#timeAfter(limit);
     const whyUnmet = this.#readCondition(condition);
     const name = typeof condition === 'string' ? `\`${condition}\`` : 'the condition';
     let outcome = 'event';
     for (let why = whyUnmet(); why !== undefined; why = whyUnmet()) {
       if (outcome === 'deadline') {
-        const error = new Error(`${name} does not hold after ${(deadline - start) / 1000}ms: ${why}`);
-        throw Object.assign(error, { kind: 'limit-reached', values: { limit: deadline - start } });
+        const message = `${name} does not hold after ${(deadline - start) / 1000}ms: ${why}`;
+        throw refusal(message, 'limit-reached', { limit: deadline - start });
       }
       if (outcome === 'violation') {
         const [invariant] = this.core.view().broken;
-        const error = new Error(`${invariant} was violated before ${name} held: see view().violation`);
-        throw Object.assign(error, { kind: 'violation', values: { invariant } });
+        const message = `${invariant} was violated before ${name} held: see view().violation`;
+        throw refusal(message, 'violation', { invariant });
       }
       outcome = this.#stepUntil(deadline);
     }
@@ -166,7 +195,7 @@ class Driver {
   /** @param {import('../tools/npm/sim.js').NewRequest} fields */
   submit({ client, operation, key, value, to, by }) {
     const node = to === 'leader' ? this.core.working_leader() : to;
-    if (to && !node) throw new Error("no node leads a quorum: omit `to`, or call runUntil('leader') first");
+    if (to && !node) throw refusal("no node leads a quorum: omit `to`, or call runUntil('leader') first", 'no-leader');
     this.core.submit(client, operation, key, value, node, by);
     /** @type {ClientRequest} */
     const request = { client, operation, key, submitted: this.#now, done: false };
@@ -179,6 +208,7 @@ class Driver {
   /** @param {string} step */
   apply(step) {
     this.core.apply(step);
+    this.warnOfTypo(step);
     // The step may have delivered a response.
     this.#collectResponses();
   }
@@ -224,6 +254,8 @@ export async function createCluster(settings = {}, options = {}, ...extra) {
   if (Symbol.iterator in Object(settings)) warn('createCluster() reads settings only from a plain object');
   await load(readWasmUrl(options));
   const driver = new Driver(new Playground(settings));
+  for (const [name, value] of Object.entries(settings ?? {})) driver.warnOfTypo(`set ${name} ${value}`);
+
   const submit = (/** @type {unknown[]} */ ...args) => {
     const request = driver.submit(readRequest(args));
     // Programs return the positional call from callbacks that must return nothing, such as a React effect.

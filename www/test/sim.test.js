@@ -138,6 +138,7 @@ test('an invalid call says what is wrong, and changes nothing', async () => {
     ['runUntil', 'role n1 = king', /king/],
     ['runUntil', '', /condition/],
     ['runUntil', false, /invalid condition/],
+    ['runUntil', () => cluster.leader, /returned a function/],
     ['runUntil', async () => false, /promise/],
   ]) {
     assert.throws(() => cluster[method](argument), message);
@@ -150,7 +151,7 @@ test('an invalid call says what is wrong, and changes nothing', async () => {
   for (const method of Object.values(methods)) assert.throws(method, /after free\(\)/);
 });
 
-test('an ignored argument gets one warning', async (context) => {
+test('an ignored argument or a likely typo gets one warning', async (context) => {
   const { mock } = context.mock.method(console, 'warn', () => {});
   const cluster = await createCluster();
   for (const value of [undefined, null, '']) cluster.submit('c1', 'get', 'a', value, 'n3');
@@ -164,6 +165,9 @@ test('an ignored argument gets one warning', async (context) => {
     () => cluster.apply('heal', 'n1'),
     () => cluster.view(1, 5),
     () => cluster.why('leader', 'n1'),
+    () => cluster.apply('delete n1--n2'),
+    () => cluster.runUntil('leader', '5m'),
+    () => createCluster({ session_timeout: '300m' }),
     () => createCluster({}, 7),
     () => createCluster({}, { url: 'other.wasm' }),
     () => createCluster(new Map([['seed', 7]])),
@@ -183,7 +187,7 @@ test('a request can go to `leader`, and is no condition itself', async () => {
   assert.equal(cluster.view().messages.find(({ from }) => from === 'c1').to, cluster.leader().id);
   assert.throws(() => cluster.runUntil(() => request), /request\.done/);
   cluster.apply('isolate leader');
-  assert.throws(() => cluster.submit(fields), /no node leads/);
+  assert.throws(() => cluster.submit(fields), { kind: 'no-leader', values: {} });
 });
 
 test('the documented formula keeps messages on their path, and stops a lost one', async () => {
