@@ -18,6 +18,12 @@ settle
 say "Ours ends."
 crash n1
 '''`;
+const QUESTION = `num_nodes = 7
+script = '''
+say "n1 runs for leader."
+timeout n1
+ask "Who has voted for n1?" vote ? = n1
+'''`;
 
 const element = (attributes, children = '') => `<raft-playground ${attributes}>${children}</raft-playground>`;
 const story = (attributes = '', children = '') => element(`scenario="partition" scene="2" ${attributes}`, children);
@@ -98,6 +104,12 @@ const printsText = async ({ page }) => expect((await page.pdf()).includes('/Font
 async function fillsItsBox({ figure }) {
   const isToScale = (svg) => Math.abs(svg.viewBox.baseVal.width - svg.clientWidth) < 2;
   await expect.poll(() => figure.locator('.stage-figure').evaluate(isToScale)).toBe(true);
+}
+
+async function hasChoicesBelowPicture({ figure }) {
+  const choice = await figure.locator('.quiz button').first().boundingBox();
+  const bottomOf = (store) => store.getBoundingClientRect().bottom;
+  await expect.poll(() => figure.locator('.store').first().evaluate(bottomOf)).toBeLessThanOrEqual(choice.y);
 }
 
 async function takesTab({ page, figure }) {
@@ -181,6 +193,11 @@ const SITUATIONS = {
       hasSize({ width: 800, height: 450 }),
     ],
     'a narrow column': [styled('section { width: 320px }'), hasSize({ width: 320, height: 400 })],
+    'a question in a narrow column': [
+      styled('section { width: 280px }', element('questions', `<pre hidden>${QUESTION}</pre>`)),
+      script((figure) => figure.ask(1)),
+      hasChoicesBelowPicture,
+    ],
     'a short flex column': [styled('section { display: flex; flex-flow: column; height: 90px }'), fitsWindow],
     'its own height': [
       styled('section { width: 700px }', story('style="height: 900px"')),
@@ -290,6 +307,15 @@ const SITUATIONS = {
       script((figure) => figure.load().then(() => figure.session.view.now)),
       showsServers(4),
     ],
+    'the session after goTo()': [
+      element('', `<pre hidden>${SCENARIO.replace('crash n1', 'say "Soon."\nsay "Now."\ncrash n1')}</pre>`),
+      showsOwn,
+      script(async (figure) => {
+        figure.goTo(4);
+        await figure.load();
+        if (figure.session.view.nodes[0].up) throw new Error('n1 has yet to crash');
+      }),
+    ],
     'Tab before and after loading': [farDown(story()), takesTab, takesTab],
     'Shift+Tab before and after loading': [farDown(story()), takesShiftTab, takesShiftTab],
     'a removal during load()': [
@@ -375,6 +401,24 @@ const SITUATIONS = {
       showsOwn,
     ],
     'a scene after a script’s change far down': [farDown(own()), returnsToStory],
+    'a link to the start after the reader’s change': [
+      `<a href="#it" data-scene="1">Again</a>${own('id="it"')}`,
+      press('Write a value'),
+      ({ figure }) => expect(button(figure, 'Undo')).toBeVisible(),
+      ({ page }) => page.getByRole('link').click(),
+      showsOwn,
+      script((figure) => figure.step()),
+      says('Ours ends.'),
+    ],
+    'a scene together with other controls': [
+      own(),
+      showsOwn,
+      script((figure) => {
+        figure.setAttribute('controls', 'playback');
+        figure.goTo(2);
+      }),
+      says('Ours ends.'),
+    ],
     'a question after the reader’s change': [
       element('scenario="figure_8_overwritten" controls="full" questions'),
       press('Try it yourself'),

@@ -5,8 +5,8 @@ import { LiveScenes } from '../../views/story/live-scenes.js';
 
 export class FigureScenes extends LiveScenes {
   #run;
-  /** The position of the scene that the page has asked for, until `goTo` gets there. @type {number | undefined} */
-  #wanted;
+  /** The position of the scene for which `goTo` must return to the story. @type {number | undefined} */
+  #returnsAt;
 
   /** @param {import('./live-run.js').LiveRun} run */
   constructor(run) {
@@ -21,20 +21,23 @@ export class FigureScenes extends LiveScenes {
   }
 
   /**
-   * If the cluster was changed before a scene, another scene now has its number. After this call, the next move there
-   * returns to the story. Other moves must not, because pages copy each `scene` event into the attribute.
+   * After a change to the cluster, other scenes have the numbers of the story's. This makes the next move to a scene
+   * return to the story. Other moves must not, because pages copy each `scene` event into the attribute.
    *
    * @param {string} scene its ID or its name
+   * @param {{ alsoAfter?: boolean }} [how] by default later changes stay, so that a script can go back and replay them
    */
-  forgetChangesBefore(scene) {
-    this.#wanted = findScene(this.names, scene);
+  forgetChangesBefore(scene, { alsoAfter = false } = {}) {
+    const number = findScene(this.names, scene);
+    const isChanged = this.#isChangedUpTo(alsoAfter ? Infinity : number);
+    this.#returnsAt = isChanged ? number : undefined;
   }
 
   /** @param {number} number of a scene */
-  #isChangedBefore(number) {
+  #isChangedUpTo(number) {
     // A script's change isn't a scene yet if it has only just happened, or if the figure is far outside the window.
     const hasUntoldChange = this.isBehind && this.app.session.view.timeline.undo !== undefined;
-    if (hasUntoldChange && number >= this.number) return true;
+    if (hasUntoldChange && number > this.number) return true;
     return this.all.slice(0, number).some(({ isScripted }) => !isScripted);
   }
 
@@ -43,14 +46,15 @@ export class FigureScenes extends LiveScenes {
    * @param {number} number
    */
   async goTo(number) {
-    const isWanted = number === this.#wanted;
-    if (isWanted) this.#wanted = undefined;
-
-    // This is part of the move, so that the page gets no event for the first scene.
-    if (isWanted && this.#run.isFirstRun && this.#isChangedBefore(number)) {
+    const returnsToStory = number === this.#returnsAt && this.#run.isFirstRun;
+    if (returnsToStory) {
+      this.#returnsAt = undefined;
+      // This is part of the move, so that the page gets no event for the first scene.
       const hasReopened = await this.#run.reopen();
       if (!hasReopened) return undefined;
       this.sync();
+      // A saved run opens at its moment.
+      await this.catchUp();
     }
     return super.goTo(number);
   }

@@ -17,6 +17,8 @@ import rootStyles from './styles/shadow-root.css?text';
 
 /** How far outside of the window an element starts to load. */
 const NEAR = '400px';
+/** The key of a method that only this file calls. */
+const GO_TO = Symbol();
 /** On a server there are no elements. */
 const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
 
@@ -159,7 +161,8 @@ export class RaftPlayground extends Base {
   /** Loads the figure wherever it is on the page. Rejects if it has nothing to show. */
   load() {
     this.#view?.retry();
-    return this.#whenLoaded(() => {
+    return this.#whenLoaded(async () => {
+      await this.#view?.sceneChange;
       const error = this.#view ? this.#view.error : LOAD_ERROR;
       if (error) throw new Error(error);
     });
@@ -184,9 +187,17 @@ export class RaftPlayground extends Base {
 
   /** @param {number | string} scene its number, from 1, or its name */
   goTo(scene) {
+    this[GO_TO](String(scene));
+  }
+
+  /**
+   * @param {string} scene
+   * @param {{ alsoAfter?: boolean }} [how] whether to forget changes to the cluster after that scene too
+   */
+  [GO_TO](scene, how) {
     const setScene = () => {
-      this.#view?.forgetChangesBefore(String(scene));
-      this.setAttribute('scene', String(scene));
+      this.#view?.forgetChangesBefore(scene, how);
+      this.setAttribute('scene', scene);
     };
     setScene();
     // An earlier `step` that still waits would otherwise count from this scene.
@@ -251,7 +262,7 @@ function followLink(event) {
   const figure = targetOf(link);
   if (!(figure instanceof RaftPlayground)) return;
   event.preventDefault();
-  figure.goTo(link.dataset.scene ?? 1);
+  figure[GO_TO](link.dataset.scene ?? '1', { alsoAfter: true });
   figure.scrollIntoView({ block: 'nearest' });
 }
 

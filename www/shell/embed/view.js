@@ -33,6 +33,7 @@ import { addIsolatedStyles } from './isolated-styles.js';
  * @typedef {object} Opening
  * @property {string} [text] the same run as it was before, as a scenario that opens at its moment
  * @property {string} [scene] another scene
+ * @property {boolean} [hasNewScene] whether the attribute `scene` has changed meanwhile, which then decides
  * @property {{ position: StoryPlayer['position'], isPaused: boolean }} [picture] where in that scene to go on
  * @property {boolean} [isLive] whether the reader wants to change the cluster
  * @property {Session} [session] a cluster that a script has got, to show in place of the story
@@ -70,6 +71,8 @@ export class ElementView {
   #spareSession;
   /** Each call of `step` waits for the one before. @type {Promise<unknown>} */
   #steps = Promise.resolve();
+  /** Resolves when the last scene that the page has chosen is on screen. @type {Promise<void> | undefined} */
+  sceneChange;
   /** Why there is nothing to show. */
   error = '';
   #isVisible = true;
@@ -169,16 +172,18 @@ export class ElementView {
     const { source, form } = describeContent(this.#element);
     const before = this.#shown;
     this.#shown = { source, form };
-    if (source !== before.source) this.#load(kept?.source === source ? kept : {});
-    // Other panels show the same run.
-    else if (form !== before.form) this.#load(this.#keep());
-    else {
-      this.run?.applyAttributes();
-      this.#applyControls();
-      if (changed.includes('rules')) this.#showRules(this.#content, isOn(this.#element, 'rules'));
-      // Otherwise the reader stays at the scene that they have reached.
-      if (changed.includes('scene')) this.#followScene();
-    }
+    if (source !== before.source) return this.#load(kept?.source === source ? kept : {});
+
+    // Without a new scene, the reader stays at the one that they have reached. Other panels show the same run.
+    const hasNewScene = changed.includes('scene');
+    if (form !== before.form) return this.#load({ ...this.#keep(), hasNewScene });
+
+    this.run?.applyAttributes();
+    this.#applyControls();
+    if (changed.includes('rules')) this.#showRules(this.#content, isOn(this.#element, 'rules'));
+    if (!hasNewScene) return;
+    if (this.#opening) this.#opening.hasNewScene = true;
+    this.sceneChange = this.#followScene();
   }
 
   /** @param {string[]} changed names of attributes */
@@ -250,9 +255,9 @@ export class ElementView {
     return [{ name: 'rules', label, isExpanded: Boolean(content.page.dataset.panel), run: toggle }];
   }
 
-  /** @param {string} scene its ID or its name; see `FigureScenes` */
-  forgetChangesBefore(scene) {
-    this.#content?.liveScenes?.forgetChangesBefore(scene);
+  /** @type {import('./figure-scenes.js').FigureScenes['forgetChangesBefore']} */
+  forgetChangesBefore(scene, how) {
+    this.#content?.liveScenes?.forgetChangesBefore(scene, how);
   }
 
   async #followScene() {
@@ -274,11 +279,13 @@ export class ElementView {
       const content = await (isLab ? this.#openLab(opening) : this.#openStory(opening));
       const { story, page } = content;
       const attribute = this.#get('scene');
-      const scene = opening.scene ?? attribute;
-      const isThere = scene === null || content.isAtMoment || (await story?.showScene(scene));
+      const { hasNewScene } = opening;
+      const scene = hasNewScene ? attribute : (opening.scene ?? attribute);
+      const staysAtMoment = content.isAtMoment && !hasNewScene;
+      const isThere = scene === null || staysAtMoment || (await story?.showScene(scene));
       // A story waits for the reader, while a cluster without one shows how it starts.
       if (story instanceof StoryPlayer && story.scenes.total) story.finishMotion();
-      if (story instanceof StoryPlayer && opening.picture) {
+      if (story instanceof StoryPlayer && opening.picture && !hasNewScene) {
         if (opening.picture.isPaused) story.freeze();
         story.playhead.showPosition(opening.picture.position);
       }
@@ -488,7 +495,8 @@ export class ElementView {
   /** @param {string} scene its ID or its name */
   async ask(scene) {
     if (!isOn(this.#element, 'questions')) return this.#refuse(texts.asksNothing);
-    this.forgetChangesBefore(scene);
+    // The answer may be in the story's next scene.
+    this.forgetChangesBefore(scene, { alsoAfter: true });
     if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
     this.#focusFirstChoice();
   }

@@ -126,8 +126,6 @@ export function connectFigures(texts) {
   const bringIntoView = createDock(texts.closeFigure);
   for (const passage of document.querySelectorAll('.passage')) {
     const figure = /** @type {Figure} */ (passage.querySelector('raft-playground'));
-    // A figure loads when it comes near. Without a stop there, the Tab key would jump over it.
-    figure.tabIndex = 0;
     if (!figure.shadowRoot) {
       showPictures();
       continue;
