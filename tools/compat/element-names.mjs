@@ -86,6 +86,8 @@ export async function observeElement(page, url) {
   const attributes = new Set((await readObserved(page)).attributes);
   for (const name of listOptions().filter((each) => !attributes.has(each))) {
     await lab.evaluate((element, attribute) => element.setAttribute(attribute, `wrong-${attribute}`), name);
+    // A change of `panels` reloads the Lab, which only then reports the error. Earlier releases have no `load`.
+    await lab.evaluate((/** @type {HTMLElement & { load?: () => Promise<void> }} */ element) => element.load?.());
     const refusals = (await readObserved(page)).details.refused;
     if (String(refusals).includes(`wrong-${name}`)) attributes.add(name);
   }
