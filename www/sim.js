@@ -103,6 +103,7 @@ class Driver {
 
   /** @param {Duration} duration */
   #timeAfter(duration) {
+    // The wasm checks only whole steps, and `until` is the one that takes just a time.
     if (typeof duration === 'string') this.warnOfTypo(`until ${duration}`);
     return this.core.time_after(toMicros(duration));
   }

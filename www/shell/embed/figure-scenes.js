@@ -36,8 +36,8 @@ export class FigureScenes extends LiveScenes {
   /** @param {number} number of a scene */
   #isChangedUpTo(number) {
     // A script's change isn't a scene yet if it has only just happened, or if the figure is far outside the window.
-    const hasUntoldChange = this.isBehind && this.app.session.view.timeline.undo !== undefined;
-    if (hasUntoldChange && number > this.number) return true;
+    const hasPendingChange = this.isBehind && this.app.session.view.timeline.undo !== undefined;
+    if (hasPendingChange && number > this.number) return true;
     return this.all.slice(0, number).some(({ isScripted }) => !isScripted);
   }
 

@@ -5,7 +5,7 @@ import { sizeBoxOf } from './shadow-root.js';
 
 /** Text that is lighter than this is hard to read on white, so it is meant for a dark background. */
 const LIGHT_TEXT = 0.7;
-/** Text that is lighter than this is not just muted. */
+/** Only text this light can overrule a background, because light pages use gray text too. */
 const WHITE_TEXT = 0.85;
 const POLL_MS = 250;
 

@@ -17,7 +17,7 @@ import rootStyles from './styles/shadow-root.css?text';
 
 /** How far outside of the window an element starts to load. */
 const NEAR = '400px';
-/** The key of a method that only this file calls. */
+/** The key of `goTo` with options. It isn't public, but `followLink` can't call a private method. */
 const GO_TO = Symbol();
 /** On a server there are no elements. */
 const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});

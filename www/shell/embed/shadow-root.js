@@ -29,6 +29,8 @@ export function createShadowRoot(element) {
   placeholder.setAttribute('role', 'group');
   placeholder.setAttribute('aria-label', 'Raft Playground');
   placeholder.append(document.createElement('slot'));
+
+  // After Shift+Tab, `showContent` must pass the focus to the last control instead of the first.
   placeholder.addEventListener('focus', ({ relatedTarget }) => {
     const position = element.compareDocumentPosition(/** @type {Node | null} */ (relatedTarget) ?? element);
     placeholder.classList.toggle('entered-backward', Boolean(position & Node.DOCUMENT_POSITION_FOLLOWING));

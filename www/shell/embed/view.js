@@ -34,7 +34,7 @@ import { addIsolatedStyles } from './isolated-styles.js';
  * @property {string} [text] the same run as it was before, as a scenario that opens at its moment
  * @property {string} [scene] another scene
  * @property {boolean} [hasNewScene] whether the attribute `scene` has changed meanwhile, which then decides
- * @property {{ position: StoryPlayer['position'], isPaused: boolean }} [picture] where in that scene to go on
+ * @property {{ position: StoryPlayer['position'], isPaused: boolean }} [picture] where in `scene` to go on
  * @property {boolean} [isLive] whether the reader wants to change the cluster
  * @property {Session} [session] a cluster that a script has got, to show in place of the story
  */
@@ -182,6 +182,8 @@ export class ElementView {
     this.#applyControls();
     if (changed.includes('rules')) this.#showRules(this.#content, isOn(this.#element, 'rules'));
     if (!hasNewScene) return;
+
+    // Content that is still loading would otherwise open at the old scene.
     if (this.#opening) this.#opening.hasNewScene = true;
     this.sceneChange = this.#followScene();
   }
