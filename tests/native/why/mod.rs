@@ -12,6 +12,7 @@ mod openings;
 mod oracle;
 mod protocols;
 mod requests;
+mod transcripts;
 
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Answer, Claim};
