@@ -30,14 +30,14 @@ class InstantDelay {
   }
 }
 
-/** What the panel shows after an update: the label of its question, and the reasons that are not folded away. */
+/** What the panel shows after an update: the label of its question, and the subject and the words of its answer. */
 function read(inquiry) {
   inquiry.notice();
   inquiry.update(new InstantDelay());
   if (inquiry.isWaiting) return undefined;
-  const { question, offered, worded } = inquiry.reply;
-  const reasons = worded.reasons.filter(({ isDetail }) => !isDetail).map(({ text }) => text);
-  return { label: offered.find((each) => each.question === question).label, reasons };
+  const { question, offered, answer, worded } = inquiry.reply;
+  const { label } = offered.find((each) => each.question === question);
+  return { label, subject: answer.subject.kind, reasons: worded.reasons.map(({ text }) => text) };
 }
 
 const readFresh = ({ app }) => read(new Inquiry(app, ENGLISH));
@@ -92,10 +92,10 @@ test('after a leader has crashed with a write, it asks about that entry and not 
     await session.seekTime(session.view.now + 3_000_000);
     assert.equal(session.view.clients[0].last.ok, true);
     const original = session.view.nodes.find(({ id }) => id === leader).node.slots.at(-1);
-    const { label, reasons } = readFresh(stage);
+    const { label, subject } = readFresh(stage);
     if (original.committed) assert.equal(label, `Why is a=4 (entry ${index}) committed?`);
     else assert.equal(label, `Did a=4 (${leader}’s entry ${index}) survive?`);
-    assert.match(reasons[0], original.committed ? /^Entry \d+ is committed/ : /a=4, is not committed/);
+    assert.equal(subject, original.committed ? 'committed' : 'overwritten');
     verdicts.add(original.committed);
   }
   assert.equal(verdicts.size, 2, 'both outcomes occur');
@@ -139,13 +139,13 @@ test('it answers about the step on screen, and never ahead of the picture', asyn
 
   stage.isRunning = false;
   await session.seekStep(frames[0].step);
-  assert.match(read(inquiry).reasons[0], /is not committed/);
+  assert.equal(read(inquiry).subject, 'uncommitted');
 
   stage.isRunning = true;
   await session.seekStep(frames.at(-1).step);
-  assert.match(read(inquiry).reasons[0], /is not committed/);
+  assert.equal(read(inquiry).subject, 'uncommitted');
   stage.frame = frames.at(-1);
-  assert.equal(read(inquiry).reasons[0], 'Entry 1 is committed.');
+  assert.equal(read(inquiry).subject, 'committed');
 });
 
 test('the answer stays while the reader looks at one of its events, and follows any other move', async () => {
@@ -156,7 +156,7 @@ test('the answer stays while the reader looks at one of its events, and follows 
   await inquiry.visit(steps);
   assert.deepEqual([read(inquiry), inquiry.isOutdated, session.view.steps], [before, true, steps]);
   await session.seekStep(steps + 1);
-  assert.match(read(inquiry).reasons[0], /is not committed/);
+  assert.equal(read(inquiry).subject, 'uncommitted');
 });
 
 test('the events of an answer are all listed and translated, even after the session has forgotten them', async () => {

@@ -26,12 +26,8 @@ test('an explanation knows the user’s steps and follows time travel', () => {
   assert.equal(session.apply('isolate n5'), undefined);
   session.runUntil(600_000);
   const { hash } = session.view;
-  assert.match(
-    explain(session, 'leader')
-      .reasons.map(({ text }) => text)
-      .join(' '),
-    /n5's isolation/,
-  );
+  const faults = explain(session, 'leader').claims.flatMap(({ experiment }) => experiment?.faults ?? []);
+  assert.equal(faults[0].values.step, 'isolate n5');
   assert.equal(session.view.hash, hash, 'the session does not change');
   session.seekStep(3);
   assert.equal(explain(session, 'leader').moment.split('#')[1], '3');

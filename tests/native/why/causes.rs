@@ -7,7 +7,7 @@ use raft_playground::playground::view::View;
 use raft_playground::scenario::shipped;
 use raft_playground::types::Span;
 
-use super::{ask, assert_led_here, assert_says, events, shipped_run};
+use super::{ask, shipped_run};
 use crate::common::clusters::{cluster, cluster_after};
 
 /// Questions about everything in a view.
@@ -73,7 +73,7 @@ fn without_a_message_that_led_to_an_election_there_is_no_leader() {
     let elected = || first_election("num_nodes=3", Some("crash n3"));
     let answer = ask(&elected(), "leader");
     let messages: Vec<_> = answer.past.chain.iter().filter_map(|link| Some((link.steps, link.message?))).collect();
-    assert!(messages.len() >= 2, "at least a request and a vote:\n{}", events(&answer));
+    assert!(messages.len() >= 2, "at least a request and a vote: {:#?}", answer.past.chain);
     for (steps, id) in messages {
         let mut run = elected();
         let end = run.exact_moment();
@@ -117,7 +117,6 @@ fn a_question_changes_nothing_and_can_be_about_the_past() {
     run.seek(9).expect("a moment of this run");
     let answer = ask(&run, "leader");
     assert_eq!(answer.moment, run.exact_moment().to_string());
-    assert_says(&answer, &[" is the next one to run out, at "]);
 }
 
 #[test]
@@ -126,23 +125,13 @@ fn each_branch_has_its_own_past() {
     run.apply("crash n5").expect("a valid step");
     run.advance(Span::secs(1)).expect("time advances");
     let first = run.current_branch();
-    assert_led_here(&ask(&run, "leader"), &["n5 crashes", "is leader of term 2"]);
+    let with_crash = ask(&run, "leader");
+    let without_crash = ask(&cluster_after("", 1500), "leader");
+    assert_ne!(with_crash.past, without_crash.past);
+
     run.undo().expect("a step to undo");
     run.advance(Span::secs(1)).expect("time advances");
-    let answer = ask(&run, "leader");
-    assert_says(&answer, &["n5 leads term 1."]);
-    assert!(!events(&answer).contains("crashed"), "{}", events(&answer));
+    assert_eq!(ask(&run, "leader"), without_crash);
     run.switch(first).expect("the branch exists");
-    assert_led_here(&ask(&run, "leader"), &["n5 crashes", "is leader of term 2"]);
-}
-
-#[test]
-fn in_a_long_run_only_the_latest_events_are_considered() {
-    let run = cluster_after("traffic=true", 60_000);
-    assert!(run.steps() > 25_000, "only {} steps", run.steps());
-    let expected =
-        ["n5 leads term 1.", "Events before ", " are not examined; to see them, ask about an earlier moment."];
-    assert_says(&ask(&run, "leader"), &expected);
-    let last = run.view(None).last_slot;
-    assert_says(&ask(&run, &format!("entry {}", last - 5)), &["is committed."]);
+    assert_eq!(ask(&run, "leader"), with_crash);
 }

@@ -1,17 +1,13 @@
-//! Answers to questions about a moment of a run ("Why?"): their sentences, and the events that led to this moment.
+//! Answers to questions about a moment of a run ("Why?"). `transcripts` checks their wording, and the other modules
+//! check their claims, their events and their truth.
 
 mod causes;
-mod changes;
+mod elections;
 mod entries;
+mod errors;
 mod experiments;
-mod leaders;
-mod links;
-mod mechanisms;
-mod members;
 mod openings;
 mod oracle;
-mod protocols;
-mod requests;
 mod transcripts;
 
 use raft_playground::playground::Playground;
@@ -58,37 +54,4 @@ fn claim(run: &Playground, question: &str, kind: &str) -> Option<Claim> {
 /// The sentences of an answer, one per line, each with its section.
 fn sentences(answer: &Answer) -> String {
     answer.reasons.iter().map(|reason| format!("{} ({})\n", reason.text, reason.section)).collect()
-}
-
-/// The events that led to the moment, one per line.
-fn events(answer: &Answer) -> String {
-    answer.past.chain.iter().map(|link| format!("{} {}\n", link.moment, link.text)).collect()
-}
-
-/// Fails if one of these sentences is missing.
-fn assert_says(answer: &Answer, expected: &[&str]) {
-    let all = sentences(answer);
-    for sentence in expected {
-        assert!(all.contains(sentence), "{}: `{sentence}` is missing in:\n{all}", answer.question);
-    }
-}
-
-/// Fails if a sentence has one of these texts.
-fn assert_omits(answer: &Answer, unwanted: &[&str]) {
-    let all = sentences(answer);
-    for text in unwanted {
-        assert!(!all.contains(text), "{}: `{text}` is in:\n{all}", answer.question);
-    }
-}
-
-/// Fails if one of these events is missing, or if they are in another order.
-fn assert_led_here(answer: &Answer, expected: &[&str]) {
-    let all = events(answer);
-    let mut rest = &all[..];
-    for event in expected {
-        let (_, after) = rest
-            .split_once(event)
-            .unwrap_or_else(|| panic!("{}: `{event}` is missing or in another place in:\n{all}", answer.question));
-        rest = after;
-    }
 }

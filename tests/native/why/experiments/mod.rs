@@ -14,7 +14,6 @@ use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::scenario::{Ask, Failure, Scenario};
 use raft_playground::types::Span;
 
-use self::judge::judged;
 use super::sentences;
 use crate::common::clusters::{advance, apply_all, cluster, cluster_after, play, protocols, script, start};
 
@@ -35,7 +34,6 @@ fn end_of(settings: &str, lines: &str) -> Playground {
 fn the_cause_of_a_broken_guarantee_follows_the_claim_that_it_is_broken() {
     let script = "partition n1 n2 | n3 n4; timeout n1; at 50ms timeout n3; at 100ms";
     let answer = end_of("num_nodes=4 bug=half_quorum noop=false", script).explain("leader").expect("an answer");
-    assert!(answer.claims[0].text.contains("both lead term 1"), "{}", sentences(&answer.answer));
     assert_eq!(answer.subject.kind, "violation");
     assert_eq!(answer.claims[2].kind, "cause-replayed");
 }
@@ -77,18 +75,8 @@ fn a_random_request_that_the_script_has_triggered_is_repeated_once() {
     let run = end_of("", "timeout n1; at 1s crash n1; traffic on; wake c1; at 3s");
     let answer = run.explain("request c1#1").expect("an answer");
     let cause = answer.claims.iter().find(|claim| claim.kind == "cause-replayed").expect("a cause");
-    assert!(cause.text.contains("n1's crash at 1s"), "{}", cause.text);
     let script = &cause.experiment.as_ref().expect("its experiment").script;
     assert_eq!(script.iter().filter(|line| line.contains(" c1")).count(), 1, "{script:?}");
-}
-
-#[test]
-fn an_answer_says_if_its_replays_cannot_reach_the_start_of_the_run() {
-    let run =
-        end_of("heartbeat=5ms", "timeout n1; at 300ms put c1 a 1; at 600ms crash n3; wipe n3; restart n3; at 25s");
-    let answer = run.explain("node n3").expect("an answer");
-    let no_cause = answer.claims.iter().find(|claim| claim.kind == "no-cause").expect("the wipe is too long ago");
-    assert!(no_cause.text.ends_with("replays reach no further back."), "{}", no_cause.text);
 }
 
 #[test]
@@ -126,21 +114,6 @@ fn a_good_outcome_has_no_experiments() {
             assert_eq!(why.explain(question), why.facts(question), "{protocol}: {question}");
         }
     }
-}
-
-#[test]
-fn the_experiments_of_a_long_run_stop_at_their_budget_and_say_so() {
-    let mut run = cluster("num_nodes=9 heartbeat=1ms");
-    advance(&mut run, 400);
-    apply_all(&mut run, &["crash follower", "put c1 a 1"]);
-    advance(&mut run, 400);
-    let down = run.view(None).nodes.iter().find(|card| !card.up).expect("a node that is down").id;
-    let answer = judged(&run, &format!("node {down}"));
-    assert!(
-        sentences(&answer.answer).contains("Not all experiments fit into the budget of 500000 steps"),
-        "{}",
-        sentences(&answer.answer)
-    );
 }
 
 #[test]

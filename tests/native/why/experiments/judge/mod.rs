@@ -21,9 +21,7 @@ mod same_request;
 mod steps;
 mod values;
 
-use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Claim, Explained};
-use raft_playground::scenario::Scenario;
 
 pub(super) use self::baseline::Baseline;
 pub(super) use self::flaw::{Check, Flaw};
@@ -71,12 +69,4 @@ pub(super) fn kinds_in(answer: &Explained) -> Vec<String> {
 pub(super) fn report(question: &str, answer: &Explained, flaws: &[Flaw]) -> String {
     let flaws: Vec<String> = flaws.iter().map(|flaw| format!("{flaw}\n")).collect();
     format!("`{question}` at {}:\n{}{}", answer.answer.moment, sentences(&answer.answer), flaws.concat())
-}
-
-/// An answer that has no flaws.
-pub(super) fn judged(run: &Playground, question: &str) -> Explained {
-    let answer = run.explain(question).expect(question);
-    let flaws = flaws(&Baseline::of(run, None), question, &answer);
-    assert!(flaws.is_empty(), "{}{}", Scenario::from_run(run), report(question, &answer, &flaws));
-    answer
 }
