@@ -4,13 +4,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::Playground;
-use super::why::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, History, Original, Question, Record};
+use super::why::{
+    self, Answer, Asked, Candidacy, Claim, Explained, Finding, History, Original, Question, QuizTopic, Record,
+};
 use crate::kv::ShownKeys;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::RunState;
 use crate::playground::view::{DetailedView, OptionCard, ShownMessages};
 use crate::sim::Refused;
-use crate::types::NodeId;
 
 /// How many steps before the moment of the question are recorded. Their replay takes a few tenths of a second.
 const RECORDED_STEPS: u64 = 20_000;
@@ -20,7 +21,7 @@ const RECORDED_STEPS: u64 = 20_000;
 pub struct Explanations<'a> {
     cluster: &'a Playground,
     record: Record,
-    breaches: Vec<Breach>,
+    breaches: Vec<Finding>,
     past_views: RefCell<Vec<PastView>>,
 }
 
@@ -50,10 +51,11 @@ impl Explanations<'_> {
         self.answer_with(question.parse()?, None)
     }
 
-    /// See [`why::bare_facts`].
-    pub(crate) fn bare_facts(&self, asked: Asked) -> Result<Vec<Claim>, Refused> {
-        let run = self.cluster.present().explain_source();
-        Ok(why::bare_facts((run, &self.record), &self.breaches, asked)?)
+    /// Why a choice of a question to a learner is right or wrong. Any node that the topic names must exist.
+    pub(crate) fn quiz_reason(&self, topic: QuizTopic) -> Result<Vec<Claim>, String> {
+        let view_after = |steps, from_slot| self.view_after(steps, from_slot);
+        let history = History { breaches: &self.breaches, view_after: &view_after };
+        why::quiz_reason((self.cluster.present().explain_source(), &self.record), history, topic)
     }
 
     pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
@@ -92,18 +94,6 @@ impl Explanations<'_> {
         let view = Rc::new(run.explain_source().with_details(view));
         known.push(PastView { steps, from_slot, view: view.clone() });
         Some(view)
-    }
-
-    /// Why a node, which must exist, would win an election now, or not.
-    pub(crate) fn candidacy(&self, node: NodeId) -> Result<Vec<Claim>, Refused> {
-        let run = self.cluster.present().explain_source();
-        Ok(why::candidacy(run, &self.record, node).1)
-    }
-
-    /// See [`why::granted_vote`]. Both nodes must exist.
-    pub(crate) fn granted_vote(&self, voter: NodeId, candidate: NodeId) -> Option<Claim> {
-        let view_after = |steps| self.view_after(steps, None).map(|past| past.view.clone());
-        why::granted_vote(&self.record, voter, candidate, &view_after)
     }
 }
 
@@ -151,9 +141,9 @@ impl Playground {
             }
             past.present().add_to_record(&mut record, step);
         }
-        let mut breaches = Breach::all(self.settings.bug.as_deref(), &self.options(), self.script());
+        let mut breaches = why::breaches(self.settings.bug.as_deref(), &self.options(), self.script());
         if !super::impossible_states(&self.settings).is_empty() {
-            breaches.push(Breach::ImpossibleStart);
+            breaches.push(Finding::ImpossibleStart);
         }
         Ok(Explanations { cluster: self, record, breaches, past_views: RefCell::default() })
     }

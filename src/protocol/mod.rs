@@ -57,11 +57,9 @@ pub use injected_bug::{Bug, NO_BUG};
 pub use input::{AdminCommand, Input};
 pub use invariant::{ANY_CHANGE, CheckResult, Claim, Contradiction, Invariant, NodeChange, StepContext};
 pub use option::ProtocolOption;
-pub(crate) use reason::{Awaited, Delays};
+pub(crate) use reason::{Awaited, Delays, Point, Statement};
 pub use reason::{ClusterState, Explanation, Reason};
-pub(crate) use sentence::{
-    Listed, NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence,
-};
+pub(crate) use sentence::{NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence};
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};
 #[doc(hidden)]

@@ -75,7 +75,7 @@ pub enum Topic<'a> {
     LostData(NodeId),
     /// No longer asked: an answer compares the nodes that a leader reaches with its quorums.
     Quorum(NodeId),
-    /// Which timeouts do not suit the network and the disks, for this node or else for the fastest.
+    /// Which timeouts do not suit the network and the disks, for the fastest node. No other node is asked for any more.
     Timing(Delays<'a>, Option<NodeId>),
     /// No longer asked: an answer tries its advice in a copy of the cluster.
     RemovedNode,
@@ -95,13 +95,74 @@ pub(crate) type Delays<'a> = &'a dyn Fn(NodeId, NodeId) -> (Spread, Spread);
 /// An [`Explanation`] whose reasons are claims with kinds and values.
 #[derive(Default)]
 pub struct Claims {
-    /// Each with the section that states its rule.
-    pub(crate) list: Vec<(&'static str, Sentence)>,
+    pub(crate) list: Vec<(Point, Statement)>,
     pub(crate) waiting: Option<NodeId>,
     pub(crate) waiting_for: NodeSet,
     pub(crate) electable: NodeSet,
     /// Only messages that serve this are worth naming.
     pub(crate) awaited: Option<Awaited>,
+}
+
+/// A sentence in which a protocol explains itself.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Statement {
+    /// Where its rule is stated.
+    pub section: &'static str,
+    pub sentence: Sentence,
+}
+
+/// What a [`Statement`] establishes. An answer selects and places statements by this, whatever their protocol.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Point {
+    /// Nothing that an answer looks for, so it is shown as a detail.
+    Other,
+    /// A reason of a plain [`Explanation`].
+    Note,
+    /// The general rule for a [`Mechanism`].
+    Rule,
+
+    // Why no node leads.
+    /// No node is able to win. The most basic obstacle is stated first.
+    ElectionObstacle,
+    LearnersRunning,
+    NoCandidate,
+    /// How far a candidate has come.
+    Campaign,
+    RivalCandidates,
+    VotesUnheard,
+    JointConsensus,
+    /// Nodes disagree about the members. The protocol infers this from its guarantees.
+    UncommittedChange,
+
+    // Whether the timeouts suit the network and the disks.
+    ElectionDuration,
+    TimeoutTooShort,
+    TimeoutTight,
+    TimeoutsTooSimilar,
+    HeartbeatTooRare,
+
+    // Why an entry is committed, or not.
+    NeverOverwritten,
+    /// These acceptors have chosen a command, but no process knows that.
+    Chosen(NodeSet),
+    NoLeaderToCommit,
+    LeaderLacksEntry,
+    CopiesMissing,
+    AcceptsMissing,
+    EarlierTerm,
+    LeaderNotFlushed,
+    StaleMatchIndex,
+
+    // Why a request waits, or runs twice.
+    /// A node has queued or dropped it.
+    NotInLog,
+    HeldForTransfer,
+    ReadNeedsCommit,
+    ReadUnconfirmed,
+    ReadBehind,
+    ReadIndexMissing,
+    BackPressure,
+    NoSessions,
 }
 
 /// What a node waits for from other nodes.
@@ -118,26 +179,33 @@ impl Claims {
     pub(crate) fn of_rule(mechanism: Mechanism, protocol: &'static str, rule: Option<StatedRule>) -> Claims {
         let mut claims = Claims::default();
         if let Some(StatedRule { section, text }) = rule {
-            claims.add(section, claim!("mechanism"(name = mechanism.name(), protocol), "{}", text));
+            claims.state(Point::Rule, section, claim!("mechanism"(name = mechanism.name(), protocol), "{}", text));
         }
         claims
     }
 
     #[inline(never)]
-    pub(crate) fn add(&mut self, section: &'static str, claim: Sentence) {
-        self.list.push((section, claim));
+    pub(crate) fn state(&mut self, point: Point, section: &'static str, sentence: Sentence) {
+        self.list.push((point, Statement { section, sentence }));
+    }
+
+    pub(crate) fn add(&mut self, section: &'static str, sentence: Sentence) {
+        self.state(Point::Other, section, sentence);
     }
 
     pub(crate) fn write(self, name: NodeName<'_>) -> Explanation {
         let Claims { list, waiting, waiting_for, electable, .. } = self;
-        let reasons = list.iter().map(|(section, claim)| Reason::new(section, claim.write(name).2)).collect();
+        let reasons = list.iter().map(|(_, it)| Reason::new(it.section, it.sentence.write(name).2)).collect();
         Explanation { reasons, waiting, waiting_for, electable }
     }
 }
 
 impl From<Explanation> for Claims {
     fn from(Explanation { reasons, waiting, waiting_for, electable }: Explanation) -> Claims {
-        let list = reasons.into_iter().map(|reason| (reason.section, claim!("note"(), "{}", reason.text))).collect();
-        Claims { list, waiting, waiting_for, electable, awaited: None }
+        let mut claims = Claims { waiting, waiting_for, electable, ..Claims::default() };
+        for reason in reasons {
+            claims.state(Point::Note, reason.section, claim!("note"(), "{}", reason.text));
+        }
+        claims
     }
 }

@@ -7,6 +7,7 @@ use std::fmt::{self, Write};
 use serde::{Serialize, Serializer};
 
 use crate::kv::{Command, Read};
+use crate::rng::Ratio;
 use crate::types::{ClientId, LogIndex, MessageId, NodeId, NodeSet, Process, Span, Spread, Term, Time};
 
 /// Declares a kind with its values, and makes its [`Sentence`]:
@@ -118,7 +119,7 @@ pub(crate) fn node_id(id: NodeId) -> String {
 }
 
 /// A template with its values. Most events are never read, so it becomes a text only in [`Sentence::write`].
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Sentence {
     /// `KIND NAME NAME:TEMPLATE`.
     declaration: &'static str,
@@ -224,21 +225,14 @@ impl_part!(bool => |yes| Value::Bool(*yes));
 impl_part!(NodeId, ClientId => |id| Value::Process(Process::from(*id)));
 impl_part!(Process => |id| Value::Process(*id));
 impl_part!(&'static str => |text| Value::Text(Cow::Borrowed(text)));
-impl_part!(Listed => |nodes| Value::Nodes(nodes.0));
-impl_part!(String, Time, Span, Spread, NodeSet, MessageId, Command, Read);
+// A claim lists the nodes by their names. An event has no such values, and passes the text of a set instead.
+impl_part!(NodeSet => |nodes| Value::Nodes(*nodes));
+impl_part!(String, Time, Span, Spread, MessageId, Command, Read, Ratio);
 
-/// Nodes that a sentence lists by their names: `n1, n2 and n3`.
-#[derive(Clone, Copy)]
-pub(crate) struct Listed(pub NodeSet);
-
-impl Listed {
-    pub(crate) fn only(node: NodeId) -> Listed {
-        Listed(NodeSet::EMPTY.with(node))
-    }
-
+impl NodeSet {
     /// The form of a verb that agrees with these nodes.
     pub(crate) fn verb(self, one: &'static str, several: &'static str) -> &'static str {
-        if self.0.len() == 1 { one } else { several }
+        if self.len() == 1 { one } else { several }
     }
 }
 

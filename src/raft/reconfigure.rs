@@ -78,11 +78,13 @@ impl Raft {
             AdminCommand::Learn(node) if current.learners.contains(node) => {
                 Err(refusal!("already-learner"(node), "{node} is a learner already"))
             }
-            AdminCommand::Remove(node) if !current.all().contains(node) => {
-                Err(refusal!("not-member"(node), "{node} is not a member: expected one of {}", current.all()))
-            }
+            AdminCommand::Remove(node) if !current.all().contains(node) => Err(refusal!(
+                "not-member"(node),
+                "{node} is not a member: expected one of {}",
+                current.all().to_string()
+            )),
             AdminCommand::Members { voters, learners, .. } if !voters.and(learners).is_empty() => {
-                let nodes = voters.and(learners);
+                let nodes = voters.and(learners).to_string();
                 Err(refusal!("voter-and-learner"(nodes), "{nodes} cannot be both voter and learner"))
             }
             AdminCommand::Members { voters, learners, .. }

@@ -16,7 +16,11 @@ impl Raft {
         if node == self.id {
             Err(refusal!("already-leader"(node), "{node} leads already"))
         } else if !electorate.contains(node) {
-            Err(refusal!("not-voter"(node), "{node} does not vote, so it cannot lead: expected one of {}", electorate))
+            Err(refusal!(
+                "not-voter"(node),
+                "{node} does not vote, so it cannot lead: expected one of {}",
+                electorate.to_string()
+            ))
         } else {
             Ok(())
         }

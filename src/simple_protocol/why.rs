@@ -1,7 +1,7 @@
 //! Answers to "Why?" that hold for any [`Node`]. They state facts: only the protocol knows its rules.
 
 use super::{Member, Node};
-use crate::protocol::{Claims, ClusterState, Explanation, Protocol, Reason, Topic, claim, listed};
+use crate::protocol::{Claims, ClusterState, Explanation, Point, Protocol, Reason, Statement, Topic, claim, listed};
 use crate::types::{ClientId, NodeId, NodeSet};
 
 pub(super) fn claims<N: Node>(state: &ClusterState<'_, Member<N>>, topic: Topic<'_>) -> Claims {
@@ -47,7 +47,7 @@ fn held<N: Node>(state: &ClusterState<'_, Member<N>>, client: ClientId, seq: u64
         Explanation { waiting: Some(node), waiting_for, ..Explanation::default() }
     };
     let mut claims = Claims::from(obstacle);
-    claims.list.insert(0, ("", claim));
+    claims.list.insert(0, (Point::NotInLog, Statement { section: "", sentence: claim }));
     claims
 }
 

@@ -150,6 +150,14 @@ impl NodeSet {
         NodeId::all(count).collect()
     }
 
+    pub(crate) fn only(id: NodeId) -> Self {
+        NodeSet::EMPTY.with(id)
+    }
+
+    pub(crate) fn nonempty(self) -> Option<Self> {
+        (!self.is_empty()).then_some(self)
+    }
+
     /// This set with `id` added.
     #[must_use]
     pub fn with(self, id: NodeId) -> Self {

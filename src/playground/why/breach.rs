@@ -1,76 +1,64 @@
 //! What the guarantees of a protocol assume: intact disks, no forced cluster, no injected bug, and all safety rules.
 
+use super::finding::Finding;
 use crate::playground::timeline::RecordedStep;
 use crate::playground::view::OptionCard;
 use crate::protocol::{AdminCommand, NO_BUG};
 use crate::sim::{DiskOp, Step};
-use crate::types::{NodeId, Time};
 
-/// Something in a run that the guarantees assume not to happen.
-pub(crate) enum Breach {
-    Disk(NodeId, DiskOp, Time),
-    ForcedCluster(NodeId, Time),
-    /// An option and its value: an injected bug, or a safety rule that is off.
-    Option(String, String),
-    /// The run starts from a given state that the protocol cannot reach.
-    ImpossibleStart,
-}
-
-impl Breach {
-    /// The breaches of a run that started with this bug, has these options, and got these steps.
-    pub(crate) fn all(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Breach> {
-        let breach_by = |name: &str, value: &str| {
-            let is_unsafe = if name == "bug" {
-                value != NO_BUG
-            } else {
-                let option = options.iter().find(|option| option.name == name);
-                option.is_some_and(|option| option.safety && option.default != value)
-            };
-            is_unsafe.then(|| Breach::Option(name.to_string(), value.to_string()))
+/// What voids the guarantees in a run that started with this bug, has these options, and got these steps.
+pub(crate) fn breaches(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Finding> {
+    let breach_by = |name: &str, value: &str| {
+        let is_unsafe = if name == "bug" {
+            value != NO_BUG
+        } else {
+            let option = options.iter().find(|option| option.name == name);
+            option.is_some_and(|option| option.safety && option.default != value)
         };
-        let mut breaches: Vec<Breach> = bug.and_then(|bug| breach_by("bug", bug)).into_iter().collect();
-        for option in options {
-            breaches.extend(breach_by(option.name, &option.initial));
-        }
-        for RecordedStep { when, step, .. } in script {
-            breaches.extend(match step {
-                Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore), _) => {
-                    Some(Breach::Disk(*node, *op, when.at))
-                }
-                Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
-                    Some(Breach::ForcedCluster(*node, when.at))
-                }
-                Step::Set(name, value) | Step::SetOn(_, name, value, _) => breach_by(name, value),
-                Step::ChangeDisk(_, DiskOp::Backup, _)
-                | Step::Until(_)
-                | Step::Deliver(_)
-                | Step::Drop(_)
-                | Step::Duplicate(_)
-                | Step::Delay(..)
-                | Step::Timeout(..)
-                | Step::Flush(_)
-                | Step::Wake(_)
-                | Step::Crash(_)
-                | Step::Tear(_)
-                | Step::Start(_)
-                | Step::AdminCommand(..)
-                | Step::Restart(_)
-                | Step::Pause(_)
-                | Step::Resume(_)
-                | Step::ResumeAll
-                | Step::Cut(_)
-                | Step::Heal(_)
-                | Step::Isolate(_)
-                | Step::Partition(_)
-                | Step::Rule(..)
-                | Step::Drift(..)
-                | Step::Disk(..)
-                | Step::Request { .. }
-                | Step::Traffic(_)
-                | Step::Align
-                | Step::Spread => None,
-            });
-        }
-        breaches
+        is_unsafe.then(|| Finding::UnsafeOption { option: name.to_string(), value: value.to_string() })
+    };
+    let mut breaches: Vec<Finding> = bug.and_then(|bug| breach_by("bug", bug)).into_iter().collect();
+    for option in options {
+        breaches.extend(breach_by(option.name, &option.initial));
     }
+    for RecordedStep { when, step, .. } in script {
+        breaches.extend(match step {
+            Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore), _) => {
+                Some(Finding::DataLost { node: *node, at: when.at, wiped: *op == DiskOp::Wipe })
+            }
+            Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
+                Some(Finding::ClusterForced { node: *node, at: when.at })
+            }
+            Step::Set(name, value) | Step::SetOn(_, name, value, _) => breach_by(name, value),
+            Step::ChangeDisk(_, DiskOp::Backup, _)
+            | Step::Until(_)
+            | Step::Deliver(_)
+            | Step::Drop(_)
+            | Step::Duplicate(_)
+            | Step::Delay(..)
+            | Step::Timeout(..)
+            | Step::Flush(_)
+            | Step::Wake(_)
+            | Step::Crash(_)
+            | Step::Tear(_)
+            | Step::Start(_)
+            | Step::AdminCommand(..)
+            | Step::Restart(_)
+            | Step::Pause(_)
+            | Step::Resume(_)
+            | Step::ResumeAll
+            | Step::Cut(_)
+            | Step::Heal(_)
+            | Step::Isolate(_)
+            | Step::Partition(_)
+            | Step::Rule(..)
+            | Step::Drift(..)
+            | Step::Disk(..)
+            | Step::Request { .. }
+            | Step::Traffic(_)
+            | Step::Align
+            | Step::Spread => None,
+        });
+    }
+    breaches
 }

@@ -5,12 +5,9 @@
 //! more causes count here. If a message was lost, whatever kept it from arriving is a cause. If an election timer
 //! fired, whatever silenced the leader is a cause.
 
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
-
 use serde::Serialize;
 
-use super::event::{Changed, Event, FaultyLink, LinkFault, Rule};
+use super::event::{Event, FaultyLink, LinkFault, Rule};
 use super::record::Record;
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
@@ -62,20 +59,14 @@ pub struct CausalPast {
     pub all: Vec<u64>,
 }
 
-/// A direct cause of an event.
-struct Cause {
-    /// The index of an earlier event.
-    event: usize,
-    /// How far it is from its effect. Nearer causes explain more, so they are the first to enter a chain.
-    distance: u32,
+/// Which earlier events of a process count as causes of a later one.
+#[derive(Clone, Copy, PartialEq)]
+enum Causes {
+    /// The result is empty if that makes more than [`MAX_ALL`].
+    All,
+    /// Those that changed its state.
+    Relevant,
 }
-
-/// The distance from a lost message to the fault that kept it from arriving.
-const TO_FAULT: u32 = 1;
-/// The distance from a message to its sending, and from an election timeout to whatever silenced the leader.
-const TO_TRIGGER: u32 = 2;
-/// The distance from an event to the last change of a process that took part in it.
-const TO_OWN_PAST: u32 = 3;
 
 impl Record {
     /// The causal past of the events that matter to a subject. The first of them are listed, without repetitions.
@@ -87,98 +78,72 @@ impl Record {
             }
         }
         chain.sort_unstable();
-        let relevant = self.nearest_first(of, usize::MAX, |event| self.relevant_causes(event));
-        // Asking for one more than the limit shows whether there are too many.
-        let all = self.nearest_first(of, MAX_ALL + 1, |event| self.all_causes(event));
-        let mut steps: Vec<u64> = Vec::new();
-        if all.len() <= MAX_ALL {
-            steps.extend(all.iter().map(|event| self.events[*event].steps));
-            steps.sort_unstable();
-        }
+
+        let relevant = self.follow_causes(of, Causes::Relevant);
+        let all = self.follow_causes(of, Causes::All);
         CausalPast {
             more: (relevant.len() - chain.len()) as u64,
             chain: chain.into_iter().map(|event| self.link(event, name)).collect(),
-            all: steps,
+            all: all.into_iter().map(|event| self.events[event].steps).collect(),
         }
     }
 
     /// Some events, the latest first, and then what set each of them off: the sending of a message, or a fault.
     pub(super) fn with_triggers(&self, events: &[usize]) -> Vec<usize> {
         let mut all = events.to_vec();
-        all.sort_unstable_by_key(|event| Reverse(*event));
-        let causes: Vec<Cause> = all.iter().flat_map(|event| self.relevant_causes(*event)).collect();
-        let is_telling = |cause: &&Cause| self.events[cause.event].highest_weight() > Some(Weight::Detail);
-        all.extend(
-            causes.iter().filter(|cause| cause.distance <= TO_TRIGGER).filter(is_telling).map(|cause| cause.event),
-        );
-        all
+        all.sort_unstable();
+        all.reverse();
+        let mut triggers: Vec<usize> = all.iter().flat_map(|event| self.triggers(*event)).collect();
+        triggers.retain(|event| self.events[*event].highest_weight() > Some(Weight::Detail));
+        [all, triggers].concat()
     }
 
-    /// Follows causes back from some events. Returns up to `limit` events, the nearest first; of equally near ones the
-    /// latest. This is Dijkstra's algorithm.
-    fn nearest_first(&self, from: &[usize], limit: usize, causes: impl Fn(usize) -> Vec<Cause>) -> Vec<usize> {
-        let mut heap: BinaryHeap<(Reverse<u32>, usize)> = from.iter().map(|event| (Reverse(0), *event)).collect();
-        let mut seen = vec![false; self.events.len()];
-        let mut order = Vec::new();
-        while let Some((Reverse(distance), event)) = heap.pop() {
-            if seen[event] {
+    /// Some events with all their direct and indirect causes, in order.
+    fn follow_causes(&self, from: &[usize], causes: Causes) -> Vec<usize> {
+        let mut is_found = vec![false; self.events.len()];
+        let mut count = 0;
+        let mut open = from.to_vec();
+        while let Some(index) = open.pop() {
+            if is_found[index] {
                 continue;
             }
-            seen[event] = true;
-            order.push(event);
-            if order.len() == limit {
-                break;
+            is_found[index] = true;
+            count += 1;
+            if causes == Causes::All && count > MAX_ALL {
+                return Vec::new();
             }
-            for cause in causes(event) {
-                debug_assert!(cause.event < event, "a cause precedes its effect");
-                if !seen[cause.event] {
-                    heap.push((Reverse(distance + cause.distance), cause.event));
-                }
+            open.extend(self.triggers(index));
+            // A crash or a pause comes from outside, so the node's own past does not explain it.
+            if self.events[index].stops_a_node && causes == Causes::Relevant {
+                continue;
+            }
+            for &process in &self.events[index].who {
+                let counts = |earlier: &Event| causes == Causes::All || earlier.changed.contains(&process);
+                open.extend(self.last_event_of(process, index, counts));
             }
         }
-        order
+        (0..is_found.len()).filter(|index| is_found[*index]).collect()
     }
 
-    /// Every direct cause of an event: those of [`Record::relevant_causes`], and the previous event of each process.
-    fn all_causes(&self, index: usize) -> Vec<Cause> {
-        let previous =
-            self.events[index].who.iter().filter_map(|process| self.last_event_of(*process, index, |_| true));
-        let relevant = self.relevant_causes(index).into_iter().map(|cause| cause.event);
-        previous.chain(relevant).map(|event| Cause { event, distance: 1 }).collect()
-    }
-
-    /// The direct causes that help to explain an event: the sending of the messages that arrived or were lost, and the
-    /// last event of each process that changed its state.
-    fn relevant_causes(&self, index: usize) -> Vec<Cause> {
+    /// What set an event off: the sending of the messages that arrived or were lost, and the faults behind a loss or a
+    /// timeout.
+    fn triggers(&self, index: usize) -> Vec<usize> {
         let event = &self.events[index];
-        let mut causes: Vec<Cause> = Vec::new();
-        let mut add = |cause: Option<usize>, distance: u32| {
-            // A message can be sent and lost in the same step, which is not its own cause.
-            if let Some(event) = cause.filter(|cause| *cause < index) {
-                causes.push(Cause { event, distance });
-            }
-        };
+        let mut triggers = Vec::new();
         for id in &event.arrived {
-            add(self.sent_in(*id, index), TO_TRIGGER);
+            triggers.extend(self.sent_in(*id, index));
         }
         for (id, why) in &event.lost {
-            add(self.sent_in(*id, index), TO_TRIGGER);
-            add(self.cause_of_loss(*id, *why, index), TO_FAULT);
+            triggers.extend(self.sent_in(*id, index));
+            triggers.extend(self.cause_of_loss(*id, *why, index));
         }
-        for (_, original) in &event.copied {
-            add(self.sent_in(*original, index), TO_TRIGGER);
+        for copy in &event.copies {
+            triggers.extend(self.sent_in(MessageId { copy: 0, ..*copy }, index));
         }
-        add(self.cause_of_timeout(index), TO_TRIGGER);
-        // A crash or a pause comes from outside, so the node's own past does not explain it.
-        if event.stops_a_node {
-            return causes;
-        }
-        let matters = |changed: Changed| changed.election || changed.slots || changed.logged;
-        for &process in &event.who {
-            let last_change = self.last_event_of(process, index, |event| event.change_of(process).is_some_and(matters));
-            add(last_change, TO_OWN_PAST);
-        }
-        causes
+        triggers.extend(self.cause_of_timeout(index));
+        // A message can be sent and lost in the same step, which is not its own cause.
+        triggers.retain(|trigger| *trigger < index);
+        triggers
     }
 
     /// The last event of a process that matches and comes before the event `before`.
@@ -242,10 +207,6 @@ impl Record {
 }
 
 impl Event {
-    fn change_of(&self, process: Process) -> Option<Changed> {
-        self.changed.iter().find(|(of, _)| *of == process).map(|(_, changed)| *changed)
-    }
-
     /// Whether the process crashed or was paused in this event.
     fn stopped(&self, process: Process) -> bool {
         self.stops_a_node && self.who.contains(&process)

@@ -47,7 +47,7 @@ pub struct Experiment {
 
 impl Claim {
     /// The kind of a claim that quotes the event list.
-    pub(crate) const EVENT: &str = "event";
+    const EVENT: &str = "event";
 
     /// Writes out a sentence, capitalized. `section` is empty if it needs no reference.
     pub(crate) fn new(section: &'static str, sentence: &Sentence, name: NodeName<'_>) -> Claim {
@@ -87,17 +87,4 @@ pub(super) fn rounded(span: Span) -> Span {
 /// The same for a time.
 pub(super) fn rounded_time(at: Time) -> Time {
     Time::START + rounded(at.since(Time::START))
-}
-
-/// `once`, `twice`, `3 times`.
-pub(super) fn times(count: u64) -> String {
-    match count {
-        1 => "once".to_string(),
-        2 => "twice".to_string(),
-        _ => format!("{count} times"),
-    }
-}
-
-pub(super) fn words_in(claims: &[Claim]) -> usize {
-    claims.iter().map(Claim::length_in_words).sum()
 }

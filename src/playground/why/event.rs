@@ -6,7 +6,7 @@ use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::{AppliedRequest, DescribeNote, Description, Landmark, LeadAttempt, Weight};
 use crate::protocol::{AdminCommand, Answer, Value};
 use crate::sim::{LossReason, SimEvent};
-use crate::types::{ClientId, MessageId, NodeId, Process, Time};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
 /// One step with its effects.
 #[derive(Clone, Debug, Default)]
@@ -20,16 +20,18 @@ pub(super) struct Event {
     pub lines: Vec<LoggedEvent>,
     /// The nodes and clients that took part.
     pub who: Vec<Process>,
-    /// Those of them with a change that can matter later.
-    pub changed: Vec<(Process, Changed)>,
+    /// Those of them with a change that can matter later: in an election, in a log, or any that the event log mentions.
+    pub changed: Vec<Process>,
+    /// The nodes that crashed or restarted, or whose role, epoch, vote, leader or tally changed.
+    pub election_changes: NodeSet,
     /// Messages that arrived.
     pub arrived: Vec<MessageId>,
     /// Messages that were lost.
     pub lost: Vec<(MessageId, LossReason)>,
     /// Messages that were sent, each with its kind.
     pub sent: Vec<(MessageId, &'static str)>,
-    /// Duplicates that the network made, each with its original.
-    pub copied: Vec<(MessageId, MessageId)>,
+    /// Duplicates that the network made.
+    pub copies: Vec<MessageId>,
     /// Whether a user or a script interfered: with a fault, a repair or a command. A request does not count.
     pub is_intervention: bool,
     /// Whether the network, the disks or the clocks were changed.
@@ -89,31 +91,22 @@ pub(super) enum LinkFault {
 }
 
 /// A rule that a node followed.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Rule {
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Rule {
     pub text: &'static str,
     pub section: &'static str,
     /// The weight of the event that it explains.
     pub weight: Weight,
 }
 
-/// What changed in a process.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(super) struct Changed {
-    /// Whether it is up, its role, epoch, vote or leader, or the votes that it got.
-    pub election: bool,
-    /// Its log, or what it knows about the logs of others.
-    pub slots: bool,
-    /// Its commit index.
-    pub committed: bool,
-    /// Something else that the event log mentions.
-    pub logged: bool,
-}
-
 impl Event {
     /// Whether the event list has a line of this kind for the step.
     pub(super) fn has(&self, kind: &str) -> bool {
-        self.lines.iter().any(|line| line.kind == kind)
+        self.line(kind).is_some()
+    }
+
+    pub(super) fn line(&self, kind: &str) -> Option<&LoggedEvent> {
+        self.lines.iter().find(|line| line.kind == kind)
     }
 
     /// The line of this kind about a node.
@@ -131,6 +124,21 @@ impl Event {
         self.sent.iter().map(|(id, _)| *id).find(|id| id.from == process)
     }
 
+    /// The type of a message that was sent in the step, such as `AppendEntries`.
+    pub(super) fn type_of(&self, message: MessageId) -> Option<&'static str> {
+        self.sent.iter().find(|(id, _)| *id == message).map(|(_, kind)| *kind)
+    }
+
+    /// The node whose message arrived.
+    pub(super) fn sender(&self) -> Option<NodeId> {
+        self.arrived.first()?.from.node()
+    }
+
+    /// The messages that were dropped by hand or lost at random, and not because of a cut link or a crash.
+    pub(super) fn chance_losses(&self) -> impl Iterator<Item = (MessageId, LossReason)> {
+        self.lost.iter().copied().filter(|(_, why)| matches!(why, LossReason::Manual | LossReason::Random))
+    }
+
     pub(super) fn has_lost(&self, message: MessageId) -> bool {
         self.lost.iter().any(|(lost, _)| *lost == message)
     }
@@ -142,9 +150,38 @@ impl Event {
         self.is_intervention && (self.lines.iter().any(is_delayed) || self.lost.iter().any(is_dropped))
     }
 
-    /// Whether the step changed the role, epoch, vote or leader of a process, or crashed or restarted it.
     pub(super) fn changes_election_of(&self, process: Process) -> bool {
-        self.changed.iter().any(|(of, changed)| *of == process && changed.election)
+        process.node().is_some_and(|node| self.election_changes.contains(node))
+    }
+
+    /// Whether it is an action of the user that can put nodes back in touch.
+    pub(super) fn may_repair(&self) -> bool {
+        self.is_intervention && !self.is_forced && !self.stops_a_node
+    }
+
+    /// Whether it is an action of the user, other than a heartbeat that only moves a story along.
+    pub(super) fn is_interference(&self) -> bool {
+        self.is_intervention && (!self.is_forced || self.is_election_timeout())
+    }
+
+    pub(super) fn loses_disk(&self) -> bool {
+        self.has("disk-wiped") || self.has("disk-restored")
+    }
+
+    pub(super) fn is_election_timeout(&self) -> bool {
+        self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()))
+    }
+
+    /// The leader that steps down because it learns of a later term, with the line that says so.
+    pub(super) fn step_down(&self) -> Option<(NodeId, &LoggedEvent)> {
+        let leader = self.ex_leader?;
+        Some((leader, self.line_of(leader, "stepped-down")?))
+    }
+
+    /// The node that applied or answered this request, and how.
+    pub(super) fn execution_of(&self, origin: Option<(ClientId, u64)>) -> Option<(NodeId, &AppliedRequest)> {
+        let (node, applied) = self.applied.iter().find(|(_, applied)| applied.request.origin == origin)?;
+        Some((*node, applied))
     }
 
     /// For a step that starts an election: whether it has the reason of this kind.
@@ -213,7 +250,7 @@ impl Event {
             _ => sim_event.is_fault(),
         };
         match sim_event {
-            SimEvent::Duplicated { copy, .. } => self.copied.push((*copy, MessageId { copy: 0, ..*copy })),
+            SimEvent::Duplicated { copy, .. } => self.copies.push(*copy),
             SimEvent::TimerFired { node, forced, .. } => {
                 self.timer_fired = Some(*node);
                 self.is_forced = *forced;
@@ -256,21 +293,15 @@ impl Event {
         }
     }
 
-    /// Adds the processes whose state was not compared: clients, and nodes whose machine changed.
+    /// Counts as changed all clients that took part, and the nodes that the event log mentions, not only in a detail.
     pub(super) fn add_other_changes(&mut self) {
         for &process in &self.who {
-            let is_listed = self.changed.iter().any(|(listed, _)| *listed == process);
-            let matters = matches!(process, Process::Client(_)) || self.is_logged_for(process);
-            if matters && !is_listed {
-                self.changed.push((process, Changed { logged: true, ..Changed::default() }));
+            let is_logged = |LoggedEvent { line, .. }: &LoggedEvent| {
+                line.who == Some(process) && line.event.weight > Weight::Detail
+            };
+            if process.node().is_none() || self.lines.iter().any(is_logged) {
+                self.changed.push(process);
             }
         }
-    }
-
-    /// Whether the event log mentions the process, not only in a detail.
-    pub(super) fn is_logged_for(&self, process: Process) -> bool {
-        self.lines
-            .iter()
-            .any(|LoggedEvent { line, .. }| line.who == Some(process) && line.event.weight > Weight::Detail)
     }
 }

@@ -22,7 +22,7 @@ const CAMPAIGNS_WITHOUT_FORMER_LEADERS: u32 = 2;
 
 /// What the search tries to make happen to the entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum EntryFate {
+pub(crate) enum EntryFate {
     Overwritten,
     Committed,
 }
@@ -41,7 +41,8 @@ enum Opening {
 }
 
 /// A schedule in which the entry meets its fate.
-pub(super) struct Future {
+#[derive(Clone, PartialEq)]
+pub(crate) struct Future {
     /// The leader at the end of the schedule.
     pub node: NodeId,
     /// The epoch that it leads, as a text.

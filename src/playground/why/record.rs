@@ -1,6 +1,6 @@
 //! A record of some steps of a run: what each step did, and what depended on it. It does not depend on the protocol.
 
-use super::event::{Changed, Event, FaultyLink, LinkFault};
+use super::event::{Event, FaultyLink, LinkFault};
 use super::request_log::{RequestLog, Stamp};
 use super::source::{ExplainSource, Trial};
 use super::summary::{LinkSummary, NodeSummary, summarize_links};
@@ -12,8 +12,8 @@ use crate::sim::{SimEvent, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process, SortedMap, Time};
 
 /// A node has started or won an election.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Attempt {
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Attempt {
     pub event: usize,
     pub at: Time,
     pub node: NodeId,
@@ -50,6 +50,13 @@ impl IndexChange {
     }
 }
 
+/// The first time that any node applied a slot.
+#[derive(Clone, Debug)]
+pub(super) struct Execution {
+    pub event: usize,
+    pub applied: AppliedRequest,
+}
+
 /// The steps of a run from some moment on. Events are referred to by their index in it.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
@@ -66,10 +73,8 @@ pub struct Record {
     event_count: u64,
     /// The events in which each process took part, in order.
     pub(super) events_of: SortedMap<Process, Vec<usize>>,
-    /// For each slot, the event in which it was first applied.
-    pub(super) first_applied: SortedMap<u64, (usize, AppliedRequest)>,
-    /// The events that changed the network, the disks or the clocks.
-    pub(super) environment_changes: Vec<usize>,
+    /// By their slots.
+    pub(super) first_applied: SortedMap<u64, Execution>,
     /// Every change of a commit index.
     pub(super) commits: Vec<IndexChange>,
     /// Every change of a last slot.
@@ -191,7 +196,7 @@ impl Record {
             // The deciding vote is that of the message which has just arrived, unless the node needs only its own.
             let counted = self.nodes.get(node.index()).map_or(NodeSet::EMPTY, NodeSummary::votes);
             let wins_at_once = event.attempts.contains(&(node, LeadAttempt::Started));
-            let sender = event.arrived.first().and_then(|id| id.from.node());
+            let sender = event.sender();
             let deciding = sender.filter(|_| !wins_at_once).unwrap_or(node);
             self.attempts.push(Attempt {
                 event: self.events.len(),
@@ -231,29 +236,25 @@ impl Record {
 
     /// The last event before the event `before` that gave this link this fault.
     pub(super) fn last_link_fault(&self, link: FaultyLink, before: usize) -> Option<usize> {
-        let mut changes = self.environment_changes.iter().rev().copied();
-        changes.find(|event| *event < before && self.events[*event].link_faults.contains(&link))
+        self.events[..before].iter().rposition(|event| event.link_faults.contains(&link))
     }
 
     /// Stores the summary of a node after a step, and notes what has changed, both in the event and in this record.
     fn update_node(&mut self, event: &mut Event, id: NodeId, after: NodeSummary) {
-        let logged = event.is_logged_for(id.into());
-        let Some(before) = self.nodes.get_mut(id.index()) else {
-            // A node that has just joined counts as having changed its role.
-            self.nodes.push(after);
-            event.changed.push((id.into(), Changed { election: true, logged, ..Changed::default() }));
-            return;
-        };
-        let changed = Changed {
-            election: before.election != after.election,
-            slots: before.last_slot != after.last_slot || before.matched != after.matched,
-            committed: before.committed != after.committed,
-            logged,
-        };
+        // A node that has just joined counts as having changed its role.
+        let before = self.nodes.get(id.index());
+        if before.is_none_or(|before| before.election != after.election) {
+            event.election_changes.insert(id);
+            event.changed.push(id.into());
+        }
+        let Some(before) = self.nodes.get_mut(id.index()) else { return self.nodes.push(after) };
+        if before.last_slot != after.last_slot || before.matched != after.matched {
+            event.changed.push(id.into());
+        }
 
         // The index that the event gets when it is appended.
         let index = self.events.len();
-        if changed.committed {
+        if before.committed != after.committed {
             self.commits.push(IndexChange { event: index, node: id, from: before.committed, to: after.committed });
         }
         if before.last_slot != after.last_slot {
@@ -262,11 +263,7 @@ impl Record {
         if before.leads && !after.leads {
             event.ex_leader = Some(id);
         }
-
         *before = after;
-        if changed != Changed::default() {
-            event.changed.push((id.into(), changed));
-        }
     }
 
     /// The moment after an event, or the start of the record if the event is older.
@@ -285,12 +282,6 @@ impl Record {
         Stamp { at: at.max(self.start.at), steps: self.start.steps + count as u64 }
     }
 
-    /// The last election that a node had won before the event `before`. A stale leader's win does not count.
-    pub(super) fn last_win(&self, before: usize) -> Option<&Attempt> {
-        let wins = self.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Won && attempt.event < before);
-        wins.max_by_key(|attempt| attempt.epoch)
-    }
-
     /// The event after which the run had had so many steps.
     pub(super) fn event_after_steps(&self, steps: u64) -> Option<usize> {
         self.events.binary_search_by_key(&steps, |event| event.steps).ok()
@@ -298,18 +289,13 @@ impl Record {
 
     /// The event in which a message was sent, at the latest the event `by`.
     pub(super) fn sent_in(&self, id: MessageId, by: usize) -> Option<usize> {
-        let sends = |event: &Event| {
-            event.sent.iter().any(|(sent, _)| *sent == id) || event.copied.iter().any(|(copy, _)| *copy == id)
-        };
+        let sends = |event: &Event| event.type_of(id).is_some() || event.copies.contains(&id);
         self.events[..self.events.len().min(by.saturating_add(1))].iter().rposition(sends)
     }
 
     /// Appends an event, and adds it to the indexes.
     fn push(&mut self, event: Event) {
         let index = self.events.len();
-        if event.environment_changed {
-            self.environment_changes.push(index);
-        }
         for process in &event.who {
             match self.events_of.get_mut(process) {
                 Some(events) => events.push(index),
@@ -323,12 +309,11 @@ impl Record {
                 continue;
             }
             // A single server applies a request before it is on disk, so after a crash a slot can get another one.
-            let is_known = self
-                .first_applied
-                .get(&applied.slot)
-                .is_some_and(|(_, first)| first.request == applied.request && first.outcome == applied.outcome);
+            let is_known = self.first_applied.get(&applied.slot).is_some_and(|first| {
+                first.applied.request == applied.request && first.applied.outcome == applied.outcome
+            });
             if !is_known {
-                self.first_applied.insert(applied.slot, (index, applied.clone()));
+                self.first_applied.insert(applied.slot, Execution { event: index, applied: applied.clone() });
             }
         }
         self.events.push(event);

@@ -9,7 +9,7 @@ use crate::types::{ClientId, Span, Text, Time};
 
 /// When something happened. Steps give the order, since many can share one time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Stamp {
+pub(crate) struct Stamp {
     pub at: Time,
     /// How many steps the run had had just after it.
     pub steps: u64,
@@ -17,7 +17,7 @@ pub(super) struct Stamp {
 
 /// A request with all its attempts.
 #[derive(Clone, Debug)]
-pub(super) struct LoggedRequest {
+pub(crate) struct LoggedRequest {
     pub client: ClientId,
     pub seq: u64,
     pub request: Arc<Request>,
@@ -34,6 +34,10 @@ pub(super) struct LoggedRequest {
 }
 
 impl LoggedRequest {
+    pub(super) fn command(&self) -> Command {
+        self.request.command.clone()
+    }
+
     /// The time from the first attempt to the answer.
     pub(super) fn duration(&self) -> Option<Span> {
         self.answer.as_ref().map(|(_, answered)| answered.at.since(self.sent.at))

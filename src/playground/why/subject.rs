@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::request_log::Stamp;
+use super::request_log::{LoggedRequest, Stamp};
 use crate::protocol::view::Slot;
 use crate::rng::StableHasher;
 use crate::types::{ClientId, NodeId, Time};
@@ -21,10 +21,22 @@ pub struct Subject {
 }
 
 /// A request of a client, by its number.
-#[derive(Clone, Copy)]
-pub(super) struct RequestName {
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct RequestName {
     pub client: ClientId,
     pub seq: u64,
+}
+
+impl RequestName {
+    pub(super) fn origin(self) -> (ClientId, u64) {
+        (self.client, self.seq)
+    }
+}
+
+impl LoggedRequest {
+    pub(super) fn name(&self) -> RequestName {
+        RequestName { client: self.client, seq: self.seq }
+    }
 }
 
 /// An entry of a Raft log.
@@ -44,7 +56,7 @@ impl EntryName {
 
 /// A subject, with all that experiments need to test it. An index refers to an event of the record.
 #[derive(Clone, Copy)]
-pub(super) enum Situation {
+pub(crate) enum Situation {
     /// There is no fault to look for. The text is the kind of the subject.
     Ordinary(&'static str),
     /// No node leads, or the leader is paused.

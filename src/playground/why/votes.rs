@@ -4,12 +4,10 @@
 
 use std::cmp::Ordering;
 
-use super::claim::Claim;
-use super::record::Record;
+use super::run::Run;
 use crate::playground::view::View;
-use crate::protocol::view::LeadAttempt;
-use crate::protocol::{Value, claim, node_id};
-use crate::types::NodeId;
+use crate::protocol::{Sentence, claim};
+use crate::types::{NodeId, NodeSet};
 
 /// What a voter compares. The order of the fields is Raft's rule: first the term, then the length (§5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,32 +26,30 @@ impl LogEnd {
     }
 }
 
-/// Why `voter` cast its latest vote for `candidate`. `view_after` gives the cluster after a number of steps.
-///
-/// None if the record lacks that vote, or the start of its election.
-pub(crate) fn granted_vote(
-    record: &Record,
-    voter: NodeId,
-    candidate: NodeId,
-    view_after: &dyn Fn(u64) -> Option<View>,
-) -> Option<Claim> {
+/// Says that `voter` has voted for `candidate`, and why if the record shows that.
+pub(super) fn vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sentence {
+    if voter == candidate {
+        return claim!("voted"(node = voter, candidate), "{node} votes for itself.");
+    }
+    match compare_at_vote(run, voter, candidate) {
+        Some((logs, reason)) => {
+            claim!("voted"(node = voter, candidate, logs), "{node} votes for {candidate}{}.", reason)
+        }
+        None => claim!("voted"(node = voter, candidate), "{node} votes for {candidate}."),
+    }
+}
+
+fn compare_at_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Option<(&'static str, String)> {
     // A node grants its vote again if the request is repeated, but the logs at the first time decided it.
-    let vote = record.events.iter().rposition(|event| {
-        let own_lines = event.lines.iter().filter(|line| line.line.who == Some(voter.into()));
-        let mut grants = own_lines.filter(|line| line.kind == "vote-granted");
-        grants.any(|line| line.values.get("again") == Some(&Value::Bool(false)))
-    })?;
-    let at_vote = view_after(record.events[vote].steps)?;
-    let term = at_vote.nodes[voter.index()].epoch_number();
+    let vote =
+        run.record.last_event(|event| event.line_of(voter, "vote-granted").is_some_and(|line| !line.flag("again")))?;
+    let at_vote = run.view_after(vote, None)?;
+    let term = at_vote.card(voter).epoch_number();
 
     // The request describes the candidate's log as it was when the election started.
-    let mut starts = record.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Started);
-    let start = starts.rfind(|attempt| attempt.node == candidate && attempt.epoch == term)?;
-    let at_start = view_after(record.events[start.event].steps)?;
-
-    let (logs, reason) = compare(candidate, LogEnd::of(candidate, &at_start), LogEnd::of(voter, &at_vote));
-    let sentence = claim!("voted"(node = voter, candidate, logs), "{node} votes for {candidate}{}.", reason);
-    Some(Claim::new("", &sentence, &node_id))
+    let start = run.record.starts(NodeSet::only(candidate), 0..run.end()).rfind(|start| start.epoch == term)?;
+    let at_start = run.view_after(start.event, None)?;
+    Some(compare(candidate, LogEnd::of(candidate, &at_start), LogEnd::of(voter, &at_vote)))
 }
 
 /// The value `logs` of the claim, and the end of its sentence.

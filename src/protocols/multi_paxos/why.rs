@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::kv::Request;
-use crate::protocol::{Awaited, Claims, ClusterState, Listed, Mechanism, Protocol, StatedRule, Topic, claim};
+use crate::protocol::{Awaited, Claims, ClusterState, Mechanism, Point, Protocol, StatedRule, Topic, claim};
 use crate::protocols::multi_paxos::leader::Phase;
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Kind, Leader, MultiPaxos, SlotId};
@@ -53,7 +53,8 @@ pub(super) fn claims(state: &ClusterState<'_, MultiPaxos>, topic: Topic<'_>) -> 
         Topic::Uncommitted(slot, of) => uncommitted(state, SlotId(slot), of, &mut claims),
         Topic::Chosen(slot) => chosen(state, SlotId(slot), &mut claims),
         Topic::NoLeader => no_leader(state, &mut claims),
-        Topic::Committed(slot) => claims.add(
+        Topic::Committed(slot) => claims.state(
+            Point::NeverOverwritten,
             SYNOD,
             claim!(
                 "never-overwritten"(slot),
@@ -77,7 +78,7 @@ fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::Timeout => {
             ("Paxos Made Simple §2.4", "A process that does not lead tries a higher ballot when its timer runs out.")
         }
-        Mechanism::LaterEpoch | Mechanism::RequestedElection => {
+        Mechanism::LaterEpoch => {
             (SYNOD, "Acceptors that have promised a higher ballot reject the proposals of the earlier leader.")
         }
         Mechanism::Commit => (SYNOD, "A command is chosen only once a majority of the acceptors has accepted it."),
@@ -106,11 +107,11 @@ fn chosen(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, out: &mut Claims) 
         let nodes: NodeSet = all.iter().filter(|id| accepted(*id) == Some(proposal)).collect();
         if nodes.len() >= majority(all.len()) {
             let claim = claim!(
-                "chosen-unlearned"(slot = slot.0, command = request.command, ballot, nodes = Listed(nodes)),
+                "chosen-unlearned"(slot = slot.0, command = request.command, ballot, nodes),
                 "`{command}` is chosen for slot {slot}, because a majority has accepted it in ballot {ballot}: {nodes}. \
                  But no running process has learned that."
             );
-            return out.add(SYNOD, claim);
+            return out.state(Point::Chosen(nodes), SYNOD, claim);
         }
     }
 }
@@ -123,7 +124,11 @@ fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<No
     // Several leaders can be active at once. Prefer the one that was asked about, and then the highest ballot.
     let is_asked_for = |leader: &&Leader| of == Some(config.leader(leader.number));
     let Some(leader) = leading.max_by_key(|leader| (is_asked_for(leader), leader.highest)) else {
-        out.add(MULTI, claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."));
+        out.state(
+            Point::NoLeaderToCommit,
+            MULTI,
+            claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."),
+        );
         return;
     };
     let Phase::Leading { ballot, next, open } = &leader.phase else { return };
@@ -156,7 +161,7 @@ fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<No
         (None, Some(proposal)) => {
             let acceptors: NodeSet = config.all(Kind::Acceptor).collect();
             let needed = majority(acceptors.len());
-            let have = Listed(proposal.accepted);
+            let have = proposal.accepted;
             let claim = claim!(
                 "accepts-missing"(node, ballot, slot = slot.0, command = proposal.request.command, needed, have),
                 "{node} leads with ballot {ballot} and proposes `{command}` for slot {slot}. That takes {needed} of \
@@ -164,7 +169,7 @@ fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<No
                 if proposal.accepted.is_empty() { "" } else { "only " },
                 if proposal.accepted.len() > 1 { "have" } else { "has" }
             );
-            out.add(SYNOD, claim);
+            out.state(Point::AcceptsMissing, SYNOD, claim);
             out.waiting_for = acceptors.minus(proposal.accepted);
         }
         (None, None) => {
@@ -191,11 +196,11 @@ fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
         let Phase::Preparing { ballot, promised, .. } = &leader.phase else { continue };
         let node = config.leader(leader.number);
         let claim = claim!(
-            "preparing"(node, ballot = ballot.to_string(), needed, have = Listed(*promised)),
+            "preparing"(node, ballot = ballot.to_string(), needed, have = *promised),
             "{node} is asking the acceptors to promise ballot {ballot}. It needs {needed} and has {}{have}.",
-            if promised.is_empty() { "" } else { Listed(*promised).verb("that of ", "those of ") }
+            if promised.is_empty() { "" } else { promised.verb("that of ", "those of ") }
         );
-        out.add(SYNOD, claim);
+        out.state(Point::Campaign, SYNOD, claim);
         // A higher ballot preempts the lower ones, so its leader is the one that the cluster waits for.
         if highest_ballot < Some(*ballot) {
             highest_ballot = Some(*ballot);
@@ -205,13 +210,17 @@ fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
         }
     }
     if electable.is_empty() {
-        out.add(MULTI, claim!("no-voter-runs"(), "All processes that are meant to lead are down."));
+        out.state(
+            Point::ElectionObstacle,
+            MULTI,
+            claim!("no-voter-runs"(), "All processes that are meant to lead are down."),
+        );
     } else if highest_ballot.is_none() {
         let claim = claim!(
             "no-candidate"(),
             "No process is asking for promises now. Each one waits for a while, in case another one leads."
         );
-        out.add(MULTI, claim);
+        out.state(Point::NoCandidate, MULTI, claim);
     }
 }
 
@@ -223,17 +232,12 @@ fn no_majority(state: &ClusterState<'_, MultiPaxos>, acceptors: NodeSet, electab
         let only = if running.is_empty() { "" } else { "only " };
         let verb = if running.len() > 1 { "are" } else { "is" };
         let claim = claim!(
-            "voters-down"(
-                needed,
-                voters = Listed(acceptors),
-                running = Listed(running),
-                nodes = Listed(acceptors.minus(running))
-            ),
+            "voters-down"(needed, voters = acceptors, running, nodes = acceptors.minus(running)),
             "A leader needs promises from {needed} of the acceptors, but of these {}{running} {} running.",
             only,
             verb
         );
-        out.add(SYNOD, claim);
+        out.state(Point::ElectionObstacle, SYNOD, claim);
         return;
     }
 
@@ -244,11 +248,11 @@ fn no_majority(state: &ClusterState<'_, MultiPaxos>, acceptors: NodeSet, electab
     let reached = reached_by(node);
     if reached.len() < needed {
         let claim = claim!(
-            "no-majority-reachable"(node, reached = Listed(reached), voters = Listed(acceptors)),
+            "no-majority-reachable"(node, reached, voters = acceptors),
             "A leader needs promises from a majority of the acceptors, but no process reaches that many: {node} comes \
              closest, and reaches {}{reached}.",
             if reached.is_empty() { "" } else { "only " }
         );
-        out.add(SYNOD, claim);
+        out.state(Point::ElectionObstacle, SYNOD, claim);
     }
 }

@@ -201,7 +201,7 @@ impl DescribeNote for Note {
             // Members.
             Note::MembersChanged { index, members } if members.is_joint() => {
                 let text = sentence!(
-                    "joint-change-started"(index, old = members.outgoing, new = members.voters),
+                    "joint-change-started"(index, old = members.outgoing.to_string(), new = members.voters.to_string()),
                     "changes the members in entry {index}: each decision now needs a majority of {old} and a majority \
                      of {new}"
                 );

@@ -7,11 +7,10 @@ use super::goal::{Demand, Goal, GoodState, Leadership, MAX_LAG, RequestId, Succe
 use super::plan::{Design, PlannedStep, REPLAYED_STEPS, Replay};
 use crate::kv::Command;
 use crate::playground::timeline::RecordedStep;
-use crate::playground::why::answer::{Explainer, USUAL_TIMEOUT};
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
+use crate::playground::why::run::{Run, USUAL_TIMEOUT};
 use crate::playground::why::subject::{RequestName, Situation};
 use crate::protocol::AdminCommand;
-use crate::protocol::view::LeadAttempt;
 use crate::sim::{Client, Step};
 use crate::types::{ClientId, NodeId, Span, Time};
 
@@ -20,7 +19,7 @@ use crate::types::{ClientId, NodeId, Span, Time};
 const AFTER_VIOLATION: Span = Span::secs(1);
 
 pub(super) struct Designer<'a> {
-    pub facts: &'a Explainer<'a>,
+    pub run: &'a Run<'a>,
     pub original: &'a Original<'a>,
     pub situation: Situation,
     pub began: Stamp,
@@ -32,7 +31,7 @@ impl<'a> Designer<'a> {
     /// The first is the election of the leader under which the trouble started. What was over by then is no suspect,
     /// and all replays have the same leader. The second goes back as far as the record.
     pub(super) fn starts(&self) -> Vec<u64> {
-        let record = self.facts.record;
+        let record = self.run.record;
         let earliest = self.earliest_start();
         let won = self.onset().and_then(|onset| record.last_win(onset)).filter(|won| won.predecessor.is_some());
         won.map(|won| record.events[won.event].steps).into_iter().chain([earliest]).collect()
@@ -40,20 +39,19 @@ impl<'a> Designer<'a> {
 
     pub(super) fn earliest_start(&self) -> u64 {
         let is_violation = matches!(self.situation, Situation::Violation);
-        let end = if is_violation { self.began.steps } else { self.facts.view.steps };
+        let end = if is_violation { self.began.steps } else { self.run.view.steps };
         end.saturating_sub(REPLAYED_STEPS)
     }
 
     /// The first event that belongs to the trouble. `None` for a wrong result, whose cause can lie dormant through any
     /// number of elections.
     fn onset(&self) -> Option<usize> {
-        let record = self.facts.record;
+        let record = self.run.record;
         match self.situation {
             Situation::Takeover { first, .. } => Some(first),
             Situation::Behind { missed, .. } | Situation::CaughtUp { missed, .. } => missed,
             Situation::Uncommitted(entry) | Situation::Overwritten(entry) => {
-                let mut wins = record.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Won);
-                wins.find(|won| won.epoch == entry.epoch).map(|won| won.event + 1)
+                record.wins().find(|won| won.epoch == entry.epoch).map(|won| won.event + 1)
             }
             Situation::Waiting(request) | Situation::Late(request) => {
                 record.event_after_steps(self.request(request)?.sent.steps)
@@ -106,7 +104,7 @@ impl<'a> Designer<'a> {
     /// For a present problem that ends by itself, as in `ending`: the replays in which it is over sooner.
     pub(super) fn earlier_end(&self, ending: Option<&Success>, start: u64) -> Vec<Design> {
         let now = self.now();
-        let timeout = self.facts.longest_timeout();
+        let timeout = self.run.longest_timeout();
         let replay = self.up_to_now(start);
         let by = |deadline, goal| Design { goal, deadline, replay: Some(replay), requests: Vec::new() };
         // An unusually long timeout is a suspect, and so must not be the measure.
@@ -121,7 +119,7 @@ impl<'a> Designer<'a> {
             }
             (Situation::Stalled { leader }, _) => self.new_write(leader, Some(replay), now + timeout),
             (Situation::Behind { node, missed, .. }, _) => {
-                let is_far_behind = missed.is_none_or(|index| self.facts.record.events[index].at + MAX_LAG < now);
+                let is_far_behind = missed.is_none_or(|index| self.run.record.events[index].at + MAX_LAG < now);
                 is_far_behind.then(|| by(now, Goal::CatchesUp { node, slot: 1, since: now }))
             }
             (Situation::Uncommitted(entry), Some(Success::Committed { at, .. })) => {
@@ -140,7 +138,7 @@ impl<'a> Designer<'a> {
             Design { goal, deadline, replay: Some(replay), requests: Vec::new() }
         };
         let decided = match self.situation {
-            Situation::Takeover { last, .. } => self.facts.record.stamp(Some(last)),
+            Situation::Takeover { last, .. } => self.run.record.stamp(Some(last)),
             _ => self.began,
         };
         let leading = |goal: Leadership| frozen(self.last_cause_before(decided), Goal::Leadership(goal), decided.at);
@@ -154,7 +152,7 @@ impl<'a> Designer<'a> {
             }
             Situation::Behind { node, missed: Some(missed), .. }
             | Situation::CaughtUp { node, missed: Some(missed) } => {
-                let missed = self.facts.record.stamp(Some(missed));
+                let missed = self.run.record.stamp(Some(missed));
                 vec![frozen(missed, Goal::CatchesUp { node, slot: 1, since: missed.at }, missed.at)]
             }
             Situation::Campaigning { node } => {
@@ -181,7 +179,7 @@ impl<'a> Designer<'a> {
     /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has not
     /// removed it, but in a replay without the crash, a forced timeout or a healed link could.
     fn last_cause_before(&self, end: Stamp) -> Stamp {
-        let record = self.facts.record;
+        let record = self.run.record;
         let last = match self.situation {
             Situation::Takeover { last, .. } => last,
             Situation::NoLeader => record.events.len(),
@@ -200,7 +198,7 @@ impl<'a> Designer<'a> {
     }
 
     fn is_crash_of_leader(&self, index: usize) -> bool {
-        let record = self.facts.record;
+        let record = self.run.record;
         let event = &record.events[index];
         event.stops_a_node && record.last_win(index).is_some_and(|won| event.ex_leader == Some(won.node))
     }
@@ -214,21 +212,21 @@ impl<'a> Designer<'a> {
     }
 
     fn now(&self) -> Time {
-        self.facts.view.now
+        self.run.view.now
     }
 
     /// How long copies get to reach a goal: 5 s, or more with long timeouts.
     fn patience(&self) -> Span {
-        Span((self.facts.stable_period().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
+        Span((self.run.stable_period().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
     }
 
     fn up_to_now(&self, start: u64) -> Replay {
-        Replay { start, decided: self.facts.view.steps, is_frozen: false }
+        Replay { start, decided: self.run.view.steps, is_frozen: false }
     }
 
     /// The goals of replays in which the leader from before the trouble keeps its lead. There are none without one.
     fn steady_leadership(&self) -> Vec<Leadership> {
-        let record = self.facts.record;
+        let record = self.run.record;
         let since = match self.onset().and_then(|onset| record.last_win(onset)) {
             Some(won) => won.at,
             // Some protocols have a leader from the start, and a long run can have one from before the record.
@@ -242,7 +240,7 @@ impl<'a> Designer<'a> {
         }
 
         // A transfer is a cause of a change, but whatever has spoiled it is the more interesting one.
-        let transfer_time = Some(Span(2 * self.facts.longest_timeout().0));
+        let transfer_time = Some(Span(2 * self.run.longest_timeout().0));
         vec![Leadership::Steady { since, transfer_time }, strict]
     }
 
@@ -257,7 +255,7 @@ impl<'a> Designer<'a> {
         let is_connected = |client: &&Client| {
             let me = client.id.into();
             let is_cut = present.nodes().any(|id| present.is_cut(me, id.into()) || present.is_cut(id.into(), me));
-            !is_cut && !self.facts.view.disconnected_clients.contains(&client.id)
+            !is_cut && !self.run.view.disconnected_clients.contains(&client.id)
         };
         let client = present.clients().iter().filter(is_connected).min_by_key(|client| client.pending.is_some())?.id;
         // A read can do without the other nodes.
@@ -268,19 +266,19 @@ impl<'a> Designer<'a> {
 
     /// A request that only the copies get, at the moment of the question.
     fn probe(&self, client: ClientId, command: Command) -> (RequestId, PlannedStep) {
-        let before = self.facts.view.steps;
+        let before = self.run.view.steps;
         let step = Step::Request { client, command, to: None, read: None };
         (RequestId::Planned { client, before }, PlannedStep::new(self.now(), before, step))
     }
 
     fn request(&self, name: RequestName) -> Option<&'a LoggedRequest> {
-        self.facts.record.requests.find(name.client, name.seq)
+        self.run.record.requests.find(name.client, name.seq)
     }
 
     /// The replays for a request that still waits, and will get its answer as in `ending`.
     fn earlier_answer(&self, name: RequestName, ending: Option<&Success>, start: u64) -> Option<Vec<Design>> {
         let request = self.request(name)?;
-        let is_overdue = self.now().since(request.sent.at) > self.facts.longest_timeout();
+        let is_overdue = self.now().since(request.sent.at) > self.run.longest_timeout();
         let mut designs = Vec::new();
         // The replay shows whether a request that has only just been sent is going to be late. It would also count the
         // time in the client's queue, which is the trouble of the request before.
@@ -299,13 +297,13 @@ impl<'a> Designer<'a> {
 
     /// Whether it was sent right when the client's request before it had ended.
     fn has_queued(&self, request: &LoggedRequest) -> bool {
-        let earlier = self.facts.record.requests.find(request.client, request.seq - 1);
+        let earlier = self.run.record.requests.find(request.client, request.seq - 1);
         earlier.and_then(|earlier| earlier.answer.as_ref()).is_some_and(|(_, answered)| answered.at == request.sent.at)
     }
 
     /// An error of the store is a result like any other, unless the request has caused it by running twice.
     fn demand_for_result(&self, request: &LoggedRequest) -> Demand {
-        let mut executions = self.facts.record.first_applied.iter().map(|(_, (_, applied))| applied);
+        let mut executions = self.run.record.executions().map(|execution| &execution.applied);
         let first = executions.find(|applied| applied.request.origin == Some((request.client, request.seq)));
         let has_succeeded = first.is_some_and(|applied| matches!(applied.outcome, Some(Ok(_))));
         let can_fail_twice = !matches!(request.request.command, Command::Get { .. });
@@ -338,21 +336,21 @@ impl<'a> Designer<'a> {
         if request.sent.steps <= start {
             return None;
         }
-        if !request.is_late(self.facts.longest_timeout()) {
+        if !request.is_late(self.run.longest_timeout()) {
             let sooner = Span(request.duration()?.0 * 2 / 3);
             return Some(vec![self.replay_request(request, Demand::Sooner(sooner), request.sent.at + sooner, start)]);
         }
         let mut designs = vec![self.replay_for_prompt_answer(request, start)];
         // A request can be late without any fault, as during the first election, and still be held up by one.
         let half = Span(request.duration()?.0 / 2);
-        if half > self.facts.longest_timeout() {
+        if half > self.run.longest_timeout() {
             designs.push(self.replay_request(request, Demand::Sooner(half), request.sent.at + half, start));
         }
         Some(designs)
     }
 
     fn replay_for_prompt_answer(&self, request: &LoggedRequest, start: u64) -> Design {
-        let limit = self.facts.longest_timeout();
+        let limit = self.run.longest_timeout();
         // In a replay, the request may first have to wait for the one before it.
         self.replay_request(request, Demand::Prompt(limit), request.sent.at + limit + limit, start)
     }
@@ -360,7 +358,7 @@ impl<'a> Designer<'a> {
     /// Reads the key of a write again, if that is the last write of the key and was acknowledged.
     fn replay_with_new_read(&self, write: &LoggedRequest, start: u64) -> Option<Design> {
         let key = write.request.command.key()?;
-        let last_write = self.facts.record.requests.writes_of(key).next_back()?;
+        let last_write = self.run.record.requests.writes_of(key).next_back()?;
         if last_write.sent != write.sent || !write.is_acknowledged_write() {
             return None;
         }

@@ -3,10 +3,11 @@
 use super::conditions::BUG;
 use super::faults::{Fault, Normal};
 use crate::playground::why::claim::{Claim, rounded_time};
-use crate::protocol::{Listed, NodeName, Sentence, claim, listed};
+use crate::playground::why::finding::Finding;
+use crate::protocol::{NodeName, Sentence, claim, listed};
 use crate::rng::Ratio;
 use crate::sim::{DiskOp, Drift, Links, Rule, Step, describe_change, links_name};
-use crate::types::{MessageId, NodeId, Process, Time};
+use crate::types::{MessageId, NodeId, NodeSet, Process, Time};
 
 pub(super) struct FaultText<'a> {
     pub normal: &'a Normal<'a>,
@@ -45,10 +46,10 @@ impl FaultText<'_> {
         let step = fault.step.to_string();
         Some(match &fault.step {
             Step::Crash(node) | Step::Tear(node) if fault.is_repaired() => {
-                claim!("down"(nodes = Listed::only(*node)), "{nodes} is down.")
+                claim!("down"(nodes = NodeSet::only(*node)), "{nodes} is down.")
             }
             Step::Crash(node) | Step::Tear(node) => claim!("crashes"(node), "{node} crashes."),
-            Step::Pause(node) => claim!("paused"(nodes = Listed::only(*node)), "{nodes} is paused."),
+            Step::Pause(node) => claim!("paused"(nodes = NodeSet::only(*node)), "{nodes} is paused."),
             Step::Timeout(node, timer) => {
                 claim!("timeout-forced"(node, timer), "{node}'s {timer} timer is forced to run out.")
             }
@@ -206,17 +207,19 @@ fn time_phrase(faults: &[&Fault]) -> String {
     }
 }
 
-/// The kinds of the claims that only describe a fault like this one.
-pub(super) fn restated_kinds(fault: &Fault) -> &'static [&'static str] {
-    match &fault.step {
-        Step::Crash(_) | Step::Tear(_) => &["down"],
-        Step::Pause(_) => &["paused"],
-        Step::Drop(_) => &["message-lost"],
-        Step::Timeout(..) => &["timed-out"],
-        Step::Cut(_) | Step::Isolate(_) | Step::Partition(_) => &["cut-off", "link-cut"],
-        Step::Rule(_, Rule::Loss(_)) => &["network-lossy", "links-lossy", "link-lossy"],
-        Step::Set(option, _) if &**option == BUG => &["unsafe-option"],
-        _ => &[],
+/// Whether a finding only describes a fault like this one. One with a time of its own must be about the same moment.
+pub(super) fn describes(finding: &Finding, fault: &Fault) -> bool {
+    use Finding::*;
+    match (&fault.step, finding) {
+        (Step::Drop(_), MessageLost { at, .. }) | (Step::Timeout(..), TimedOut { at, .. }) => {
+            fault.when.is_some_and(|when| when.at == *at)
+        }
+        (Step::Crash(_) | Step::Tear(_), Down(_))
+        | (Step::Pause(_), Paused(_))
+        | (Step::Cut(_) | Step::Isolate(_) | Step::Partition(_), CutOff { .. } | LinkCut { .. })
+        | (Step::Rule(_, Rule::Loss(_)), NetworkLossy(_) | LinksLossy { .. } | LinkLossy { .. }) => true,
+        (Step::Set(option, _), UnsafeOption { .. }) => &**option == BUG,
+        _ => false,
     }
 }
 

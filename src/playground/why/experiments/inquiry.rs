@@ -11,6 +11,7 @@ use super::plan::Design;
 use super::runner::{Runner, SCHEDULES};
 use super::search::{Cause, Suspects, find_combination, find_suspects, worth_naming};
 use super::trial::Trial;
+use crate::playground::why::mechanisms::progress::not_member;
 use crate::playground::why::request_log::Stamp;
 use crate::playground::why::subject::Situation;
 use crate::types::Time;
@@ -24,7 +25,7 @@ pub(super) struct Diagnosis {
     /// The most telling one first.
     pub causes: Vec<Cause>,
     /// The steps that have removed a leader. They are named with the causes, but have no experiment.
-    pub ousters: Vec<Fault>,
+    pub leader_faults: Vec<Fault>,
     /// If some causes came after the subject had begun: the faults without which it would not have arisen, if known.
     pub origins: Option<Vec<Fault>>,
     pub advice: Vec<Advice>,
@@ -40,7 +41,7 @@ impl Diagnosis {
     pub(super) fn named_faults(&self) -> Vec<&Fault> {
         let tested = self.causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins));
         let mut faults: Vec<&Fault> = Vec::new();
-        for fault in tested.chain(&self.ousters) {
+        for fault in tested.chain(&self.leader_faults) {
             if !faults.iter().any(|known| known.is_same(fault)) {
                 faults.push(fault);
             }
@@ -52,8 +53,8 @@ impl Diagnosis {
     /// Whether a fault among the causes only keeps the subject going, which began at the moment `began`.
     pub(super) fn only_sustains(&self, fault: &Fault, began: Stamp) -> bool {
         let is_no_origin = |origins: &Vec<Fault>| !origins.iter().any(|origin| origin.is_same(fault));
-        let is_ouster = self.ousters.iter().any(|ouster| ouster.is_same(fault));
-        fault.is_after(began) || (!is_ouster && self.origins.as_ref().is_some_and(is_no_origin))
+        let is_leader_fault = self.leader_faults.iter().any(|own| own.is_same(fault));
+        fault.is_after(began) || (!is_leader_fault && self.origins.as_ref().is_some_and(is_no_origin))
     }
 }
 
@@ -215,7 +216,7 @@ impl<'a> Inquiry<'a> {
             && let Some(leader) = present.leader().map(|leader| leader.node)
             && !causes.iter().any(is_repair)
         {
-            let is_outsider = self.designer.facts.has_fact(&["not-member"]);
+            let is_outsider = not_member(self.designer.run, node).is_some();
             let remedy = if is_outsider { Remedy::Add { leader, node } } else { Remedy::Rejoin { leader, node } };
             advice.extend(remedy.test(ahead, None));
         }

@@ -38,16 +38,16 @@ mod trigger;
 mod watch;
 
 pub(crate) use cluster::ExperimentCluster;
+pub(super) use report::Results;
 
-use super::account::Account;
-use super::answer::Explainer;
-use super::layout::Findings;
-use super::question::{Asked, Question};
+use super::claim::Claim;
+use super::diagnosis::Account;
+use super::record::Record;
 use super::request_log::Stamp;
+use super::run::Run;
 use super::subject::Situation;
 use crate::playground::timeline::{RecordedStep, RoleStep};
 use crate::playground::view::OptionCard;
-use crate::protocol::view::LeadAttempt;
 use crate::types::NodeId;
 use budget::Budget;
 use designer::Designer;
@@ -82,84 +82,67 @@ impl<'a> Original<'a> {
     }
 }
 
-impl Explainer<'_> {
-    /// What experiments show about the subject of an account.
-    pub(super) fn run_experiments(&self, account: &Account, original: &Original<'_>) -> Findings {
-        if matches!(account.situation, Situation::Ordinary(_)) {
-            return Findings::default();
+/// What experiments show about the subject of an account.
+pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<'_>) -> Results {
+    if matches!(account.situation, Situation::Ordinary(_)) {
+        return Results::default();
+    }
+    inquire(run, account.situation, account.began, original, |inquiry, mut report| {
+        let mut diagnosis = inquiry.diagnose();
+        if !diagnosis.causes.is_empty() {
+            let fault_in = |event: &usize| original.fault_at(run.event(*event).steps);
+            diagnosis.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
         }
-        self.inquire(account.situation, account.began, original, |inquiry, mut report| {
-            let ousters =
-                account.ousters.iter().filter_map(|event| original.fault_at(self.record.events[*event].steps));
-            let mut diagnosis = inquiry.diagnose();
-            if !diagnosis.causes.is_empty() {
-                diagnosis.ousters = ousters.collect();
-            }
-            let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == self.view.now;
-            if is_in_time && diagnosis.causes.is_empty() && matches!(diagnosis.course, Some(Course::Passes { .. })) {
-                return Findings::default();
-            }
-            report.add_diagnosis(&diagnosis);
-            if inquiry.budget.has_run_out() {
-                report.add_budget_spent();
-            }
-            let faults = diagnosis.named_faults();
-            let steps = faults.iter().filter_map(|fault| Some(fault.when?.steps));
-            Findings { steps: steps.collect(), ..report.findings }
-        })
-    }
-
-    /// The account of a write that was acknowledged, if a get that is sent now would miss it. Only an experiment can
-    /// show that.
-    pub(super) fn lost_write_account(&self, asked: Asked, original: &Original<'_>) -> Option<Account> {
-        let Asked::About(Question::Request { client, seq }) = asked else { return None };
-        let write = self.asked_request(client, seq)?;
-        if self.record.requests.read_that_missed(write).is_some() {
-            return None;
+        let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
+        if is_in_time && diagnosis.causes.is_empty() && matches!(diagnosis.course, Some(Course::Passes { .. })) {
+            return Results::default();
         }
-        let situation = Situation::LostWrite(write.name());
-        let now = Stamp { at: self.view.now, steps: self.view.steps };
-        let headline = self.inquire(situation, now, original, |inquiry, report| {
-            report.lost_write_claim(&inquiry.missed_by_new_read()?)
-        })?;
-        Some(self.account_of_loss(write, now, headline))
-    }
+        report.add_diagnosis(&diagnosis);
+        if inquiry.budget.has_run_out() {
+            report.add_budget_spent();
+        }
+        report.results
+    })
+}
 
-    /// Sets up the experiments about a situation, with a budget of their own, and hands them to `work`.
-    fn inquire<T>(
-        &self,
-        situation: Situation,
-        began: Stamp,
-        original: &Original<'_>,
-        work: impl FnOnce(&Inquiry<'_>, Report<'_>) -> T,
-    ) -> T {
-        let normal = Normal {
-            options: original.normal_options,
-            drift_bound: original.present.drift_bound(),
-            first_election: self.first_election(),
-        };
-        let designer = Designer { facts: self, original, situation, began };
-        let inquiry = Inquiry { designer: &designer, normal: &normal, budget: &Budget::new() };
-        let name = |id: NodeId| self.name(id.into());
-        let text = FaultText { normal: &normal, name: &name };
-        let recurs = matches!(situation, Situation::Takeover { .. });
-        work(&inquiry, Report { original, text, began, recurs, findings: Findings::default() })
-    }
+/// Sends a get in a copy of the cluster, for a [`Situation::LostWrite`]. Returns the claim that it misses the write, if
+/// it does.
+pub(super) fn try_new_read(run: &Run<'_>, lost: Situation, now: Stamp, original: &Original<'_>) -> Option<Claim> {
+    inquire(run, lost, now, original, |inquiry, report| report.lost_write_claim(&inquiry.missed_by_new_read()?))
+}
 
-    /// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.
-    fn first_election(&self) -> Option<u64> {
-        let record = self.record;
-        let is_forced = |event: usize| record.events[event].is_forced;
-        let event = match record.attempts.iter().find(|attempt| attempt.step == LeadAttempt::Won) {
-            Some(won) if won.predecessor.is_none() => {
-                record.last_event_of(won.node.into(), won.event + 1, |event| event.is_forced)?
-            }
-            Some(_) => return None,
-            None => match record.attempts[..] {
-                [only] if is_forced(only.event) => only.event,
-                _ => return None,
-            },
-        };
-        Some(record.events[event].steps)
-    }
+/// Sets up the experiments about a situation, with a budget of their own, and hands them to `work`.
+fn inquire<T>(
+    run: &Run<'_>,
+    situation: Situation,
+    began: Stamp,
+    original: &Original<'_>,
+    work: impl FnOnce(&Inquiry<'_>, Report<'_>) -> T,
+) -> T {
+    let normal = Normal {
+        options: original.normal_options,
+        drift_bound: original.present.drift_bound(),
+        first_election: first_election(run.record),
+    };
+    let designer = Designer { run, original, situation, began };
+    let inquiry = Inquiry { designer: &designer, normal: &normal, budget: &Budget::new() };
+    let name = |id: NodeId| run.name(id.into());
+    let text = FaultText { normal: &normal, name: &name };
+    let recurs = matches!(situation, Situation::Takeover { .. });
+    work(&inquiry, Report { original, text, began, recurs, results: Results::default() })
+}
+
+/// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.
+fn first_election(record: &Record) -> Option<u64> {
+    let event = match record.wins().next() {
+        Some(won) if won.predecessor.is_none() => {
+            record.last_event_of(won.node.into(), won.event + 1, |event| event.is_forced)?
+        }
+        Some(_) => return None,
+        None => match record.attempts[..] {
+            [only] if record.events[only.event].is_forced => only.event,
+            _ => return None,
+        },
+    };
+    Some(record.events[event].steps)
 }

@@ -28,7 +28,7 @@ impl Designer<'_> {
 
     /// The number of steps at such a moment after a takeover, and before the requests that went wrong.
     fn last_moment_in_step(&self) -> Option<u64> {
-        let record = self.facts.record;
+        let record = self.run.record;
         let end = match self.situation {
             Situation::Violation => self.began.steps,
             Situation::Failed(request)
@@ -44,8 +44,7 @@ impl Designer<'_> {
         // A cluster is most likely to be at rest just before someone disturbs it again.
         let is_disturbance = |index: &usize| *index == end || record.events[*index].is_intervention;
         let mut disturbances = (takeover + 1..=end).rev().filter(is_disturbance).take(MAX_LOOKS);
-        let found =
-            disturbances.find(|index| self.facts.view_before(*index, None).is_some_and(|view| is_in_step(&view)));
+        let found = disturbances.find(|index| self.run.view_before(*index, None).is_some_and(|view| is_in_step(&view)));
         Some(record.events[found?].steps - 1)
     }
 }

@@ -4,7 +4,7 @@ use super::Original;
 use super::advice::{Advice, Remedy};
 use super::budget::BUDGET;
 use super::cause_text::{Naming, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence};
-use super::fault_text::{FaultText, restated_kinds};
+use super::fault_text::{FaultText, describes};
 use super::faults::Fault;
 use super::goal::Verdict;
 use super::inquiry::{Course, Diagnosis};
@@ -14,9 +14,38 @@ use super::search::Cause;
 use super::trial::Trial;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{Claim, Experiment};
-use crate::playground::why::layout::Findings;
+use crate::playground::why::finding::Finding;
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::protocol::{Sentence, claim};
+
+/// What experiments add to an account.
+#[derive(Default)]
+pub(crate) struct Results {
+    /// The causes and their repair, or else a remedy, or else that there is no result.
+    pub verdict: Vec<Claim>,
+    /// It ends the main part if there is room.
+    pub advice: Option<Claim>,
+    pub details: Vec<Claim>,
+    /// The faults that the verdict names.
+    causes: Vec<Fault>,
+}
+
+impl Results {
+    /// The numbers of the steps that brought the causes about.
+    pub(crate) fn steps(&self) -> impl Iterator<Item = u64> {
+        self.causes.iter().filter_map(|fault| Some(fault.when?.steps))
+    }
+
+    /// Whether a finding only quotes such a step. A line with a reference tells how the protocol has reacted to it.
+    pub(crate) fn quotes_cause(&self, finding: &Finding) -> bool {
+        let has_no_reference = matches!(finding, Finding::Quoted(quote) if quote.text.section.is_empty());
+        has_no_reference && self.steps().any(|steps| finding.only_quotes(steps))
+    }
+
+    pub(crate) fn describes_cause(&self, finding: &Finding) -> bool {
+        self.causes.iter().any(|fault| describes(finding, fault))
+    }
+}
 
 pub(super) struct Report<'a> {
     pub original: &'a Original<'a>,
@@ -25,7 +54,7 @@ pub(super) struct Report<'a> {
     pub began: Stamp,
     /// See [`Naming::recurs`].
     pub recurs: bool,
-    pub findings: Findings,
+    pub results: Results,
 }
 
 impl Report<'_> {
@@ -34,14 +63,14 @@ impl Report<'_> {
         self.add_causes(diagnosis);
         for (index, advice) in advice.iter().enumerate() {
             match index {
-                0 if causes.is_empty() => self.findings.verdict.extend(self.advice_claim(advice, Place::Main)),
+                0 if causes.is_empty() => self.results.verdict.extend(self.advice_claim(advice, Place::Main)),
                 // A change of members is the repair of what a replay has found.
                 0 if !matches!(advice.remedy, Remedy::Option { .. }) => {
-                    self.findings.verdict.extend(self.advice_claim(advice, Place::Further));
+                    self.results.verdict.extend(self.advice_claim(advice, Place::Further));
                 }
                 // Next to a repair, an option that would also help is a detail.
-                0 if advice.finding.is_replay => self.findings.advice = self.advice_claim(advice, Place::Further),
-                _ => self.findings.details.extend(self.advice_claim(advice, Place::Further)),
+                0 if advice.finding.is_replay => self.results.advice = self.advice_claim(advice, Place::Further),
+                _ => self.results.details.extend(self.advice_claim(advice, Place::Further)),
             }
         }
         if causes.is_empty() {
@@ -57,10 +86,7 @@ impl Report<'_> {
         let causes = &diagnosis.causes[..];
         let [first, further @ ..] = causes else { return };
         let named = diagnosis.named_faults();
-        for fault in &named {
-            let at = fault.when.map(|when| when.at);
-            self.findings.restated.extend(restated_kinds(fault).iter().map(|kind| (*kind, at)));
-        }
+        self.results.causes = named.iter().copied().cloned().collect();
 
         let began = self.began;
         let only_sustains = |fault: &Fault| diagnosis.only_sustains(fault, began);
@@ -81,17 +107,17 @@ impl Report<'_> {
             let others = named.iter().filter(|fault| !first.faults.iter().any(|own| own.is_same(fault)));
             experiment.other_faults = others.map(|fault| self.fault_claim(diagnosis, fault)).collect();
         }
-        self.findings.verdict.extend(main);
+        self.results.verdict.extend(main);
 
         // A repair is told with its result, so only a replay or a doubt is left to tell.
         let finding = &first.finding;
         if finding.is_replay || finding.agreed < SCHEDULES {
             let result = tell_success(&finding.example, finding.is_replay, self.original.present.now());
-            self.findings.details.extend(result.map(|result| self.write(&agreement_sentence(first).because(result))));
+            self.results.details.extend(result.map(|result| self.write(&agreement_sentence(first).because(result))));
         }
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
-            self.findings.details.extend(self.cause_claim(diagnosis, cause, sentence));
+            self.results.details.extend(self.cause_claim(diagnosis, cause, sentence));
         }
     }
 
@@ -101,11 +127,11 @@ impl Report<'_> {
             "Not all experiments fit into the budget of {steps} steps."
         ));
         // Without a cause, the result is in doubt.
-        let findings = &mut self.findings;
-        if findings.verdict.iter().any(|claim| claim.experiment.is_some()) {
-            findings.details.push(claim);
+        let results = &mut self.results;
+        if results.verdict.iter().any(|claim| claim.experiment.is_some()) {
+            results.details.push(claim);
         } else {
-            findings.verdict = vec![claim];
+            results.verdict = vec![claim];
         }
     }
 
@@ -175,9 +201,9 @@ impl Report<'_> {
             (_, None) => claim!("no-cause"(tried), "No cause was found among {tried} faults and unusual settings."),
         });
         if is_unexplained {
-            self.findings.verdict.push(claim);
+            self.results.verdict.push(claim);
         } else {
-            self.findings.details.push(claim);
+            self.results.details.push(claim);
         }
     }
 
@@ -185,7 +211,7 @@ impl Report<'_> {
         let schedules = SCHEDULES;
         let share = if agreed < schedules { format!(" (in {agreed} of {schedules} schedules)") } else { String::new() };
         let sentence = claim!("passes"(agreed, schedules), "In an unchanged copy of the run, {why}{}.", share);
-        self.findings.details.extend(self.claim_with_result(sentence, example, false));
+        self.results.details.extend(self.claim_with_result(sentence, example, false));
     }
 
     pub(super) fn lost_write_claim(&self, trial: &Trial) -> Option<Claim> {

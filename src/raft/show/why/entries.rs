@@ -2,7 +2,7 @@
 
 use super::replicas::{add_missing_replicas, known_replicas};
 use super::{State, relevant_leader};
-use crate::protocol::{Claims, claim};
+use crate::protocol::{Claims, Point, claim};
 use crate::raft::Raft;
 use crate::raft::bugs::RaftBug;
 use crate::raft::state::Leader;
@@ -12,7 +12,7 @@ use crate::types::{LogIndex, NodeId, Term};
 pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, out: &mut Claims) {
     let Some((raft, leader)) = relevant_leader(state, asked) else {
         let claim = claim!("only-leaders-commit"(), "Only a leader commits entries, and no node leads.");
-        return out.add("Raft §5.3", claim);
+        return out.state(Point::NoLeaderToCommit, "Raft §5.3", claim);
     };
     let node = raft.id;
     let term = raft.term;
@@ -30,7 +30,7 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
             "{node} leads term {term} and has no entry {slot}: its log has {last} {}.",
             if last.0 == 1 { "entry" } else { "entries" }
         );
-        return out.add("Raft §5.3", claim);
+        return out.state(Point::LeaderLacksEntry, "Raft §5.3", claim);
     };
     let asked_node = asked.and_then(|id| state.nodes.get(id.index())?.as_ref());
     let asked_term = asked_node.and_then(|asked| asked.log.term_at(index));
@@ -39,7 +39,7 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
             "leader-has-other-entry"(node, term, slot, entry_term),
             "{node} leads term {term} and has a different entry {slot}, from term {entry_term}."
         );
-        return out.add("Raft §5.3", claim);
+        return out.state(Point::LeaderLacksEntry, "Raft §5.3", claim);
     }
 
     explain_commit_rule(state, raft, leader, index, entry_term, out);
@@ -71,7 +71,7 @@ fn explain_commit_rule(
             if has_majority { "A majority has entry" } else { "Besides, entry" },
             if has_majority { ", but it" } else { "" }
         );
-        out.add("Raft §5.4.2", claim);
+        out.state(Point::EarlierTerm, "Raft §5.4.2", claim);
         // If that is the only obstacle, the entry waits for the leader's first own entry, so explain that one.
         let last = raft.log.last_index();
         let last_of_earlier_terms = raft.log.find_conflict_by_term(last, Term(term.0 - 1));
@@ -86,7 +86,7 @@ fn explain_commit_rule(
             "leader-not-flushed"(node, slot),
             "{node} has not written entry {slot} to its own disk yet, so it does not count itself."
         );
-        out.add("dissertation §10.2.1", claim);
+        out.state(Point::LeaderNotFlushed, "dissertation §10.2.1", claim);
     }
 }
 
@@ -107,5 +107,5 @@ pub(super) fn lost_data(state: &State<'_>, node: NodeId, out: &mut Claims) {
         "not-refilled"(node, last, leader = raft.id, matched),
         "{leader} still believes that {node} has the log up to entry {matched}, because matchIndex only grows."
     );
-    out.add("Raft §5.3", claim);
+    out.state(Point::StaleMatchIndex, "Raft §5.3", claim);
 }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::{State, VoterGroup, voter_groups};
-use crate::protocol::{Claims, Effects, Listed, Protocol, claim, listed};
+use crate::protocol::{Claims, Effects, Point, Protocol, claim, listed};
 use crate::raft::{Members, Raft};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
@@ -56,13 +56,13 @@ pub(super) fn add_joint(state: &State<'_>, raft: &Raft, out: &mut Claims) {
     let node = raft.id;
     let agreed = is_agreed(&all_nodes(state), members);
     let claim = claim!(
-        "members-changing"(old = Listed(members.outgoing), new = Listed(members.voters), node, agreed),
+        "members-changing"(old = members.outgoing, new = members.voters, node, agreed),
         "{} members are changing from {old} to {new}. Until that is done, {} needs a majority of the old members and a \
          majority of the new members.",
         if agreed { "The".to_string() } else { format!("In {node}'s log, the") },
         if agreed { "each election and each commit".to_string() } else { node.to_string() }
     );
-    out.add("Raft §6", claim);
+    out.state(Point::JointConsensus, "Raft §6", claim);
 }
 
 /// Says if the most up-to-date log, or that of a node that could be elected, has other voters than the log of `raft`.
@@ -75,13 +75,13 @@ pub(super) fn add_disagreement(all: &[Cow<'_, Raft>], raft: &Raft, out: &mut Cla
         voter_groups(members).map(majority).collect::<Vec<_>>().join(" and ")
     };
     let like_other = all.iter().filter(|node| have_same_voters(node.members(), other.members()));
-    let nodes = Listed(like_other.map(|node| node.id).collect());
+    let nodes: NodeSet = like_other.map(|node| node.id).collect();
     let claim = claim!(
         "change-not-committed"(
             nodes,
-            voters = Listed(other.members().electorate()),
+            voters = other.members().electorate(),
             node = raft.id,
-            own = Listed(raft.members().electorate())
+            own = raft.members().electorate()
         ),
         "A membership change is not committed. Only the {} of {nodes} {} for a majority {}, while {node} needs a \
          majority {}.",
@@ -90,7 +90,7 @@ pub(super) fn add_disagreement(all: &[Cow<'_, Raft>], raft: &Raft, out: &mut Cla
         majorities(other.members()),
         majorities(raft.members())
     );
-    out.add("Raft §6", claim);
+    out.state(Point::UncommittedChange, "Raft §6", claim);
 }
 
 /// Names the nodes in `out.electable` that still start elections although they are no longer voters: neither by the
@@ -116,7 +116,7 @@ pub(super) fn add_non_voters(all: &[Cow<'_, Raft>], out: &mut Claims) {
     };
     let committed = all_were_voters && all.iter().any(|node| knows_removal_is_committed(node));
 
-    let nodes = Listed(non_voters);
+    let nodes = non_voters;
     let status = if committed {
         nodes.verb(
             "is removed from the voters, but does not know that this is committed and",

@@ -9,7 +9,7 @@ mod rules;
 mod timing;
 
 use crate::kv::Read;
-use crate::protocol::{Claims, ClusterState, Mechanism, Protocol, Topic, claim};
+use crate::protocol::{Claims, ClusterState, Mechanism, Point, Protocol, Topic, claim};
 use crate::raft::state::{Leader, Role};
 use crate::raft::{Members, Raft};
 use crate::types::{NodeId, NodeSet};
@@ -23,7 +23,8 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
     match topic {
         Topic::Uncommitted(slot, asked) => entries::uncommitted(state, slot, asked, out),
         Topic::NoLeader => no_leader::explain(state, out),
-        Topic::Committed(slot) => out.add(
+        Topic::Committed(slot) => out.state(
+            Point::NeverOverwritten,
             "Raft §5.4",
             claim!(
                 "never-overwritten"(slot),
@@ -34,7 +35,7 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::HeldRequest(client, seq) => requests::held(state, (client, seq), out),
         Topic::Busy(node) => requests::busy(state, node, out),
         Topic::LostData(node) => entries::lost_data(state, node, out),
-        Topic::Timing(delays, node) => timing::explain(state, delays, node, out),
+        Topic::Timing(delays, _) => timing::explain(state, delays, out),
         Topic::Rule(Mechanism::KeepsLead) if config.check_quorum => {
             return self::claims(state, Topic::Rule(Mechanism::CheckQuorum));
         }
@@ -49,7 +50,8 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::Rule(mechanism) => {
             return Claims::of_rule(mechanism, Raft::VOCABULARY.protocol, rules::rule_for(mechanism));
         }
-        Topic::Repeated if !config.sessions => out.add(
+        Topic::Repeated if !config.sessions => out.state(
+            Point::NoSessions,
             "dissertation §6.3",
             claim!(
                 "no-sessions"(),

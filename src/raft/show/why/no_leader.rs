@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 
 use super::members::{add_disagreement, add_joint, add_non_voters, all_nodes, eligible, is_agreed, log_end, newest};
 use super::{State, VoterGroup, in_words, reachable_from, running, voter_groups};
-use crate::protocol::{Awaited, Claims, Listed, claim, listed};
+use crate::protocol::{Awaited, Claims, Point, claim, listed};
 use crate::raft::state::{Candidate, Role};
 use crate::raft::{Config, Members, Raft};
 use crate::types::{LogIndex, NodeSet};
@@ -35,7 +35,11 @@ pub(super) fn explain(state: &State<'_>, out: &mut Claims) {
         add_non_voters(&all, out);
         describe_candidates(state, can_any_win, out);
     } else if running(state).next().is_some() {
-        out.add("Raft §6", claim!("no-voter-runs"(), "No running node is a voter, so none asks for votes."));
+        out.state(
+            Point::ElectionObstacle,
+            "Raft §6",
+            claim!("no-voter-runs"(), "No running node is a voter, so none asks for votes."),
+        );
     }
     if let Some(favorite) = favorite {
         add_disagreement(&all, favorite, out);
@@ -106,15 +110,15 @@ fn add_voters_down(state: &State<'_>, members: &Members, out: &mut Claims) -> No
         if voters_up.len() >= needed {
             continue;
         }
-        let nodes = Listed(voters.minus(up));
+        let nodes = voters.minus(up);
         let claim = if voters.len() == 1 {
             claim!(
-                "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up), nodes),
+                "voters-down"(needed, voters, running = voters_up, nodes),
                 "A leader needs {voters}'s vote, but {voters} is not running."
             )
         } else {
             claim!(
-                "voters-down"(needed, voters = Listed(voters), running = Listed(voters_up), nodes),
+                "voters-down"(needed, voters, running = voters_up, nodes),
                 "A leader needs votes from {} of {}{voters}, but {}{}{running} {} running.",
                 in_words(needed),
                 prefix,
@@ -124,7 +128,7 @@ fn add_voters_down(state: &State<'_>, members: &Members, out: &mut Claims) -> No
                 if voters_up.len() > 1 { "are" } else { "is" }
             )
         };
-        out.add(ELECTION, claim);
+        out.state(Point::ElectionObstacle, ELECTION, claim);
         missing = missing.or(voters.minus(up));
     }
     missing
@@ -133,10 +137,14 @@ fn add_voters_down(state: &State<'_>, members: &Members, out: &mut Claims) -> No
 /// Names the running nodes that are no help in an election, because they are learners.
 fn add_running_learners(state: &State<'_>, members: &Members, out: &mut Claims) {
     let learners = members.all().minus(members.electorate());
-    let nodes = Listed(running(state).map(|node| node.id).filter(|id| learners.contains(*id)).collect());
-    if !nodes.0.is_empty() {
+    let nodes: NodeSet = running(state).map(|node| node.id).filter(|id| learners.contains(*id)).collect();
+    if !nodes.is_empty() {
         let status = nodes.verb("is a learner and does", "are learners and do");
-        out.add("dissertation §4.2.1", claim!("learners-running"(nodes), "{nodes} {} not vote.", status));
+        out.state(
+            Point::LearnersRunning,
+            "dissertation §4.2.1",
+            claim!("learners-running"(nodes), "{nodes} {} not vote.", status),
+        );
     }
 }
 
@@ -144,24 +152,24 @@ fn add_running_learners(state: &State<'_>, members: &Members, out: &mut Claims) 
 fn add_no_majority_reachable(state: &State<'_>, out: &mut Claims) {
     // `max_by_key` returns the last of equal elements, so reversing prefers the lowest ID.
     let Some(closest) = contenders(state).rev().max_by_key(|node| reachable_voters(state, node).len()) else { return };
-    let reached = Listed(reachable_voters(state, closest));
-    let voters = Listed(closest.members().electorate());
-    let reach = match reached.0.without(closest.id).is_empty() {
+    let reached = reachable_voters(state, closest);
+    let voters = closest.members().electorate();
+    let reach = match reached.without(closest.id).is_empty() {
         true => ", for example, reaches no other voter".to_string(),
-        false => format!(" comes closest, and reaches only {}", listed(reached.0.iter())),
+        false => format!(" comes closest, and reaches only {}", listed(reached.iter())),
     };
     let claim = claim!(
         "no-majority-reachable"(node = closest.id, reached, voters),
         "A leader needs votes from a majority of {voters}, but no node reaches that many: {node}{}.",
         reach
     );
-    out.add(ELECTION, claim);
+    out.state(Point::ElectionObstacle, ELECTION, claim);
 }
 
 /// Says that a node reaches a majority, and which voters refuse it because of its log.
 fn add_log_too_old(state: &State<'_>, raft: &Raft, out: &mut Claims) {
-    let reached = Listed(reachable_voters(state, raft));
-    let newer = Listed(refusing_voters(state, raft));
+    let reached = reachable_voters(state, raft);
+    let newer = refusing_voters(state, raft);
     let last = raft.log.last_index();
     let term = raft.log.last_term();
     let own_log = if last == LogIndex::ZERO {
@@ -176,7 +184,7 @@ fn add_log_too_old(state: &State<'_>, raft: &Raft, out: &mut Claims) {
         newer
             .verb("has a more up-to-date log and refuses its vote", "have more up-to-date logs and refuse their votes")
     );
-    out.add("Raft §5.4.1", claim);
+    out.state(Point::ElectionObstacle, "Raft §5.4.1", claim);
 }
 
 /// The running nodes that are asking for votes or pre-votes right now.
@@ -197,7 +205,7 @@ fn describe_candidates(state: &State<'_>, can_any_win: bool, out: &mut Claims) {
             "no-candidate"(),
             "No node is asking for votes now. A voter waits for a leader until its election timer runs out."
         );
-        return out.add(ELECTION, claim);
+        return out.state(Point::NoCandidate, ELECTION, claim);
     };
     out.waiting = Some(closest.id);
     out.awaited = Some(Awaited::Support);
@@ -235,10 +243,10 @@ fn add_split_vote(state: &State<'_>, closest: &Raft, out: &mut Claims) {
     // Candidates that hear nothing do not take votes from each other.
     if rivals.len() > 1 && has_any_answer {
         let claim = claim!(
-            "rival-candidates"(nodes = Listed(rivals), term),
+            "rival-candidates"(nodes = rivals, term),
             "{nodes} are competing in term {term}, and each node votes only once per term."
         );
-        out.add(ELECTION, claim);
+        out.state(Point::RivalCandidates, ELECTION, claim);
     }
 }
 
@@ -257,13 +265,13 @@ fn add_unheard_votes(state: &State<'_>, candidate: &Raft, out: &mut Claims) {
     if !is_recent {
         return;
     }
-    let nodes = Listed(unheard.iter().filter(|voter| voter.term == term).map(|voter| voter.id).collect());
+    let nodes: NodeSet = unheard.iter().filter(|voter| voter.term == term).map(|voter| voter.id).collect();
     let claim = claim!(
         "votes-unheard"(node, nodes, term),
         "{nodes} {} voted for {node} in term {term}, and granting a vote resets a node's election timer.",
         nodes.verb("has", "have")
     );
-    out.add(ELECTION, claim);
+    out.state(Point::VotesUnheard, ELECTION, claim);
 }
 
 /// Adds how many votes a candidate has, and which nodes have answered.
@@ -295,18 +303,11 @@ fn add_tally(config: &Config, raft: &Raft, answers: &Candidate, out: &mut Claims
     // A pre-vote is about the next term.
     let term = if pre { raft.term.next() } else { raft.term };
     let claim = claim!(
-        "campaigning"(
-            node = raft.id,
-            term,
-            pre,
-            granted = Listed(granted),
-            refused = Listed(refused),
-            silent = Listed(silent)
-        ),
+        "campaigning"(node = raft.id, term, pre, granted, refused, silent),
         "{node} is asking {} term {term}{}. It has {}.",
         if pre { "whether it would win" } else { "for votes in" },
         if pre { " (pre-vote)" } else { "" },
         tally
     );
-    out.add(if pre { "dissertation §9.6" } else { ELECTION }, claim);
+    out.state(Point::Campaign, if pre { "dissertation §9.6" } else { ELECTION }, claim);
 }

@@ -2,7 +2,7 @@
 
 use super::members::add_joint;
 use super::{State, VoterGroup, in_words, voter_groups};
-use crate::protocol::{Awaited, Claims, Listed, Sentence, claim, listed};
+use crate::protocol::{Awaited, Claims, Point, Sentence, claim, listed};
 use crate::raft::Raft;
 use crate::raft::state::Leader;
 use crate::types::{LogIndex, NodeId, NodeSet};
@@ -42,7 +42,7 @@ pub(super) fn add_missing_replicas(state: &State<'_>, raft: &Raft, leader: &Lead
     for group in voter_groups(raft.members()) {
         let have = group.voters.and(replicas);
         if have.len() < state.config.quorum_size(group.voters) {
-            out.add("Raft §5.3", shortfall(state, raft, slot, group, have));
+            out.state(Point::CopiesMissing, "Raft §5.3", shortfall(state, raft, slot, group, have));
             out.waiting_for = out.waiting_for.or(group.voters.minus(have));
         }
     }
@@ -77,29 +77,14 @@ fn shortfall(state: &State<'_>, raft: &Raft, slot: LogIndex, group: VoterGroup, 
         let own = own_copy(node, voters, have);
         format!("{node} has {heard}{since} that entry {slot} is stored. It takes {} {copies}{own}", in_words(needed))
     };
-    claim!(
-        "copies-missing"(
-            node,
-            term,
-            slot,
-            needed,
-            voters = Listed(voters),
-            have = Listed(have),
-            exact,
-            all_count,
-            inherited
-        ),
-        "{}{}.",
-        scope,
-        count
-    )
+    claim!("copies-missing"(node, term, slot, needed, voters, have, exact, all_count, inherited), "{}{}.", scope, count)
 }
 
 fn who_has(nodes: NodeSet) -> String {
     if nodes.is_empty() {
         return "no node has".to_string();
     }
-    format!("only {} {}", listed(nodes.iter()), Listed(nodes).verb("has", "have"))
+    format!("only {} {}", listed(nodes.iter()), nodes.verb("has", "have"))
 }
 
 fn who_was_heard(followers: NodeSet) -> String {

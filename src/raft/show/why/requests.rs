@@ -2,7 +2,7 @@
 
 use super::members::add_joint;
 use super::{State, VoterGroup, entries, in_words, leaders, running, voter_groups};
-use crate::protocol::{Claims, Listed, claim};
+use crate::protocol::{Claims, Point, claim};
 use crate::raft::Raft;
 use crate::raft::progress::Progress;
 use crate::raft::state::{FollowerRead, Leader, LeaderRead};
@@ -22,7 +22,7 @@ pub(super) fn held(state: &State<'_>, origin: (ClientId, u64), out: &mut Claims)
                 "held-for-transfer"(node = raft.id, target = transfer.target),
                 "{node} holds the request back, because it is handing over leadership to {target}."
             );
-            out.add("dissertation §3.10", claim);
+            out.state(Point::HeldForTransfer, "dissertation §3.10", claim);
             out.waiting = Some(raft.id);
             out.waiting_for = NodeSet::EMPTY.with(transfer.target);
         }
@@ -44,7 +44,8 @@ fn waiting_follower_read(raft: &Raft, read: &FollowerRead, out: &mut Claims) {
         ),
         None => claim!("read-index-missing"(node), "{node} has asked a leader for the read index, and has none yet."),
     };
-    out.add("dissertation §6.4", claim);
+    let point = if read.index.is_some() { Point::ReadBehind } else { Point::ReadIndexMissing };
+    out.state(point, "dissertation §6.4", claim);
     out.waiting = Some(node);
     out.waiting_for = raft.leader().into_iter().collect();
 }
@@ -59,7 +60,7 @@ fn unconfirmed_read(state: &State<'_>, raft: &Raft, leader: &Leader, read: &Lead
             "{node} holds back reads until it has committed an entry from term {term}, because only then does it know \
              which entries are committed."
         );
-        out.add("dissertation §6.4", claim);
+        out.state(Point::ReadNeedsCommit, "dissertation §6.4", claim);
         return entries::uncommitted(state, raft.commit.0 + 1, Some(node), out);
     }
 
@@ -76,14 +77,14 @@ fn unconfirmed_read(state: &State<'_>, raft: &Raft, leader: &Leader, read: &Lead
         let needed = state.config.quorum_size(voters);
         if have.len() < needed {
             let claim = claim!(
-                "read-unconfirmed"(node, needed, voters = Listed(voters), have = Listed(have)),
+                "read-unconfirmed"(node, needed, voters, have),
                 "Before {node} answers a read, {} of {} must confirm that it still leads. So far {}{have} {}.",
                 in_words(needed),
                 if prefix.is_empty() { "the voters" } else { prefix.trim_end() },
                 if have.is_empty() { "" } else { "only " },
                 if have.len() > 1 { "have" } else { "has" }
             );
-            out.add("dissertation §6.4", claim);
+            out.state(Point::ReadUnconfirmed, "dissertation §6.4", claim);
             out.waiting_for = out.waiting_for.or(voters.minus(have));
         }
     }
@@ -101,7 +102,7 @@ pub(super) fn busy(state: &State<'_>, node: NodeId, out: &mut Claims) {
             "{node} has {bytes} bytes of entries beyond its commitIndex, and refuses requests that would take it over \
              {limit} (`uncommitted_bytes`)."
         );
-        out.add("", claim);
+        out.state(Point::BackPressure, "", claim);
         entries::uncommitted(state, raft.commit.0 + 1, Some(node), out);
     }
 }

@@ -26,9 +26,6 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::RemovedNode => {
             ("Raft §6", "A node that has missed its removal gets no more heartbeats, so it keeps starting elections.")
         }
-        Mechanism::RequestedElection => {
-            ("Raft §5.1", "Every election begins a later term, and a leader that learns of one steps down.")
-        }
         Mechanism::CheckQuorum => (
             "dissertation §6.2",
             "With `check_quorum`, a leader steps down if it hears from no majority for an election timeout.",
@@ -44,13 +41,6 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::TransferHold => ("dissertation §3.10", "While a leader hands over, it adds no requests to its log."),
         Mechanism::StaleLeader => {
             ("Raft §5.1", "A leader does not know that it has been replaced until it hears of the later term.")
-        }
-        Mechanism::Timing => (
-            "Raft §5.6",
-            "For a steady leader, messages and disk writes must take much less time than the election timeout.",
-        ),
-        Mechanism::RandomTimeouts => {
-            ("Raft §5.2", "Raft relies on differing election timeouts to keep candidates from splitting the votes.")
         }
         Mechanism::Commit => ("Raft §5.3", "A leader commits an entry only once a majority has written it to disk."),
         Mechanism::OwnEpoch => {
@@ -140,6 +130,8 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         ),
         // These are not particular to Raft.
         Mechanism::Retry | Mechanism::Repetition | Mechanism::OwnCopies => return None,
+        // No answer asks for these.
+        Mechanism::RequestedElection | Mechanism::Timing | Mechanism::RandomTimeouts => return None,
     };
     Some(StatedRule::new(section, text))
 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::{State, running};
-use crate::protocol::{Claims, Delays, claim};
+use crate::protocol::{Claims, Delays, Point, claim};
 use crate::raft::Raft;
 use crate::types::{NodeId, Span, Spread};
 
@@ -43,10 +43,10 @@ fn sum(a: Spread, b: Spread) -> Spread {
 }
 
 /// Adds each timeout that does not suit the network and the disks. If that is the election timeout, it first says how
-/// long an election takes: that of the node `asked`, or else of the node that can win fastest.
-pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeId>, out: &mut Claims) {
-    let is_considered = |raft: &&Raft| raft.may_campaign() && asked.is_none_or(|id| id == raft.id);
-    let deciding_votes = running(state).filter(is_considered).filter_map(|raft| deciding_vote(state, raft, delays));
+/// long an election takes: that of the node that can win fastest.
+pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, out: &mut Claims) {
+    let candidates = running(state).filter(|raft| raft.may_campaign());
+    let deciding_votes = candidates.filter_map(|raft| deciding_vote(state, raft, delays));
     let Some(vote) = deciding_votes.min_by_key(|vote| vote.total().min) else { return };
 
     let timeout = state.config.election;
@@ -63,7 +63,7 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeI
     let timeouts_are_too_similar = timeout.max.0 - timeout.min.0 < fastest_request;
 
     if election_may_time_out {
-        add_duration(&vote, asked, out);
+        add_duration(&vote, out);
     }
     // Growing timeouts may still become long enough.
     let election_always_times_out = total.min > timeout.max && !state.config.growing_timeouts;
@@ -73,13 +73,13 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeI
             "That is longer than the election timeout ({timeout}), so a candidate starts its next election before the \
              votes for the last one arrive."
         );
-        out.add(TIMING, claim);
+        out.state(Point::TimeoutTooShort, TIMING, claim);
     } else if election_may_time_out {
         let claim = claim!(
             "timeout-tight"(total, timeout),
             "That is not safely below the election timeout ({timeout}), which Raft needs to keep a steady leader."
         );
-        out.add(TIMING, claim);
+        out.state(Point::TimeoutTight, TIMING, claim);
     }
     if heartbeat_may_be_late {
         let claim = claim!(
@@ -87,7 +87,7 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeI
             "A leader sends a heartbeat only every {heartbeat}, which is not often enough for an election timeout of \
              {timeout}."
         );
-        out.add(TIMING, claim);
+        out.state(Point::HeartbeatTooRare, TIMING, claim);
     }
     // Timeouts that are too short have been named already, and are the larger problem.
     if timeouts_are_too_similar && !election_may_time_out {
@@ -95,7 +95,7 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, asked: Option<NodeI
             "timeouts-too-similar"(timeout),
             "The election timeouts ({timeout}) differ by less than the time that a vote request takes to arrive."
         );
-        out.add("Raft §5.2", claim);
+        out.state(Point::TimeoutsTooSimilar, "Raft §5.2", claim);
     }
 }
 
@@ -120,26 +120,22 @@ fn deciding_vote(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<V
 }
 
 /// Says how long an election takes that `vote` decides, and what the time is spent on.
-fn add_duration(vote: &VoteTiming, asked: Option<NodeId>, out: &mut Claims) {
+fn add_duration(vote: &VoteTiming, out: &mut Claims) {
     let VoteTiming { candidate: node, voter, candidate_write: own_write, voter_write, .. } = *vote;
     let total = vote.total();
     let round_trip = vote.round_trip();
-    // Other nodes may be just as fast.
-    let subject = if asked.is_some() { "An election" } else { "Even the quickest election" };
     let are_writes_instant = own_write.max == Span::ZERO && voter_write.max == Span::ZERO;
     let claim = if are_writes_instant {
         claim!(
             "election-duration"(node, voter, total, round_trip, own_write, voter_write),
-            "{} takes {total}, the time for a round trip from {node} to {voter}.",
-            subject
+            "Even the quickest election takes {total}, the time for a round trip from {node} to {voter}."
         )
     } else {
         claim!(
             "election-duration"(node, voter, total, round_trip, own_write, voter_write),
-            "{} takes {total}: {own_write} for {node} to write its term to disk, \
-             {round_trip} for the round trip to {voter}, and {voter_write} for {voter} to write its vote to disk.",
-            subject
+            "Even the quickest election takes {total}: {own_write} for {node} to write its term to disk, \
+             {round_trip} for the round trip to {voter}, and {voter_write} for {voter} to write its vote to disk."
         )
     };
-    out.add(TIMING, claim);
+    out.state(Point::ElectionDuration, TIMING, claim);
 }

@@ -1,0 +1,229 @@
+//! Notes what keeps nodes from hearing each other, such as crashes, cut links, disks and messages in flight, and which
+//! faults void the guarantees of the protocol.
+
+use crate::playground::view::MessageCard;
+use crate::playground::why::event::{FaultyLink, LinkFault};
+use crate::playground::why::{Event, Facts, Finding, Run};
+use crate::protocol::view::Shape;
+use crate::protocol::{Awaited, Claims, Topic};
+use crate::rng::Ratio;
+use crate::types::{MessageId, NodeId, NodeSet, Process};
+
+/// Notes what the protocol says, and what keeps the node that it names as waiting from hearing the others.
+pub(crate) fn note_claims(run: &Run<'_>, facts: &mut Facts, claims: Claims) {
+    let Claims { waiting, waiting_for, awaited, .. } = claims;
+    facts.add_statements(claims);
+    match waiting {
+        Some(waiting) => note_obstacles(run, facts, waiting, waiting_for, awaited),
+        None => facts.cite(waiting_for.iter().filter_map(|id| run.stop_event(id))),
+    }
+}
+
+/// Notes why a node has not heard from the nodes that it waits for.
+pub(crate) fn note_obstacles(
+    run: &Run<'_>,
+    facts: &mut Facts,
+    node: NodeId,
+    others: NodeSet,
+    awaited: Option<Awaited>,
+) {
+    note_unreachable(run, facts, node, others);
+    let reachable = run.nodes_where(&|card| !run.is_unreachable(node, card.id)).and(others).without(node);
+    for other in reachable.iter() {
+        note_lost_data(run, facts, other);
+        if let Some(message) = awaited.and_then(|awaited| awaited_message(run, node, other, awaited)) {
+            note_in_flight(run, facts, message);
+        } else if let Some(Awaited::LogUpTo(slot)) = awaited
+            && let Some(id) = last_message_about(run, slot, node, other)
+        {
+            note_loss(run, facts, id);
+        }
+    }
+    note_writing(run, facts, reachable.with(node));
+    note_stopped(run, facts, NodeSet::only(node));
+}
+
+/// The next message in flight that brings the node `waiting` closer to what it awaits from `other`.
+fn awaited_message<'a>(run: &Run<'a>, waiting: NodeId, other: NodeId, awaited: Awaited) -> Option<&'a MessageCard> {
+    let is_question = |card: &MessageCard| !card.reply && (card.from, card.to) == (waiting.into(), other.into());
+    let is_reply = |card: &MessageCard| card.reply && (card.from, card.to) == (other.into(), waiting.into());
+    let mut messages = run.view.messages.iter().filter(|card| card.lost.is_none());
+
+    match awaited {
+        Awaited::Support => {
+            // Messages from before the timer was last started belong to an earlier election.
+            let begun = run.node(waiting).timers.iter().find(|timer| Some(timer.name) == run.words.main_timer)?.started;
+            let mut current = messages.filter(|card| card.shape == Shape::Triangle && card.sent >= begun);
+            current.find(|card| is_question(card) || is_reply(card))
+        }
+        Awaited::LogUpTo(slot) if run.node(other).node.last_slot < slot => {
+            messages.find(|card| matches!(card.shape, Shape::Square | Shape::Block) && is_question(card))
+        }
+        Awaited::LogUpTo(slot) => {
+            // The other node has the slot, but only a reply that it has sent since can acknowledge it.
+            let stored = run.event(run.record.arrival_of_slot(other, slot)?).at;
+            messages.find(|card| card.shape == Shape::Square && is_reply(card) && card.sent >= stored)
+        }
+    }
+}
+
+/// The last message that could have brought a slot from `leader` to `other`, or else its acknowledgment back.
+fn last_message_about(run: &Run<'_>, slot: u64, leader: NodeId, other: NodeId) -> Option<MessageId> {
+    let has_slot = run.node(other).node.last_slot >= slot;
+    let (from, to) = if has_slot { (other, leader) } else { (leader, other) };
+    let sent = run.record.events[run.record.arrival_of_slot(from, slot)?..].iter().flat_map(|event| &event.sent);
+    sent.map(|(id, _)| *id).rfind(|id| id.from == from.into() && id.to == to.into())
+}
+
+/// Notes which of the other nodes cannot answer a node, and why.
+pub(crate) fn note_unreachable(run: &Run<'_>, facts: &mut Facts, node: NodeId, others: NodeSet) {
+    note_stopped(run, facts, others.without(node));
+    note_links_between(run, facts, node, others);
+}
+
+/// Notes which links from and to a node are cut or lose messages, and if it has stopped.
+pub(crate) fn note_own_faults(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
+    note_links_between(run, facts, node, run.all_nodes());
+    note_stopped(run, facts, NodeSet::only(node));
+}
+
+/// Notes which of these nodes are down or paused.
+pub(crate) fn note_stopped(run: &Run<'_>, facts: &mut Facts, nodes: NodeSet) {
+    facts.add(run.nodes_where(&|card| !card.up).and(nodes).nonempty().map(Finding::Down));
+    facts.add(run.nodes_where(&|card| card.paused).and(nodes).nonempty().map(Finding::Paused));
+    facts.cite(nodes.iter().filter_map(|id| run.stop_event(id)));
+}
+
+/// Notes which of these nodes wait for their disks.
+pub(crate) fn note_writing(run: &Run<'_>, facts: &mut Facts, nodes: NodeSet) {
+    facts.add(run.nodes_where(&|card| card.unflushed > 0).and(nodes).nonempty().map(Finding::Writing));
+}
+
+/// Notes that a message is on its way, and what keeps it from being read.
+pub(crate) fn note_in_flight(run: &Run<'_>, facts: &mut Facts, card: &MessageCard) {
+    let MessageCard { id, kind: message, arrives: due, .. } = *card;
+    facts.add(if card.held { Finding::MessageHeld { id, message } } else { Finding::InFlight { id, message, due } });
+    note_blocked(run, facts, id);
+}
+
+/// Notes if a message was lost, and what is wrong with its link.
+pub(crate) fn note_loss(run: &Run<'_>, facts: &mut Facts, id: MessageId) {
+    let Some(index) = run.record.last_event(|event| event.has_lost(id)) else { return };
+    facts.add(message_lost(run, id, index));
+    facts.cite([index]);
+    note_blocked(run, facts, id);
+}
+
+/// A message was lost in the event `index`.
+pub(crate) fn message_lost(run: &Run<'_>, id: MessageId, index: usize) -> Finding {
+    let original = MessageId { copy: 0, ..id };
+    let message = run.record.events[..=index].iter().rev().find_map(|event| event.type_of(original));
+    Finding::MessageLost { id, message: message.unwrap_or("message"), at: run.event(index).at }
+}
+
+fn note_blocked(run: &Run<'_>, facts: &mut Facts, MessageId { from, to, .. }: MessageId) {
+    note_link(run, facts, from, to);
+    note_stopped(run, facts, to.node().into_iter().collect());
+}
+
+// ---------------------------------------------------------------------------------------------------- links
+
+/// Each link between two nodes, with its loss.
+fn losses(run: &Run<'_>) -> Vec<(NodeId, NodeId, Ratio)> {
+    let mut losses = Vec::new();
+    for from in run.all_nodes().iter() {
+        for to in run.all_nodes().without(from).iter() {
+            losses.push((from, to, run.view.loss(from.into(), to.into())));
+        }
+    }
+    losses
+}
+
+pub(crate) fn has_lossy_link(run: &Run<'_>) -> bool {
+    losses(run).iter().any(|(_, _, loss)| *loss != Ratio::NEVER)
+}
+
+/// Cites the event that gave a link this fault.
+fn cite_fault(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process, fault: LinkFault) {
+    facts.cite(run.record.last_link_fault(FaultyLink { from, to, fault }, run.end()));
+}
+
+pub(crate) fn note_link(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process) {
+    let loss = run.view.loss(from, to);
+    if run.view.is_link_cut(from, to) {
+        facts.add(Finding::LinkCut { from, to });
+        cite_fault(run, facts, from, to, LinkFault::Cut);
+    } else if loss != Ratio::NEVER {
+        facts.add(Finding::LinkLossy { from, to, loss });
+        cite_fault(run, facts, from, to, LinkFault::Loss);
+    }
+}
+
+pub(crate) fn note_all_lossy_links(run: &Run<'_>, facts: &mut Facts) {
+    note_lossy_links(run, facts, &|_, _| true);
+}
+
+fn note_lossy_links(run: &Run<'_>, facts: &mut Facts, matches: &dyn Fn(NodeId, NodeId) -> bool) {
+    let mut links = losses(run);
+    let is_uniform = links.windows(2).all(|pair| pair[0].2 == pair[1].2);
+    links.retain(|&(from, to, loss)| loss != Ratio::NEVER && matches(from, to));
+    for &(node, to, loss) in &links {
+        // Links from one node with the same loss all produce the same finding.
+        let nodes = run.nodes_where(&|card| links.contains(&(node, card.id, loss)));
+        facts.add(if is_uniform { Finding::NetworkLossy(loss) } else { Finding::LinksLossy { node, nodes, loss } });
+        cite_fault(run, facts, node.into(), to.into(), LinkFault::Loss);
+    }
+}
+
+/// Notes in which direction the links between a node and some running nodes are cut, and which lose messages.
+pub(crate) fn note_links_between(run: &Run<'_>, facts: &mut Facts, node: NodeId, others: NodeSet) {
+    let view = run.view;
+    let others = run.nodes_where(&|card| card.up).and(others).without(node);
+    let cut_inbound = run.nodes_where(&|card| view.is_link_cut(card.id.into(), node.into())).and(others);
+    let cut_outbound = run.nodes_where(&|card| view.is_link_cut(node.into(), card.id.into())).and(others);
+
+    // A node also counts as cut off if one direction is cut and the other loses every message.
+    let blocked_both_ways = run.nodes_where(&|card| view.blocks(node, card.id) && view.blocks(card.id, node));
+    let cut_off = cut_inbound.or(cut_outbound).and(blocked_both_ways);
+    facts.add(cut_off.nonempty().map(|nodes| Finding::CutOff { node, nodes }));
+    facts.add(cut_inbound.minus(cut_off).nonempty().map(|nodes| Finding::CannotHear { node, nodes }));
+    facts.add(cut_outbound.minus(cut_off).nonempty().map(|nodes| Finding::CannotSend { node, nodes }));
+
+    for other in cut_inbound.iter() {
+        cite_fault(run, facts, other.into(), node.into(), LinkFault::Cut);
+    }
+    for other in cut_outbound.iter() {
+        cite_fault(run, facts, node.into(), other.into(), LinkFault::Cut);
+    }
+    note_lossy_links(run, facts, &|from, to| {
+        let is_outbound = from == node && others.contains(to);
+        let is_inbound = to == node && others.contains(from);
+        is_outbound || is_inbound
+    });
+}
+
+// ---------------------------------------------------------------------------------------------------- assumptions
+
+/// An answer names no more breaches than this.
+const MAX_NAMED: usize = 3;
+
+pub(crate) fn note_breaches(run: &Run<'_>, facts: &mut Facts) {
+    for breach in run.breaches().iter().take(MAX_NAMED) {
+        match breach {
+            Finding::DataLost { node, .. } => note_lost_data(run, facts, *node),
+            _ => facts.add(breach.clone()),
+        }
+    }
+    if !run.breaches().is_empty() {
+        facts.add(Finding::NoGuarantee);
+    }
+}
+
+/// Notes if a node's disk was wiped or restored, and what follows from it.
+pub(crate) fn note_lost_data(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
+    let is_own_loss = |breach: &&Finding| matches!(breach, Finding::DataLost { node: own, .. } if *own == node);
+    let Some(last_loss) = run.breaches().iter().rfind(is_own_loss) else { return };
+    facts.add(last_loss.clone());
+    facts.cite(run.record.last_event_of(node.into(), run.end(), Event::loses_disk));
+    facts.add_statements(run.source.claims(Topic::LostData(node)));
+}

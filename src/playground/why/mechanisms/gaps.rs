@@ -1,0 +1,103 @@
+//! Tells why a node did not get an entry that the others committed, and how a snapshot made up for that.
+
+use super::{cite, replicas, timing};
+use crate::playground::view::{DetailedView, NodeCard, WINDOW};
+use crate::playground::why::event::{FaultyLink, LinkFault};
+use crate::playground::why::finding::Absence;
+use crate::playground::why::record::IndexChange;
+use crate::playground::why::run::MAX_LOOKS;
+use crate::playground::why::{Account, Finding, Proposal, Run};
+use crate::protocol::Mechanism;
+use crate::types::NodeId;
+
+/// Up to which slot a node has the committed entries, whether or not it knows that they are committed.
+pub(crate) fn stored_commits(run: &Run<'_>, card: &NodeCard) -> u64 {
+    let last = card.node.last_slot.min(run.view.committed);
+    // Such a log can have gaps, or the view cannot tell which of its entries are committed.
+    if !run.has_votes() {
+        return if card.up { card.node.committed } else { last };
+    }
+    let view = run.source.view(Some((last + 1).saturating_sub(WINDOW).max(1)));
+    let state = &view.card(card.id).node;
+    let shown = state.slots.iter().rfind(|entry| entry.committed).map_or(0, |entry| entry.index);
+    shown.max(state.committed).max(state.first_slot - 1)
+}
+
+/// Tells why a node missed the commit of a slot: it was absent, or its copy was lost or slow.
+pub(crate) fn tell_gap(run: &Run<'_>, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
+    let IndexChange { event: committed, node: leader, .. } = *run.record.commit_of(slot)?;
+    let last_fault =
+        |fault| run.record.last_link_fault(FaultyLink { from: leader.into(), to: node.into(), fault }, committed);
+    if let Some(cut) = last_fault(LinkFault::Cut)
+        && run.view_after(committed, None)?.blocks(leader, node)
+    {
+        cite::tell_event(run, account, cut);
+    }
+    if tell_absence(run, account, node, slot).is_some() || !run.has_votes() {
+        return Some(());
+    }
+
+    let proposal = Proposal { leader, event: run.record.last_arrival(leader, slot, committed)? };
+    if replicas::lost_copies(run, proposal).receivers.contains(node) {
+        replicas::tell_lost_copies(run, account, proposal, slot);
+        return Some(());
+    }
+
+    let delay = (proposal.event..committed).rfind(|index| run.event(*index).holds_back_message_to(node));
+    let slowdown = timing::slow_link(run, node).and_then(|_| last_fault(LinkFault::Latency));
+    cite::tell_event(run, account, delay.or(slowdown)?);
+    Some(())
+}
+
+/// Tells why a node lacked committed entries right before an event, if it did.
+pub(crate) fn tell_first_gap(run: &Run<'_>, account: &mut Account, node: NodeId, event: usize) -> Option<()> {
+    let view = run.view_before(event, None)?;
+    let missing = view.nodes.get(node.index())?.node.last_slot + 1;
+    if missing <= view.committed { tell_gap(run, account, node, missing) } else { None }
+}
+
+pub(crate) fn absence_of(view: &DetailedView, node: NodeId, leader: NodeId) -> Option<Absence> {
+    match view.nodes.get(node.index())? {
+        card if !card.up => Some(Absence::Down),
+        card if card.paused => Some(Absence::Paused),
+        _ => view.blocks(leader, node).then_some(Absence::CutOff),
+    }
+}
+
+/// Tells if a node was down, paused or cut off from the leader when that committed a slot.
+pub(crate) fn tell_absence(run: &Run<'_>, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
+    let IndexChange { event, node: leader, .. } = *run.record.commit_of(slot)?;
+    let absence = absence_of(&*run.view_after(event, None)?, node, leader)?;
+    let follows_commit = matches!(account.mechanism.last(), Some(Finding::CommittedBy { .. }));
+    account
+        .tell_of(event, Finding::MissedCommit { node, leader, slot, absence, at: run.event(event).at, follows_commit });
+    if absence != Absence::CutOff {
+        account.cite(run.record.last_stop(node, event));
+    }
+    Some(())
+}
+
+/// Tells if a node has installed a snapshot since the event `since`, and why it needed one.
+pub(crate) fn tell_snapshot(run: &Run<'_>, account: &mut Account, node: NodeId, since: usize) -> Option<()> {
+    let installed = run.record.events_with(node, "snapshot-installed", since..run.end()).pop()?;
+    tell_first_gap(run, account, node, installed);
+    cite::tell_last_line(run, account, "snapshot-installed", installed..installed + 1);
+    cite::tell_rule(run, account, &[Mechanism::Snapshot]);
+    Some(())
+}
+
+/// Quotes the command and the entry of the last membership change that has added, promoted or removed a node.
+pub(crate) fn tell_membership_change(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
+    let concerns_node = |index: usize| {
+        let leader = run.event(index).line("members-changed")?.node()?;
+        let status_in = |view: &DetailedView| {
+            let card = view.card(leader);
+            (card.voters().contains(node), card.node.learners.contains(node))
+        };
+        (status_in(&*run.view_before(index, None)?) != status_in(&*run.view_after(index, None)?)).then_some(index)
+    };
+    let changes = (0..run.end()).rev().filter(|index| run.event(*index).has("members-changed"));
+    let index = changes.take(MAX_LOOKS).find_map(concerns_node)?;
+    cite::tell_last_line(run, account, "admin-command-received", index..index + 1);
+    cite::tell_last_line(run, account, "members-changed", index..index + 1)
+}

@@ -1,0 +1,22 @@
+//! The parts of a diagnosis that several subjects share. Each file may use those in the rows above it.
+//!
+//! | files | what they find out |
+//! | --- | --- |
+//! | `cite.rs`, `timing.rs` | what the event list and the protocol say, and what is too slow |
+//! | `faults.rs` | the faults that are in force |
+//! | `progress.rs`, `reach.rs` | why no node leads or a leader commits nothing, and who reaches a majority |
+//! | `replicas.rs`, `gaps.rs` | why an entry did not get to a majority, or to one node |
+//! | `timeouts.rs`, `lost_terms.rs`, `election.rs` | what set off an election, why terms had no winner, and how a node won |
+//! | `serving.rs` | how a get or a retry was answered |
+
+pub(super) mod cite;
+pub(super) mod election;
+pub(super) mod faults;
+pub(super) mod gaps;
+pub(super) mod lost_terms;
+pub(super) mod progress;
+pub(super) mod reach;
+pub(super) mod replicas;
+pub(super) mod serving;
+pub(super) mod timeouts;
+pub(super) mod timing;

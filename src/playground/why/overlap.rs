@@ -1,0 +1,93 @@
+//! Decides when one finding makes another one redundant.
+
+use super::finding::Finding::{self, *};
+use super::finding::{Minority, Quote, Silence};
+use crate::protocol::Point;
+use crate::types::NodeSet;
+
+impl Finding {
+    pub(super) fn makes(&self, point: Point) -> bool {
+        matches!(self, Stated(own, _) if *own == point)
+    }
+
+    /// One faulty link can be found from either of its ends, or on its own.
+    pub(super) fn is_same_fact(&self, other: &Finding) -> bool {
+        match (self, other) {
+            (LinkLossy { from, to, .. }, LinksLossy { node, nodes, .. })
+            | (LinksLossy { node, nodes, .. }, LinkLossy { from, to, .. }) => {
+                from.node() == Some(*node) && to.node().map(NodeSet::only) == Some(*nodes)
+            }
+            (CannotHear { node, nodes }, CannotSend { node: other, nodes: others })
+            | (CannotSend { node: other, nodes: others }, CannotHear { node, nodes }) => {
+                *nodes == NodeSet::only(*other) && *others == NodeSet::only(*node)
+            }
+            _ => self == other,
+        }
+    }
+
+    /// Whether it says the same as a finding that is told already, if only about another moment or message.
+    pub(super) fn repeats(&self, told: &Finding) -> bool {
+        match (self, told) {
+            (Quoted(own), Quoted(told)) => Quote { at: told.at, steps: told.steps, ..(**own).clone() } == **told,
+            (ReachesMinority(own), ReachesMinority(told)) if own.at.is_some() == told.at.is_some() => {
+                Minority { at: told.at, ..*own } == *told
+            }
+            (
+                HeldByMinority { slot, holders, at: Some(_), .. },
+                HeldByMinority { slot: told_slot, holders: told_holders, at: Some(_), .. },
+            ) => (slot, holders) == (told_slot, told_holders),
+            (
+                LeaderUnheard { leader, nodes, silence, .. },
+                LeaderUnheard { leader: told_leader, nodes: told_nodes, silence: told_silence, .. },
+            ) => (leader, silence) == (told_leader, told_silence) && (nodes == told_nodes || silence.affects_all()),
+            _ => self.is_same_fact(told),
+        }
+    }
+
+    /// Whether a reader who is told this learns nothing more from a fact.
+    pub(super) fn covers(&self, fact: &Finding) -> bool {
+        let is_role = matches!(fact, Leads(_) | Role(_));
+        // Facts about a leader quote how it got its role, which is old news once it is in trouble.
+        let is_role_or_its_origin = is_role || matches!(fact, Quoted(_));
+        let is_general_rule = matches!(fact, RuleOfEvent(_));
+        let is_implied = match self {
+            Leads(_) | LeadsSince { .. } => is_role,
+            NoLeader { .. } => matches!(fact, NoLeader { .. } | Stated(Point::NoLeaderToCommit, _)),
+            OtherLeader { .. } => is_role_or_its_origin || matches!(fact, LaterEpoch { .. }),
+            LeaderWithoutMajority { .. } => is_role_or_its_origin,
+            CommitStalled { .. } => is_role_or_its_origin || is_general_rule,
+            LeaderPaused(_) => is_role_or_its_origin || matches!(fact, Paused(_)),
+            ReachesMajority { .. } => matches!(fact, CutOff { .. }),
+            ReachesMinority(_) => matches!(fact, CutOff { .. } | Tally { .. }),
+            VotesSplit { .. } => {
+                matches!(fact, Tally { .. } | Stated(Point::RivalCandidates | Point::Campaign | Point::NoCandidate, _))
+            }
+            NextTimeout { .. } => fact.makes(Point::NoCandidate),
+            Superseded { .. } => matches!(fact, CommitIndex { .. }),
+            Discarded { .. } => {
+                is_general_rule
+                    || matches!(fact, Committed(_) | CommitIndex { .. } | Stated(Point::NeverOverwritten, _))
+            }
+            HeldByMinority { .. } | Stated(Point::CopiesMissing, _) => fact.makes(Point::CopiesMissing),
+            CopiesLost { .. } => matches!(fact, MessageLost { .. }),
+            Appended { .. } => matches!(fact, InLog { .. }),
+            Behind { .. } => matches!(fact, CommitIndex { .. } | LacksEntry { .. }),
+            CopyOutdated { .. } => matches!(fact, ReadFromStore { .. }),
+            CommittedBy { .. } | WonVotes { .. } | TimedOut { .. } | Stated(Point::Rule, _) => is_general_rule,
+            _ => false,
+        };
+        is_implied || fact.repeats(self)
+    }
+
+    /// Whether it only quotes the event list's line for a step. That of a violation also says what is wrong.
+    pub(super) fn only_quotes(&self, steps: u64) -> bool {
+        matches!(self, Quoted(quote) if quote.steps == steps && !quote.is_violation())
+    }
+}
+
+impl Silence {
+    /// Whether the leader sent nothing at all, so that it does not matter which node noticed.
+    fn affects_all(self) -> bool {
+        matches!(self, Silence::Crashed | Silence::LostQuorum | Silence::Retired | Silence::Paused)
+    }
+}

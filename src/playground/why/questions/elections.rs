@@ -1,0 +1,160 @@
+//! `elections`: would each node win an election now?
+//!
+//! Many rules decide this: who is reachable, whose log is newer, who has voted already, pre-vote, priorities. So
+//! nothing is computed here. In a copy of the cluster the election timer of the node fires, and all messages arrive.
+
+use crate::playground::view::NodeCard;
+use crate::playground::why::finding::{LaterReason, TriedRefusal};
+use crate::playground::why::mechanisms::{faults, gaps, lost_terms, progress, timing};
+use crate::playground::why::source::{RefusedSupport, TriedElection};
+use crate::playground::why::subjects::no_leader;
+use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
+use crate::protocol::view::Shape;
+use crate::protocol::{Point, Statement, Value, node_id};
+use crate::types::NodeSet;
+
+/// How an election would end for a node that started one now.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Prospect {
+    LeadsAlready,
+    /// With the support of these other nodes, if the protocol has elections.
+    Wins(NodeSet),
+    /// Also if the node cannot start an election.
+    Loses,
+}
+
+pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
+    let mut facts = timing::bad_timing(run);
+    faults::note_all_lossy_links(run, &mut facts);
+    // The copy delivers them in one order, and a request for votes can overtake them in another.
+    let mut in_flight = run.view.messages.iter().filter(|message| message.lost.is_none());
+    if run.words.has_elections() && in_flight.any(|message| message.shape == Shape::Square && !message.reply) {
+        facts.add(Finding::EntriesUnderWay);
+    }
+
+    let lossy = faults::has_lossy_link(run);
+    let slow = facts.states(Point::TimeoutTooShort);
+    let mut has_winner = false;
+    let mut too_slow = Vec::new();
+    for card in &run.view.nodes {
+        let (prospect, reasons) = candidacy(run, card);
+        match prospect {
+            Prospect::LeadsAlready => {}
+            Prospect::Loses => facts.add(Finding::WouldLose(card.id)),
+            Prospect::Wins(supporters) => {
+                facts.add(Finding::WouldWin { node: card.id, lossy, slow });
+                has_winner = true;
+                // Even the fastest node is too slow, and so is each one that needs the vote of another.
+                if slow && !supporters.is_empty() {
+                    too_slow.push(Finding::VotesTooLate(card.id));
+                }
+            }
+        }
+        // Programs assign a reason to the verdict before it, so each node keeps its own, even if another has the same.
+        facts.list.extend(reasons.list);
+        facts.cite(reasons.events);
+    }
+
+    let mut account =
+        if is_stuck(run, &facts, has_winner) { no_leader::account(run, &facts) } else { verdicts_account(run, &facts) };
+    // Each verdict on a node needs its reason, even if that is a cause too.
+    account.repeats_causes = true;
+    facts.add_all(too_slow);
+    Diagnosis { facts, account }
+}
+
+/// Whether the lack of a leader is greater news than the prospects of the nodes.
+fn is_stuck(run: &Run<'_>, facts: &Facts, has_winner: bool) -> bool {
+    // In Raft, a node that would lose this term can win the next.
+    let is_hopeless = !no_leader::election_obstacles(run, facts).is_empty() || !(run.has_votes() || has_winner);
+    let without_leader = run.view.now.since(run.record.stamp(run.record.loss_of_leader()).at);
+    let is_overdue = without_leader.0 > 2 * run.longest_timeout().0;
+    run.lacks_leader() && (is_hopeless || is_overdue)
+}
+
+/// All verdicts with their reasons, and how a loser's log fell behind.
+fn verdicts_account(run: &Run<'_>, facts: &Facts) -> Account {
+    let began = run.record.stamp(facts.events.iter().copied().max());
+    let mut account = Account::new(Situation::Ordinary("state"), began, facts.list[0].clone());
+    for fact in &facts.list[1..] {
+        account.mechanism.push(fact.clone());
+        if let Finding::WouldRefuse(refusal) = fact
+            && run.has_votes()
+        {
+            let loser = run.node(refusal.candidate);
+            gaps::tell_gap(run, &mut account, loser.id, gaps::stored_commits(run, loser) + 1);
+        }
+    }
+    account.cite(facts.events.iter().copied());
+    account
+}
+
+/// Tries an election of this node in a copy of the cluster. Returns the result, and the reasons for it.
+pub(crate) fn candidacy(run: &Run<'_>, card: &NodeCard) -> (Prospect, Facts) {
+    let node = card.id;
+    let mut reasons = Facts::default();
+    let is_latest_leader = run.latest_leader().is_some_and(|leader| leader.id == node);
+    // Where leaders have the same timer as all others, a stale one would seem to win just because it still leads.
+    let would_seem_to_win = card.is_leader() && !run.words.has_elections();
+
+    if !card.is_running() {
+        faults::note_stopped(run, &mut reasons, NodeSet::only(node));
+        return (Prospect::Loses, reasons);
+    }
+    if is_latest_leader || would_seem_to_win {
+        reasons.add(Finding::Leads(node));
+        return (Prospect::LeadsAlready, reasons);
+    }
+    match run.source.try_election(node) {
+        Some(election) if election.wins => {
+            let votes = election.supporters.without(node);
+            if run.words.has_elections() {
+                reasons.add(Finding::WouldSupport { node, votes });
+            }
+            return (Prospect::Wins(votes), reasons);
+        }
+        Some(election) => note_defeat(run, &mut reasons, card, &election),
+        None => reasons.add(Finding::StartsNoElection(node)),
+    }
+    (Prospect::Loses, reasons)
+}
+
+/// Notes why a node would lose: another one wins first, or voters refuse or cannot answer.
+fn note_defeat(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, election: &TriedElection) {
+    let node = card.id;
+    facts.add(progress::not_member(run, node));
+    for refused in &election.refusals {
+        let (refusal, is_for_present_log) = tried_refusal(run, card, refused);
+        // The other candidates face the same rival, so a refusal for its log is what sets this one apart.
+        if election.rival.is_none() || is_for_present_log {
+            facts.add(Finding::WouldRefuse(Box::new(refusal)));
+        }
+    }
+    match election.rival {
+        Some(rival) => facts.add(Finding::WouldBeBeaten { node, rival }),
+        None if run.words.has_elections() => faults::note_unreachable(run, facts, node, election.silent),
+        // Without a tally, it is unknown which nodes it waits for.
+        None => faults::note_own_faults(run, facts, node),
+    }
+}
+
+/// Also returns whether the voter refuses because the log that it has now is more up to date than the candidate's.
+fn tried_refusal(run: &Run<'_>, candidate: &NodeCard, refused: &RefusedSupport) -> (TriedRefusal, bool) {
+    let RefusedSupport { node: voter, description, state: then } = refused;
+    let now = &run.node(*voter).node;
+    let (_, values, _) = description.write(&node_id);
+    let why = values.get("why").map(Value::to_string).unwrap_or_default();
+    let is_for_log = lost_terms::LOG_REFUSALS.contains(&why.as_str());
+    let later = match why.as_str() {
+        "already-voted" if (now.vote, &now.epoch) != (then.vote, &then.epoch) => then.vote.map(LaterReason::VotedFor),
+        "old-term" if values.get("term") != Some(&Value::Number(candidate.epoch_number())) => {
+            Some(LaterReason::LaterTerm)
+        }
+        "leader-heard" if now.leader != then.leader => Some(LaterReason::HeardLeader),
+        "is-leader" if !run.node(*voter).is_leader() => Some(LaterReason::BecameLeader),
+        _ if is_for_log && now.last_slot != then.last_slot => Some(LaterReason::NewerLog),
+        _ => None,
+    };
+    let refusal = Statement { section: description.section, sentence: description.sentence.clone() };
+    (TriedRefusal { candidate: candidate.id, voter: *voter, refusal, later }, is_for_log && later.is_none())
+}

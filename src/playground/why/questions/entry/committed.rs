@@ -1,0 +1,177 @@
+//! A slot that is committed: whether its entry stays, and what the node in question has there and knows of it.
+
+use super::{commit, discard_account, note_lacking, possible};
+use crate::playground::timeline::LoggedEvent;
+use crate::playground::view::NodeCard;
+use crate::playground::why::futures::EntryFate;
+use crate::playground::why::mechanisms::{cite, faults, progress};
+use crate::playground::why::subjects::{lag, overwrite};
+use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Run, Situation, find};
+use crate::protocol::view::{Landmark, Slot};
+use crate::protocol::{Awaited, Mechanism, Topic};
+use crate::types::{NodeId, NodeSet};
+
+pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
+    if let Some(card) = of
+        && let Some(entry) = progress::superseded_entry(run.view, card.id, slot)
+    {
+        return diagnose_superseded(run, card, entry);
+    }
+
+    let mut facts = Facts::default();
+    facts.add(Finding::Committed(slot));
+    note_commit(run, &mut facts, slot);
+    let loss = loss_of_entry(run, of, slot);
+    let safety = if loss.is_none() { safety(run, slot) } else { None };
+    facts.add(loss.clone().or(safety.clone()));
+    faults::note_breaches(run, &mut facts);
+
+    let is_forgotten = of.is_none() && run.source.knows_committed(slot).is_none() && slot <= run.view.committed;
+    if is_forgotten {
+        facts.add(Finding::CommitUnknown(slot));
+    }
+    if let Some(card) = of {
+        note_knowledge(run, &mut facts, card, slot);
+    }
+
+    let account = if let Some(loss) = loss {
+        Some(loss_account(run, &facts, loss))
+    } else if let Some(mut discard) = discard_account(run, of, slot, false) {
+        discard.mechanism.insert(0, Finding::CommittedInstead(slot));
+        Some(discard)
+    } else if let Some(mut lag) = of.and_then(|card| lag::account(run, &facts, card, slot)) {
+        lag.mechanism.insert(0, Finding::Committed(slot));
+        Some(lag)
+    } else {
+        commit::account(run, slot, is_forgotten, safety)
+    };
+    Diagnosis::new(run, account, facts)
+}
+
+/// Notes when and why an entry was committed.
+fn note_commit(run: &Run<'_>, facts: &mut Facts, slot: u64) {
+    let Some(committed) = run.record.commit_event(slot) else { return cite::note_unrecorded(run, facts) };
+    // Multi-Paxos can choose a later slot first.
+    let chooses_it = |line: &LoggedEvent| line.kind == "slot-chosen" && line.number("slot") == slot;
+    let index = run.record.events.iter().position(|event| event.lines.iter().any(chooses_it)).unwrap_or(committed);
+    let event = run.event(index);
+    if let Some(commit) = event.marks(Landmark::Commit) {
+        facts.add(Finding::quote(event, commit));
+        if let Some(rule) = event.rules.iter().find(|rule| rule.section == commit.line.event.section) {
+            cite::note_rule(run, facts, *rule);
+        }
+    }
+    facts.cite([index]);
+}
+
+// ---------------------------------------------------------------------------------------------------- whether it stays
+
+/// Whether a committed entry has been replaced or lost. This prefers to name the node `of`.
+fn loss_of_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Option<Finding> {
+    if run.assumptions_hold() {
+        return None;
+    }
+    let replaced_on =
+        |card: &NodeCard| Some(Finding::Replaced { node: card.id, entry: replacement_on(run, card, slot)?.clone() });
+    let is_lost = progress::committed_entry(run.view, slot).is_none() && !run.view.has_compacted(slot);
+    of.into_iter().chain(&run.view.nodes).find_map(replaced_on).or(is_lost.then_some(Finding::Lost(slot)))
+}
+
+/// The entry that a node has in place of the one that was committed first, if it has counted this slot as committed.
+fn replacement_on<'c>(run: &Run<'_>, card: &'c NodeCard, slot: u64) -> Option<&'c Slot> {
+    let (_, original) = progress::committed_entry(run.view, slot)?;
+    // A crash makes a node forget its commits.
+    let has_committed_earlier = run.record.commits.iter().any(|it| it.node == card.id && it.reaches(slot));
+    let has_committed = card.node.applied >= slot || has_committed_earlier;
+    card.slot(slot).filter(|own| has_committed && own.digest != original.digest)
+}
+
+/// The protocol's guarantee for a committed entry or, in a run that breaks its assumptions, a way to overwrite it.
+fn safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
+    if run.assumptions_hold() {
+        return Facts::from(run.source.claims(Topic::Committed(slot))).list.pop();
+    }
+    // After a violation, a snapshot may include a replacement already.
+    if run.view.has_compacted(slot) && run.view.violation.is_some() {
+        return None;
+    }
+    let (holder, entry) = progress::committed_entry(run.view, slot)?;
+    possible(run, holder.id, entry, EntryFate::Overwritten)
+}
+
+fn loss_account(run: &Run<'_>, facts: &Facts, loss: Finding) -> Account {
+    let mut account = Account::of_facts(run, "replaced", facts);
+    account.leading_facts.clear();
+    account.opening.push(loss);
+    account.tell(find!(facts, DataLost { .. }, UnsafeOption { .. }, ClusterForced { .. }));
+    account
+}
+
+// ---------------------------------------------------------------------------------------------------- one node
+
+/// A node still has an entry, although another one is committed in its slot.
+fn diagnose_superseded(run: &Run<'_>, card: &NodeCard, entry: &Slot) -> Diagnosis {
+    let slot = entry.index;
+    let mut facts = Facts::default();
+    let superseded = progress::note_superseded(run, &mut facts, card.id, entry);
+    if card.up {
+        note_knowledge(run, &mut facts, card, slot);
+    } else {
+        facts.add(Finding::KeptWhileDown { node: card.id, slot });
+    }
+    let account = discard_account(run, Some(card), slot, superseded.is_some())
+        .or_else(|| superseded_account(run, superseded?, card.id, entry));
+    Diagnosis::new(run, account, facts)
+}
+
+fn superseded_account(run: &Run<'_>, headline: Finding, node: NodeId, entry: &Slot) -> Option<Account> {
+    let committed = run.record.commit_event(entry.index).filter(|_| run.has_votes())?;
+    let mut account = Account::since(run, Some(committed), Situation::Overwritten(EntryName::of(entry)), headline);
+    if run.assumptions_hold() {
+        account.opening.push(Finding::NeverCommitted { node, slot: entry.index });
+    }
+    overwrite::tell_overwrite(run, &mut account, node, entry, committed);
+    cite::tell_rule(run, &mut account, &[Mechanism::Conflict]);
+    Some(account)
+}
+
+/// Notes whether a node knows that an entry is committed, and what keeps it from learning that.
+fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) {
+    let node = card.id;
+    // What such a node knows is about its own entry.
+    if replacement_on(run, card, slot).is_some() {
+        return;
+    }
+    let has_entry = card.slot(slot).is_some() || slot < card.node.first_slot;
+    if !has_entry {
+        note_lacking(run, facts, node, slot);
+    }
+    if !card.up {
+        return faults::note_stopped(run, facts, NodeSet::only(node));
+    }
+    let knows = has_entry && slot <= card.node.committed;
+    // A commit index says nothing where a process learns each slot separately.
+    if !run.source.decides_slots_separately() {
+        facts.add(Finding::CommitIndex { node, slot, knows });
+    }
+    if knows {
+        return;
+    }
+
+    facts.add(progress::not_member(run, node));
+    facts.cite(run.record.arrival_of_slot(node, slot));
+    match run.latest_leader() {
+        Some(leader) if leader.id == node => progress::note_uncommitted(run, facts, Some(node), slot),
+        Some(leader) if leader.epoch_number() < card.epoch_number() => facts.add(progress::later_epoch(card, leader)),
+        Some(leader) => {
+            // A node that has the entry needs to hear of its commit, which its own reply does not bring about.
+            let awaited = (!has_entry && run.has_votes()).then_some(Awaited::LogUpTo(slot));
+            faults::note_obstacles(run, facts, leader.id, NodeSet::only(node), awaited);
+            progress::note_snapshots(run, facts, node);
+            if let Some(peer) = leader.peer(node) {
+                facts.add(Finding::Progress { leader: leader.id, node, next: peer.next, matched: peer.matched });
+            }
+        }
+        None => facts.add(Finding::NoLeader { since: None }),
+    }
+}

@@ -1,0 +1,42 @@
+//! `entry 5`, `entry n2 5`: is this entry safe? Why is it committed, uncommitted or missing?
+//!
+//! An entry is committed once the commit index of some node has reached it, even if that node has forgotten it since.
+
+mod commit;
+mod committed;
+mod uncommitted;
+
+use crate::playground::view::NodeCard;
+use crate::playground::why::futures::{EntryFate, Search};
+use crate::playground::why::mechanisms::{faults, progress};
+use crate::playground::why::subjects::overwrite;
+use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run};
+use crate::protocol::view::Slot;
+use crate::types::NodeId;
+
+/// `of` is the node whose log is meant. The view must show this slot.
+pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
+    if slot <= run.view.committed || progress::committed_entry(run.view, slot).is_some() {
+        committed::diagnose(run, of, slot)
+    } else {
+        uncommitted::diagnose(run, of, slot)
+    }
+}
+
+/// `None` unless the node in question has discarded an entry in this slot. What it has discarded long ago is no news
+/// while its present entry `is_in_doubt`.
+fn discard_account(run: &Run<'_>, of: Option<&NodeCard>, slot: u64, is_in_doubt: bool) -> Option<Account> {
+    let account = overwrite::account(run, of?.id, Some(slot))?;
+    (!is_in_doubt || run.record.is_latest_news(account.events[0])).then_some(account)
+}
+
+/// Looks for a schedule in which the entry of `holder` meets this fate.
+fn possible(run: &Run<'_>, holder: NodeId, entry: &Slot, fate: EntryFate) -> Option<Finding> {
+    let future = Search { run: run.source, view: run.view, holder, entry }.find(fate)?;
+    Some(Finding::Possible { fate, holder, slot: entry.index, future: Box::new(future) })
+}
+
+fn note_lacking(run: &Run<'_>, facts: &mut Facts, node: NodeId, slot: u64) {
+    facts.add(Finding::LacksEntry { node, slot });
+    faults::note_lost_data(run, facts, node);
+}

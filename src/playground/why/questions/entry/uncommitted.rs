@@ -1,0 +1,160 @@
+//! A slot that no node has known to be committed: whether its entry can still be overwritten, what its commit is waiting
+//! for, and who can still commit it.
+
+use super::{discard_account, note_lacking, possible};
+use crate::playground::view::NodeCard;
+use crate::playground::view::lookup::holders_of;
+use crate::playground::why::futures::EntryFate;
+use crate::playground::why::mechanisms::{election, faults, progress, reach, replicas, timeouts};
+use crate::playground::why::subjects::overwrite;
+use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, LeaderTerm, Proposal, Run, Situation};
+use crate::protocol::Point;
+use crate::protocol::view::Slot;
+use crate::types::{NodeId, NodeSet};
+
+pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
+    let asked_node = of.map(|card| card.id);
+    let lacking = of.filter(|card| card.slot(slot).is_none()).map(|card| card.id);
+    let mut facts = Facts::default();
+    if let Some(node) = lacking {
+        note_lacking(run, &mut facts, node, slot);
+    }
+    let chosen_by = progress::note_chosen(run, &mut facts, slot);
+    let Some((holder, entry)) = entry_in_question(run, asked_node, slot) else {
+        return diagnose_empty_slot(run, facts, of, slot);
+    };
+
+    // The guarantee for a chosen command leaves nothing to search for.
+    let is_chosen = run.assumptions_hold() && !same_command(run, entry).and(chosen_by).is_empty();
+    let mut safety = None;
+    if is_chosen {
+        note_other_entries(run, &mut facts, holder, entry);
+    } else {
+        facts.add(Finding::NotCommitted { node: holder, entry: entry.clone() });
+        safety = search_for_overwrite(run, holder, entry);
+        facts.add(safety.clone());
+    }
+    progress::note_uncommitted(
+        run,
+        &mut facts,
+        if run.source.decides_slots_separately() { asked_node } else { Some(holder) },
+        slot,
+    );
+
+    // These come after the reason, which must be among the first sentences.
+    facts.add(possible(run, holder, entry, EntryFate::Committed));
+    note_other_entries(run, &mut facts, holder, entry);
+    faults::note_breaches(run, &mut facts);
+
+    let mut account = discard_account(run, of, slot, true);
+    if account.is_none() && run.has_votes() {
+        let pending = account.insert(pending_account(run, &facts, holder, entry, safety));
+        if let Some(node) = lacking {
+            pending.opening.insert(1, Finding::LacksEntry { node, slot });
+        }
+    }
+    Diagnosis::new(run, account, facts)
+}
+
+fn diagnose_empty_slot(run: &Run<'_>, mut facts: Facts, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
+    facts.add(Finding::NoEntry(slot));
+    // A Multi-Paxos leader keeps its proposals outside its slots, so it may be working on one that no node has.
+    if run.source.decides_slots_separately() || slot <= run.view.last_slot {
+        progress::note_uncommitted(run, &mut facts, of.map(|card| card.id), slot);
+    }
+    faults::note_breaches(run, &mut facts);
+
+    let account = discard_account(run, of, slot, false).unwrap_or_else(|| {
+        let mut account = Account::of_facts(run, "state", &facts);
+        overwrite::tell_failed_entry(run, &mut account, slot, None);
+        account
+    });
+    Diagnosis { facts, account }
+}
+
+/// Nodes can have different entries in an uncommitted slot. Returns the one that the question most likely means, with a
+/// node that has it: that of the asked node, else the latest leader's, else the one with the most replicas.
+fn entry_in_question<'a>(run: &Run<'a>, asked_node: Option<NodeId>, slot: u64) -> Option<(NodeId, &'a Slot)> {
+    let leader = run.latest_leader().map(|card| card.id);
+    // `max_by_key` returns the last of equals, so going backward prefers the lowest node.
+    let entries = run.view.nodes.iter().rev().filter_map(|card| Some((card.id, card.slot(slot)?)));
+    entries.max_by_key(|&(node, entry)| {
+        let replicas = same_command(run, entry).len();
+        (Some(node) == asked_node, Some(node) == leader, replicas, entry.epoch.number)
+    })
+}
+
+/// The nodes that have the content of this entry in its slot.
+fn same_command(run: &Run<'_>, entry: &Slot) -> NodeSet {
+    run.nodes_where(&|card| card.slot(entry.index).is_some_and(|own| own.digest == entry.digest))
+}
+
+fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Slot) {
+    for card in &run.view.nodes {
+        let Some(other) = card.slot(entry.index).filter(|other| other.digest != entry.digest) else { continue };
+        facts.add(Finding::OtherEntry {
+            node,
+            nodes: same_command(run, other),
+            slot: entry.index,
+            command: other.text.clone(),
+        });
+    }
+}
+
+/// `None` for a protocol without an election timer, with which the search makes a node lead.
+fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
+    run.words.main_timer?;
+    possible(run, node, entry, EntryFate::Overwritten).or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))
+}
+
+/// What the entry of a Raft node waits for. `safety` says whether it can be overwritten.
+fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, safety: Option<Finding>) -> Account {
+    let slot = entry.index;
+    let proposal = run.record.proposal_of(entry);
+    let appended = proposal.map(|proposal| proposal.event);
+    let headline = Finding::NotCommitted { node, entry: entry.clone() };
+    let mut account = Account::since(run, appended, Situation::Ordinary("uncommitted"), headline);
+
+    // The leader that could commit it may be another node than the one in question.
+    let holders = holders_of(run.view, entry);
+    let leader = run.leaders().into_iter().map(|leader| leader.id).find(|leader| holders.contains(*leader));
+    replicas::tell_commit_wait(run, facts, &mut account, leader.unwrap_or(node), slot);
+    if leader.is_none() {
+        account.tell(facts.stated(&[Point::NoLeaderToCommit, Point::LeaderLacksEntry]));
+    }
+    let elected = leader.and_then(|leader| run.election_of(leader)).map(|won| won.event);
+    if elected > appended {
+        account.cite(elected);
+    }
+    account.cite(holders.iter().filter_map(|id| run.record.arrival_of_slot(id, slot)));
+
+    // An entry on its usual way needs no cause, and one on a majority waits for a rule and not for a fault.
+    let is_cut_off = leader.is_none_or(|leader| reach::minority_of(run.view, leader).is_some());
+    let has_lost_copies = proposal.is_some_and(|proposal| !replicas::lost_copies(run, proposal).receivers.is_empty());
+    let is_slow = run.is_notable(run.view.now.since(account.began.at));
+    let is_on_majority = run.view.unmet_quorum(node, holders).is_none() && !facts.states(Point::CopiesMissing);
+    if (is_cut_off || has_lost_copies || is_slow) && !is_on_majority {
+        account.situation = Situation::Uncommitted(EntryName::of(entry));
+        account.began = run.overdue_since(appended);
+        account.tell(safety);
+    } else {
+        account.opening.extend(safety);
+    }
+
+    // The history comes last, since a lecture shows only the first sentences.
+    if let Some(proposal) = proposal {
+        tell_loss_of_proposer(run, &mut account, proposal, entry);
+    }
+    account
+}
+
+/// Tells if the leader that appended an uncommitted entry has lost its office, and who has taken over.
+fn tell_loss_of_proposer(run: &Run<'_>, account: &mut Account, proposal: Proposal, entry: &Slot) -> Option<()> {
+    let term = LeaderTerm { leader: proposal.leader, events: proposal.event..run.end() };
+    replicas::tell_failed_replication(run, account, entry, run.record.end_of(&term)?);
+    timeouts::tell_crash(run, account, &term);
+    timeouts::tell_resignation(run, account, &term);
+    let won = run.record.last_win(run.end()).filter(|won| won.epoch > entry.epoch.number)?;
+    account.tell(election::win(run, won));
+    Some(())
+}

@@ -1,0 +1,210 @@
+//! `node n3`: why does this node have its role, or why does it lag?
+
+use crate::playground::outcomes::Outcome;
+use crate::playground::view::NodeCard;
+use crate::playground::why::mechanisms::{cite, election, faults, gaps, progress, timeouts};
+use crate::playground::why::subjects::{challenge, lag, leader, no_leader, overwrite, takeover};
+use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
+use crate::protocol::Mechanism;
+use crate::types::{NodeId, NodeSet};
+
+pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
+    let facts = facts_about(run, card);
+    let account = match run.latest_leader() {
+        Some(leader) if leader.id == card.id => leader::account(run, &facts, leader),
+        Some(leader) if card.is_leader() => Some(leader::two_leaders_account(run, card, leader)),
+        None if run.has_leaders() && card.is_running() => Some(no_leader_account(run, &facts, card)),
+        _ => follower_account(run, &facts, card),
+    };
+    Diagnosis::new(run, account, facts)
+}
+
+fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
+    let node = card.id;
+    let mut facts = Facts::default();
+    note_role(run, &mut facts, card);
+    let change = run.record.last_event_of(node.into(), run.end(), |event| event.changes_election_of(node.into()));
+    match change {
+        Some(index) => cite::note_event(run, &mut facts, index, Some(node.into())),
+        None => cite::note_unrecorded(run, &mut facts),
+    }
+
+    let other_leader = run.latest_leader().filter(|leader| leader.id != node);
+    if card.is_leader() {
+        facts.add(other_leader.map(|leader| Finding::OtherLeader { stale: node, leader: leader.id }));
+        progress::note_stall(run, &mut facts, card);
+    } else {
+        facts.add(progress::not_member(run, node));
+        if card.up {
+            facts.add(other_leader.and_then(|leader| progress::later_epoch(card, leader)));
+        }
+        progress::note_snapshots(run, &mut facts, node);
+        faults::note_writing(run, &mut facts, NodeSet::only(node));
+    }
+
+    faults::note_own_faults(run, &mut facts, node);
+    faults::note_lost_data(run, &mut facts, node);
+    if run.lacks_leader() {
+        progress::note_no_leader(run, &mut facts);
+    }
+    if let Some(index) = change {
+        cite::note_rules_of_event(run, &mut facts, index);
+    }
+    facts
+}
+
+fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
+    let node = card.id;
+    if !card.up {
+        return faults::note_stopped(run, facts, NodeSet::only(node));
+    }
+    facts.add(Finding::Role(node));
+    facts.add(follows(card));
+    if let Some(tally) = &card.node.tally {
+        let voters = tally.voters;
+        facts.add(Finding::Tally {
+            node,
+            voters,
+            granted: tally.granted.and(voters),
+            refused: tally.refused.and(voters),
+        });
+        faults::note_own_faults(run, facts, node);
+    }
+}
+
+fn follows(card: &NodeCard) -> Option<Finding> {
+    let leader = card.node.leader.filter(|leader| card.up && *leader != card.id)?;
+    Some(Finding::Follows { node: card.id, leader })
+}
+
+/// Also tells if the node has all committed entries, but has lost its commit index in a restart.
+fn no_leader_account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Account {
+    let node = card.id;
+    let mut account = no_leader::account(run, facts);
+    account.opening.push(Finding::Role(node));
+
+    let known = card.node.committed;
+    let committed = run.view.committed;
+    let has_forgotten = run.has_votes() && known < card.node.first_slot && known < committed;
+    if has_forgotten
+        && gaps::stored_commits(run, card) >= committed
+        && let Some(restart) = run.record.last_restart(node)
+    {
+        account.opening.push(Finding::Behind { node, known, stored: committed });
+        cite::tell_rule(run, &mut account, &[Mechanism::Persistence]);
+        account.cite([restart]);
+    }
+    account
+}
+
+fn follower_account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
+    let node = card.id;
+    let latest_delivery = || {
+        let late_copy = run.record.last_event(|event| event.late_copy_receiver == Some(node));
+        let news = [catch_up_account(run, node), late_copy.and_then(|index| lag::late_copy_account(run, index))];
+        news.into_iter().flatten().max_by_key(|account| account.began.steps)
+    };
+    challenge::account(run, facts, card)
+        .or_else(|| overwrite::account(run, node, None))
+        .or_else(|| lag::account(run, facts, card, run.view.committed))
+        .or_else(latest_delivery)
+        .or_else(|| loser_account(run, card))
+        .or_else(|| pre_vote_account(run, card))
+        .or_else(|| role_account(run, facts, card))
+}
+
+/// `None` unless a node has just stored the last of the entries that it had missed.
+fn catch_up_account(run: &Run<'_>, node: NodeId) -> Option<Account> {
+    let record = run.record;
+    let (index, stored) = record.last_line_of(node, "entries-stored", run.end())?;
+    if !record.is_latest_news(index) {
+        return None;
+    }
+    let view = run.view_after(index, Some(stored.number("first")))?;
+    let Outcome::LogRepaired { leader, mut first, last, .. } = Outcome::of_event(stored, &view, &view)? else {
+        return None;
+    };
+
+    // The entries can have come in several messages, or in a snapshot.
+    let intervention = record.events[..index].iter().rposition(|event| event.is_intervention);
+    let since = intervention.unwrap_or(0);
+    let own_events = |kind| record.events_with(node, kind, since..index + 1);
+    for event in own_events("entries-stored") {
+        first = first.min(run.event(event).line_of(node, "entries-stored")?.number("first"));
+    }
+    if let Some(&installed) = own_events("snapshot-installed").first() {
+        first = first.min(run.view_before(installed, None)?.card(node).node.last_slot + 1);
+    }
+
+    let missed = record.commit_event(first);
+    let headline = Finding::CaughtUp { node, leader, first, last, at: run.event(index).at };
+    let mut account = Account::since(run, Some(index), Situation::CaughtUp { node, missed }, headline);
+    account.cite(intervention);
+    if gaps::tell_snapshot(run, &mut account, node, since).is_some() {
+        return Some(account);
+    }
+    gaps::tell_gap(run, &mut account, node, first);
+    if let Some(won) = record.lost_election(node).filter(|won| missed < Some(won.event)) {
+        election::tell_election_briefly(run, &mut account, won);
+    }
+
+    let Some(&rejected) = own_events("log-mismatch").first() else {
+        cite::tell_rule(run, &mut account, &[Mechanism::Resend]);
+        return Some(account);
+    };
+    account.tell_of(rejected, Finding::quote(run.event(rejected), run.event(rejected).line_of(node, "log-mismatch")?));
+    cite::tell_rule(run, &mut account, &[Mechanism::LogRepair]);
+    Some(account)
+}
+
+/// `None` unless a node is a follower because it was the leader before the last takeover, or a candidate that lost it.
+fn loser_account(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
+    let node = card.id;
+    let takeovers = takeover::last_takeovers(run);
+    let last = takeovers.last()?;
+    let end = run.record.last_event(|event| event.ex_leader == Some(node));
+    let has_stepped_down = last.predecessor == Some(node) && run.record.last_restart(node) < end;
+    let has_lost = has_stepped_down || run.record.lost_election(node).is_some();
+    if !card.up || !has_lost {
+        return None;
+    }
+    let mut account = takeover::account(run, &takeovers)?;
+    account.opening.push(Finding::Role(node));
+    takeover::tell_late_step_down(run, &mut account, last);
+    Some(account)
+}
+
+/// `None` unless a node has just returned to its leader, after pre-votes that have changed nothing.
+fn pre_vote_account(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
+    let record = run.record;
+    let node = card.id;
+    let (returned, _) = record.last_line_of(node, "leader-recognized", run.end())?;
+    let (first, headline) = challenge::pre_votes(run, node, record.since_following(node, returned)..returned)?;
+    let has_had_election = record.first_start(node, first.event..run.end()).is_some();
+    let has_new_leader = record.last_win(run.end()).is_some_and(|won| won.event > first.event);
+    if has_had_election || has_new_leader || !record.is_latest_news(returned) {
+        return None;
+    }
+
+    let mut account = Account::new(Situation::Ordinary("pre-vote"), record.stamp(Some(first.event)), headline);
+    account.cite([returned, first.event]);
+    account.cite(record.last_event(|event| event.is_intervention));
+    timeouts::tell_timeout_under_leader(run, &mut account, first);
+    challenge::tell_refusals(run, &mut account, first);
+    account.tell(follows(card));
+    cite::tell_rule(run, &mut account, &[Mechanism::PreVote]);
+    Some(account)
+}
+
+/// `None` unless a node owes its role to a membership change, or its state to a snapshot.
+fn role_account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
+    let mut account = Account::of_facts(run, "state", facts);
+    account.leading_facts.clear();
+    gaps::tell_membership_change(run, &mut account, card.id);
+    account.tell(progress::not_member(run, card.id));
+    if card.node.learners.contains(card.id) {
+        cite::tell_rule(run, &mut account, &[Mechanism::Learner]);
+    }
+    gaps::tell_snapshot(run, &mut account, card.id, 0);
+    (!account.mechanism.is_empty()).then_some(account)
+}

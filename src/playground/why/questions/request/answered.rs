@@ -1,0 +1,227 @@
+//! A request has its answer: where that came from, and whether it is wrong, unknown, late or ordinary.
+
+use super::attempts::tell_detour;
+use super::logged::note_entry;
+use super::{late, missed};
+use crate::check::LINEARIZABILITY;
+use crate::kv::{Command, KvError, outcome_text};
+use crate::playground::why::finding::StoreRule;
+use crate::playground::why::mechanisms::{cite, faults, reach, serving, timing};
+use crate::playground::why::subjects::violation;
+use crate::playground::why::{
+    Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, find,
+};
+use crate::protocol::view::AppliedRequest;
+use crate::protocol::{Mechanism, Point, Topic};
+use crate::types::NodeId;
+
+/// `arrival` is the event in which the client got the answer.
+pub(super) fn diagnose(run: &Run<'_>, name: RequestName, arrival: usize, original: Option<&Original<'_>>) -> Diagnosis {
+    let mut facts = Facts::default();
+    cite::note_event(run, &mut facts, arrival, None);
+    if run.event(arrival).has("request-failed") {
+        facts.add(Finding::OutcomeUnknown(name));
+        note_entry(run, &mut facts, name);
+    }
+    if run.event(arrival).has("request-expired") {
+        note_forgotten_outcome(run, &mut facts, name);
+    } else {
+        note_execution(run, &mut facts, name, arrival);
+    }
+
+    let request = run.record.requests.find(name.client, name.seq);
+    let account = request.and_then(|request| account(run, &facts, request, original));
+    Diagnosis::new(run, account, facts)
+}
+
+/// A wrong result takes precedence over one that is only unknown or late.
+fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, original: Option<&Original<'_>>) -> Option<Account> {
+    let (_, answered) = *request.answer.as_ref()?;
+    let violation_account = || {
+        let mut account = violation::account(run, facts)?;
+        account.tell(find!(facts, ReadFromStore { .. }));
+        account.tell(serving::rule_for_unchecked_read(run, request));
+        Some(account)
+    };
+    original
+        .and_then(|original| missed::lost_write_account(run, facts, request, original))
+        .or_else(|| missed::stale_read_account(run, request))
+        .or_else(|| repetition_account(run, facts, request, answered))
+        .or_else(violation_account)
+        .or_else(|| missed::missed_write_account(run, request))
+        .or_else(|| failure_account(run, facts, request, answered))
+        .or_else(|| late::account(run, facts, request))
+        .or_else(|| Some(prompt_account(run, facts, request, answered)))
+}
+
+// ---------------------------------------------------------------------------------------------------- facts
+
+/// Notes that a request was carried out before its session expired, and what became of that answer.
+fn note_forgotten_outcome(run: &Run<'_>, facts: &mut Facts, request: RequestName) {
+    let Some(first) = run.record.first_execution(Some(request.origin())) else {
+        return cite::note_unrecorded(run, facts);
+    };
+    let Some(outcome) = first.applied.outcome.as_ref().map(outcome_text) else { return };
+    facts.add(Finding::OutcomeForgotten { request, slot: first.applied.slot, outcome });
+    note_lost_answer(run, facts, request, first.event);
+}
+
+/// Notes if the answer that a node sent to the client in the event `index` was lost.
+fn note_lost_answer(run: &Run<'_>, facts: &mut Facts, request: RequestName, index: usize) {
+    facts.cite([index]);
+    if let Some((answer, _)) = run.event(index).sent.iter().find(|(id, _)| id.to == request.client.into()) {
+        faults::note_loss(run, facts, *answer);
+    }
+}
+
+/// Notes where the answer came from that reached the client in the event `arrival`.
+fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arrival: usize) {
+    let Some((index, node, applied)) = execution_behind(run, request, arrival) else { return };
+    let slot = applied.slot;
+    let at = run.event(index).at;
+    if applied.in_log {
+        facts.add(Finding::Applied { request, node, slot, at });
+    } else {
+        facts.add(Finding::ReadFromStore { request, node, slot, at });
+        facts.add(serving::read_by_lease(run, index));
+    }
+    if breaks_guarantee(run, index, arrival) {
+        facts.add(Finding::AnswerBrokeGuarantee(request));
+    }
+
+    // A read from the store has no slot of its own.
+    if applied.in_log
+        && let Some(first) =
+            run.record.first_execution(Some(request.origin())).filter(|first| first.applied.slot < slot)
+        && let Some(outcome) = first.applied.outcome.as_ref().map(outcome_text)
+    {
+        let command = applied.request.command.clone();
+        facts.add(Finding::AppliedTwice { request, command, outcome, slot: first.applied.slot, again: slot });
+        note_lost_answer(run, facts, request, first.event);
+        facts.add_statements(run.source.claims(Topic::Repeated));
+    }
+    facts.cite([index]);
+    facts.cite(run.record.commit_event(slot));
+    if run.assumptions_hold() {
+        note_earlier_command(run, facts, applied);
+    }
+}
+
+/// The event, the node and the execution whose outcome reached the client in the event `arrival`. A request that was sent
+/// again can have been executed several times, with different outcomes.
+fn execution_behind<'a>(
+    run: &Run<'a>,
+    request: RequestName,
+    arrival: usize,
+) -> Option<(usize, NodeId, &'a AppliedRequest)> {
+    let outcome = run.event(arrival).lines.iter().find_map(|line| line.values.get("outcome"))?.to_string();
+    let sender = run.event(arrival).sender()?;
+    for index in (0..=run.record.sender_of(arrival)?).rev() {
+        for (node, applied) in &run.event(index).applied {
+            let is_same_request = *node == sender && applied.request.origin == Some(request.origin());
+            if is_same_request && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == outcome) {
+                return Some((index, *node, applied));
+            }
+        }
+    }
+    None
+}
+
+/// Whether an answer broke a guarantee about answers: when a node gave it in the event `given`, or when it reached the
+/// client in the event `arrived`.
+fn breaks_guarantee(run: &Run<'_>, given: usize, arrived: usize) -> bool {
+    let Some(broken) = &run.view.violation else { return false };
+    match broken.invariant {
+        LINEARIZABILITY => run.event(arrived).steps == broken.steps,
+        // If the step carried out several requests, any of them may have broken it.
+        "fresh-reads" | "exactly-once" => run.event(given).steps == broken.steps && run.event(given).applied.len() == 1,
+        _ => false,
+    }
+}
+
+/// Notes the earlier command that explains the outcome.
+fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedRequest) {
+    let Some(key) = applied.request.command.key() else { return };
+    let rule = match (&applied.request.command, &applied.outcome) {
+        (_, Some(Err(KvError::KeyExists(_)))) => StoreRule::NoOverwrite,
+        (_, Some(Err(KvError::KeyNotFound(_)))) => StoreRule::NoValue,
+        (Command::Get { .. }, Some(Ok(_))) => StoreRule::LastValue,
+        _ => return,
+    };
+    let changes_key = |earlier: &AppliedRequest| {
+        earlier.request.command.key() == Some(key)
+            && matches!(earlier.outcome, Some(Ok(_)))
+            && !matches!(earlier.request.command, Command::Get { .. })
+    };
+    // A read from the store has no slot of its own: its `slot` is the last one that the store included.
+    let before = if applied.in_log { applied.slot } else { applied.slot + 1 };
+    // Older slots are in the record only if a node applied them again, so they may have gaps.
+    let recorded_slots = run.record.committed_before + 1..before;
+    let key = key.to_string();
+    match run.record.executions().rfind(|it| recorded_slots.contains(&it.applied.slot) && changes_key(&it.applied)) {
+        Some(earlier) => {
+            let command = earlier.applied.request.command.clone();
+            let own = earlier.applied.request.origin == applied.request.origin;
+            facts.add(Finding::LastChange { key, before, slot: earlier.applied.slot, command, own, rule });
+            facts.cite([earlier.event]);
+        }
+        None if run.record.committed_before == 0 => facts.add(Finding::NoChange { key, before, rule }),
+        None => cite::note_unrecorded(run, facts),
+    }
+}
+
+// ---------------------------------------------------------------------------------------------------- subjects
+
+/// `None` unless the request ran twice.
+fn repetition_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Option<Account> {
+    // A get that runs twice does no harm, so there is only its delay to explain.
+    let has_failed = request.result().is_none_or(|(outcome, _)| outcome.is_err());
+    let situation = if has_failed { Situation::Failed(request.name()) } else { Situation::Late(request.name()) };
+    let mut account = Account::new(situation, answered, find!(facts, AppliedTwice { .. })?);
+    account.cite(run.record.ends_of(request));
+    let own = run.record.executions().filter(|it| it.applied.request.origin == request.request.origin);
+    account.cite(own.map(|execution| execution.event));
+    account.tell(find!(facts, MessageLost { .. }));
+    cite::tell_last_line(run, &mut account, "request-answered", run.record.events_of_request(request));
+    if request.retries > 0 {
+        cite::tell_rule(run, &mut account, &[Mechanism::Retry]);
+    }
+    account.tell(facts.stated(&[Point::NoSessions]).or_else(|| cite::rule_for(run, Mechanism::Repetition)));
+    Some(account)
+}
+
+/// `None` unless the request got no result, although its client no longer waits.
+fn failure_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Option<Account> {
+    if request.result().is_some() {
+        return None;
+    }
+    let mut account = Account::of_facts(run, "answered", facts);
+    account.situation = Situation::Failed(request.name());
+    account.began = answered;
+    if let Some(unknown) = find!(facts, OutcomeUnknown(_)) {
+        account.leading_facts.clear();
+        account.tell(unknown);
+        account.tell(facts.stated(&[Point::AcceptsMissing]).or_else(|| cite::rule_for(run, Mechanism::Commit)));
+    }
+    Some(account)
+}
+
+fn prompt_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Account {
+    let mut account = Account::of_facts(run, "answered", facts);
+    account.began = answered;
+    account.cite(run.record.ends_of(request));
+
+    let during = run.record.events_of_request(request);
+    let arrival = during.end - 1;
+    tell_detour(run, &mut account, request, arrival);
+    account.tell_all(timing::slow_messages(run, during.start..arrival));
+    late::tell_replication(run, &mut account, request);
+    account.tell(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)));
+    if serving::unchecked_read(run, request).is_some()
+        && let Some(won) = run.record.last_win(arrival)
+    {
+        account.tell(reach::past_minority(run, won.node, during).map(Finding::ReachesMinority));
+    }
+    cite::tell_rule(run, &mut account, serving::read_mechanism(run, request).as_slice());
+    account
+}

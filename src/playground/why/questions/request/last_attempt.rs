@@ -1,0 +1,153 @@
+//! Follows the last attempt of a waiting client through the record: its request, any forwarding, and the response.
+
+use crate::playground::why::mechanisms::{cite, faults, progress};
+use crate::playground::why::{Event, Facts, Finding, Run};
+use crate::protocol::{Point, Topic};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
+
+/// The arrival of a message at a node.
+#[derive(Clone, Copy)]
+struct Arrival {
+    event: usize,
+    node: NodeId,
+}
+
+/// Notes what became of the request that the client sent last, and of the response to it.
+///
+/// If `is_in_progress`, earlier facts have shown that a node is still working on the request. Then no response is due,
+/// and only the way of the request is told.
+pub(super) fn note_last_attempt(
+    run: &Run<'_>,
+    facts: &mut Facts,
+    client: ClientId,
+    is_in_progress: bool,
+    is_logged: bool,
+) {
+    let Some((first, end)) = follow_request(run, facts, client) else { return };
+    if is_in_progress {
+        follow_read_index(run, facts, end);
+        return;
+    }
+    let node = end.node;
+    let arrival = run.event(end.event);
+    let is_busy = arrival.has("busy");
+    let is_rejected = is_busy || arrival.has("redirect-sent") || arrival.has("redirect-failed");
+    let is_forwarded = first.event != end.event;
+    if is_forwarded && is_rejected {
+        cite::note_event(run, facts, end.event, None);
+    }
+
+    let responses = || sent_since(run, end.event).map(|(id, _)| *id).filter(|id| id.to == client.into());
+    let mut from_node = responses().filter(|id| id.from == node.into());
+    // A rejection is sent at once, so it is the node's first message. Otherwise its latest one counts.
+    let response = if is_rejected { from_node.next() } else { from_node.next_back() };
+    if let Some(id) = response.or_else(|| responses().next_back()) {
+        follow_message(run, facts, id);
+        // If a response has arrived and the client still waits, it has ignored that.
+        if run.record.arrival_of(id).is_some() {
+            facts.add(match response.is_some() && first.node != node {
+                true => Finding::RefusalIgnored { client, id, asked: first.node },
+                false => Finding::AnswerIgnored { client, id },
+            });
+        }
+    }
+    if is_busy {
+        faults::note_claims(run, facts, run.source.claims(Topic::Busy(node)));
+    }
+    if response.is_none() {
+        note_no_response(run, facts, client, end, is_logged);
+    }
+}
+
+/// Follows the client's last request from node to node, and quotes each forwarding. Returns its first and its last
+/// arrival. If it is still in flight, was lost or is older than the record, notes that instead.
+fn follow_request(run: &Run<'_>, facts: &mut Facts, client: ClientId) -> Option<(Arrival, Arrival)> {
+    let sender = Process::Client(client);
+    let Some(sent) = run.record.last_event_of(sender, run.end(), |event| event.first_sent_by(sender).is_some()) else {
+        cite::note_unrecorded(run, facts);
+        return None;
+    };
+    facts.cite([sent]);
+
+    let first = follow_message(run, facts, run.event(sent).first_sent_by(sender)?)?;
+    let mut end = first;
+    while run.event(end.event).has("request-forwarded") {
+        cite::note_event(run, facts, end.event, None);
+        end = follow_message(run, facts, run.event(end.event).first_sent_by(end.node.into())?)?;
+    }
+    Some((first, end))
+}
+
+/// If the node still lacks the read index that it asked for on this arrival, notes whether its question or the leader's
+/// reply is in flight or was lost.
+fn follow_read_index(run: &Run<'_>, facts: &mut Facts, arrival: Arrival) -> Option<Arrival> {
+    if !facts.states(Point::ReadIndexMissing) {
+        return None;
+    }
+    let (question, _) = run.event(arrival.event).sent.iter().find(|(_, kind)| *kind == "ReadIndex")?;
+    let at_leader = follow_message(run, facts, *question)?;
+
+    // The record does not say which read a reply is for, so it counts only if the node has asked about no other.
+    let node = Process::Node(arrival.node);
+    let questions = sent_since(run, arrival.event).filter(|(id, kind)| id.from == node && *kind == "ReadIndex");
+    let mut replies = sent_since(run, at_leader.event).filter(|(id, kind)| id.to == node && *kind == "ReadIndexReply");
+    let (reply, _) = replies.next()?;
+    let is_held = facts.states(Point::ReadUnconfirmed) || facts.states(Point::ReadNeedsCommit);
+    if questions.count() > 1 || replies.next().is_some() || is_held {
+        return None;
+    }
+    follow_message(run, facts, *reply)
+}
+
+/// All messages that were sent from an event on, each with its type.
+fn sent_since<'a>(run: &Run<'a>, since: usize) -> impl DoubleEndedIterator<Item = &'a (MessageId, &'static str)> {
+    run.record.events[since..].iter().flat_map(|event| &event.sent)
+}
+
+/// Notes why a node that received a request has sent no response: it has forgotten the request, or is still waiting.
+fn note_no_response(
+    run: &Run<'_>,
+    facts: &mut Facts,
+    client: ClientId,
+    Arrival { event, node }: Arrival,
+    is_logged: bool,
+) {
+    cite::note_event(run, facts, event, None);
+    if let Some(index) = (event + 1..run.end()).find(|index| forgets_requests(run.event(*index), node)) {
+        cite::note_event(run, facts, index, None);
+        return facts.add(Finding::Abandoned { client, node, at: run.event(index).at });
+    }
+
+    // The earlier facts are about the node with the most recent copy of the request, which can be another one.
+    if let Some(slot) = run.event(event).proposed_slot() {
+        progress::note_uncommitted(run, facts, Some(node), slot);
+    }
+    // Such a protocol says nothing about the request.
+    if !run.words.has_elections() {
+        facts.add(Finding::Unanswered { client, node, at: run.event(event).at, logged: is_logged });
+        faults::note_stopped(run, facts, NodeSet::only(node));
+        faults::note_unreachable(run, facts, node, run.all_nodes());
+    }
+    faults::note_writing(run, facts, NodeSet::only(node));
+    // A protocol that has gone wrong can drop a request without a trace.
+    faults::note_breaches(run, facts);
+}
+
+/// Notes if a message is in flight or was lost. If it has arrived at a node, returns that arrival instead.
+fn follow_message(run: &Run<'_>, facts: &mut Facts, id: MessageId) -> Option<Arrival> {
+    if let Some(event) = run.record.arrival_of(id) {
+        return Some(Arrival { event, node: id.to.node()? });
+    }
+    match run.in_flight(id) {
+        Some(message) => faults::note_in_flight(run, facts, message),
+        None => faults::note_loss(run, facts, id),
+    }
+    None
+}
+
+/// Whether a node forgets the requests that it has not answered in this event: it crashes, stops leading or overwrites
+/// entries.
+fn forgets_requests(event: &Event, node: NodeId) -> bool {
+    let removes_entries = event.has("entries-removed") && event.who.contains(&node.into());
+    event.changes_election_of(node.into()) || removes_entries
+}

@@ -1,0 +1,64 @@
+//! Notes which log has a request, and how far its entry has come.
+
+use crate::playground::why::mechanisms::progress;
+use crate::playground::why::{Facts, Finding, RequestName, Run};
+use crate::types::NodeId;
+
+/// Where the entry of a request stands.
+#[derive(Default)]
+pub(super) struct Logged {
+    /// The node whose log has it, and its slot there. A snapshot does not count.
+    pub place: Option<(NodeId, u64)>,
+    pub committed: Option<Finding>,
+    pub superseded: Option<Finding>,
+    /// Whether a leader is still trying to commit it.
+    pub is_pending: bool,
+}
+
+pub(super) fn note_entry(run: &Run<'_>, facts: &mut Facts, request: RequestName) -> Logged {
+    let place = run.source.slot_of(request.origin());
+    let view = run.source.view(place.map(|(_, slot)| slot));
+    let superseded = place.and_then(|(node, slot)| progress::superseded_entry(&view, node, slot));
+    let mut logged = Logged { place, ..Logged::default() };
+
+    // A superseded copy in a log says less than a snapshot that includes the request.
+    if (place.is_none() || superseded.is_some())
+        && let Some((slot, applied)) = compacted_execution(run, request)
+    {
+        facts.add(applied);
+        logged.committed = Some(note_committed(run, facts, slot));
+        return logged;
+    }
+
+    let Some((node, slot)) = place else { return logged };
+    let card = view.card(node);
+    facts.add(Finding::InLog { request, node, slot });
+    if let Some(entry) = superseded {
+        logged.superseded = progress::note_superseded(run, facts, node, entry);
+    } else if card.slot(slot).is_some_and(|entry| entry.committed) {
+        logged.committed = Some(note_committed(run, facts, slot));
+    } else if slot > view.committed {
+        progress::note_chosen(run, facts, slot);
+    }
+    // A stale leader still tries to commit an entry that has lost its place.
+    if card.node.applied < slot {
+        progress::note_uncommitted(run, facts, Some(node), slot);
+        logged.is_pending = card.is_leader();
+    }
+    logged
+}
+
+/// The slot in which the request was last applied and the finding that says so, if a snapshot includes that slot.
+fn compacted_execution(run: &Run<'_>, request: RequestName) -> Option<(u64, Finding)> {
+    let last = run.record.executions().rfind(|it| it.applied.request.origin == Some(request.origin()))?;
+    let event = run.event(last.event);
+    let &(node, _) = event.applied.first()?;
+    let slot = last.applied.slot;
+    run.view.has_compacted(slot).then_some((slot, Finding::Applied { request, node, slot, at: event.at }))
+}
+
+fn note_committed(run: &Run<'_>, facts: &mut Facts, slot: u64) -> Finding {
+    facts.add(Finding::Committed(slot));
+    facts.cite(run.record.commit_event(slot));
+    Finding::Committed(slot)
+}

@@ -1,0 +1,156 @@
+//! A request has no answer yet: it is in a log, a node holds it back, or its last attempt failed.
+
+use super::attempts::{appended, late_since, tell_detour, tell_setback, tell_vain_attempts};
+use super::last_attempt::note_last_attempt;
+use super::logged::{Logged, note_entry};
+use crate::playground::view::{ClientCard, RunningRequest};
+use crate::playground::why::mechanisms::{cite, faults, progress, reach, replicas, serving};
+use crate::playground::why::subjects::no_leader;
+use crate::playground::why::{Account, Diagnosis, Facts, Finding, LoggedRequest, RequestName, Run, Situation, find};
+use crate::protocol::{Mechanism, Point, Topic};
+
+/// Why a node holds a request back or refuses it. Each includes its rule.
+const HOLDS: [Point; 5] =
+    [Point::HeldForTransfer, Point::ReadNeedsCommit, Point::ReadUnconfirmed, Point::ReadBehind, Point::BackPressure];
+/// What shows a leader waiting for a commit.
+const COMMIT_WAITS: [Point; 5] =
+    [Point::CopiesMissing, Point::AcceptsMissing, Point::EarlierTerm, Point::LeaderNotFlushed, Point::NotInLog];
+
+pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningRequest) -> Diagnosis {
+    let client = card.id;
+    let RunningRequest { seq, since, attempts, .. } = *running;
+    let request = RequestName { client, seq };
+    let waiting = Finding::Waiting { request, command: running.text.clone(), since, attempts };
+
+    let mut facts = Facts::default();
+    facts.add(waiting.clone());
+    let holds = run.source.claims(Topic::HeldRequest(client, seq));
+    let is_held = !holds.list.is_empty();
+    faults::note_claims(run, &mut facts, holds);
+    let logged = note_entry(run, &mut facts, request);
+
+    if running.to.is_some() {
+        note_last_attempt(run, &mut facts, client, is_held || logged.is_pending, logged.place.is_some());
+    } else if running.busy
+        && let Some(node) = card.leader
+    {
+        facts.add(Finding::Throttled { client, node });
+        faults::note_claims(run, &mut facts, run.source.claims(Topic::Busy(node)));
+    } else {
+        facts.add(Finding::TurnedAway(client));
+        facts.add(run.latest_leader().map(|leader| Finding::Leads(leader.id)));
+    }
+    if run.lacks_leader() {
+        progress::note_no_leader(run, &mut facts);
+    }
+    facts.add(Finding::NextAttempt { client, due: running.retry });
+
+    let account = run.record.requests.find(client, seq).map(|request| {
+        let mut account = Account::new(Situation::Waiting(request.name()), late_since(run, request), waiting);
+        account.cite(run.record.ends_of(request));
+        tell_wait(run, &facts, &mut account, request, logged, attempts);
+        account
+    });
+    Diagnosis::new(run, account, facts)
+}
+
+/// Tells where a request is stuck.
+fn tell_wait(
+    run: &Run<'_>,
+    facts: &Facts,
+    account: &mut Account,
+    request: &LoggedRequest,
+    logged: Logged,
+    attempts: u64,
+) {
+    if let Some(missing) = facts.stated(&[Point::ReadIndexMissing]) {
+        account.tell(find!(facts, MessageLost { .. }).unwrap_or(missing));
+        return cite::tell_rule(run, account, &[Mechanism::FollowerRead]);
+    }
+    if let Some(hold) = facts.stated(&HOLDS) {
+        account.tell(hold);
+        if let Some(minority) = run.latest_leader().and_then(|leader| reach::minority_of(run.view, leader.id)) {
+            reach::tell_lack_of_majority(run, facts, account, minority);
+        }
+        return;
+    }
+
+    // The lack of a leader does not hold up a local read, or a first attempt that is still in flight.
+    let is_uncommitted = logged.place.is_some() && logged.committed.is_none() && logged.superseded.is_none();
+    let is_on_its_way = attempts == 1 && !is_uncommitted && find!(facts, InFlight { .. }).is_some();
+    if run.lacks_leader() && !is_on_its_way && !serving::is_local_read(run, request) {
+        return tell_lack_of_leader(run, facts, account);
+    }
+
+    // A retry that reached the leader would be the entry of its own term that it lacks.
+    if facts.lack_own_entry()
+        && let Some(leader) = run.latest_leader()
+        && run.view.is_link_cut(request.client.into(), leader.id.into())
+    {
+        account.tell(facts.stated(&[Point::EarlierTerm]));
+        account.tell(replicas::no_own_entry(run));
+        return account.tell(Finding::LinkCut { from: request.client.into(), to: leader.id.into() });
+    }
+    if let Some(superseded) = logged.superseded {
+        tell_vain_attempts(run, account, request);
+        account.tell(superseded);
+        return cite::tell_rule(run, account, &[Mechanism::Retry]);
+    }
+    if is_uncommitted || facts.stated(&COMMIT_WAITS).is_some() {
+        return tell_pending_commit(run, facts, account, request, &logged);
+    }
+    tell_exchange(run, facts, account, request, logged.committed);
+}
+
+fn tell_lack_of_leader(run: &Run<'_>, facts: &Facts, account: &mut Account) {
+    let since = run.record.loss_of_leader();
+    account.tell(no_leader::headline(run, since));
+    account.cite(since);
+    let obstacles = no_leader::election_obstacles(run, facts);
+    if obstacles.is_empty() {
+        cite::tell_rule(run, account, &[Mechanism::NeedsLeader]);
+    }
+    account.tell_all(obstacles);
+}
+
+fn tell_pending_commit(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, logged: &Logged) {
+    let Some((node, slot)) = logged.place else {
+        account.tell(facts.stated(&[Point::NotInLog]));
+        account.tell(facts.obstacle().or_else(|| find!(facts, Writing(_))));
+        return cite::tell_rule(run, account, &[Mechanism::Commit]);
+    };
+    let appends = run.record.appends(request, node);
+    let first = appends.first().copied();
+    account.tell(if appends.len() > 1 {
+        Some(appended(run, node, &appends, true))
+    } else {
+        find!(facts, InLog { .. })
+    });
+    account.cite(first.or(run.record.arrival_of_slot(node, slot)));
+
+    // Retries are appended behind the first attempt, which is the one that holds them all up.
+    let has_led_since = |first: &usize| !run.record.events[*first..].iter().any(|event| event.ex_leader == Some(node));
+    let first_slot = first.filter(has_led_since).and_then(|first| run.event(first).proposed_slot());
+    replicas::tell_commit_wait(run, facts, account, node, first_slot.unwrap_or(slot));
+}
+
+/// No commit is pending, so what remains is the exchange between the client and the nodes.
+fn tell_exchange(
+    run: &Run<'_>,
+    facts: &Facts,
+    account: &mut Account,
+    request: &LoggedRequest,
+    committed: Option<Finding>,
+) {
+    let setback = find!(facts, TurnedAway(_), MessageLost { .. }, MessageHeld { .. }, Unanswered { .. });
+    if setback.is_some() || find!(facts, Abandoned { .. }).is_some() {
+        let is_turned_away = matches!(setback, Some(Finding::TurnedAway(_)));
+        account.tell(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)).or(committed));
+        tell_detour(run, account, request, run.end() - 1);
+        account.tell(setback);
+        account.tell(find!(facts, LinkCut { .. }, LinkLossy { .. }, Down(_), Paused(_)));
+        cite::tell_rule(run, account, &[if is_turned_away { Mechanism::NeedsLeader } else { Mechanism::Retry }]);
+    } else if request.retries == 0 || tell_setback(run, account, request).is_none() {
+        account.tell(find!(facts, InFlight { .. }, Writing(_)));
+    }
+}

@@ -1,0 +1,26 @@
+//! `violation`: which guarantee was broken first, and how?
+
+use crate::playground::why::mechanisms::{cite, faults, serving};
+use crate::playground::why::{Diagnosis, Facts, Finding, Run};
+use crate::protocol::view::Landmark;
+
+/// If there is a violation, it becomes the subject as it does for any other question.
+pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
+    let mut facts = Facts::default();
+    if let Some(broken) = &run.view.violation {
+        facts.add(Finding::Violation);
+        facts.add(Finding::Guarantee);
+        let event = run.record.event_after_steps(broken.steps);
+        match event.filter(|index| run.event(*index).marks(Landmark::Violation).is_some()) {
+            Some(index) => facts.add(serving::read_by_lease(run, index)),
+            None => cite::note_unrecorded(run, &mut facts),
+        }
+    } else {
+        facts.add(Finding::NoViolation);
+        for gap in run.source.gaps() {
+            facts.add(Finding::NotChecked(gap.invariant));
+        }
+    }
+    faults::note_breaches(run, &mut facts);
+    Diagnosis::new(run, None, facts)
+}

@@ -1,0 +1,156 @@
+//! The reason for one choice of a question to a learner: the first facts of a diagnosis, cut down to a sentence or two.
+//! It needs no account, because the learner has just seen what happened.
+
+use super::claim::Claim;
+use super::finding::Finding::{self, *};
+use super::finding::Quote;
+use super::question::{Asked, Question};
+use super::questions::{candidacy, diagnose};
+use super::record::Record;
+use super::run::{History, Run};
+use super::source::ExplainSource;
+use super::votes::vote;
+use super::wording;
+use crate::protocol::{Point, Value, claim, node_id};
+use crate::types::NodeId;
+
+/// What a choice is about.
+#[derive(Clone, Copy)]
+pub(crate) enum QuizTopic {
+    Question(Question),
+    /// Whether this node would win an election.
+    Candidacy(NodeId),
+    /// Why a node has voted for a candidate.
+    Vote {
+        voter: NodeId,
+        candidate: NodeId,
+    },
+    /// Why a node has not voted for a candidate.
+    MissingVote {
+        voter: NodeId,
+        candidate: NodeId,
+    },
+}
+
+/// Empty if there is nothing to say.
+pub(crate) fn quiz_reason(
+    (source, record): (&dyn ExplainSource, &Record),
+    history: History<'_>,
+    topic: QuizTopic,
+) -> Result<Vec<Claim>, String> {
+    let slot = if let QuizTopic::Question(question) = topic { Asked::About(question).slot() } else { None };
+    let view = source.with_details(source.view(slot));
+    let run = &Run::new((source, record), &view, Some(history));
+    // Only an account looks at the past, which is not worth its replays here.
+    let without_past = &Run { history: Some(History { view_after: &|_, _| None, ..history }), ..*run };
+    let facts_about = |question| diagnose(without_past, Asked::About(question), None).map(|it| it.facts.list);
+
+    let facts = match topic {
+        QuizTopic::Vote { voter, candidate } => {
+            return Ok(vec![Claim::new("", &vote(run, voter, candidate), &node_id)]);
+        }
+        QuizTopic::Question(question) => facts_about(question)?,
+        QuizTopic::Candidacy(node) => candidacy(run, run.node(node)).1.list,
+        QuizTopic::MissingVote { voter, candidate } => {
+            // The node's last refusal explains the missing vote only if it went to this candidate.
+            let mut refusals = facts_about(Question::Refusal(voter))?;
+            refusals.retain(|fact| matches!(fact, Quoted(quote) if node_in(quote, "candidate") == Some(candidate)));
+            refusals
+        }
+    };
+    Ok(shorten(facts).iter().map(|fact| word(run, topic, fact)).collect())
+}
+
+/// Keeps the first fact, plus the second one if the first is no reason on its own.
+fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
+    facts.retain(|fact| !is_aside(fact));
+    // A condition counts a slot as committed only once a process has learned that, so these would contradict it.
+    if matches!(facts.first(), Some(Stated(Point::Chosen(_), _))) {
+        facts.retain(|fact| !matches!(fact, Stated(Point::Chosen(_) | Point::NeverOverwritten, _)));
+    }
+    // The learner sees the entry, and needs only the reason.
+    if let [NotCommitted { .. }, _, ..] = facts[..] {
+        facts.remove(0);
+    }
+
+    let kept = match &facts[..] {
+        [result, reason, ..] if is_bare_result(result) && includes_result(reason) => 1..2,
+        [result, _, ..] if is_bare_result(result) => 0..2,
+        // In a cluster of five, it takes two refusals to lose an election.
+        [WouldRefuse(_), WouldRefuse(_), ..] => 0..2,
+        _ => 0..facts.len().min(1),
+    };
+    facts[kept].to_vec()
+}
+
+/// Whether a fact is too general or too long for a question.
+fn is_aside(fact: &Finding) -> bool {
+    matches!(
+        fact,
+        RuleOfEvent(_)
+            | Follows { .. }
+            | Unexamined { .. }
+            | Possible { .. }
+            | NoOverwriteFound { .. }
+            | OtherEntry { .. }
+    )
+}
+
+fn is_bare_result(fact: &Finding) -> bool {
+    matches!(fact, Committed(_) | Leads(_) | Role(_) | Waiting { .. } | Violation | Stated(Point::ElectionDuration, _))
+}
+
+/// Whether a reason also says the result, so that the fact before it would only repeat that.
+fn includes_result(reason: &Finding) -> bool {
+    match reason {
+        Quoted(quote) => ["elected", "entries-committed", "ballot-won", "slot-chosen"].contains(&quote.kind),
+        _ => reason.makes(Point::ReadUnconfirmed),
+    }
+}
+
+fn word(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
+    if let (QuizTopic::Question(Question::Entry { slot, .. }), Quoted(quote)) = (topic, fact)
+        && let Some(claim) = committed_along(quote, slot)
+    {
+        return claim;
+    }
+    let claim = wording::claim(run, fact);
+    let own_text = match fact {
+        WouldRefuse(tried) => wording::supposed_refusal(run, tried),
+        Quoted(quote) if quote.kind == "slot-chosen" => slot_chosen_text(quote),
+        Quoted(quote) if matches!(topic, QuizTopic::MissingVote { .. }) => own_vote_text(quote),
+        _ => None,
+    };
+    Claim { text: own_text.unwrap_or(claim.text), ..claim }
+}
+
+/// The real reason, if a leader has committed `slot` together with later entries: only the copies of the last one were
+/// counted. For an entry of an earlier term, its own copies would not do (§5.4.2).
+fn committed_along(quote: &Quote, slot: u64) -> Option<Claim> {
+    let (Some(leader), Some(&Value::Number(last))) = (quote.who, quote.values.get("last")) else { return None };
+    let sentence = claim!(
+        "committed-along"(leader, last),
+        "{leader} has enough copies of entry {last} to commit it, and that commits all entries before it."
+    );
+    (quote.kind == "entries-committed" && last != slot).then(|| Claim::new("", &sentence, &node_id))
+}
+
+/// The line of the event list is too terse to stand alone.
+fn slot_chosen_text(quote: &Quote) -> Option<String> {
+    let slot = quote.values.get("slot")?;
+    let accepted = quote.values.get("accepted")?;
+    let acceptors = quote.values.get("of")?;
+    Some(format!("Slot {slot} is chosen: {accepted} of {acceptors} acceptors have accepted its command."))
+}
+
+/// The event list says "n2 … has already voted for n2", because a node's notes do not know whose they are.
+fn own_vote_text(refusal: &Quote) -> Option<String> {
+    let voter = node_in(refusal, "other").filter(|other| refusal.who == Some((*other).into()))?;
+    let candidate = node_in(refusal, "candidate")?;
+    Some(format!("{voter} refuses to vote for {candidate}: it has already voted for itself in this term."))
+}
+
+fn node_in(quote: &Quote, name: &str) -> Option<NodeId> {
+    let Value::Process(process) = quote.values.get(name)? else { return None };
+    process.node()
+}

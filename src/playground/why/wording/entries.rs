@@ -1,0 +1,181 @@
+//! The sentences about entries and followers that have several forms.
+
+use super::phrases::{entries, leader_role, names, noun};
+use crate::playground::why::Run;
+use crate::playground::why::claim::rounded_time;
+use crate::playground::why::finding::Commit;
+use crate::playground::why::futures::Future;
+use crate::protocol::view::{Quorum, Slot};
+use crate::protocol::{Sentence, claim};
+use crate::sim::Step;
+use crate::types::{NodeId, NodeSet};
+
+pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Sentence {
+    let committed = run.view.committed;
+    let count = committed - known;
+    let up = run.node(node).up;
+    let what = if stored >= committed {
+        format!("has all committed entries, but its commitIndex is only {known}, instead of {committed}")
+    } else if run.has_votes() {
+        let state = if up { "is behind: it" } else { "is down, and" };
+        format!("{state} lacks the committed {}", entries(stored + 1, committed))
+    } else if up {
+        format!("is behind: the cluster has committed up to {} {committed}, but it knows of only {known}", noun(run))
+    } else {
+        format!("is down, and has missed at least {count} {}", if count == 1 { "commit" } else { "commits" })
+    };
+    claim!("behind"(node, count, known, stored, committed, up), "{node} {}.", what)
+}
+
+/// An entry is `inherited` if it is from the term of an earlier leader.
+pub(super) fn committed_by(run: &Run<'_>, commit: Commit, slot: u64, inherited: bool) -> Sentence {
+    let Commit { event, leader, last, replicas } = commit;
+    let at = run.event(event).at;
+    let holders = names(run, replicas);
+    let how = match (inherited, last == slot) {
+        (_, true) => format!("once {holders} had it on disk"),
+        (true, false) => format!("together with entry {last} of its own term, which {holders} had on disk"),
+        (false, false) => format!("together with entry {last}, which {holders} had on disk"),
+    };
+    claim!(
+        "committed-by"(leader, slot, last, nodes = replicas, inherited, at),
+        "{leader} committed it at {}, {}{}.",
+        rounded_time(at),
+        how,
+        if run.assumptions_hold() { ": that is a majority" } else { "" }
+    )
+}
+
+pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot) -> Sentence {
+    let epoch = &entry.epoch.text;
+    claim!(
+        "not-committed"(slot = entry.index, node, command = entry.text, epoch),
+        "{node}'s {} {slot}, `{command}`{}, is not {}.",
+        noun(run),
+        if epoch.is_empty() { String::new() } else { format!(" from {} {epoch}", run.words.epoch) },
+        // Acceptors can have chosen a command without any process knowing it.
+        if run.source.decides_slots_separately() { "known to be chosen" } else { "committed" }
+    )
+}
+
+pub(super) fn held_by_minority(run: &Run<'_>, slot: u64, holders: NodeSet, quorum: Quorum, is_past: bool) -> Sentence {
+    let Quorum { voters, needed } = quorum;
+    let all_vote = holders.minus(voters).is_empty();
+    claim!(
+        "held-by-minority"(slot, nodes = holders, needed, voters),
+        "Only {nodes} {} entry {slot}, but a commit needs {needed} of {}.",
+        if is_past { "had" } else { holders.verb("has", "have") },
+        if all_vote { format!("the {} voters", voters.len()) } else { names(run, voters) }
+    )
+}
+
+// ---------------------------------------------------------------------------------------------------- futures
+
+/// How the node of a [`Future`] comes to lead.
+enum WayToLead {
+    /// `restarted` are those of the winner and its voters that are down, or that the schedule crashes.
+    Elected { win: &'static str, restarted: NodeSet },
+    /// It leads the same epoch at the moment of the question.
+    LeadsAlready,
+    /// It needs no election, or its protocol reports none.
+    Unelected { restarts: bool },
+}
+
+fn way_to_lead(run: &Run<'_>, future: &Future) -> WayToLead {
+    let card = run.node(future.node);
+    let restarting = run.nodes_where(&|card| !card.up || future.steps.contains(&Step::Crash(card.id)));
+    let restarts = restarting.contains(future.node);
+    let keeps_epoch = !future.epoch.is_empty() && card.epoch_text() == future.epoch;
+    if !future.votes.is_empty() {
+        let restarted = restarting.and(future.votes.with(future.node));
+        WayToLead::Elected { win: if restarts { "restart and win" } else { "win" }, restarted }
+    } else if card.is_leader() && keeps_epoch && !restarts {
+        WayToLead::LeadsAlready
+    } else {
+        WayToLead::Unelected { restarts }
+    }
+}
+
+/// Words a future in which the entry that `holder` has in `slot` is overwritten.
+pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, future: &Future) -> Sentence {
+    let Future { node, epoch, .. } = future;
+    let votes = future.votes;
+    let crashes = future.crashes;
+    let crash = future
+        .crashes
+        .nonempty()
+        .map(|nodes| format!(" if a crash hits {} before it is on disk there", names(run, nodes)));
+    let condition = crash.unwrap_or_default();
+    match way_to_lead(run, future) {
+        WayToLead::Elected { win, restarted } => claim!(
+            "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarted),
+            "It can still be overwritten{}: {node} can {} {} {epoch} without it, with {}.",
+            condition,
+            win,
+            run.words.epoch,
+            supporters(run, future, restarted)
+        ),
+        WayToLead::LeadsAlready => claim!(
+            "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
+            "It can still be overwritten by {node}, which leads {} {epoch} without it{}.",
+            run.words.epoch,
+            condition
+        ),
+        WayToLead::Unelected { restarts } => claim!(
+            "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarts),
+            "It can still be discarded{}: {}{node} can go on without it{}.",
+            condition,
+            if restarts { "after a restart, " } else { "" },
+            as_leader(run, future)
+        ),
+    }
+}
+
+/// Words a future in which the entry that `holder` has in `slot` is committed.
+pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future: &Future) -> Sentence {
+    let Future { node, epoch, .. } = future;
+    let votes = future.votes;
+    match way_to_lead(run, future) {
+        WayToLead::Elected { win, restarted } => claim!(
+            "can-be-committed"(slot, holder, node, epoch, votes, restarted),
+            "It can still be committed: {node} can {} {} {epoch} with {}.",
+            win,
+            run.words.epoch,
+            supporters(run, future, restarted)
+        ),
+        WayToLead::LeadsAlready => claim!(
+            "can-be-committed"(slot, holder, node, epoch, votes),
+            "It can still be committed by {node}, which leads {} {epoch}.",
+            run.words.epoch
+        ),
+        WayToLead::Unelected { restarts } => claim!(
+            "can-be-committed"(slot, holder, node, epoch, votes, restarts),
+            "It can still be committed: {}{node} can do that{}.",
+            if restarts { "after a restart, " } else { "" },
+            as_leader(run, future)
+        ),
+    }
+}
+
+/// `the votes of n1 and n2, once n1 has restarted`. The sentence itself says if the winner restarts.
+fn supporters(run: &Run<'_>, future: &Future, restarted: NodeSet) -> String {
+    let support = if run.has_votes() { future.votes.verb("vote", "votes") } else { "support" };
+    let condition = match restarted.without(future.node).nonempty() {
+        None => String::new(),
+        Some(nodes) if nodes == future.votes && nodes.len() > 1 => ", once these have restarted".to_string(),
+        Some(nodes) => format!(", once {} {} restarted", names(run, nodes), nodes.verb("has", "have")),
+    };
+    format!("the {support} of {}{condition}", names(run, future.votes))
+}
+
+/// A phrase such as ` as the primary of view 2`. Empty if the node is named after that role anyway.
+fn as_leader(run: &Run<'_>, future: &Future) -> String {
+    let role = leader_role(run);
+    if run.node(future.node).name == role {
+        String::new()
+    } else if future.epoch.is_empty() {
+        format!(" as the {role}")
+    } else {
+        format!(" as the {role} of {} {}", run.words.epoch, future.epoch)
+    }
+}
