@@ -41,6 +41,11 @@ class TopicReader {
   #attempts = [];
   /** A client whose request has timed out. Its retries, and elections that nobody wins, leave it the topic. */
   #overdueClient = '';
+  /**
+   * From a repair or an operator's command until the next request or fault. Earlier writes are copied meanwhile, but
+   * they are the topic only while their fate is open.
+   */
+  #isRepairing = false;
 
   /** @param {EventLine} event */
   read({ kind, who = '', values }) {
@@ -54,6 +59,9 @@ class TopicReader {
         const proposals = this.#proposals.filter(({ index }) => index === values.first);
         return this.#turnTo({ proposals, question: `entry ${who} ${values.first}`, isOverwrite: true });
       }
+      case 'snapshot-installed':
+        if (this.#isRepairing) this.#turnTo({ question: `node ${who}` });
+        return;
       case 'entries-committed':
       case 'slot-chosen':
         return this.#decideUpTo(Number(values.last ?? values.slot));
@@ -92,11 +100,15 @@ class TopicReader {
       case 'isolated':
       case 'partitioned':
       case 'links-cut':
-      case 'links-healed':
+        this.#isRepairing = false;
         return this.#turnTo(this.#lastUndecidedEntry ?? LEADER);
+      case 'links-healed':
+        return this.#beginRepair(LEADER);
       case 'restarted':
       case 'resumed':
-        return this.#turnTo(this.#lastUndecidedEntry ?? { question: `node ${who}` });
+      case 'started':
+      case 'admin-command-received':
+        return this.#beginRepair({ question: `node ${who}` });
     }
   }
 
@@ -111,11 +123,18 @@ class TopicReader {
     return proposal && about(proposal);
   }
 
+  /** @param {Topic} topic */
+  #beginRepair(topic) {
+    this.#isRepairing = true;
+    this.#turnTo(this.#lastUndecidedEntry ?? topic);
+  }
+
   /**
    * @param {string} client
    * @param {string} command
    */
   #beginRequest(client, command) {
+    this.#isRepairing = false;
     this.#attempts = this.#attempts.filter((earlier) => earlier.command !== command);
     this.#turnTo({ question: `client ${client}` });
   }
@@ -147,8 +166,9 @@ class TopicReader {
     const stored = this.#proposals.filter(({ index }) => index >= first && index <= last);
     const proposal = stored.filter(({ node }) => node === leader).at(-1) ?? stored.at(-1);
     const endsRefusal = this.topic.question === `refusal ${node}`;
-    if (proposal) this.#turnTo(about(proposal));
-    else if (endsRefusal) this.#turnTo({ question: `node ${node}` });
+    const catchesUp = this.#isRepairing && proposal !== undefined && !this.#undecided.includes(proposal);
+    if (proposal && !catchesUp) this.#turnTo(about(proposal));
+    else if (catchesUp || endsRefusal) this.#turnTo({ question: `node ${node}` });
   }
 
   /**
@@ -169,7 +189,9 @@ class TopicReader {
   #answer(client, command) {
     const proposal = this.#attempts.filter((each) => each.command === command).at(-1);
     const isRead = command.startsWith('get ');
-    this.#turnTo(proposal && !isRead ? about(proposal) : { question: `client ${client}` });
+    // If the client has waited for a repair, the question about its answer tells what that repair did.
+    const isAboutEntry = proposal && !isRead && !this.#isRepairing;
+    this.#turnTo(isAboutEntry ? about(proposal) : { question: `client ${client}` });
   }
 }
 
