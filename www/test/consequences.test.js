@@ -184,7 +184,10 @@ test('a counterexample is told in scenes up to its violation, wherever it opens'
   for (const { scenes } of [first, last]) {
     assert.ok(scenes.number >= 6);
     assert.match(scenes.current.sentence, /^A guarantee is broken: .*n1.*term 1/);
-    assert.match(inGerman(scenes.current), /^Die Garantie „[a-z ]+“ ist verletzt\.$/);
+    assert.match(
+      inGerman(scenes.current),
+      /^Die Garantie „[a-z ]+“ ist verletzt: n1 und n3 führen beide Amtszeit 1\.$/,
+    );
   }
   await last.move(() => last.scenes.goTo(1));
   assert.equal(last.scenes.current.sentence, 'n2’s disk is backed up.');

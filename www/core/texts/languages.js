@@ -157,11 +157,12 @@ export async function loadLanguage(wanted) {
   if (formerSentences) formerSentencesInUse.add(formerSentences);
   const fromStory = (/** @type {string} */ text) => sentences[text] ?? formerSentences?.get(text);
   const kinds = { ...translation.kinds, ...translation.narration, ...translation.messages, ...translation.actions };
+  // The names of processes are English: `acceptor 2`.
+  const translateNames = (/** @type {string | undefined} */ text) =>
+    text?.replace(/\b(?:client|acceptor|leader|replica)(?= \d)/gi, (word) => translation.phrases[word.toLowerCase()]);
   const fromKind = (/** @type {import('./phrases.js').Source | undefined} */ source) => {
     const text = source && find.translateKind(source, kinds, translation.phrases['# and #'].replaceAll('#', ''));
-    // The names of processes are English: `acceptor 2`.
-    const names = /\b(?:client|acceptor|leader|replica|participant)(?= \d)/g;
-    return text && plainText(text, own.texts.quotes).replace(names, (word) => translation.phrases[word]);
+    return text && translateNames(plainText(text, own.texts.quotes));
   };
   return {
     tag,
@@ -169,7 +170,8 @@ export async function loadLanguage(wanted) {
     glossary: Object.values(own.glossary),
     translate: (text, source) =>
       Array.isArray(source)
-        ? (find.translateClaims(source, translation) ?? find.translatePhrases(text, translation.phrases))
+        ? (translateNames(find.translateClaims(source, translation)) ??
+          find.translatePhrases(text, translation.phrases))
         : (fromKind(source) ?? fromStory(text) ?? find.translatePhrases(text, translation.phrases)),
   };
 }

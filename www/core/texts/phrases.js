@@ -21,6 +21,23 @@ const NODES = /^[nc]\d+(?:[ |>-]+[nc]\d+)*$/;
 const STORED = ['key', 'value', 'found'];
 
 /**
+ * Values with names in place of the IDs of nodes and clients.
+ *
+ * @param {Values} values
+ * @param {(id: string) => string} nameOf
+ * @returns {Values}
+ */
+export function nameValues(values, nameOf) {
+  const rename = (/** @type {string} */ text) => (NODES.test(text) ? text.replace(/[nc]\d+/g, nameOf) : text);
+  const named = { ...values };
+  for (const [name, value] of Object.entries(values)) {
+    if (Array.isArray(value)) named[name] = value.map(rename);
+    else if (typeof value === 'string' && !STORED.includes(name)) named[name] = rename(value);
+  }
+  return named;
+}
+
+/**
  * @param {Source} source
  * @param {Kinds} kinds
  * @param {string} [and] stands before the last node of a set
@@ -33,11 +50,7 @@ export function translateKind(
   and = ', ',
   reasons = kinds,
 ) {
-  /** @type {Values} */
-  const values = { ...own, who };
-  for (const [name, value] of Object.entries(values))
-    if (typeof value === 'string' && NODES.test(value) && !STORED.includes(name))
-      values[name] = value.replace(/[nc]\d+/g, nameOf);
+  const values = nameValues({ ...own, who }, nameOf);
   const write = (/** @type {Values[string]} */ value) =>
     Array.isArray(value) ? value.join(', ').replace(/, (?=[^,]*$)/, and) : `${value}`;
   /** @type {(text: Kinds[string] | undefined) => string | undefined} */
@@ -84,13 +97,13 @@ function joinAlike(faults) {
 }
 
 /**
- * A time or a duration as the simulation writes it, `1.5s` or `250ms`, in microseconds.
+ * A time or a duration as the simulation writes it, `1.5s`, `250ms` or `80us`, in microseconds.
  *
  * @param {Values[string]} time
  */
 export function readMicros(time) {
-  const [, amount, unit] = /^([\d.]+)(m?s)$/.exec(`${time}`) ?? [];
-  return Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
+  const [, amount, unit] = /^([\d.]+)([um]?s)$/.exec(`${time}`) ?? [];
+  return Math.round(Number(amount) * ({ s: 1e6, ms: 1e3 }[unit] ?? 1));
 }
 
 /**

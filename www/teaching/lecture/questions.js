@@ -8,6 +8,7 @@ import { errorMessage } from '../../core/model/format.js';
 import { findScene } from '../../core/model/scene-ids.js';
 import { lectureTexts } from './texts/lecture.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
+import { bareClaim } from '../../core/texts/bare-claim.js';
 import { electionLines, entryLines } from './answers.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
@@ -115,7 +116,7 @@ export class Questions {
   }
 
   #explainElections() {
-    return electionLines(explain(this.#app.session, 'elections').claims, this.#language);
+    return electionLines(this.#explain('elections').claims, this.#language);
   }
 
   /**
@@ -127,6 +128,17 @@ export class Questions {
     const { committed, last_slot: last } = this.#app.session.view;
     if (!entry && last <= committed) return [lectureTexts(this.#language.tag).questions.allCommitted];
     const question = entry ? `entry ${entry.node} ${entry.index}` : `entry ${committed + 1}`;
-    return entryLines(explain(this.#app.session, question), this.#language);
+    return entryLines(this.#explain(question), this.#language);
+  }
+
+  /**
+   * An answer whose values name the servers as the stage does.
+   *
+   * @param {string} question
+   */
+  #explain(question) {
+    const { session } = this.#app;
+    const answer = explain(session, question);
+    return { ...answer, claims: answer.claims.map((claim) => ({ ...claim, ...bareClaim(claim, session) })) };
   }
 }

@@ -2,6 +2,7 @@
 
 import { eventSentence } from '../../core/model/captions.js';
 import { clientName } from '../../core/model/names.js';
+import { wordViolationText } from '../../core/texts/bare-claim.js';
 import { narration as english } from '../../core/texts/en/narration.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';
 import { pageNames } from '../../core/texts/names.js';
@@ -44,7 +45,7 @@ export function wordCaption({ kind, who, values: own, text }, view) {
   for (const [name, value] of Object.entries(own))
     if (Array.isArray(value)) values[name] = value.map((item) => listItem(item, nameOf));
   const event = { kind, who, values, nameOf };
-  if (typeof own.text === 'string') values.text = pageNames(own.text, ENGLISH);
+  if (typeof own.text === 'string') values.text = wordViolationText(own.text, view);
   const words = translateKind(event, english, ' and ') ?? pageNames(eventSentence({ who, text }, nameOf), ENGLISH);
   // The ID of a node keeps its small letter.
   const start = /^[a-z]+\d/.test(words) ? words.charAt(0) : words.charAt(0).toUpperCase();

@@ -6,6 +6,7 @@
 import { accountClaims } from './accounts.js';
 import { experimentClaims, listed } from './experiments.js';
 import { rounded } from './times.js';
+import { GUARANTEES, violationDetail } from './violations.js';
 
 /** @typedef {import('../phrases.js').Values} Values */
 
@@ -216,17 +217,6 @@ const MECHANISMS = {
 /** The messages that have no name in a protocol. @type {Record<string, string>} */
 const MESSAGES = { request: 'Die Anfrage', answer: 'Die Antwort', message: 'Die Nachricht' };
 
-/** What the best-known guarantees say. @type {Record<string, string>} */
-const GUARANTEES = {
-  'election-safety': 'In jeder Amtszeit gibt es höchstens einen Leader.',
-  'vote-once': 'Ein Server stimmt in jeder Amtszeit für höchstens einen Kandidaten, auch nach einem Absturz.',
-  'leader-completeness': 'Ein Leader hat alle Einträge, die in früheren Amtszeiten bestätigt wurden.',
-  'log-matching': 'Zwei Logs, die an einer Stelle einen Eintrag derselben Amtszeit haben, sind bis dorthin gleich.',
-  'state-machine-safety': 'Keine zwei Server führen an derselben Stelle des Logs verschiedene Einträge aus.',
-  'fresh-reads': 'Eine Leseanfrage liefert alles, was vor ihrem Beginn bestätigt war.',
-  'exactly-once': 'Keine Anfrage wird zweimal ausgeführt.',
-};
-
 /** @type {import('../phrases.js').Kinds} */
 export const claims = {
   ...accountClaims,
@@ -421,7 +411,8 @@ export const claims = {
   'no-sessions': 'Mit `sessions = false` erkennt ein Server eine Anfrage nicht wieder, die er schon ausgeführt hat.',
   'read-by-lease':
     '{node} hat aufgrund seiner Lease geantwortet, ohne die anderen Server zu fragen, ob er noch Leader ist.',
-  'answer-broke-guarantee': 'Die Antwort an {client} hat die Garantie {invariant} verletzt.',
+  'answer-broke-guarantee': (values) =>
+    `Die Antwort an {client} hat die Garantie {invariant} verletzt${violationDetail(values)}.`,
   'in-flight': '{message} von {from} an {to} ist unterwegs und soll bei {due} ankommen.',
   'message-held': '{to} hat {message} von {from} noch nicht gelesen.',
   'message-slow': ({ message, took }) =>
@@ -444,8 +435,8 @@ export const claims = {
     `Bevor {node} antwortet, müssen {needed} von {voters} anerkennen, dass er noch Leader ist. Bisher ${only(have, 'have', 'hat das', 'haben das')} getan.`,
 
   // Guarantees and their assumptions.
-  violation: 'Die Garantie {invariant} ist seit {at} verletzt.',
-  guarantee: ({ invariant }) => GUARANTEES[`${invariant}`] ?? 'Das Protokoll muss sie in jedem Lauf einhalten.',
+  violation: (values) => `Die Garantie {invariant} ist seit {at} verletzt${violationDetail(values)}.`,
+  guarantee: ({ invariant }) => GUARANTEES[`${invariant}`],
   'data-lost': ({ wiped }) =>
     `Bei {at} wurde die Platte von {node} ${wiped ? 'gelöscht: Alle seine' : 'aus einer Sicherung wiederhergestellt: Neuere'} Daten sind verloren.`,
   'cluster-forced': 'Bei {at} wurde {node} gezwungen, ohne Wahl einen neuen Cluster zu beginnen.',

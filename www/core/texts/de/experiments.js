@@ -25,7 +25,7 @@ const ACTIONS = {
 };
 
 /** @param {Values} values */
-function describeLinks({ links }) {
+export function describeLinks({ links }) {
   if (links === 'all') return 'auf allen Verbindungen';
   const [from, arrow, to] = String(links).split(/(->|--)/);
   return arrow === '->' ? `von ${from} nach ${to}` : `zwischen ${from} und ${to}`;

@@ -1,5 +1,6 @@
 // Events and refusals of the simulation in German, by the kinds of docs/kinds.md. See `translateKind` in phrases.js.
 
+import { describeLinks } from './experiments.js';
 import { rounded } from './times.js';
 
 /** @typedef {import('../phrases.js').Values} Values */
@@ -74,8 +75,7 @@ export const kinds = {
   'links-cut': (values) =>
     values.links === 'all' ? 'Alle Verbindungen sind getrennt.' : `${link(values)} ist getrennt.`,
   'links-healed': (values) => `${values.links === 'all' ? 'Das Netz' : link(values)} funktioniert wieder.`,
-  'link-rule-set': ({ rule, links }) =>
-    `${WORDS[`${rule}`]} ist ${links === 'all' ? 'überall' : 'auf {links}'} jetzt {value}.`,
+  'link-rule-set': (values) => `${WORDS[`${values.rule}`]} ist ${describeLinks(values)} jetzt {value}.`,
   'message-received': '{who} bekommt {message} von {from}.',
   'message-held': '{who} ist angehalten und liest die Nachricht von {from} erst später.',
   'message-delayed': 'Die Nachricht von {from} an {to} kommt {by} später an.',

@@ -1,5 +1,7 @@
 // The sentences of ../en/narration.js in German, as far as kinds.js does not have them.
 
+import { violationDetail } from './violations.js';
+
 /** @typedef {import('../phrases.js').Values} Values */
 
 const command = (/** @type {Values} */ { verb }) =>
@@ -230,7 +232,8 @@ export const narration = {
   'disk-written': '{who} schließt einen Schreibvorgang auf seiner Platte ab.',
   later: 'Das wirkt sich erst später aus.',
   'not-linearizable': 'Nicht linearisierbar: Keine Reihenfolge der Anfragen erklärt alle Antworten.',
-  broken: ({ invariant }) => `Die Garantie „${String(invariant).replaceAll('-', ' ')}“ ist verletzt.`,
+  broken: (values) =>
+    `Die Garantie „${String(values.invariant).replaceAll('-', ' ')}“ ist verletzt${violationDetail(values)}.`,
   'leads-without-write': (values) =>
     `Eine Garantie ist verletzt: {who} führt Amtszeit {term} ohne den bestätigten ${writeEntry(values)}.`,
   ...Object.fromEntries(Object.entries(BREACHES).map(([act, words]) => [`bug-${act}`, breach(words)])),
