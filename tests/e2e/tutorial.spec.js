@@ -15,7 +15,7 @@ const forAnyServer = (text) =>
     text
       .replace(/[.()?]/g, '\\$&')
       .replace(/n\d/g, 'n\\d')
-      .replace(/\b\d[\d\\.]*m?s\b/g, '[\\d.]+m?s'),
+      .replace(/\b\d[\d\\.]* s\b/g, '[\\d.]+ s'),
   );
 
 test('the tutorial works as written', async ({ page }) => {

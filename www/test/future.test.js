@@ -107,7 +107,7 @@ async function brokenGuarantee() {
 }
 
 for (const [prepare, name, isPast, isGood] of [
-  [lostMajority, /^After restart n\d$/, false, ({ nodes }) => nodes.some(({ node }) => node.role === 'leader')],
+  [lostMajority, /^After Restart n\d$/, false, ({ nodes }) => nodes.some(({ node }) => node.role === 'leader')],
   [brokenGuarantee, /^Replay without: The bug \w+ is injected$/, true, ({ violation }) => !violation],
 ]) {
   test(`an experiment plays from where it leaves the run, without its heartbeats: ${prepare.name}`, async () => {

@@ -3,7 +3,9 @@
 import { mainEventOf, wordEvent } from '../diagram/event-words.js';
 import { wordStep } from '../story/words.js';
 import { formatMoment } from '../../core/model/format.js';
+import { bareClaim, quotedViolation, wordViolationText } from '../../core/texts/bare-claim.js';
 import { pageNamesWithCode } from '../../core/texts/names.js';
+import { wordStepsAndTimes } from './page-words.js';
 import { rulesTexts } from './texts.js';
 
 /** @import { Answer, AnswerClaim, BareClaim, ChainLink } from '../../core/model/types.js' */
@@ -34,15 +36,28 @@ function sourceOf(claim, protocol) {
 }
 
 /**
+ * The English of a claim. Its own words have the servers' names already, but a violation that it quotes has their IDs.
+ *
+ * @param {AnswerClaim} claim
+ * @param {Session} session
+ */
+function withNamedViolation(claim, session) {
+  const quoted = quotedViolation(claim, session);
+  return quoted ? claim.text.replace(quoted, () => wordViolationText(quoted, session.view)) : claim.text;
+}
+
+/**
  * @param {AnswerClaim} claim
  * @param {Session} session
  * @param {Language} language
  */
 function wordClaim(claim, session, language) {
-  const source = sourceOf(claim, session.vocabulary.protocol);
-  const translated = rulesTexts(language.tag).why.quotedRules[claim.text] ?? language.translate(claim.text, source);
+  const source = sourceOf(bareClaim(claim, session), session.vocabulary.protocol);
+  const english = withNamedViolation(claim, session);
+  const translated = rulesTexts(language.tag).why.quotedRules[english] ?? language.translate(english, source);
+  const text = wordStepsAndTimes(pageNamesWithCode(translated, language), claim, session, language);
   // An ID such as `n1` and a command such as `x=1` keep their small letter.
-  return pageNamesWithCode(translated, language).replace(/^[a-z](?!\d|\S*=)/, (first) => first.toUpperCase());
+  return text.replace(/^[a-z](?!\d|\S*=)/, (first) => first.toUpperCase());
 }
 
 /**
@@ -74,11 +89,13 @@ function wordCause(link, session, language) {
   if (own.length === 0) {
     // The session has forgotten the oldest events, but it can replay their step.
     const text = wordStep(session, link.steps, language)?.main ?? pageNamesWithCode(link.text, language);
-    return { link, section: link.section, text };
+    return { link, section: link.section, text: wordStepsAndTimes(text, { values: {} }, session, language) };
   }
   const telling = own.find(({ weight }) => weight === 'key') ?? own.find(({ weight }) => weight === 'story');
   const event = telling ? mainEventOf(session, telling, own) : own[0];
-  return { link, section: event.section, text: wordEvent(session, event, language) };
+  const source = { values: { ...event.values, event: event.kind, who: event.who ?? '' } };
+  const text = wordStepsAndTimes(wordEvent(session, event, language), source, session, language);
+  return { link, section: event.section, text };
 }
 
 /**

@@ -9,6 +9,8 @@ import { displayName } from '../../core/model/selectors.js';
 import { runToGoal } from '../../core/session/long-run.js';
 import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../../core/session/result.js';
 import { BUSY, Session } from '../../core/session/session.js';
+import { ENGLISH } from '../../core/texts/languages.js';
+import { labelOfStep, wordStepsAndTimes } from './page-words.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
 /** @typedef {import('../../core/session/result.js').Result} Result */
@@ -28,17 +30,23 @@ const MAX_NAME = 80;
  * @param {AnswerClaim} claim
  * @param {Session} session
  */
-function branchName({ kind, values, experiment }, { view, vocabulary }) {
+function branchName(claim, session) {
+  const { kind, values, experiment } = claim;
+  const { view, vocabulary } = session;
+  // Branches belong to the Lab, which is in English.
+  const word = (/** @type {string} */ text) => wordStepsAndTimes(reword(text), claim, session, ENGLISH);
   const faults = (experiment?.faults ?? []).map(({ text, values: { at } }) =>
-    reword(text).replace(/\.$/, at ? ` at ${at}` : ''),
+    word(text.replace(/\.$/, at ? ` at ${at}` : '')),
   );
   switch (kind) {
-    case 'cause-undone':
-      return `After ${values.steps}`;
+    case 'cause-undone': {
+      const steps = String(values.steps).split(', ');
+      return `After ${steps.map((step) => labelOfStep(step, session, ENGLISH) ?? step).join(', ')}`;
+    }
     case 'cause-replayed':
       return `Replay without: ${faults.join('; ').replace(/\B`|`\B/g, '')}`;
     case 'option-helps':
-      return `With ${values.option} = ${values.value}`;
+      return word(`With ${values.option} = ${values.value}`);
     case 'repair':
       return `${values.node} removed and added`;
     case 'add-helps':

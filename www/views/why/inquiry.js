@@ -7,6 +7,7 @@ import { explain } from '../../core/session/explain.js';
 import { errorMessage } from '../../core/model/format.js';
 import { wordAnswer } from './answer.js';
 import { Future } from './future.js';
+import { withTranslatedNames } from './page-words.js';
 import { entryQuestion, labelOf, labelOfSubject, makesSense, questionsAbout, questionsAt } from './questions.js';
 import { rulesTexts } from './texts.js';
 
@@ -261,9 +262,10 @@ export class Inquiry {
       : questionsAt(view, [], selection);
     const question = chosen ?? suggested[0];
     const words = rulesTexts(this.#language.tag).why;
+    const namedView = withTranslatedNames(view, this.#language);
     const offered = [...new Set([...suggested, question])].map((each) => ({
       question: each,
-      label: labelOf(each, view, words),
+      label: labelOf(each, namedView, words),
     }));
     // An earlier answer may have given the first question a label of its own, by which the reader would look for it.
     const isFitting = question === suggested[0];
@@ -278,7 +280,7 @@ export class Inquiry {
    */
   #answer({ question, offered }, known) {
     const { session } = this.#app;
-    const { view } = session;
+    const view = withTranslatedNames(session.view, this.#language);
     const words = rulesTexts(this.#language.tag).why;
     const isFitting = question === offered[0].question;
     this.#answered = { moment: momentOf(session), news: newsOf(session) };
