@@ -98,54 +98,16 @@ pub enum Mechanism {
 }
 
 impl Mechanism {
-    /// The value `name` of its claim.
-    pub(super) fn name(self) -> &'static str {
-        match self {
-            Mechanism::Election => "election",
-            Mechanism::Timeout => "timeout",
-            Mechanism::LaterEpoch => "later-epoch",
-            Mechanism::StaleHeartbeats => "stale-heartbeats",
-            Mechanism::RemovedNode => "removed-node",
-            Mechanism::RequestedElection => "requested-election",
-            Mechanism::CheckQuorum => "check-quorum",
-            Mechanism::Transfer => "transfer",
-            Mechanism::TransferTimeout => "transfer-timeout",
-            Mechanism::TransferHold => "transfer-hold",
-            Mechanism::StaleLeader => "stale-leader",
-            Mechanism::Timing => "timing",
-            Mechanism::RandomTimeouts => "random-timeouts",
-            Mechanism::Commit => "commit",
-            Mechanism::OwnEpoch => "own-epoch",
-            Mechanism::Replication => "replication",
-            Mechanism::Replies => "replies",
-            Mechanism::WriteBeforeReply => "write-before-reply",
-            Mechanism::Members => "members",
-            Mechanism::Snapshot => "snapshot",
-            Mechanism::SnapshotLoop => "snapshot-loop",
-            Mechanism::NeedsLeader => "needs-leader",
-            Mechanism::BackPressure => "back-pressure",
-            Mechanism::Retry => "retry",
-            Mechanism::Repetition => "repetition",
-            Mechanism::ReadIndex => "read-index",
-            Mechanism::FollowerRead => "follower-read",
-            Mechanism::Lease => "lease",
-            Mechanism::LocalRead => "local-read",
-            Mechanism::OwnCopies => "own-copies",
-            Mechanism::StableStorage => "stable-storage",
-            Mechanism::ForcedCluster => "forced-cluster",
-            Mechanism::HeartbeatInterval => "heartbeat-interval",
-            Mechanism::RemovedLeader => "removed-leader",
-            Mechanism::KeepsLead => "keeps-lead",
-            Mechanism::TwoLeaders => "two-leaders",
-            Mechanism::SplitVote => "split-vote",
-            Mechanism::PreVote => "pre-vote",
-            Mechanism::Persistence => "persistence",
-            Mechanism::Resend => "resend",
-            Mechanism::Conflict => "conflict",
-            Mechanism::LogRepair => "log-repair",
-            Mechanism::Learner => "learner",
-            Mechanism::WithheldVotes => "withheld-votes",
+    /// The value `name` of its claim: `LaterEpoch` is `later-epoch`. Both spellings are public, so neither changes.
+    pub(super) fn name(self) -> String {
+        let mut name = String::new();
+        for letter in format!("{self:?}").chars() {
+            if letter.is_ascii_uppercase() && !name.is_empty() {
+                name.push('-');
+            }
+            name.push(letter.to_ascii_lowercase());
         }
+        name
     }
 }
 

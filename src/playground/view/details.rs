@@ -150,7 +150,7 @@ impl View {
         self.nodes.iter().filter(|card| card.up && !card.paused)
     }
 
-    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn is_cut(&self, from: impl Into<Process> + Copy, to: impl Into<Process> + Copy) -> bool {
         self.links.iter().any(|link| link.cut && link.from == from.into() && link.to == to.into())
     }
 

@@ -7,7 +7,7 @@
 
 use serde::Serialize;
 
-use super::event::{Event, FaultyLink, LinkFault, Rule};
+use super::event::{Event, LinkFault, Rule};
 use super::record::Record;
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
@@ -160,10 +160,9 @@ impl Record {
 
     /// The event that kept a message from arriving.
     fn cause_of_loss(&self, id: MessageId, why: LossReason, index: usize) -> Option<usize> {
-        let link_with = |fault| FaultyLink { from: id.from, to: id.to, fault };
         match why {
-            LossReason::Cut => self.last_link_fault(link_with(LinkFault::Cut), index),
-            LossReason::Random => self.last_link_fault(link_with(LinkFault::Loss), index),
+            LossReason::Cut => self.last_link_fault(id.from, id.to, LinkFault::Cut, index),
+            LossReason::Random => self.last_link_fault(id.from, id.to, LinkFault::Loss, index),
             LossReason::Down => self.last_event_of(id.to, index, |event| event.stopped(id.to)),
             LossReason::Manual => None,
         }

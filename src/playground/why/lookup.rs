@@ -30,6 +30,13 @@ pub(crate) struct Proposal {
     pub event: usize,
 }
 
+impl Proposal {
+    /// The rest of its leader's term, up to the event `end`.
+    pub(super) fn term_until(self, end: usize) -> LeaderTerm {
+        LeaderTerm { leader: self.leader, events: self.event..end }
+    }
+}
+
 impl Record {
     pub(super) fn last_event(&self, matches: impl Fn(&Event) -> bool) -> Option<usize> {
         self.events.iter().rposition(matches)

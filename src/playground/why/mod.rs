@@ -71,13 +71,14 @@ use crate::playground::view::NodeCard;
 use crate::protocol::Reason;
 use crate::types::NodeId;
 use diagnosis::{Account, Diagnosis, Facts, find};
-use event::Event;
+use event::{Event, LinkFault};
 pub(crate) use finding::Finding;
+use finding::{Minority, Quote, Silence};
 use lookup::{LeaderTerm, Proposal, Trigger};
 use questions::Prospect;
-use record::Attempt;
+use record::{Attempt, IndexChange};
 use request_log::{LoggedRequest, Stamp};
-use run::Run;
+use run::{MAX_LOOKS, Run};
 use subject::{EntryName, RequestName, Situation};
 
 /// The answer to a question.
@@ -157,10 +158,10 @@ pub(crate) fn explain(
     asked: Asked,
 ) -> Result<Explained, String> {
     let view = source.with_details(source.view(asked.slot()));
-    let run = Run::new((source, record), &view, history);
-    let diagnosis = questions::diagnose(&run, asked, original)?;
+    let run = Run { original, ..Run::new((source, record), &view, history) };
+    let diagnosis = questions::diagnose(&run, asked)?;
     let account = &diagnosis.account;
-    let results = original.map(|original| experiments::find_causes(&run, account, original)).unwrap_or_default();
+    let results = experiments::find_causes(&run, account).unwrap_or_default();
 
     // The event that the subject is about comes first, and the user's own actions next.
     let (own_event, others) = account.events.split_at(account.events.len().min(1));

@@ -43,7 +43,7 @@ pub(crate) fn quiz_reason(
     let run = &Run::new((source, record), &view, Some(history));
     // Only an account looks at the past, which is not worth its replays here.
     let without_past = &Run { history: Some(History { view_after: &|_, _| None, ..history }), ..*run };
-    let facts_about = |question| diagnose(without_past, Asked::About(question), None).map(|it| it.facts.list);
+    let facts_about = |question| diagnose(without_past, Asked::About(question)).map(|it| it.facts.list);
 
     let facts = match topic {
         QuizTopic::Vote { voter, candidate } => {
@@ -85,15 +85,8 @@ fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
 
 /// Whether a fact is too general or too long for a question.
 fn is_aside(fact: &Finding) -> bool {
-    matches!(
-        fact,
-        RuleOfEvent(_)
-            | Follows { .. }
-            | Unexamined { .. }
-            | Possible { .. }
-            | NoOverwriteFound { .. }
-            | OtherEntry { .. }
-    )
+    let is_about_future = matches!(fact, Possible { .. } | NoOverwriteFound { .. } | OtherEntry { .. });
+    is_about_future || matches!(fact, RuleOfEvent(_) | Follows { .. } | Unexamined { .. })
 }
 
 fn is_bare_result(fact: &Finding) -> bool {

@@ -235,8 +235,8 @@ impl Record {
     }
 
     /// The last event before the event `before` that gave this link this fault.
-    pub(super) fn last_link_fault(&self, link: FaultyLink, before: usize) -> Option<usize> {
-        self.events[..before].iter().rposition(|event| event.link_faults.contains(&link))
+    pub(super) fn last_link_fault(&self, from: Process, to: Process, fault: LinkFault, before: usize) -> Option<usize> {
+        self.events[..before].iter().rposition(|event| event.link_faults.contains(&FaultyLink { from, to, fault }))
     }
 
     /// Stores the summary of a node after a step, and notes what has changed, both in the event and in this record.

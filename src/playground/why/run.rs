@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::event::Event;
+use super::experiments::Original;
 use super::finding::Finding;
 use super::record::{Attempt, Record};
 use super::request_log::Stamp;
@@ -41,6 +42,8 @@ pub(crate) struct Run<'a> {
     pub words: Vocabulary,
     /// Without it, an answer states no guarantee, and nothing that needs a look at the past.
     pub history: Option<History<'a>>,
+    /// Without it, there are no experiments.
+    pub original: Option<&'a Original<'a>>,
 }
 
 impl<'a> Run<'a> {
@@ -49,7 +52,7 @@ impl<'a> Run<'a> {
         view: &'a DetailedView,
         history: Option<History<'a>>,
     ) -> Self {
-        Run { source, record, view, words: source.words(), history }
+        Run { source, record, view, words: source.words(), history, original: None }
     }
 
     // ------------------------------------------------------------------------------------------------ the protocol
@@ -229,10 +232,6 @@ impl View {
     /// Whether the snapshot of some node includes this slot.
     pub(super) fn has_compacted(&self, slot: u64) -> bool {
         self.nodes.iter().any(|card| card.node.first_slot > slot)
-    }
-
-    pub(super) fn is_link_cut(&self, from: Process, to: Process) -> bool {
-        self.links.iter().any(|link| link.cut && link.from == from && link.to == to)
     }
 
     /// The share of messages that a link loses at random. None are left to lose if it is cut.

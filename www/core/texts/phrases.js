@@ -108,7 +108,7 @@ export function readMicros(time) {
 
 /**
  * The values by which a translation names the causes that an experiment has found. `origins` are the noun phrases for
- * the faults that have begun the subject, and `prolongers` those for the ones that have only kept it going.
+ * the faults that have begun the subject, and `sustaining` those for the ones that have only kept it going.
  *
  * @param {NonNullable<BareClaim['experiment']>} experiment
  * @param {Kinds} faultNames
@@ -119,15 +119,15 @@ function nameCauses({ faults, other_faults: others = [] }, faultNames, and) {
   const timeOf = (/** @type {BareClaim} */ { values }) => readMicros(values.at ?? '0ms');
   const all = [...faults, ...others].sort((one, other) => timeOf(one) - timeOf(other));
   const origins = all.filter(({ values }) => !values.sustains);
-  const prolongers = all.filter(({ values }) => values.sustains);
+  const sustaining = all.filter(({ values }) => values.sustains);
   const name = (/** @type {BareClaim} */ { kind, values }) =>
     translateKind({ kind: `${values.event ?? kind}`, values }, faultNames, and) ?? `\`${values.step}\``;
   return {
     origins: joinAlike(origins).map(name),
     originCount: origins.length,
-    prolongers: joinAlike(prolongers).map(name),
-    prolongerCount: prolongers.length,
-    startsWithProlonger: faults.every(({ values }) => values.sustains),
+    sustaining: joinAlike(sustaining).map(name),
+    sustainingCount: sustaining.length,
+    startsWithSustaining: faults.every(({ values }) => values.sustains),
   };
 }
 

@@ -4,9 +4,8 @@ use std::ops::Range;
 
 use super::{cite, gaps, lost_terms, reach, timeouts};
 use crate::playground::view::lookup::holders_of;
-use crate::playground::why::event::{FaultyLink, LinkFault};
-use crate::playground::why::finding::{Quote, Silence, TransferFailure};
-use crate::playground::why::{Account, Attempt, Finding, LeaderTerm, Run};
+use crate::playground::why::finding::TransferFailure;
+use crate::playground::why::{Account, Attempt, Finding, LeaderTerm, LinkFault, Quote, Run, Silence};
 use crate::protocol::Point;
 use crate::protocol::view::Slot;
 use crate::types::NodeSet;
@@ -152,8 +151,7 @@ pub(crate) fn disturbance_behind(run: &Run<'_>, won: &Attempt) -> Option<usize> 
     match timeouts::silence_before(run, &term, trigger)? {
         Silence::Paused => run.record.last_stop(term.leader, trigger.event),
         Silence::CutOff(_) => {
-            let link = FaultyLink { from: term.leader.into(), to: trigger.node.into(), fault: LinkFault::Cut };
-            run.record.last_link_fault(link, trigger.event)
+            run.record.last_link_fault(term.leader.into(), trigger.node.into(), LinkFault::Cut, trigger.event)
         }
         _ => None,
     }

@@ -2,8 +2,7 @@
 //! faults void the guarantees of the protocol.
 
 use crate::playground::view::MessageCard;
-use crate::playground::why::event::{FaultyLink, LinkFault};
-use crate::playground::why::{Event, Facts, Finding, Run};
+use crate::playground::why::{Event, Facts, Finding, LinkFault, Run};
 use crate::protocol::view::Shape;
 use crate::protocol::{Awaited, Claims, Topic};
 use crate::rng::Ratio;
@@ -145,12 +144,12 @@ pub(crate) fn has_lossy_link(run: &Run<'_>) -> bool {
 
 /// Cites the event that gave a link this fault.
 fn cite_fault(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process, fault: LinkFault) {
-    facts.cite(run.record.last_link_fault(FaultyLink { from, to, fault }, run.end()));
+    facts.cite(run.record.last_link_fault(from, to, fault, run.end()));
 }
 
 pub(crate) fn note_link(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process) {
     let loss = run.view.loss(from, to);
-    if run.view.is_link_cut(from, to) {
+    if run.view.is_cut(from, to) {
         facts.add(Finding::LinkCut { from, to });
         cite_fault(run, facts, from, to, LinkFault::Cut);
     } else if loss != Ratio::NEVER {
@@ -179,8 +178,8 @@ fn note_lossy_links(run: &Run<'_>, facts: &mut Facts, matches: &dyn Fn(NodeId, N
 pub(crate) fn note_links_between(run: &Run<'_>, facts: &mut Facts, node: NodeId, others: NodeSet) {
     let view = run.view;
     let others = run.nodes_where(&|card| card.up).and(others).without(node);
-    let cut_inbound = run.nodes_where(&|card| view.is_link_cut(card.id.into(), node.into())).and(others);
-    let cut_outbound = run.nodes_where(&|card| view.is_link_cut(node.into(), card.id.into())).and(others);
+    let cut_inbound = run.nodes_where(&|card| view.is_cut(card.id, node)).and(others);
+    let cut_outbound = run.nodes_where(&|card| view.is_cut(node, card.id)).and(others);
 
     // A node also counts as cut off if one direction is cut and the other loses every message.
     let blocked_both_ways = run.nodes_where(&|card| view.blocks(node, card.id) && view.blocks(card.id, node));

@@ -2,11 +2,8 @@
 
 use super::{cite, replicas, timing};
 use crate::playground::view::{DetailedView, NodeCard, WINDOW};
-use crate::playground::why::event::{FaultyLink, LinkFault};
 use crate::playground::why::finding::Absence;
-use crate::playground::why::record::IndexChange;
-use crate::playground::why::run::MAX_LOOKS;
-use crate::playground::why::{Account, Finding, Proposal, Run};
+use crate::playground::why::{Account, Finding, IndexChange, LinkFault, MAX_LOOKS, Proposal, Run};
 use crate::protocol::Mechanism;
 use crate::types::NodeId;
 
@@ -26,8 +23,7 @@ pub(crate) fn stored_commits(run: &Run<'_>, card: &NodeCard) -> u64 {
 /// Tells why a node missed the commit of a slot: it was absent, or its copy was lost or slow.
 pub(crate) fn tell_gap(run: &Run<'_>, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
     let IndexChange { event: committed, node: leader, .. } = *run.record.commit_of(slot)?;
-    let last_fault =
-        |fault| run.record.last_link_fault(FaultyLink { from: leader.into(), to: node.into(), fault }, committed);
+    let last_fault = |fault| run.record.last_link_fault(leader.into(), node.into(), fault, committed);
     if let Some(cut) = last_fault(LinkFault::Cut)
         && run.view_after(committed, None)?.blocks(leader, node)
     {
@@ -38,7 +34,7 @@ pub(crate) fn tell_gap(run: &Run<'_>, account: &mut Account, node: NodeId, slot:
     }
 
     let proposal = Proposal { leader, event: run.record.last_arrival(leader, slot, committed)? };
-    if replicas::lost_copies(run, proposal).receivers.contains(node) {
+    if replicas::lost_copies(run, proposal).iter().any(|(receiver, ..)| *receiver == node) {
         replicas::tell_lost_copies(run, account, proposal, slot);
         return Some(());
     }
@@ -69,8 +65,8 @@ pub(crate) fn tell_absence(run: &Run<'_>, account: &mut Account, node: NodeId, s
     let IndexChange { event, node: leader, .. } = *run.record.commit_of(slot)?;
     let absence = absence_of(&*run.view_after(event, None)?, node, leader)?;
     let follows_commit = matches!(account.mechanism.last(), Some(Finding::CommittedBy { .. }));
-    account
-        .tell_of(event, Finding::MissedCommit { node, leader, slot, absence, at: run.event(event).at, follows_commit });
+    let at = run.event(event).at;
+    account.tell_of(event, Finding::MissedCommit { node, leader, slot, absence, at, follows_commit });
     if absence != Absence::CutOff {
         account.cite(run.record.last_stop(node, event));
     }

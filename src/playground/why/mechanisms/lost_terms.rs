@@ -91,10 +91,8 @@ fn tell_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, won: Opti
             gaps::tell_first_gap(run, account, candidate, terms.event);
             let has_better_candidate = terms.newer_logs.iter().any(|id| run.node(id).node.mark == RoleMark::Seeking);
             if won.is_none() && !has_better_candidate {
-                account.tell(
-                    progress::next_timeout(run, terms.newer_logs)
-                        .map(|(due, node)| Finding::TimerRunning { node, due }),
-                );
+                let timeout = progress::next_timeout(run, terms.newer_logs);
+                account.tell(timeout.map(|(due, node)| Finding::TimerRunning { node, due }));
             }
         }
         // If the old leader is still there, the sentence in which it steps down tells of the repair.

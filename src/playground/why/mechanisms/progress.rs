@@ -48,10 +48,15 @@ pub(crate) fn next_timeout(run: &Run<'_>, electable: NodeSet) -> Option<(Time, N
 
 // ---------------------------------------------------------------------------------------------------- commits
 
+/// Why a leader has not committed its next entry.
+pub(crate) fn next_commit(run: &Run<'_>, leader: &NodeCard) -> Claims {
+    run.source.claims(Topic::Uncommitted(leader.node.committed + 1, Some(leader.id)))
+}
+
 /// Whether a leader's next entry waits for nodes none of which responds, or has waited for an election timeout.
 pub(crate) fn is_stalled(run: &Run<'_>, leader: &NodeCard) -> bool {
     let next = leader.node.committed + 1;
-    let waiting_for = run.source.claims(Topic::Uncommitted(next, Some(leader.id))).waiting_for.without(leader.id);
+    let waiting_for = next_commit(run, leader).waiting_for.without(leader.id);
     if !waiting_for.is_empty() && waiting_for.iter().all(|id| run.is_unreachable(leader.id, id)) {
         return true;
     }
@@ -72,11 +77,7 @@ pub(crate) fn became_leader(run: &Run<'_>, node: NodeId) -> Option<usize> {
 /// Notes why a leader does not commit its next entry, if it [is stalled](is_stalled).
 pub(crate) fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     if is_stalled(run, leader) {
-        faults::note_claims(
-            run,
-            facts,
-            run.source.claims(Topic::Uncommitted(leader.node.committed + 1, Some(leader.id))),
-        );
+        faults::note_claims(run, facts, next_commit(run, leader));
     }
 }
 

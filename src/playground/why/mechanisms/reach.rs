@@ -3,9 +3,7 @@
 use std::ops::Range;
 
 use crate::playground::view::{DetailedView, NodeCard};
-use crate::playground::why::finding::Minority;
-use crate::playground::why::run::MAX_LOOKS;
-use crate::playground::why::{Account, Facts, Finding, Run, find};
+use crate::playground::why::{Account, Facts, Finding, MAX_LOOKS, Minority, Run, find};
 use crate::protocol::Point;
 use crate::types::{NodeId, NodeSet};
 
@@ -85,7 +83,7 @@ pub(crate) fn tell_regained_majority(
     if is_told || minority_of(&*run.view_after(event, None)?, node).is_some() {
         return None;
     }
-    account
-        .tell_of(event, Finding::MajorityRegained { node, absent: before.quorum.voters.minus(before.reached), event });
+    let absent = before.quorum.voters.minus(before.reached);
+    account.tell_of(event, Finding::MajorityRegained { node, absent, event });
     Some(())
 }

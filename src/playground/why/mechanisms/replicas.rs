@@ -9,43 +9,26 @@ use crate::protocol::{Mechanism, Point, Topic};
 use crate::sim::LossReason;
 use crate::types::{MessageId, NodeId, NodeSet, Time};
 
-/// The messages that a leader sent when it appended an entry, as far as they were dropped or lost at random.
-#[derive(Default)]
-pub(crate) struct LostCopies {
-    pub receivers: NodeSet,
-    events: Vec<usize>,
-    has_random_loss: bool,
-}
-
-pub(crate) fn lost_copies(run: &Run<'_>, proposal: Proposal) -> LostCopies {
+/// The messages that a leader sent when it appended an entry, as far as they were dropped or lost at random: each with
+/// its receiver and the event of its loss.
+pub(crate) fn lost_copies(run: &Run<'_>, proposal: Proposal) -> Vec<(NodeId, usize, LossReason)> {
     let sent = &run.event(proposal.event).sent;
-    let mut copies = LostCopies::default();
+    let mut copies = Vec::new();
     for index in proposal.event..run.end() {
-        for (id, why) in run.event(index).chance_losses() {
-            if let Some(to) = id.to.node()
-                && sent.contains(&(id, "AppendEntries"))
-            {
-                copies.receivers.insert(to);
-                copies.events.push(index);
-                copies.has_random_loss |= why == LossReason::Random;
-            }
-        }
+        let losses = run.event(index).chance_losses().filter(|(id, _)| sent.contains(&(*id, "AppendEntries")));
+        copies.extend(losses.filter_map(|(id, why)| Some((id.to.node()?, index, why))));
     }
     copies
 }
 
 /// Returns the nodes whose copies were lost.
 pub(crate) fn tell_lost_copies(run: &Run<'_>, account: &mut Account, proposal: Proposal, slot: u64) -> NodeSet {
-    let LostCopies { receivers, events, has_random_loss } = lost_copies(run, proposal);
-    let Proposal { leader, .. } = proposal;
-    account.tell(receivers.nonempty().map(|nodes| Finding::CopiesLost {
-        leader,
-        slot,
-        nodes,
-        dropped: !has_random_loss,
-    }));
-    account.cite(events);
-    receivers
+    let copies = lost_copies(run, proposal);
+    let nodes: NodeSet = copies.iter().map(|(receiver, ..)| *receiver).collect();
+    let dropped = copies.iter().all(|(.., why)| *why == LossReason::Manual);
+    account.tell(nodes.nonempty().map(|nodes| Finding::CopiesLost { leader: proposal.leader, slot, nodes, dropped }));
+    account.cite(copies.iter().map(|(_, event, _)| *event));
+    nodes
 }
 
 /// Tells why a leader did not get an entry to a majority before an event, if its links or its messages show why.
@@ -135,12 +118,8 @@ impl SlowCommit {
     pub(crate) fn of(run: &Run<'_>, proposal: Proposal, slot: u64) -> Option<SlowCommit> {
         let event = run.record.commit_event(slot)?;
         let follower = run.event(event).sender()?;
-        timing::is_slow(run.record.time_between(proposal.event, event)).then_some(SlowCommit {
-            proposal,
-            slot,
-            follower,
-            event,
-        })
+        let took = run.record.time_between(proposal.event, event);
+        timing::is_slow(took).then_some(SlowCommit { proposal, slot, follower, event })
     }
 
     /// The first message between the leader and that follower that was dropped or lost at random, with the event of

@@ -4,8 +4,7 @@ use std::ops::Range;
 
 use super::{cite, reach, timing};
 use crate::playground::view::DetailedView;
-use crate::playground::why::finding::Silence;
-use crate::playground::why::{Account, Attempt, Event, Finding, LeaderTerm, Run, Trigger};
+use crate::playground::why::{Account, Attempt, Event, Finding, LeaderTerm, Run, Silence, Trigger};
 use crate::protocol::{Mechanism, Point};
 use crate::sim::LossReason;
 use crate::types::{MessageId, NodeId, NodeSet};
@@ -44,11 +43,8 @@ pub(crate) fn tell_timeout(
     if run.event(event).timer_fired == Some(node) {
         account.tell(timed_out(run, node, event));
         let is_timing_suspect = matches!(silence, Some(Silence::NotYet | Silence::Gap(_)));
-        return if is_timing_suspect {
-            timing::bad_timing(run).stated(&[Point::HeartbeatTooRare]).or(rule)
-        } else {
-            rule
-        };
+        let timing = is_timing_suspect.then(|| timing::bad_timing(run));
+        return timing.and_then(|timing| timing.stated(&[Point::HeartbeatTooRare])).or(rule);
     }
 
     // The leader or an operator has asked for the election.

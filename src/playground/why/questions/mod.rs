@@ -16,7 +16,6 @@ mod violation;
 pub(super) use elections::{Prospect, candidacy};
 
 use super::diagnosis::Diagnosis;
-use super::experiments::Original;
 use super::finding::Finding;
 use super::question::{Asked, Question};
 use super::run::Run;
@@ -25,8 +24,7 @@ use crate::playground::view::NodeCard;
 use crate::protocol::Point;
 use crate::types::NodeId;
 
-/// Only with an `original` to copy can a diagnosis find that a write is lost.
-pub(super) fn diagnose(run: &Run<'_>, asked: Asked, original: Option<&Original<'_>>) -> Result<Diagnosis, String> {
+pub(super) fn diagnose(run: &Run<'_>, asked: Asked) -> Result<Diagnosis, String> {
     let diagnosis = match asked {
         Asked::Changes => changes::diagnose(run),
         Asked::About(Question::Leader) => leader::diagnose(run),
@@ -40,7 +38,7 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Asked, original: Option<&Original<'
         Asked::About(Question::Violation) => violation::diagnose(run),
         // A request decides for itself whether a violation is its subject.
         Asked::About(Question::Request { client, seq }) => {
-            return Ok(with_clock_drift(run, request::diagnose(run, client, seq, original)?));
+            return Ok(with_clock_drift(run, request::diagnose(run, client, seq)?));
         }
     };
 

@@ -6,6 +6,7 @@ use crate::playground::why::mechanisms::{cite, election, faults, gaps, progress,
 use crate::playground::why::subjects::{challenge, lag, leader, no_leader, overwrite, takeover};
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::Mechanism;
+use crate::protocol::view::Tally;
 use crate::types::{NodeId, NodeSet};
 
 pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
@@ -61,13 +62,8 @@ fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
     facts.add(Finding::Role(node));
     facts.add(follows(card));
     if let Some(tally) = &card.node.tally {
-        let voters = tally.voters;
-        facts.add(Finding::Tally {
-            node,
-            voters,
-            granted: tally.granted.and(voters),
-            refused: tally.refused.and(voters),
-        });
+        let Tally { voters, granted, refused, .. } = *tally;
+        facts.add(Finding::Tally { node, voters, granted: granted.and(voters), refused: refused.and(voters) });
         faults::note_own_faults(run, facts, node);
     }
 }

@@ -2,9 +2,8 @@
 
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::event::Rule;
-use crate::playground::why::finding::Quote;
 use crate::playground::why::mechanisms::{cite, election, faults, gaps, lost_terms, timeouts};
-use crate::playground::why::{Account, Diagnosis, Event, Facts, Finding, Run, Situation, Trigger};
+use crate::playground::why::{Account, Diagnosis, Event, Facts, Finding, Quote, Run, Situation, Trigger};
 use crate::protocol::Mechanism;
 use crate::types::NodeId;
 

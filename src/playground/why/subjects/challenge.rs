@@ -9,32 +9,21 @@ use crate::protocol::Mechanism;
 use crate::protocol::view::RoleMark;
 use crate::types::{NodeId, NodeSet};
 
-struct Challenge {
-    /// The start of the first election or pre-vote.
-    first: Trigger,
-    is_pre_vote_only: bool,
-    finding: Finding,
-}
-
-/// `None` unless a node has tried to lead since the event `since`.
-fn challenge_of(run: &Run<'_>, node: NodeId, leader: NodeId, since: usize) -> Option<Challenge> {
+/// The first election or else pre-vote of a node since the event `since`, and how many it has started.
+fn challenge_of(run: &Run<'_>, node: NodeId, leader: NodeId, since: usize) -> Option<(Trigger, Finding)> {
     let Some(first) = run.record.first_start(node, since..run.end()) else {
-        let (first, finding) = pre_votes(run, node, since..run.end())?;
-        return Some(Challenge { first, is_pre_vote_only: true, finding });
+        return pre_votes(run, node, since..run.end());
     };
     let count = run.record.starts(NodeSet::only(node), since..run.end()).count() as u64;
-    let finding = Finding::Challenger { node, leader, count, since: first.at };
-    Some(Challenge { first: Trigger { node, event: first.event }, is_pre_vote_only: false, finding })
+    Some((Trigger { node, event: first.event }, Finding::Challenger { node, leader, count, since: first.at }))
 }
 
 /// The first pre-vote of a node in these events, and the finding that none of them has led to an election.
 pub(crate) fn pre_votes(run: &Run<'_>, node: NodeId, during: Range<usize>) -> Option<(Trigger, Finding)> {
     let starts = run.record.events_with(node, "pre-vote-started", during);
     let event = *starts.first()?;
-    Some((
-        Trigger { node, event },
-        Finding::PreVotesOnly { node, count: starts.len() as u64, since: run.event(event).at },
-    ))
+    let finding = Finding::PreVotesOnly { node, count: starts.len() as u64, since: run.event(event).at };
+    Some((Trigger { node, event }, finding))
 }
 
 pub(crate) fn account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
@@ -42,7 +31,8 @@ pub(crate) fn account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<A
     let node = card.id;
     let leader = run.latest_leader().filter(|leader| leader.id != node)?;
     let since = record.since_following(node, run.end());
-    let Challenge { first, is_pre_vote_only, finding } = challenge_of(run, node, leader.id, since)?;
+    let (first, finding) = challenge_of(run, node, leader.id, since)?;
+    let is_pre_vote_only = matches!(finding, Finding::PreVotesOnly { .. });
 
     // A node whose pre-vote was refused is a follower until its next timeout.
     let is_between_pre_votes = is_pre_vote_only && card.node.leader.is_none();
@@ -88,19 +78,22 @@ fn has_just_lost_to(run: &Run<'_>, card: &NodeCard, leader: &NodeCard) -> bool {
     card.epoch_number() == won.epoch && last_timeout <= Some(won.event) && !run.is_unreachable(leader.id, card.id)
 }
 
-/// Tells of the last node whose timer has run out since an event, without ending the leader's term.
-pub(crate) fn tell_last_challenge(run: &Run<'_>, account: &mut Account, leader: NodeId, since: usize) -> Option<()> {
+/// Tells of the last node whose timer has run out in the term of a leader, without ending it.
+pub(crate) fn tell_last_challenge(run: &Run<'_>, account: &mut Account, leader: NodeId) -> Option<()> {
     let record = run.record;
-    let last = record.last_event(Event::is_election_timeout).filter(|last| run.has_votes() && *last >= since)?;
+    let term = record.leader_term(leader, run.end());
+    let last =
+        record.last_event(Event::is_election_timeout).filter(|last| run.has_votes() && term.events.contains(last))?;
     let node = run.event(last).timer_fired?;
     let followed_until = record.since_following(node, last);
     // A candidate that has only lost to this leader is no challenger, and neither is one that has replaced it.
-    if followed_until < since || record.last_win(run.end())?.node != leader {
+    if followed_until < term.events.start || record.last_win(run.end())?.node != leader {
         return None;
     }
-    let Challenge { first, is_pre_vote_only, finding } = challenge_of(run, node, leader, followed_until)?;
+    let (first, finding) = challenge_of(run, node, leader, followed_until)?;
+    let is_pre_vote_only = matches!(finding, Finding::PreVotesOnly { .. });
 
-    timeouts::tell_silence(run, account, &record.leader_term(leader, run.end()), Some(first));
+    timeouts::tell_silence(run, account, &term, Some(first));
     account.tell(timeouts::forced_timeout(run, first.event));
     account.tell(finding);
     tell_refusals(run, account, first);

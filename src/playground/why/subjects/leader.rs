@@ -3,12 +3,10 @@
 use super::{challenge, takeover};
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::NodeCard;
-use crate::playground::why::finding::Minority;
 use crate::playground::why::mechanisms::{cite, election, progress, reach, replicas, timeouts};
-use crate::playground::why::run::MAX_LOOKS;
-use crate::playground::why::{Account, Attempt, Facts, Finding, Run, Situation, find};
+use crate::playground::why::{Account, Attempt, Facts, Finding, MAX_LOOKS, Minority, Run, Situation, find};
 use crate::protocol::view::{Quorum, RoleMark};
-use crate::protocol::{Mechanism, Point, Topic};
+use crate::protocol::{Mechanism, Point};
 use crate::types::NodeId;
 
 /// The most important subject about the latest leader.
@@ -89,12 +87,7 @@ fn minority_account(run: &Run<'_>, facts: &Facts, minority: Minority) -> Account
         timeouts::tell_crash(run, &mut account, &run.record.leader_term(successor.node, run.end()));
     }
     if tell_lack_of_successor(run, facts, &mut account, minority).is_none() {
-        challenge::tell_last_challenge(
-            run,
-            &mut account,
-            leader,
-            run.record.leader_term(leader, run.end()).events.start,
-        );
+        challenge::tell_last_challenge(run, &mut account, leader);
     }
     cite::tell_rule(run, &mut account, &[Mechanism::KeepsLead, Mechanism::Commit]);
     account
@@ -144,7 +137,7 @@ fn stall_account(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -> Option<Acco
     let node = leader.id;
     let slot = leader.node.committed + 1;
     // The slot can be waiting for a disk, including that of the leader.
-    let needed = run.source.claims(Topic::Uncommitted(slot, Some(node))).waiting_for.with(node);
+    let needed = progress::next_commit(run, leader).waiting_for.with(node);
     let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
 
     let appended = run.record.arrival_of_slot(node, slot);
@@ -168,12 +161,8 @@ fn forgotten_commits_account(run: &Run<'_>, leader: &NodeCard) -> Option<Account
         return None;
     }
 
-    let mut account = Account::since(
-        run,
-        Some(restart),
-        Situation::Ordinary("commits-forgotten"),
-        Finding::CommitsForgotten(leader.id),
-    );
+    let headline = Finding::CommitsForgotten(leader.id);
+    let mut account = Account::since(run, Some(restart), Situation::Ordinary("commits-forgotten"), headline);
     account.cite(run.record.last_stop(leader.id, restart));
     cite::tell_rule(run, &mut account, &[Mechanism::Persistence]);
     if let Some(won) = run.election_of(leader.id) {
@@ -228,7 +217,7 @@ pub(crate) fn tell_why_still_leader(run: &Run<'_>, account: &mut Account, won: &
         tell_outage(run, account, won.node, &interventions);
     }
     election::tell_failed_transfer(run, account, during.clone());
-    challenge::tell_last_challenge(run, account, won.node, during.start);
+    challenge::tell_last_challenge(run, account, won.node);
     account.tell(remaining_majority(run, won));
     if is_survival_the_news {
         account.tell(reach::heartbeats_heard(run, won.node));

@@ -79,11 +79,7 @@ pub(crate) fn tell_overwrite(
         if let Some(proposal) = proposal
             && reach::past_minority(run, proposal.leader, proposal.event..won.event).is_none()
         {
-            timeouts::tell_crash(
-                run,
-                account,
-                &LeaderTerm { leader: proposal.leader, events: proposal.event..won.event },
-            );
+            timeouts::tell_crash(run, account, &proposal.term_until(won.event));
         }
         lost_terms::tell_choice_of_winner(run, account, won);
         account.tell(election::win_regarding(run, won, entry));

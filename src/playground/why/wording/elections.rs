@@ -1,6 +1,6 @@
 //! The sentences about leaders and elections that have several forms.
 
-use super::phrases::{self, absence_name, leader_role, names, range, times};
+use super::phrases::{self, leader_role, names, range, times};
 use crate::playground::why::Run;
 use crate::playground::why::claim::{rounded, rounded_time};
 use crate::playground::why::finding::{
@@ -67,9 +67,9 @@ pub(super) fn leader_unheard(run: &Run<'_>, leader: NodeId, nodes: NodeSet, sile
 pub(super) fn transfer_failed(leader: NodeId, target: NodeId, failure: TransferFailure, at: Time) -> Sentence {
     let (how, reason) = match failure {
         TransferFailure::TimeoutNowLost => ("lost", "did not get the TimeoutNow that tells it to start an election"),
-        TransferFailure::Absent(Absence::Down) => (absence_name(Absence::Down), "was down"),
-        TransferFailure::Absent(Absence::Paused) => (absence_name(Absence::Paused), "was paused"),
-        TransferFailure::Absent(Absence::CutOff) => (absence_name(Absence::CutOff), "was cut off from it"),
+        TransferFailure::Absent(Absence::Down) => ("down", "was down"),
+        TransferFailure::Absent(Absence::Paused) => ("paused", "was paused"),
+        TransferFailure::Absent(Absence::CutOff) => ("cut-off", "was cut off from it"),
         TransferFailure::Behind => ("behind", "had not acknowledged all entries"),
         TransferFailure::Late => ("late", "did not take over in time"),
     };
@@ -120,16 +120,6 @@ pub(super) fn reaches_minority(run: &Run<'_>, minority: Minority) -> Sentence {
         voters.len(),
         if 2 * reached.len() > voters.len() { "quorum" } else { "majority" }
     )
-}
-
-pub(super) fn no_elections(run: &Run<'_>) -> Sentence {
-    if run.has_votes() {
-        claim!("no-elections"(), "No node has reported an election.")
-    } else if run.words.has_elections() {
-        claim!("no-elections"(), "No node has reported any {}.", run.words.lead_attempts)
-    } else {
-        claim!("no-elections"(), "No node has taken over as the {}.", leader_role(run))
-    }
 }
 
 pub(super) fn elections_counted(run: &Run<'_>, since: Time, until: Time, started: u64, won: u64) -> Sentence {

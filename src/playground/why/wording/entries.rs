@@ -98,13 +98,9 @@ fn way_to_lead(run: &Run<'_>, future: &Future) -> WayToLead {
 
 /// Words a future in which the entry that `holder` has in `slot` is overwritten.
 pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, future: &Future) -> Sentence {
-    let Future { node, epoch, .. } = future;
-    let votes = future.votes;
-    let crashes = future.crashes;
-    let crash = future
-        .crashes
-        .nonempty()
-        .map(|nodes| format!(" if a crash hits {} before it is on disk there", names(run, nodes)));
+    let Future { node, ref epoch, votes, crashes, .. } = *future;
+    let crash =
+        crashes.nonempty().map(|nodes| format!(" if a crash hits {} before it is on disk there", names(run, nodes)));
     let condition = crash.unwrap_or_default();
     match way_to_lead(run, future) {
         WayToLead::Elected { win, restarted } => claim!(
@@ -133,8 +129,7 @@ pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, futur
 
 /// Words a future in which the entry that `holder` has in `slot` is committed.
 pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future: &Future) -> Sentence {
-    let Future { node, epoch, .. } = future;
-    let votes = future.votes;
+    let Future { node, ref epoch, votes, .. } = *future;
     match way_to_lead(run, future) {
         WayToLead::Elected { win, restarted } => claim!(
             "can-be-committed"(slot, holder, node, epoch, votes, restarted),

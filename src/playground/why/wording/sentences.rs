@@ -38,9 +38,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             "disk-slow"(node, write = run.source.delays(node, node).1),
             "A write to {node}'s disk takes {write}."
         ),
-        ClocksDrift(nodes) => {
-            claim!("clocks-drift"(nodes), "Clock drift changes the timeouts of {nodes}.")
-        }
+        ClocksDrift(nodes) => claim!("clocks-drift"(nodes), "Clock drift changes the timeouts of {nodes}."),
         SlowLink { from, to } => claim!(
             "link-slow"(from, to, latency = run.source.delays(from, to).0),
             "A message from {from} to {to} takes {latency}."
@@ -244,7 +242,11 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         ),
 
         // Elections that have taken place.
-        NoElections { since: None } => elections::no_elections(run),
+        NoElections { since: None } => match (run.has_votes(), words.has_elections()) {
+            (true, _) => claim!("no-elections"(), "No node has reported an election."),
+            (false, true) => claim!("no-elections"(), "No node has reported any {}.", words.lead_attempts),
+            (false, false) => claim!("no-elections"(), "No node has taken over as the {}.", leader_role(run)),
+        },
         NoElections { since: Some(since) } => {
             claim!("no-elections"(since), "No {} has begun or ended since {since}.", phrases::attempts(run, 1))
         }

@@ -253,19 +253,19 @@ impl Judge<'_> {
         let leader: NodeId = self.get("leader");
         let from: NodeId = self.get("from");
         let at: Time = self.get("at");
-        let deposal =
+        let step_down =
             self.history.last_frame(|it| it.at == at && it.before(leader).leads && !it.after(leader).leads)?;
-        let term = deposal.after(leader).epoch;
-        let epoch_of_message = deposal.arrival(from, leader)?.message.epoch.as_ref()?.number;
-        if term != self.number("term") || term != epoch_of_message || term <= deposal.before(leader).epoch {
+        let term = step_down.after(leader).epoch;
+        let epoch_of_message = step_down.arrival(from, leader)?.message.epoch.as_ref()?.number;
+        if term != self.number("term") || term != epoch_of_message || term <= step_down.before(leader).epoch {
             return Some(false);
         }
         if !self.get::<bool>("reconnected") {
             return Some(true);
         }
 
-        let elected = self.history.start_of_lead(leader, deposal.steps)?;
-        let mut repairs = self.history.frames_between(elected, deposal.steps).to_vec();
+        let elected = self.history.start_of_lead(leader, step_down.steps)?;
+        let mut repairs = self.history.frames_between(elected, step_down.steps).to_vec();
         repairs.retain(|frame| REPAIRS.iter().any(|kind| frame.has(kind)));
         let are_in_touch = |view: Rc<View>| reached_by(&view, leader).contains(from);
         Some(repairs.iter().rev().any(|repair| {

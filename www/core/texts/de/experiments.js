@@ -111,19 +111,19 @@ export function listed(list) {
 }
 
 /** @param {Values} values */
-function nameOrigins({ origins, originCount, startsWithProlonger, doubtful }) {
+function nameOrigins({ origins, originCount, startsWithSustaining, doubtful }) {
   if (originCount === 0) return '';
   const isOne = originCount === 1;
-  if (startsWithProlonger) return `Am Anfang ${isOne ? 'stand' : 'standen'} ${listed(origins)}.`;
+  if (startsWithSustaining) return `Am Anfang ${isOne ? 'stand' : 'standen'} ${listed(origins)}.`;
   if (doubtful) return `${isOne ? 'Eine mögliche Ursache ist' : 'Mögliche Ursachen sind'} ${listed(origins)}.`;
   return `${isOne ? 'Die Ursache ist' : 'Die Ursachen sind'} ${listed(origins)}.`;
 }
 
 /** @param {Values} values */
-function nameProlongers({ prolongers, prolongerCount, lasts, recurs, doubtful }) {
-  if (prolongerCount === 0) return '';
-  const isOne = prolongerCount === 1;
-  const subject = capitalize(listed(prolongers));
+function nameSustaining({ sustaining, sustainingCount, lasts, recurs, doubtful }) {
+  if (sustainingCount === 0) return '';
+  const isOne = sustainingCount === 1;
+  const subject = capitalize(listed(sustaining));
   if (lasts && !doubtful) return `${subject} ${isOne ? 'hält' : 'halten'} diesen Zustand aufrecht.`;
   if (recurs && !doubtful) return `${subject} ${isOne ? 'führte' : 'führten'} erneut dazu.`;
   return `${subject} ${isOne ? 'hat' : 'haben'} diesen Zustand ${doubtful ? 'vielleicht ' : ''}verlängert.`;
@@ -136,9 +136,9 @@ function nameProlongers({ prolongers, prolongerCount, lasts, recurs, doubtful })
  */
 function nameCauses(values) {
   // A series of events that is over is told in its order.
-  const startsWithProlonger = values.startsWithProlonger && (values.lasts || !values.recurs);
-  const sentences = [nameOrigins({ ...values, startsWithProlonger }), nameProlongers(values)];
-  if (startsWithProlonger) sentences.reverse();
+  const startsWithSustaining = values.startsWithSustaining && (values.lasts || !values.recurs);
+  const sentences = [nameOrigins({ ...values, startsWithSustaining }), nameSustaining(values)];
+  if (startsWithSustaining) sentences.reverse();
   return sentences.filter(Boolean).join(' ');
 }
 

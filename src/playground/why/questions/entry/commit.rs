@@ -2,10 +2,10 @@
 
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, NodeCard};
-use crate::playground::why::finding::{Commit, Quote};
+use crate::playground::why::finding::Commit;
 use crate::playground::why::mechanisms::{cite, election, gaps, lost_terms, reach, replicas, serving, timeouts};
 use crate::playground::why::subjects::overwrite;
-use crate::playground::why::{Account, Finding, LeaderTerm, Run, Situation};
+use crate::playground::why::{Account, Finding, LeaderTerm, Quote, Run, Situation};
 use crate::protocol::Mechanism;
 use crate::protocol::view::Slot;
 use crate::types::NodeSet;
@@ -71,10 +71,9 @@ fn tell_survival(run: &Run<'_>, account: &mut Account, entry: &Slot, committed: 
     account.cite([won.event]);
     if let Some(proposal) = run.record.proposal_of(entry) {
         replicas::tell_failed_replication(run, account, entry, won.event);
-        account.tell(
-            run.view_after(won.event, Some(entry.index)).map(|view| replicas::past_holders(&view, won.node, entry)),
-        );
-        let term = LeaderTerm { leader: proposal.leader, events: proposal.event..won.event };
+        let at_win = run.view_after(won.event, Some(entry.index));
+        account.tell(at_win.map(|view| replicas::past_holders(&view, won.node, entry)));
+        let term = proposal.term_until(won.event);
         timeouts::tell_crash(run, account, &term);
         timeouts::tell_resignation(run, account, &term);
     }
@@ -124,11 +123,8 @@ fn tell_skipped_retry(run: &Run<'_>, account: &mut Account, slot: u64) {
 /// Tells how a committed entry has outlasted its leader.
 fn tell_successor(run: &Run<'_>, account: &mut Account, entry: &Slot, Commit { event, leader, .. }: Commit) {
     let successor = run.record.wins().find(|won| won.event > event && won.predecessor == Some(leader));
-    timeouts::tell_crash(
-        run,
-        account,
-        &LeaderTerm { leader, events: event..successor.map_or(run.end(), |won| won.event) },
-    );
+    let term = LeaderTerm { leader, events: event..successor.map_or(run.end(), |won| won.event) };
+    timeouts::tell_crash(run, account, &term);
     if let Some(won) = successor {
         lost_terms::tell_choice_of_winner(run, account, won);
         account.tell_of(won.event, election::win_regarding(run, won, entry));

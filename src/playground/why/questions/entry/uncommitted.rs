@@ -34,12 +34,8 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
         safety = search_for_overwrite(run, holder, entry);
         facts.add(safety.clone());
     }
-    progress::note_uncommitted(
-        run,
-        &mut facts,
-        if run.source.decides_slots_separately() { asked_node } else { Some(holder) },
-        slot,
-    );
+    let viewpoint = if run.source.decides_slots_separately() { asked_node } else { Some(holder) };
+    progress::note_uncommitted(run, &mut facts, viewpoint, slot);
 
     // These come after the reason, which must be among the first sentences.
     facts.add(possible(run, holder, entry, EntryFate::Committed));
@@ -130,7 +126,7 @@ fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, saf
 
     // An entry on its usual way needs no cause, and one on a majority waits for a rule and not for a fault.
     let is_cut_off = leader.is_none_or(|leader| reach::minority_of(run.view, leader).is_some());
-    let has_lost_copies = proposal.is_some_and(|proposal| !replicas::lost_copies(run, proposal).receivers.is_empty());
+    let has_lost_copies = proposal.is_some_and(|proposal| !replicas::lost_copies(run, proposal).is_empty());
     let is_slow = run.is_notable(run.view.now.since(account.began.at));
     let is_on_majority = run.view.unmet_quorum(node, holders).is_none() && !facts.states(Point::CopiesMissing);
     if (is_cut_off || has_lost_copies || is_slow) && !is_on_majority {

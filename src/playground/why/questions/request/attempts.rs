@@ -1,7 +1,5 @@
 //! Tells what became of the earlier attempts of a request, whether it still waits or was answered late.
 
-use std::ops::RangeInclusive;
-
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::finding::AttemptFailure;
 use crate::playground::why::mechanisms::{cite, faults, reach};
@@ -32,10 +30,8 @@ pub(super) fn last_client_line<'a>(
     kind: &str,
 ) -> Option<(usize, &'a LoggedEvent)> {
     let is_it = |line: &&LoggedEvent| line.kind == kind && line.line.who == Some(request.client.into());
-    run.record
-        .events_of_request(request)
-        .rev()
-        .find_map(|index| Some((index, run.event(index).lines.iter().find(is_it)?)))
+    let during = run.record.events_of_request(request);
+    during.rev().find_map(|index| Some((index, run.event(index).lines.iter().find(is_it)?)))
 }
 
 /// `appends` is not empty. `waiting` is false if the node no longer tries to commit them.
@@ -65,9 +61,8 @@ pub(super) fn tell_vain_attempts(run: &Run<'_>, account: &mut Account, request: 
 
 /// Tells the last loss of a message after which the client timed out, or else the last attempt that failed.
 pub(super) fn tell_setback(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-    let first = run.record.events_of_request(request).start;
     if let Some((timed_out, _)) = last_client_line(run, request, TIMED_OUT)
-        && let Some((index, id)) = last_lost_message(run, request, first..=timed_out)
+        && let Some((index, id)) = last_lost_message(run, request, timed_out)
     {
         account.cite([index, timed_out]);
         tell_detour(run, account, request, index);
@@ -79,8 +74,8 @@ pub(super) fn tell_setback(run: &Run<'_>, account: &mut Account, request: &Logge
     for (failure, kind, mechanism) in FAILURES {
         let Some((index, line)) = last_client_line(run, request, kind) else { continue };
         let node = line.node_named("node")?;
-        account
-            .tell_of(index, Finding::AttemptFailed { client: request.client, node, failure, at: run.event(index).at });
+        let at = run.event(index).at;
+        account.tell_of(index, Finding::AttemptFailed { client: request.client, node, failure, at });
         cite::tell_rule(run, account, &[mechanism]);
         return Some(());
     }
@@ -101,12 +96,9 @@ pub(super) fn tell_detour(run: &Run<'_>, account: &mut Account, request: &Logged
     account.tell((run.record.events_of_request(request).start..=end).rev().find_map(detour_in));
 }
 
-/// The last attempt of a request, or result of it, that was lost in these events, with the event of its loss.
-fn last_lost_message(
-    run: &Run<'_>,
-    request: &LoggedRequest,
-    during: RangeInclusive<usize>,
-) -> Option<(usize, MessageId)> {
+/// The last attempt of a request, or result of it, that was lost up to the event `end`, with the event of its loss.
+fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: usize) -> Option<(usize, MessageId)> {
+    let during = run.record.events_of_request(request).start..=end;
     let client = Process::Client(request.client);
 
     // An earlier request of the client can still have had a message on its way.

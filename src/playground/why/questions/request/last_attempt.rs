@@ -1,5 +1,6 @@
 //! Follows the last attempt of a waiting client through the record: its request, any forwarding, and the response.
 
+use super::logged::Logged;
 use crate::playground::why::mechanisms::{cite, faults, progress};
 use crate::playground::why::{Event, Facts, Finding, Run};
 use crate::protocol::{Point, Topic};
@@ -14,17 +15,11 @@ struct Arrival {
 
 /// Notes what became of the request that the client sent last, and of the response to it.
 ///
-/// If `is_in_progress`, earlier facts have shown that a node is still working on the request. Then no response is due,
+/// If it is pending, earlier facts have shown that a node is still working on the request. Then no response is due,
 /// and only the way of the request is told.
-pub(super) fn note_last_attempt(
-    run: &Run<'_>,
-    facts: &mut Facts,
-    client: ClientId,
-    is_in_progress: bool,
-    is_logged: bool,
-) {
+pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: ClientId, logged: &Logged) {
     let Some((first, end)) = follow_request(run, facts, client) else { return };
-    if is_in_progress {
+    if logged.is_pending {
         follow_read_index(run, facts, end);
         return;
     }
@@ -55,7 +50,7 @@ pub(super) fn note_last_attempt(
         faults::note_claims(run, facts, run.source.claims(Topic::Busy(node)));
     }
     if response.is_none() {
-        note_no_response(run, facts, client, end, is_logged);
+        note_no_response(run, facts, client, end, logged);
     }
 }
 
@@ -105,13 +100,8 @@ fn sent_since<'a>(run: &Run<'a>, since: usize) -> impl DoubleEndedIterator<Item 
 }
 
 /// Notes why a node that received a request has sent no response: it has forgotten the request, or is still waiting.
-fn note_no_response(
-    run: &Run<'_>,
-    facts: &mut Facts,
-    client: ClientId,
-    Arrival { event, node }: Arrival,
-    is_logged: bool,
-) {
+fn note_no_response(run: &Run<'_>, facts: &mut Facts, client: ClientId, arrival: Arrival, logged: &Logged) {
+    let Arrival { event, node } = arrival;
     cite::note_event(run, facts, event, None);
     if let Some(index) = (event + 1..run.end()).find(|index| forgets_requests(run.event(*index), node)) {
         cite::note_event(run, facts, index, None);
@@ -124,7 +114,7 @@ fn note_no_response(
     }
     // Such a protocol says nothing about the request.
     if !run.words.has_elections() {
-        facts.add(Finding::Unanswered { client, node, at: run.event(event).at, logged: is_logged });
+        facts.add(Finding::Unanswered { client, node, at: run.event(event).at, logged: logged.place.is_some() });
         faults::note_stopped(run, facts, NodeSet::only(node));
         faults::note_unreachable(run, facts, node, run.all_nodes());
     }

@@ -7,7 +7,7 @@ use crate::playground::why::finding::{Wait, WaitedFor};
 use crate::playground::why::mechanisms::{cite, election, reach, replicas, serving, timeouts, timing};
 use crate::playground::why::run::NOTABLE_PART;
 use crate::playground::why::{
-    Account, Event, Facts, Finding, LeaderTerm, LoggedRequest, Proposal, Run, Situation, find,
+    Account, Event, Facts, Finding, IndexChange, LeaderTerm, LoggedRequest, Proposal, Run, Situation, find,
 };
 use crate::protocol::{Mechanism, Value};
 use crate::types::{NodeId, Span};
@@ -36,14 +36,8 @@ pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> 
 
     let mut account = Account::new(Situation::Late(request.name()), late_since(run, request), headline);
     account.cite([arrival, sent]);
-    tell_delay(
-        run,
-        &mut account,
-        request,
-        sent..arrival,
-        longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0),
-        facts,
-    );
+    let notable_wait = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
+    tell_delay(run, facts, &mut account, request, notable_wait);
     if let Some(retry) = serving::skipped_retry_of(run, request) {
         account.tell_of(retry.event, retry.finding(run));
     }
@@ -56,14 +50,9 @@ pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> 
 }
 
 /// Tells what held a request up in the events before its answer. `wait` is its longest wait, if that is notable.
-fn tell_delay(
-    run: &Run<'_>,
-    account: &mut Account,
-    request: &LoggedRequest,
-    during: Range<usize>,
-    wait: Option<Wait>,
-    facts: &Facts,
-) {
+fn tell_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, wait: Option<Wait>) {
+    let mut during = run.record.events_of_request(request);
+    during.end -= 1;
     let has_vain_attempts = tell_vain_attempts(run, account, request);
     tell_weak_leader(run, account, during.clone());
 
@@ -168,7 +157,7 @@ fn for_commit(run: &Run<'_>, request: &LoggedRequest, during: RangeInclusive<usi
 
     let before_commit = *during.start()..commit.event;
     let appended = if run.words.has_elections() {
-        committed_proposal(run, request, slot, commit.node, before_commit)?
+        committed_proposal(run, request, slot, commit)?
     } else {
         // These protocols report no proposals. While the leader stays, the slot holds only this one request.
         let has_election = record.attempts.iter().any(|attempt| before_commit.contains(&attempt.event));
@@ -178,19 +167,13 @@ fn for_commit(run: &Run<'_>, request: &LoggedRequest, during: RangeInclusive<usi
     Some(between(WaitedFor::Commit(slot), run.event(appended), run.event(commit.event)))
 }
 
-/// The event that proposed the entry which `leader` committed at the end of these events, if that is certain. Several
-/// leaders can have proposed the same request for the same slot.
-fn committed_proposal(
-    run: &Run<'_>,
-    request: &LoggedRequest,
-    slot: u64,
-    leader: NodeId,
-    before_commit: Range<usize>,
-) -> Option<usize> {
+/// The event that proposed the entry of a commit, if that is certain. Several leaders
+/// can have proposed the same request for the same slot.
+fn committed_proposal(run: &Run<'_>, request: &LoggedRequest, slot: u64, commit: &IndexChange) -> Option<usize> {
+    let IndexChange { event: committed, node: leader, .. } = *commit;
     let events = &run.record.events;
-    let committed = before_commit.end;
-    let proposals: Vec<usize> =
-        before_commit.filter(|index| events[*index].proposes(&request.request.command, slot)).collect();
+    let before_commit = run.record.events_of_request(request).start..committed;
+    let proposals = Vec::from_iter(before_commit.filter(|it| events[*it].proposes(&request.request.command, slot)));
     if let [only] = proposals[..] {
         return Some(only);
     }

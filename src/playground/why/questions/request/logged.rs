@@ -11,7 +11,7 @@ pub(super) struct Logged {
     pub place: Option<(NodeId, u64)>,
     pub committed: Option<Finding>,
     pub superseded: Option<Finding>,
-    /// Whether a leader is still trying to commit it.
+    /// Whether a node is still working on it.
     pub is_pending: bool,
 }
 

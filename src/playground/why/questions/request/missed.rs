@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::kv::Command;
 use crate::playground::why::mechanisms::{cite, serving};
 use crate::playground::why::subjects::violation;
-use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Original, Run, Situation, Stamp, experiments};
+use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Run, Situation, Stamp, experiments};
 use crate::protocol::Mechanism;
 use crate::types::Time;
 
@@ -14,12 +14,8 @@ pub(super) fn stale_read_account(run: &Run<'_>, read: &LoggedRequest) -> Option<
     let missed = run.record.requests.missed_write(read)?;
     let (_, Stamp { at, .. }) = missed.result()?;
     let get = read.command();
-    account(
-        run,
-        read,
-        missed,
-        Finding::StaleRead { read: read.name(), get, writer: missed.client, write: missed.command(), at },
-    )
+    let headline = Finding::StaleRead { read: read.name(), get, writer: missed.client, write: missed.command(), at };
+    account(run, read, missed, headline)
 }
 
 /// `None` unless the request is a write that a later get has missed.
@@ -51,18 +47,13 @@ fn account(run: &Run<'_>, read: &LoggedRequest, write: &LoggedRequest, headline:
 
 /// `None` unless no get has missed an acknowledged write yet, but one that is sent now would. Only an experiment can show
 /// that.
-pub(super) fn lost_write_account(
-    run: &Run<'_>,
-    facts: &Facts,
-    write: &LoggedRequest,
-    original: &Original<'_>,
-) -> Option<Account> {
+pub(super) fn lost_write_account(run: &Run<'_>, facts: &Facts, write: &LoggedRequest) -> Option<Account> {
     if run.record.requests.read_that_missed(write).is_some() {
         return None;
     }
     let situation = Situation::LostWrite(write.name());
     let now = Stamp { at: run.view.now, steps: run.view.steps };
-    let headline = experiments::try_new_read(run, situation, now, original)?;
+    let headline = experiments::try_new_read(run, situation, now)?;
     let mut account = Account::new(situation, now, Finding::Tested(Box::new(headline)));
 
     let acknowledged = run.record.ends_of(write).next();

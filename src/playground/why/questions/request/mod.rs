@@ -9,24 +9,19 @@ mod missed;
 mod waiting;
 
 use crate::playground::why::mechanisms::cite;
-use crate::playground::why::{Diagnosis, Facts, Finding, Original, RequestName, Run};
+use crate::playground::why::{Diagnosis, Facts, Finding, RequestName, Run};
 use crate::types::ClientId;
 
 /// Without `seq`, the question is about the client's latest request.
-pub(super) fn diagnose(
-    run: &Run<'_>,
-    client: ClientId,
-    seq: Option<u64>,
-    original: Option<&Original<'_>>,
-) -> Result<Diagnosis, String> {
+pub(super) fn diagnose(run: &Run<'_>, client: ClientId, seq: Option<u64>) -> Result<Diagnosis, String> {
     let clients = &run.view.clients;
     let card = clients
         .get(client.index())
         .ok_or_else(|| format!("there is no {client}: expected c1 to c{}", clients.len()))?;
     let running = card.running.as_ref();
     let latest = running.map(|running| running.seq).or(card.last.as_ref().map(|last| last.seq));
+    let mut facts = Facts::default();
     let Some(seq) = seq.or(latest) else {
-        let mut facts = Facts::default();
         facts.add(Finding::NoRequest(client));
         return Ok(Diagnosis::new(run, None, facts));
     };
@@ -39,10 +34,9 @@ pub(super) fn diagnose(
         return Ok(waiting::diagnose(run, card, running));
     }
     let Some(arrival) = run.record.last_event(|event| event.answered.contains(&(client, seq))) else {
-        let mut facts = Facts::default();
         facts.add(Finding::Answered(name));
         cite::note_unrecorded(run, &mut facts);
         return Ok(Diagnosis::new(run, None, facts));
     };
-    Ok(answered::diagnose(run, name, arrival, original))
+    Ok(answered::diagnose(run, name, arrival))
 }

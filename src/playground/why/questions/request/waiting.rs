@@ -27,10 +27,11 @@ pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningReques
     let holds = run.source.claims(Topic::HeldRequest(client, seq));
     let is_held = !holds.list.is_empty();
     faults::note_claims(run, &mut facts, holds);
-    let logged = note_entry(run, &mut facts, request);
+    let mut logged = note_entry(run, &mut facts, request);
+    logged.is_pending |= is_held;
 
     if running.to.is_some() {
-        note_last_attempt(run, &mut facts, client, is_held || logged.is_pending, logged.place.is_some());
+        note_last_attempt(run, &mut facts, client, &logged);
     } else if running.busy
         && let Some(node) = card.leader
     {
@@ -48,21 +49,14 @@ pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningReques
     let account = run.record.requests.find(client, seq).map(|request| {
         let mut account = Account::new(Situation::Waiting(request.name()), late_since(run, request), waiting);
         account.cite(run.record.ends_of(request));
-        tell_wait(run, &facts, &mut account, request, logged, attempts);
+        tell_wait(run, &facts, &mut account, request, logged);
         account
     });
     Diagnosis::new(run, account, facts)
 }
 
 /// Tells where a request is stuck.
-fn tell_wait(
-    run: &Run<'_>,
-    facts: &Facts,
-    account: &mut Account,
-    request: &LoggedRequest,
-    logged: Logged,
-    attempts: u64,
-) {
+fn tell_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, logged: Logged) {
     if let Some(missing) = facts.stated(&[Point::ReadIndexMissing]) {
         account.tell(find!(facts, MessageLost { .. }).unwrap_or(missing));
         return cite::tell_rule(run, account, &[Mechanism::FollowerRead]);
@@ -77,7 +71,8 @@ fn tell_wait(
 
     // The lack of a leader does not hold up a local read, or a first attempt that is still in flight.
     let is_uncommitted = logged.place.is_some() && logged.committed.is_none() && logged.superseded.is_none();
-    let is_on_its_way = attempts == 1 && !is_uncommitted && find!(facts, InFlight { .. }).is_some();
+    let is_first_attempt = find!(facts, Waiting { attempts: 1, .. }).is_some();
+    let is_on_its_way = is_first_attempt && !is_uncommitted && find!(facts, InFlight { .. }).is_some();
     if run.lacks_leader() && !is_on_its_way && !serving::is_local_read(run, request) {
         return tell_lack_of_leader(run, facts, account);
     }
@@ -85,7 +80,7 @@ fn tell_wait(
     // A retry that reached the leader would be the entry of its own term that it lacks.
     if facts.lack_own_entry()
         && let Some(leader) = run.latest_leader()
-        && run.view.is_link_cut(request.client.into(), leader.id.into())
+        && run.view.is_cut(request.client, leader.id)
     {
         account.tell(facts.stated(&[Point::EarlierTerm]));
         account.tell(replicas::no_own_entry(run));
@@ -99,7 +94,7 @@ fn tell_wait(
     if is_uncommitted || facts.stated(&COMMIT_WAITS).is_some() {
         return tell_pending_commit(run, facts, account, request, &logged);
     }
-    tell_exchange(run, facts, account, request, logged.committed);
+    tell_exchange(run, facts, account, request, logged);
 }
 
 fn tell_lack_of_leader(run: &Run<'_>, facts: &Facts, account: &mut Account) {
@@ -121,11 +116,8 @@ fn tell_pending_commit(run: &Run<'_>, facts: &Facts, account: &mut Account, requ
     };
     let appends = run.record.appends(request, node);
     let first = appends.first().copied();
-    account.tell(if appends.len() > 1 {
-        Some(appended(run, node, &appends, true))
-    } else {
-        find!(facts, InLog { .. })
-    });
+    let repeated = (appends.len() > 1).then(|| appended(run, node, &appends, true));
+    account.tell(repeated.or_else(|| find!(facts, InLog { .. })));
     account.cite(first.or(run.record.arrival_of_slot(node, slot)));
 
     // Retries are appended behind the first attempt, which is the one that holds them all up.
@@ -135,17 +127,11 @@ fn tell_pending_commit(run: &Run<'_>, facts: &Facts, account: &mut Account, requ
 }
 
 /// No commit is pending, so what remains is the exchange between the client and the nodes.
-fn tell_exchange(
-    run: &Run<'_>,
-    facts: &Facts,
-    account: &mut Account,
-    request: &LoggedRequest,
-    committed: Option<Finding>,
-) {
+fn tell_exchange(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, logged: Logged) {
     let setback = find!(facts, TurnedAway(_), MessageLost { .. }, MessageHeld { .. }, Unanswered { .. });
     if setback.is_some() || find!(facts, Abandoned { .. }).is_some() {
         let is_turned_away = matches!(setback, Some(Finding::TurnedAway(_)));
-        account.tell(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)).or(committed));
+        account.tell(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)).or(logged.committed));
         tell_detour(run, account, request, run.end() - 1);
         account.tell(setback);
         account.tell(find!(facts, LinkCut { .. }, LinkLossy { .. }, Down(_), Paused(_)));
