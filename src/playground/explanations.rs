@@ -11,6 +11,7 @@ use crate::kv::ShownKeys;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::RunState;
 use crate::playground::view::{DetailedView, OptionCard, ShownMessages};
+use crate::protocol::{Claims, Topic};
 use crate::sim::Refused;
 
 /// How many steps before the moment of the question are recorded. Their replay takes a few tenths of a second.
@@ -53,9 +54,7 @@ impl Explanations<'_> {
 
     /// Why a choice of a question to a learner is right or wrong. Any node that the topic names must exist.
     pub(crate) fn quiz_reason(&self, topic: QuizTopic) -> Result<Vec<Claim>, String> {
-        let view_after = |steps, from_slot| self.view_after(steps, from_slot);
-        let history = History { breaches: &self.breaches, view_after: &view_after };
-        why::quiz_reason((self.cluster.present().explain_source(), &self.record), history, topic)
+        why::quiz_reason((self.cluster.present().explain_source(), &self.record), self, topic)
     }
 
     pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
@@ -77,12 +76,20 @@ impl Explanations<'_> {
 
     fn answer_with(&self, asked: Asked, original: Option<&Original<'_>>) -> Result<Explained, Refused> {
         let run = self.cluster.present().explain_source();
-        let view_after = |steps, from_slot| self.view_after(steps, from_slot);
-        let history = History { breaches: &self.breaches, view_after: &view_after };
-        Ok(why::explain((run, &self.record), Some(history), original, asked)?)
+        Ok(why::explain((run, &self.record), Some(self), original, asked)?)
+    }
+}
+
+impl History for Explanations<'_> {
+    fn breaches(&self) -> &[Finding] {
+        &self.breaches
     }
 
-    /// The cluster after so many steps, with its logs from a slot on.
+    fn claims_after(&self, steps: u64, topic: Topic<'_>) -> Option<Claims> {
+        let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
+        Some(past.present().explain_source().claims(topic))
+    }
+
     fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
         let mut known = self.past_views.borrow_mut();
         if let Some(past) = known.iter().find(|past| past.steps == steps && past.from_slot == from_slot) {

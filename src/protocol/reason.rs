@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use crate::protocol::{Mechanism, NodeName, Protocol, Sentence, StatedRule, claim};
-use crate::types::{ClientId, NodeId, NodeSet, Spread};
+use crate::types::{ClientId, NodeId, NodeSet, Spread, Time};
 
 /// The state of the cluster that a protocol explains.
 pub struct ClusterState<'a, P: Protocol> {
@@ -87,7 +87,28 @@ pub enum Topic<'a> {
     Repeated,
     /// The general rule for a mechanism.
     Rule(Mechanism),
+    /// Which nodes ever try to lead, if not all do. The answer is in `electable`.
+    Candidates,
+    /// A new leader has proposed a command again that some of its supporters had accepted.
+    #[doc(hidden)]
+    Adopted { leader: NodeId, slot: u64, command: &'a str, from: NodeSet },
+    /// These nodes have had to give up so many attempts to lead.
+    #[doc(hidden)]
+    Duel { nodes: NodeSet, count: u64, since: Time },
+    /// Which node is meant to lead this epoch.
+    Turn(u64),
+    /// What follows from the fact that these nodes hear nothing from their leader.
+    Unreached(NodeSet),
+    /// A node has removed a command from its log, when it `restarted` or else when its timer ran out.
+    #[doc(hidden)]
+    Withdrawn { node: NodeId, command: &'a str, at: Time, restarted: bool },
+    /// The timestamp of the last write of a key in a node's copy, and why that wins if a `rival` has a lower one.
+    #[doc(hidden)]
+    LastWrite { node: NodeId, key: &'a str, rival: Option<Timestamp> },
 }
+
+/// Orders writes without a log: a counter, and the node that has taken the write.
+pub(crate) type Timestamp = (u64, NodeId);
 
 /// How long a message from one node to another takes, and how long a write of the first one takes.
 pub(crate) type Delays<'a> = &'a dyn Fn(NodeId, NodeId) -> (Spread, Spread);
@@ -101,6 +122,8 @@ pub struct Claims {
     pub(crate) electable: NodeSet,
     /// Only messages that serve this are worth naming.
     pub(crate) awaited: Option<Awaited>,
+    /// See [`Topic::LastWrite`].
+    pub(crate) timestamp: Option<Timestamp>,
 }
 
 /// A sentence in which a protocol explains itself.
@@ -130,6 +153,8 @@ pub(crate) enum Point {
     Campaign,
     RivalCandidates,
     VotesUnheard,
+    /// It is this node's turn to lead.
+    Turn(NodeId),
     JointConsensus,
     /// Nodes disagree about the members. The protocol infers this from its guarantees.
     UncommittedChange,
@@ -145,6 +170,8 @@ pub(crate) enum Point {
     NeverOverwritten,
     /// These acceptors have chosen a command, but no process knows that.
     Chosen(NodeSet),
+    /// These nodes can neither commit nor abort it.
+    Blocked(NodeSet),
     NoLeaderToCommit,
     LeaderLacksEntry,
     CopiesMissing,

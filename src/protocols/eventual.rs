@@ -12,9 +12,9 @@
 use std::sync::Arc;
 
 use crate::kv::{Command, KvError, Outcome, Request};
-use crate::node::{Context, Node};
+use crate::node::{Context, Member, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
-use crate::protocol::{Mechanism, StatedRule};
+use crate::protocol::{Claims, ClusterState, Mechanism, Sentence, StatedRule, Topic, claim};
 use crate::types::{NodeId, SortedMap, Text};
 
 /// How often a server tells the others what it has, in milliseconds.
@@ -52,6 +52,23 @@ impl Eventual {
         context.save(self.writes.clone());
         context.send_to_all(self.writes.clone());
     }
+}
+
+/// Why a write wins over one with a lower timestamp.
+fn why_it_wins(key: &str, ((counter, node), value): &Write, rival_counter: u64) -> Sentence {
+    let command = match value {
+        Some(value) => Command::Put { key: key.into(), value: value.clone() },
+        None => Command::Delete { key: key.into() },
+    };
+    let advantage = match *counter == rival_counter {
+        true => "the same counter and the higher server number".to_string(),
+        false => format!("the higher counter, {counter} against {rival_counter}"),
+    };
+    claim!(
+        "write-wins"(command, node = *node, counter = *counter, rival_counter),
+        "`{command}`, sent to {node}, wins over the missed write: it has {}.",
+        advantage
+    )
 }
 
 impl Node for Eventual {
@@ -130,5 +147,19 @@ impl Node for Eventual {
             _ => return None,
         };
         Some(StatedRule::new("", text))
+    }
+
+    fn own_claims(state: &ClusterState<'_, Member<Self>>, topic: Topic<'_>) -> Claims {
+        let mut claims = Claims::default();
+        if let Topic::LastWrite { node, key, rival } = topic
+            && let Some(server) = &state.nodes[node.index()]
+            && let Some(write @ (timestamp, _)) = server.node.writes.get(&key.into())
+        {
+            claims.timestamp = Some(*timestamp);
+            if let Some((rival_counter, _)) = rival.filter(|rival| rival < timestamp) {
+                claims.add("", why_it_wins(key, write, rival_counter));
+            }
+        }
+        claims
     }
 }

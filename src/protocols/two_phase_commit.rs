@@ -12,9 +12,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::node::{Context, Entry, Node};
+use crate::node::{Context, Entry, Member, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
-use crate::protocol::{Mechanism, StatedRule};
+use crate::protocol::{Claims, ClusterState, Mechanism, Point, StatedRule, Topic, claim};
 use crate::types::{ClientId, NodeId, NodeSet};
 
 const COORDINATOR: NodeId = NodeId(1);
@@ -221,5 +221,49 @@ impl Node for TwoPhaseCommit {
             _ => return None,
         };
         Some(StatedRule::new("", text))
+    }
+
+    fn own_claims(state: &ClusterState<'_, Member<Self>>, topic: Topic<'_>) -> Claims {
+        let mut claims = Claims::default();
+        match topic {
+            Topic::Unreached(nodes) => explain_blocking(state, nodes, &mut claims),
+            Topic::Withdrawn { node: COORDINATOR, command, at, restarted } => {
+                let why = if restarted { "it had crashed before deciding" } else { "a promise was still missing" };
+                let claim = claim!(
+                    "aborted"(command = command.to_string(), at, restarted),
+                    "At {at}, the coordinator aborted `{command}`, because {}.",
+                    why
+                );
+                claims.add("", claim);
+            }
+            _ => {}
+        }
+        claims
+    }
+}
+
+/// Says which of the servers that hear nothing from the coordinator have promised a request, and which one.
+fn explain_blocking(state: &ClusterState<'_, Member<TwoPhaseCommit>>, unreached: NodeSet, out: &mut Claims) {
+    let promised_by = |id: NodeId| {
+        let server = &state.nodes[id.index()].as_ref()?.node;
+        // A promise is sent only once it is on disk.
+        let has_promised = server.is_prepared() && server.disk == state.disks[id.index()].0;
+        server.disk.log.last().filter(|_| has_promised && id != COORDINATOR)
+    };
+
+    let mut told = NodeSet::EMPTY;
+    for id in unreached.iter() {
+        let Some(entry) = promised_by(id).filter(|_| !told.contains(id)) else { continue };
+        let nodes: NodeSet = unreached.iter().filter(|other| promised_by(*other) == Some(entry)).collect();
+        let claim = claim!(
+            "blocked"(nodes, command = entry.request.command),
+            "{nodes} {} promised `{command}` and {} blocked: without the coordinator's decision, {} may neither commit \
+             nor abort it.",
+            nodes.verb("has", "have"),
+            nodes.verb("is", "are"),
+            nodes.verb("it", "they")
+        );
+        out.state(Point::Blocked(nodes), "", claim);
+        told = told.or(nodes);
     }
 }

@@ -12,9 +12,9 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::node::{Context, Entry, Node};
+use crate::node::{Context, Entry, Member, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
-use crate::protocol::{Mechanism, StatedRule};
+use crate::protocol::{Claims, ClusterState, Mechanism, Point, StatedRule, Topic, claim};
 use crate::quorum::reached_by_majority;
 use crate::types::{NodeId, NodeSet, SortedMap, Term};
 
@@ -312,5 +312,18 @@ impl Node for Viewstamped {
             _ => return None,
         };
         Some(StatedRule::new("", text))
+    }
+
+    fn own_claims(state: &ClusterState<'_, Member<Self>>, topic: Topic<'_>) -> Claims {
+        let mut claims = Claims::default();
+        if let Topic::Turn(view @ 1..) = topic
+            && let Some(server) = state.nodes.iter().flatten().next()
+        {
+            let node = server.node.primary(view);
+            let claim =
+                claim!("turn"(node, view), "The servers take turns as the primary, and view {view} goes to {node}.");
+            claims.state(Point::Turn(node), "", claim);
+        }
+        claims
     }
 }

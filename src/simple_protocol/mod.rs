@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use crate::kv::{Outcome, Store};
 use crate::protocol::view::{MessageView, MessageWord, NodeView};
-use crate::protocol::{Mechanism, StatedRule};
+use crate::protocol::{Claims, ClusterState, Mechanism, StatedRule, Topic};
 use crate::types::{ClientId, SortedMap};
 
 pub use crate::kv::Request;
@@ -164,6 +164,12 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     #[doc(hidden)]
     fn rule_for(_mechanism: Mechanism) -> Option<StatedRule> {
         None
+    }
+
+    /// What "Why?" says about the ideas that only this protocol has. Only the built-in protocols say anything.
+    #[doc(hidden)]
+    fn own_claims(_state: &ClusterState<'_, Member<Self>>, _topic: Topic<'_>) -> Claims {
+        Claims::default()
     }
 }
 

@@ -10,7 +10,7 @@ pub(super) fn claims<N: Node>(state: &ClusterState<'_, Member<N>>, topic: Topic<
         Topic::NoLeader => no_leader(state).into(),
         Topic::HeldRequest(client, seq) => held(state, client, seq),
         Topic::Rule(mechanism) => Claims::of_rule(mechanism, N::NAME, N::rule_for(mechanism)),
-        _ => Claims::default(),
+        _ => N::own_claims(state, topic),
     }
 }
 

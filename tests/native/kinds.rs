@@ -63,7 +63,8 @@ fn declared_kinds(macro_call: &str) -> BTreeMap<&'static str, Kinds> {
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| file != "protocol/sentence.rs") {
         let origin = match file.split('/').next() {
             Some("raft") => "Raft",
-            Some("protocols") => "Multi-Paxos",
+            Some("protocols") if file.starts_with("protocols/multi_paxos") => "Multi-Paxos",
+            Some("protocols") => "Other protocols'",
             _ => "Common",
         };
         for (kind, names) in source.split(macro_call).skip(1).filter_map(declaration) {

@@ -99,6 +99,7 @@ pub(crate) enum Finding {
     VotesSplit { nodes: NodeSet, term: u64 },
     HasVotes { node: NodeId, term: u64, votes: NodeSet },
     TermsLost(LostTerms),
+    TurnMissed { node: NodeId, epoch: u64, absence: Absence },
     TieBroken { node: NodeId, term: u64, at: Time },
     WonVotes { won: Attempt, of: u64, line: Box<Quote> },
     // `later`: a voter that had the entry accepted the winner's log, because that ended in a later term.
@@ -138,7 +139,7 @@ pub(crate) enum Finding {
     CommitUnknown(u64),
     SentAfterWrite { leader: NodeId, slot: u64, waited: Span, at: Time },
     DecidingReply { leader: NodeId, node: NodeId, slot: u64, stored: Time, at: Time },
-    Replaced { node: NodeId, entry: Slot },
+    Replaced { node: NodeId, entry: Slot, first: String },
     Lost(u64),
 
     // Entries that are not.

@@ -153,7 +153,7 @@ pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> 
 /// Without a `history`, the answer states no guarantee. Experiments run only if there is an `original` to copy.
 pub(crate) fn explain(
     (source, record): (&dyn ExplainSource, &Record),
-    history: Option<History<'_>>,
+    history: Option<&dyn History>,
     original: Option<&Original<'_>>,
     asked: Asked,
 ) -> Result<Explained, String> {

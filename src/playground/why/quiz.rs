@@ -35,14 +35,14 @@ pub(crate) enum QuizTopic {
 /// Empty if there is nothing to say.
 pub(crate) fn quiz_reason(
     (source, record): (&dyn ExplainSource, &Record),
-    history: History<'_>,
+    history: &dyn History,
     topic: QuizTopic,
 ) -> Result<Vec<Claim>, String> {
     let slot = if let QuizTopic::Question(question) = topic { Asked::About(question).slot() } else { None };
     let view = source.with_details(source.view(slot));
     let run = &Run::new((source, record), &view, Some(history));
     // Only an account looks at the past, which is not worth its replays here.
-    let without_past = &Run { history: Some(History { view_after: &|_, _| None, ..history }), ..*run };
+    let without_past = &Run { history: None, ..*run };
     let facts_about = |question| diagnose(without_past, Asked::About(question)).map(|it| it.facts.list);
 
     let facts = match topic {

@@ -10,6 +10,7 @@ use super::request_log::Stamp;
 use super::source::{ExplainSource, TOTAL_LOSS};
 use crate::playground::view::{DetailedView, MessageCard, NodeCard, View};
 use crate::protocol::view::{Peer, RoleMark, Slot, Vocabulary};
+use crate::protocol::{Claims, Topic};
 use crate::rng::Ratio;
 use crate::types::{MessageId, NodeId, NodeSet, Process, Span};
 
@@ -23,15 +24,16 @@ pub(super) const NOTABLE_PART: u64 = 3;
 /// Looking at a past moment takes a replay, so a search through the past of a run stops after so many.
 pub(super) const MAX_LOOKS: usize = 24;
 
-/// Gives the cluster after so many steps, with its logs from a slot on.
-pub(crate) type ViewAfter<'a> = &'a dyn Fn(u64, Option<u64>) -> Option<Rc<DetailedView>>;
-
 /// What an answer can know of a run beyond its present and its record.
-#[derive(Clone, Copy)]
-pub(crate) struct History<'a> {
+pub(crate) trait History {
     /// See [`breaches`](super::breaches).
-    pub breaches: &'a [Finding],
-    pub view_after: ViewAfter<'a>,
+    fn breaches(&self) -> &[Finding];
+
+    /// The cluster after so many steps, with its logs from a slot on.
+    fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>>;
+
+    /// What the protocol would have said after so many steps.
+    fn claims_after(&self, steps: u64, topic: Topic<'_>) -> Option<Claims>;
 }
 
 /// A run at the moment of a question. Events are referred to by their index in its record.
@@ -40,8 +42,10 @@ pub(crate) struct Run<'a> {
     pub record: &'a Record,
     pub view: &'a DetailedView,
     pub words: Vocabulary,
-    /// Without it, an answer states no guarantee, and nothing that needs a look at the past.
-    pub history: Option<History<'a>>,
+    /// If they are unknown, an answer states no guarantee.
+    pub breaches: Option<&'a [Finding]>,
+    /// Without it, an answer states nothing that needs a look at the past.
+    pub history: Option<&'a dyn History>,
     /// Without it, there are no experiments.
     pub original: Option<&'a Original<'a>>,
 }
@@ -50,9 +54,17 @@ impl<'a> Run<'a> {
     pub(super) fn new(
         (source, record): (&'a dyn ExplainSource, &'a Record),
         view: &'a DetailedView,
-        history: Option<History<'a>>,
+        history: Option<&'a dyn History>,
     ) -> Self {
-        Run { source, record, view, words: source.words(), history, original: None }
+        Run {
+            source,
+            record,
+            view,
+            words: source.words(),
+            breaches: history.map(History::breaches),
+            history,
+            original: None,
+        }
     }
 
     // ------------------------------------------------------------------------------------------------ the protocol
@@ -72,12 +84,12 @@ impl<'a> Run<'a> {
     }
 
     pub(super) fn breaches(&self) -> &'a [Finding] {
-        self.history.map_or(&[], |history| history.breaches)
+        self.breaches.unwrap_or_default()
     }
 
     /// Whether the protocol's guarantees are known to apply. Only then may an answer state one, or say "never".
     pub(super) fn assumptions_hold(&self) -> bool {
-        self.history.is_some() && self.breaches().is_empty() && self.view.violation.is_none()
+        self.breaches.is_some_and(<[_]>::is_empty) && self.view.violation.is_none()
     }
 
     /// The upper end of the election timeout of any node. Without such an option, it is the longest main timer that is
@@ -166,11 +178,11 @@ impl<'a> Run<'a> {
 
     /// The cluster right after an event. It shows the logs from a slot on, or else their ends.
     pub(super) fn view_after(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        (self.history?.view_after)(self.event(event).steps, from_slot)
+        self.history?.view_after(self.event(event).steps, from_slot)
     }
 
     pub(super) fn view_before(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        (self.history?.view_after)(self.event(event).steps - 1, from_slot)
+        self.history?.view_after(self.event(event).steps - 1, from_slot)
     }
 
     /// The election that a leader has won, if the record has it.

@@ -1,4 +1,4 @@
-//! Explains why no command is chosen for a slot, and why there is no active leader.
+//! Explains why a command is chosen for a slot or none is, and why there is no lasting leader.
 
 use std::cmp::Reverse;
 
@@ -64,6 +64,23 @@ pub(super) fn claims(state: &ClusterState<'_, MultiPaxos>, topic: Topic<'_>) -> 
         ),
         Topic::Rule(mechanism) => {
             return Claims::of_rule(mechanism, MultiPaxos::VOCABULARY.protocol, rule_for(mechanism));
+        }
+        Topic::Candidates => claims.electable = state.config.all(Kind::Leader).collect(),
+        Topic::Adopted { leader, slot, command, from } => {
+            let claim = claim!(
+                "adopted"(leader, slot, command = command.to_string(), nodes = from),
+                "In Phase 1, {leader} learned that {nodes} had accepted `{command}` for slot {slot}. That might have \
+                 been chosen already, so it proposed the same command."
+            );
+            claims.add(SYNOD, claim);
+        }
+        Topic::Duel { nodes, count, since } => {
+            let claim = claim!(
+                "dueling"(nodes, count, since),
+                "{nodes} have been dueling leaders: since {since}, one of them has had to give way to a higher ballot \
+                 {count} times."
+            );
+            claims.add("Paxos Made Simple §2.4", claim);
         }
         _ => {}
     }

@@ -7,6 +7,7 @@ use super::goal::{Demand, Goal, GoodState, Leadership, MAX_LAG, RequestId, Succe
 use super::plan::{Design, PlannedStep, REPLAYED_STEPS, Replay};
 use crate::kv::Command;
 use crate::playground::timeline::RecordedStep;
+use crate::playground::why::finding::Finding;
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::playground::why::run::{Run, USUAL_TIMEOUT};
 use crate::playground::why::subject::{RequestName, Situation};
@@ -170,10 +171,22 @@ impl<'a> Designer<'a> {
             Situation::Violation => {
                 let deadline = Time((self.began.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
                 let replay = Replay { start, decided: self.began.steps, is_frozen: false };
-                vec![Design { goal: Goal::Safe, deadline, replay: Some(replay), requests: Vec::new() }]
+                let safe_until =
+                    |deadline| Design { goal: Goal::Safe, deadline, replay: Some(replay), requests: Vec::new() };
+                let early_end = self.end_before_next_breach().filter(|end| *end < deadline);
+                [deadline].into_iter().chain(early_end).map(safe_until).collect()
             }
             _ => self.better_answer(start).unwrap_or_default(),
         }
+    }
+
+    /// A later wipe can break the guarantee again, in every replay. So this is the last time to judge the first one.
+    fn end_before_next_breach(&self) -> Option<Time> {
+        let next = self.run.breaches().iter().find_map(|breach| match *breach {
+            Finding::DataLost { at, .. } | Finding::ClusterForced { at, .. } if at > self.began.at => Some(at),
+            _ => None,
+        })?;
+        Some(Time(next.0.saturating_sub(Span::millis(1).0)).max(self.began.at))
     }
 
     /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has not

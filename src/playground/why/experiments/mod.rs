@@ -129,7 +129,7 @@ fn inquire<T>(
     let name = |id: NodeId| run.name(id.into());
     let text = FaultText { normal: &normal, name: &name };
     let recurs = matches!(situation, Situation::Takeover { .. });
-    work(&inquiry, Report { original, text, began, recurs, results: Results::default() })
+    work(&inquiry, Report { run, original, text, began, recurs, results: Results::default() })
 }
 
 /// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.

@@ -16,6 +16,7 @@ use crate::kv::outcome_text;
 use crate::playground::why::claim::{Claim, Experiment};
 use crate::playground::why::finding::Finding;
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
+use crate::playground::why::run::Run;
 use crate::protocol::{Sentence, claim};
 
 /// What experiments add to an account.
@@ -48,6 +49,7 @@ impl Results {
 }
 
 pub(super) struct Report<'a> {
+    pub run: &'a Run<'a>,
     pub original: &'a Original<'a>,
     pub text: FaultText<'a>,
     /// When the subject began.
@@ -112,7 +114,7 @@ impl Report<'_> {
         // A repair is told with its result, so only a replay or a doubt is left to tell.
         let finding = &first.finding;
         if finding.is_replay || finding.agreed < SCHEDULES {
-            let result = tell_success(&finding.example, finding.is_replay, self.original.present.now());
+            let result = tell_success(&finding.example, finding.is_replay, self.run);
             self.results.details.extend(result.map(|result| self.write(&agreement_sentence(first).because(result))));
         }
         for (index, cause) in further.iter().enumerate() {
@@ -141,7 +143,7 @@ impl Report<'_> {
 
     /// A claim whose value `why` is how a trial has reached its goal, even if the sentence is too brief to say so.
     fn claim_with_result(&self, sentence: Sentence, trial: &Trial, is_replay: bool) -> Option<Claim> {
-        let result = tell_success(trial, is_replay, self.original.present.now())?;
+        let result = tell_success(trial, is_replay, self.run)?;
         let (kind, values, _) = result.write(self.text.name);
         let experiment = Some(self.experiment(trial, trial.shared_steps));
         let mut claim = Claim { experiment, ..self.write(&sentence.because(result)) };

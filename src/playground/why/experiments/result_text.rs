@@ -5,21 +5,29 @@ use super::trial::Trial;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{rounded, rounded_time};
 use crate::playground::why::request_log::LoggedRequest;
+use crate::playground::why::run::Run;
 use crate::protocol::{Sentence, reason};
 use crate::types::{NodeId, Time};
 
-/// How a copy has reached its goal. A replay gives times, and other copies the time since `now`, the moment of the
+/// How a copy has reached its goal. A replay gives times, and other copies the time since the moment of the
 /// question.
-pub(super) fn tell_success(trial: &Trial, is_replay: bool, now: Time) -> Option<Sentence> {
+pub(super) fn tell_success(trial: &Trial, is_replay: bool, run: &Run<'_>) -> Option<Sentence> {
+    let now = run.view.now;
     Some(match (trial.success()?, trial.goal) {
         (&Success::Leads { node, elected }, Goal::Leadership(goal)) if is_replay => {
             tell_replayed_leadership(trial, goal, node, elected)
         }
-        (&Success::Leads { node, elected: Some(elected) }, _) => reason!(
-            "takes-lead"(node, after = rounded(elected.since(now)), held = rounded(trial.moment().at.since(elected))),
-            "{node} becomes a stable leader {}",
-            how_soon(elected, now)
-        ),
+        (&Success::Leads { node, elected: Some(elected) }, _) => {
+            let held = rounded(trial.moment().at.since(elected));
+            // Without epochs, the role belongs to one node for good.
+            let fixed = !run.words.has_elections() && run.view.nodes.iter().all(|card| card.node.epoch.is_none());
+            reason!(
+                "takes-lead"(node, after = rounded(elected.since(now)), held, fixed),
+                "{node} {} {}",
+                if fixed { "is back in charge" } else { "becomes a stable leader" },
+                how_soon(elected, now)
+            )
+        }
         (&Success::Leads { node, elected: None }, _) => {
             let after = rounded(trial.moment().at.since(now));
             reason!("keeps-lead"(node, after), "{node} still leads {after} later")

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{cite, gaps, lost_terms, reach, timeouts};
+use super::{cite, gaps, ideas, lost_terms, reach, timeouts};
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::finding::TransferFailure;
 use crate::playground::why::{Account, Attempt, Finding, LeaderTerm, LinkFault, Quote, Run, Silence};
@@ -67,7 +67,8 @@ pub(crate) fn tell_campaigns(
     if is_ended_by_first {
         timeouts::tell_step_down(run, account, end);
     }
-    lost_terms::tell_lost_terms(run, account, nodes, during, won);
+    lost_terms::tell_lost_terms(run, account, nodes, during.clone(), won);
+    ideas::tell_turns(run, account, during, won);
     timeouts::tell_step_down(run, account, end);
     rule
 }

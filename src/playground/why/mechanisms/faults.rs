@@ -43,7 +43,12 @@ pub(crate) fn note_obstacles(
 }
 
 /// The next message in flight that brings the node `waiting` closer to what it awaits from `other`.
-fn awaited_message<'a>(run: &Run<'a>, waiting: NodeId, other: NodeId, awaited: Awaited) -> Option<&'a MessageCard> {
+pub(crate) fn awaited_message<'a>(
+    run: &Run<'a>,
+    waiting: NodeId,
+    other: NodeId,
+    awaited: Awaited,
+) -> Option<&'a MessageCard> {
     let is_question = |card: &MessageCard| !card.reply && (card.from, card.to) == (waiting.into(), other.into());
     let is_reply = |card: &MessageCard| card.reply && (card.from, card.to) == (other.into(), waiting.into());
     let mut messages = run.view.messages.iter().filter(|card| card.lost.is_none());

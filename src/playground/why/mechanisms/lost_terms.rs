@@ -193,8 +193,15 @@ fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTer
         false => is_refused(campaign),
     };
 
+    // Links are not to blame if a candidate would have lost even with the answers of all voters.
+    let is_outvoted = |campaign: &&Campaign| {
+        let others = run.all_nodes().minus(campaign.newer_logs);
+        let is_unmet = |view: Rc<DetailedView>| view.unmet_quorum(campaign.start.node, others).is_some();
+        is_refused(campaign) && conditions_at(run, campaign.start.event).is_some_and(is_unmet)
+    };
+
     let mut newer_logs = NodeSet::EMPTY;
-    let failure = if campaigns.iter().all(is_hopeless) {
+    let failure = if campaigns.iter().all(is_hopeless) && !campaigns.iter().all(is_outvoted) {
         TermFailure::NoMajority
     } else if campaigns.iter().all(|campaign| has_lost_for_log(campaign) || is_hopeless(campaign)) {
         // The sentence must hold for each of its voters and each of its candidates.

@@ -3,6 +3,7 @@
 //! | files | what they find out |
 //! | --- | --- |
 //! | `cite.rs`, `timing.rs` | what the event list and the protocol say, and what is too slow |
+//! | `ideas.rs` | the occasions for what only other protocols than Raft have to say |
 //! | `faults.rs` | the faults that are in force |
 //! | `progress.rs`, `reach.rs` | why no node leads or a leader commits nothing, and who reaches a majority |
 //! | `replicas.rs`, `gaps.rs` | why an entry did not get to a majority, or to one node |
@@ -13,6 +14,7 @@ pub(super) mod cite;
 pub(super) mod election;
 pub(super) mod faults;
 pub(super) mod gaps;
+pub(super) mod ideas;
 pub(super) mod lost_terms;
 pub(super) mod progress;
 pub(super) mod reach;

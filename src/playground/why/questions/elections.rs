@@ -10,7 +10,7 @@ use crate::playground::why::source::{RefusedSupport, TriedElection};
 use crate::playground::why::subjects::no_leader;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::view::Shape;
-use crate::protocol::{Point, Statement, Value, node_id};
+use crate::protocol::{Point, Statement, Topic, Value, node_id};
 use crate::types::NodeSet;
 
 /// How an election would end for a node that started one now.
@@ -36,7 +36,8 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let slow = facts.states(Point::TimeoutTooShort);
     let mut has_winner = false;
     let mut too_slow = Vec::new();
-    for card in &run.view.nodes {
+    let candidates = run.source.claims(Topic::Candidates).electable.nonempty().unwrap_or(run.all_nodes());
+    for card in run.view.nodes.iter().filter(|card| candidates.contains(card.id)) {
         let (prospect, reasons) = candidacy(run, card);
         match prospect {
             Prospect::LeadsAlready => {}

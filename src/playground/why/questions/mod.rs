@@ -17,6 +17,7 @@ pub(super) use elections::{Prospect, candidacy};
 
 use super::diagnosis::Diagnosis;
 use super::finding::Finding;
+use super::mechanisms::ideas;
 use super::question::{Asked, Question};
 use super::run::Run;
 use super::subjects;
@@ -38,12 +39,12 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Asked) -> Result<Diagnosis, String>
         Asked::About(Question::Violation) => violation::diagnose(run),
         // A request decides for itself whether a violation is its subject.
         Asked::About(Question::Request { client, seq }) => {
-            return Ok(with_clock_drift(run, request::diagnose(run, client, seq)?));
+            return Ok(completed(run, request::diagnose(run, client, seq)?));
         }
     };
 
     // A broken guarantee is greater news than whatever else the question is about.
-    let Diagnosis { facts, account } = with_clock_drift(run, diagnosis);
+    let Diagnosis { facts, account } = completed(run, diagnosis);
     let account = subjects::violation::account(run, &facts).unwrap_or(account);
     Ok(Diagnosis { facts, account })
 }
@@ -53,8 +54,11 @@ fn named_node<'a>(run: &Run<'a>, id: NodeId) -> Result<&'a NodeCard, String> {
     nodes.get(id.index()).ok_or_else(|| format!("there is no {id}: expected n1 to n{}", nodes.len()))
 }
 
-/// A comparison with the election timeout ignores drift. That explains no further trouble, so it is the last detail.
-fn with_clock_drift(run: &Run<'_>, mut diagnosis: Diagnosis) -> Diagnosis {
+/// Adds what holds for any question.
+fn completed(run: &Run<'_>, mut diagnosis: Diagnosis) -> Diagnosis {
+    ideas::tell_standstill(run, &mut diagnosis.account);
+
+    // A comparison with the election timeout ignores drift. That explains no further trouble, so it is the last detail.
     if diagnosis.facts.states(Point::ElectionDuration) {
         diagnosis.facts.add(run.nodes_where(&|card| card.drift.is_some()).nonempty().map(Finding::ClocksDrift));
     }

@@ -2,7 +2,7 @@
 
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::NodeCard;
-use crate::playground::why::mechanisms::{cite, election, faults, gaps, progress, timeouts};
+use crate::playground::why::mechanisms::{cite, election, faults, gaps, ideas, progress, timeouts};
 use crate::playground::why::subjects::{challenge, lag, leader, no_leader, overwrite, takeover};
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::Mechanism;
@@ -17,7 +17,21 @@ pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
         None if run.has_leaders() && card.is_running() => Some(no_leader_account(run, &facts, card)),
         _ => follower_account(run, &facts, card),
     };
-    Diagnosis::new(run, account, facts)
+    let mut diagnosis = Diagnosis::new(run, account, facts);
+    tell_own_snapshot(run, &mut diagnosis.account, card.id);
+    diagnosis
+}
+
+/// The page asks about a node after the visitor has made it take a snapshot, so the answer has to mention that.
+fn tell_own_snapshot(run: &Run<'_>, account: &mut Account, node: NodeId) {
+    if let Some((index, line)) = run.record.last_line_of(node, "snapshot-taken", run.end())
+        && run.event(index).is_intervention
+        && run.record.is_latest_news(index)
+        && matches!(account.situation, Situation::Ordinary(_))
+    {
+        account.opening.push(Finding::quote(run.event(index), line));
+        account.cite([index]);
+    }
 }
 
 fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
@@ -60,6 +74,7 @@ fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
         return faults::note_stopped(run, facts, NodeSet::only(node));
     }
     facts.add(Finding::Role(node));
+    facts.add_all(ideas::blocked(run, NodeSet::only(node)));
     facts.add(follows(card));
     if let Some(tally) = &card.node.tally {
         let Tally { voters, granted, refused, .. } = *tally;

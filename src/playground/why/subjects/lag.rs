@@ -2,9 +2,9 @@
 
 use super::no_leader;
 use crate::playground::view::NodeCard;
-use crate::playground::why::mechanisms::{cite, gaps, replicas, timing};
+use crate::playground::why::mechanisms::{cite, faults, gaps, replicas, timing};
 use crate::playground::why::{Account, Event, Facts, Finding, Run, Situation, find};
-use crate::protocol::{Mechanism, Point};
+use crate::protocol::{Awaited, Mechanism, Point};
 use crate::types::{MessageId, NodeId};
 
 /// `None` unless a node has not learned of the commits up to `slot`, and the next messages of the leader would not bring
@@ -101,6 +101,9 @@ fn tell_hindrance(run: &Run<'_>, facts: &Facts, account: &mut Account, card: &No
         && let Some(no_own_entry) = replicas::no_own_entry(run)
     {
         (Some(no_own_entry), Some(Mechanism::OwnEpoch))
+    } else if let Some(entries) = entries_on_slow_link(run, card, leader) {
+        account.tell(timing::slow_link(run, node));
+        (Some(entries), Some(Mechanism::Replication))
     } else if card.unflushed > 0 {
         account.tell(timing::slow_disk(run, node));
         account.tell(find!(facts, Writing(_)));
@@ -110,6 +113,13 @@ fn tell_hindrance(run: &Run<'_>, facts: &Facts, account: &mut Account, card: &No
     };
     account.tell(finding);
     mechanism
+}
+
+/// Whether committed entries that a follower lacks are on their way over a slow link. Its disk cannot delay those.
+fn entries_on_slow_link(run: &Run<'_>, card: &NodeCard, leader: &NodeCard) -> Option<Finding> {
+    timing::slow_link(run, card.id).filter(|_| card.node.last_slot < run.view.committed)?;
+    let message = faults::awaited_message(run, leader.id, card.id, Awaited::LogUpTo(run.view.committed))?;
+    (!message.held).then_some(Finding::InFlight { id: message.id, message: message.kind, due: message.arrives })
 }
 
 /// Whether a follower has entries whose commit the leader's heartbeats do not tell it.

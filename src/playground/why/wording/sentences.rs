@@ -1,7 +1,7 @@
 //! The sentence for each finding, in the order of `finding.rs`.
 //!
-//! `claim!("kind"(a, b = 1), "{a} has {}.", text)` declares a kind with the values `a` and `b`. `{a}` stands for a value,
-//! and `{}` for the next expression after the template.
+//! `claim!("down"(nodes), "{nodes} {} down.", verb)` declares the kind `down` with the value `nodes`. In its template,
+//! `{nodes}` stands for that value, and `{}` for the next expression after the template.
 
 use super::phrases::{self, absence_name, leader_role, names, role_article, share, times};
 use super::{elections, entries};
@@ -286,6 +286,13 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         ),
         HasVotes { node, term, votes } => elections::has_votes(run, node, term, votes),
         TermsLost(terms) => elections::terms_lost(run, terms),
+        TurnMissed { node, epoch, absence } => claim!(
+            "turn-missed"(node, epoch, how = absence_name(absence)),
+            "{} {epoch} failed, because its {} {node} was {}.",
+            words.epoch,
+            leader_role(run),
+            if absence == Absence::CutOff { "cut off from a majority" } else { absence_name(absence) }
+        ),
         TieBroken { node, term, at } => claim!(
             "tie-broken"(node, term, at),
             "Random timeouts broke the tie: {node}'s timer was the first to run out again, at {}.",
@@ -421,9 +428,9 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             rounded_time(stored),
             rounded_time(at)
         ),
-        Replaced { node, ref entry } => claim!(
-            "replaced"(slot = entry.index, node, command = entry.text),
-            "But it has been replaced: {node} has another {} {slot}, `{command}`.",
+        Replaced { node, ref entry, ref first } => claim!(
+            "replaced"(slot = entry.index, node, command = entry.text, first),
+            "But it has been replaced: `{first}` was committed first, and {node} has another {} {slot}, `{command}`.",
             noun
         ),
         Lost(slot) => claim!("lost"(slot), "But it is lost: no node has it any more."),

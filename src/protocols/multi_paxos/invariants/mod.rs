@@ -150,7 +150,10 @@ impl InvariantState {
         };
         if let Some(learned) = learned(process) {
             for (slot, digest) in self.new_slots(learned, id) {
-                self.chosen.insert(slot, digest);
+                // After a violation, a slot can have a second command. The first one remains the chosen one.
+                if self.chosen.get(slot).is_none() {
+                    self.chosen.insert(slot, digest);
+                }
             }
             self.applied[id.index()] = learned.applied;
         }

@@ -58,7 +58,7 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
                 "With `sessions = false`, a node does not recognize a request that it has already applied."
             ),
         ),
-        Topic::Repeated | Topic::Chosen(_) | Topic::Quorum(_) | Topic::RemovedNode | Topic::ReturningNode => {}
+        _ => {}
     }
     claims
 }

@@ -153,6 +153,16 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ),
     ("protocol=multi_paxos num_leaders=2", "at 800ms crash n4"),
     ("protocol=multi_paxos", "isolate n4; at 1s"),
+    ("protocol=multi_paxos num_leaders=2", "at 500ms cut n4--n5; at 5s"),
+    (
+        "protocol=multi_paxos num_leaders=2 seed=43",
+        "at 1s cut n4->n2; cut n4->n3; put c1 x 1 to n4; at 1100ms crash n4; at 3s",
+    ),
+    ("protocol=viewstamped", "at 500ms crash n2; at 1s crash n1; at 3s"),
+    (
+        "protocol=eventual num_nodes=3",
+        "partition n1 | n2 n3; put c2 x b to n3; at 300ms put c1 x a to n1; at 600ms heal; at 1s get c1 x to n1; at 2s",
+    ),
     ("protocol=two_phase_commit num_nodes=3", "put c1 k v to n1; when last n2 = 1 crash n1; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "cut n3->n1; put c1 k v to n1; at 50ms put c2 j w to n1; at 150ms"),
     ("num_nodes=3", "timeout n1; at 300ms tell n1 transfer n3; drop n1->n3 TimeoutNow; at 1s"),

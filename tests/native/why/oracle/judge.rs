@@ -120,6 +120,7 @@ impl<'a> Judge<'a> {
             .or_else(|| self.judge_lag())
             .or_else(|| self.judge_request())
             .or_else(|| self.judge_retry())
+            .or_else(|| self.judge_idea())
     }
 
     /// The first claim of the answer that has one of these kinds.
@@ -242,8 +243,16 @@ impl<'a> Judge<'a> {
                 })
             }),
             "replaced" => {
-                let is_original = committed? == Some(own()?.digest.clone());
-                !is_original && own()?.text == self.text("command") && !self.history.assumptions_hold()
+                let original = committed?;
+                let is_original = original == Some(own()?.digest.clone());
+                let is_first = |card: &NodeCard| {
+                    slot_of(card, slot)
+                        .is_some_and(|it| it.text == self.text("first") && Some(&it.digest) == original.as_ref())
+                };
+                !is_original
+                    && own()?.text == self.text("command")
+                    && self.view.nodes.iter().any(is_first)
+                    && !self.history.assumptions_hold()
             }
             "commit-unknown" => committed.is_some() && self.history.commit_indexes().iter().all(|index| *index < slot),
             "commit-index" => {

@@ -7,6 +7,7 @@
 mod directed;
 mod frames;
 mod history;
+mod ideas;
 mod judge;
 mod lag;
 mod layout;
@@ -253,7 +254,8 @@ fn check<P: Protocol>(settings: &[&str], breaches: &[&[&str]], claims: u64, resu
 /// The kinds of claims in the source, each with the protocol that must reach it, if it belongs to one.
 fn declared_kinds() -> Vec<(Option<&'static str>, String)> {
     // A question to a learner states its own condition, and the experiments have their own judge.
-    let is_for_quiz = |file: &str| ["scenario/ask/reasons.rs", "playground/why/votes.rs"].contains(&file);
+    let is_for_quiz =
+        |file: &str| ["scenario/ask/reasons.rs", "playground/why/votes.rs", "playground/why/quiz.rs"].contains(&file);
     let is_judged = |file: &str| !is_for_quiz(file) && !file.starts_with("playground/why/experiments");
     let mut kinds = Vec::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_judged(file)) {

@@ -362,7 +362,8 @@ export const claims = {
   'commit-unknown': 'Kein laufender Server weiß, dass er bestätigt ist.',
   'commit-index': ({ knows }) =>
     `Der commitIndex von {node} ist {index}, also weiß er${knows ? '' : ' nicht'}, dass Eintrag {slot} bestätigt ist.`,
-  replaced: 'Aber er wurde ersetzt: {node} hat einen anderen Eintrag {slot}, `{command}`.',
+  replaced: ({ first }) =>
+    `Aber er wurde ersetzt: ${first ? 'Zuerst wurde `{first}` bestätigt, und ' : ''}{node} hat einen anderen Eintrag {slot}, \`{command}\`.`,
   lost: 'Aber er ist verloren: Kein Server hat ihn mehr.',
   'no-entry': 'Kein Server hat Eintrag {slot}.',
   'lacks-entry': '{node} hat Eintrag {slot} nicht.',
@@ -433,6 +434,20 @@ export const claims = {
     '{node} beantwortet die Leseanfrage erst, wenn er einen Eintrag aus Amtszeit {term} bestätigt hat.',
   'read-unconfirmed': ({ have }) =>
     `Bevor {node} antwortet, müssen {needed} von {voters} anerkennen, dass er noch Leader ist. Bisher ${only(have, 'have', 'hat das', 'haben das')} getan.`,
+
+  // The ideas that Raft lacks.
+  adopted: ({ nodes }) =>
+    `In Phase 1 erfuhr {leader}, dass {nodes} \`{command}\` für Slot {slot} angenommen ${count(nodes) > 1 ? 'hatten' : 'hatte'}. Das konnte schon gewählt sein, also schlug er denselben Befehl vor.`,
+  dueling: '{nodes} duellieren sich: Seit {since} musste {count}-mal einer von ihnen einem höheren Ballot weichen.',
+  turn: 'Die Server sind reihum Primary, und View {view} fällt an {node}.',
+  blocked: ({ nodes }) =>
+    count(nodes) > 1
+      ? '{nodes} haben `{command}` zugesagt und sind blockiert: Ohne die Entscheidung des Koordinators dürfen sie weder bestätigen noch abbrechen.'
+      : '{nodes} hat `{command}` zugesagt und ist blockiert: Ohne die Entscheidung des Koordinators darf er weder bestätigen noch abbrechen.',
+  aborted: ({ restarted }) =>
+    `Bei {at} brach der Koordinator \`{command}\` ab, denn ${restarted ? 'er war vor der Entscheidung abgestürzt' : 'eine Zusage fehlte noch'}.`,
+  'write-wins': ({ counter, rival_counter: rival }) =>
+    `\`{command}\`, an {node} geschickt, gewinnt gegen den übersehenen Schreibzugriff: ${counter === rival ? 'Der Zähler ist gleich und die Servernummer höher' : 'Der Zähler ist höher, {counter} gegen {rival_counter}'}.`,
 
   // Guarantees and their assumptions.
   violation: (values) => `Die Garantie {invariant} ist seit {at} verletzt${violationDetail(values)}.`,

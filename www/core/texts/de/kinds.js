@@ -97,7 +97,10 @@ export const kinds = {
   'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
   'catches-up-later': ({ after }) => `hat {node} ${after === '0ms' ? 'sofort' : '{after} später'} aufgeholt`,
   'catches-up-at': ({ at }) => `hält {node} ab ${rounded(at)} Schritt`,
-  'takes-lead': ({ after }) => `wird {node} ${after === '0ms' ? 'sofort' : '{after} später'} stabiler Leader`,
+  'takes-lead': ({ after, fixed }) => {
+    const when = after === '0ms' ? 'sofort' : '{after} später';
+    return fixed ? `ist {node} ${when} wieder im Dienst` : `wird {node} ${when} stabiler Leader`;
+  },
   'keeps-lead': 'ist {node} {after} später noch Leader',
   'leads-throughout': ({ since, at }) => `ist {node} von ${rounded(since)} bis ${rounded(at)} Leader`,
   'leads-at': ({ at }) => `ist {node} bei ${rounded(at)} Leader`,

@@ -4,7 +4,7 @@ use super::{commit, discard_account, note_lacking, possible};
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::mechanisms::{cite, faults, progress};
+use crate::playground::why::mechanisms::{cite, faults, ideas, progress};
 use crate::playground::why::subjects::{lag, overwrite};
 use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Run, Situation, find};
 use crate::protocol::view::{Landmark, Slot};
@@ -20,6 +20,7 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
 
     let mut facts = Facts::default();
     facts.add(Finding::Committed(slot));
+    facts.add(progress::committed_entry(run.view, slot).and_then(|(_, entry)| ideas::adoption(run, entry)));
     note_commit(run, &mut facts, slot);
     let loss = loss_of_entry(run, of, slot);
     let safety = if loss.is_none() { safety(run, slot) } else { None };
@@ -71,10 +72,13 @@ fn loss_of_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Option<Find
     if run.assumptions_hold() {
         return None;
     }
-    let replaced_on =
-        |card: &NodeCard| Some(Finding::Replaced { node: card.id, entry: replacement_on(run, card, slot)?.clone() });
-    let is_lost = progress::committed_entry(run.view, slot).is_none() && !run.view.has_compacted(slot);
-    of.into_iter().chain(&run.view.nodes).find_map(replaced_on).or(is_lost.then_some(Finding::Lost(slot)))
+    let Some((_, first)) = progress::committed_entry(run.view, slot) else {
+        return (!run.view.has_compacted(slot)).then_some(Finding::Lost(slot));
+    };
+    of.into_iter().chain(&run.view.nodes).find_map(|card| {
+        let entry = replacement_on(run, card, slot)?.clone();
+        Some(Finding::Replaced { node: card.id, entry, first: first.text.clone() })
+    })
 }
 
 /// The entry that a node has in place of the one that was committed first, if it has counted this slot as committed.

@@ -5,7 +5,7 @@ use super::{discard_account, note_lacking, possible};
 use crate::playground::view::NodeCard;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::mechanisms::{election, faults, progress, reach, replicas, timeouts};
+use crate::playground::why::mechanisms::{election, faults, ideas, progress, reach, replicas, timeouts};
 use crate::playground::why::subjects::overwrite;
 use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, LeaderTerm, Proposal, Run, Situation};
 use crate::protocol::Point;
@@ -34,6 +34,8 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
         safety = search_for_overwrite(run, holder, entry);
         facts.add(safety.clone());
     }
+    facts.add_all(ideas::blocked(run, same_command(run, entry)));
+    facts.add(ideas::adoption(run, entry));
     let viewpoint = if run.source.decides_slots_separately() { asked_node } else { Some(holder) };
     progress::note_uncommitted(run, &mut facts, viewpoint, slot);
 
@@ -63,6 +65,7 @@ fn diagnose_empty_slot(run: &Run<'_>, mut facts: Facts, of: Option<&NodeCard>, s
     let account = discard_account(run, of, slot, false).unwrap_or_else(|| {
         let mut account = Account::of_facts(run, "state", &facts);
         overwrite::tell_failed_entry(run, &mut account, slot, None);
+        ideas::tell_abort(run, &mut account, 0..run.end(), &|entry| entry.index == slot);
         account
     });
     Diagnosis { facts, account }

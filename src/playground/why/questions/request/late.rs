@@ -4,7 +4,7 @@ use std::ops::{Range, RangeInclusive};
 
 use super::attempts::{TIMED_OUT, last_client_line, late_since, tell_setback, tell_vain_attempts};
 use crate::playground::why::finding::{Wait, WaitedFor};
-use crate::playground::why::mechanisms::{cite, election, reach, replicas, serving, timeouts, timing};
+use crate::playground::why::mechanisms::{cite, election, ideas, progress, reach, replicas, serving, timeouts, timing};
 use crate::playground::why::run::NOTABLE_PART;
 use crate::playground::why::{
     Account, Event, Facts, Finding, IndexChange, LeaderTerm, LoggedRequest, Proposal, Run, Situation, find,
@@ -36,6 +36,10 @@ pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> 
 
     let mut account = Account::new(Situation::Late(request.name()), late_since(run, request), headline);
     account.cite([arrival, sent]);
+    ideas::tell_abort(run, &mut account, sent..arrival, &|entry| entry.text == request.command().to_string());
+    if let Some(Finding::Applied { slot, .. }) = find!(facts, Applied { .. }) {
+        account.tell(progress::committed_entry(run.view, slot).and_then(|(_, entry)| ideas::adoption(run, entry)));
+    }
     let notable_wait = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
     tell_delay(run, facts, &mut account, request, notable_wait);
     if let Some(retry) = serving::skipped_retry_of(run, request) {

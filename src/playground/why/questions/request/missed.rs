@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use crate::kv::Command;
-use crate::playground::why::mechanisms::{cite, serving};
+use crate::playground::why::mechanisms::{cite, ideas, serving};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Run, Situation, Stamp, experiments};
 use crate::protocol::Mechanism;
@@ -40,6 +40,7 @@ fn account(run: &Run<'_>, read: &LoggedRequest, write: &LoggedRequest, headline:
         account.cite([index]);
         serving::tell_outdated_copy(run, &mut account, index, read, write);
     }
+    account.tell(ideas::winning_write(run, write, Some(read)));
     let mechanism = serving::unchecked_read(run, read).or_else(|| loss_of_write(run, write, answered.at));
     cite::tell_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
     Some(account)
@@ -62,6 +63,7 @@ pub(super) fn lost_write_account(run: &Run<'_>, facts: &Facts, write: &LoggedReq
         account.cite([won.event]);
         violation::tell_winner(run, facts, &mut account, won.event);
     }
+    account.tell(ideas::winning_write(run, write, None));
     let mechanism = loss_of_write(run, write, now.at).or(run.source.unchecked_reads());
     cite::tell_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
     Some(account)
