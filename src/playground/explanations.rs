@@ -122,13 +122,13 @@ impl Playground {
         self.explanations()?.answer(asked)
     }
 
-    /// The answer of [`Playground::explain`] without its claims.
+    /// The answer of [`Playground::explain`] without its claims, and without the reasons that are only for programs.
     ///
     /// # Errors
     ///
     /// If the question names a node, client, request or message that does not exist.
     pub fn why(&self, question: &Question) -> Result<Answer, Refused> {
-        Ok(self.explanations()?.answer(Asked::About(*question))?.answer)
+        Ok(self.explanations()?.answer(Asked::About(*question))?.into_displayed())
     }
 
     /// Prepares for several questions about this moment.

@@ -161,6 +161,11 @@ pub(crate) enum Point {
 
     // Whether the timeouts suit the network and the disks.
     ElectionDuration,
+    /// The duration of an election, if that is safely below the timeout. Only programs are told this.
+    ElectionInTime {
+        total: Spread,
+        timeout: Spread,
+    },
     TimeoutTooShort,
     TimeoutTight,
     TimeoutsTooSimilar,

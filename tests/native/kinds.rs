@@ -19,21 +19,11 @@ pub(crate) struct DocumentedKind {
     values: Vec<&'static str>,
 }
 
-/// Kinds that answers no longer have, with their values. They stay documented, since programs may know them.
+/// Kinds that answers no longer have, with their values. They stay documented, since programs may know them. The other
+/// retired kinds are declared in `why/compat/`.
 type Retired = &'static [(&'static str, &'static [&'static str])];
 
-const RETIRED_CLAIMS: Retired = &[
-    ("challenges", &["count", "node", "since", "why"]),
-    ("incoming-links-cut", &["node", "nodes"]),
-    ("last-elected", &["node"]),
-    ("leaders-gone", &["count", "crashed", "since", "until"]),
-    ("links-cut", &["node", "nodes"]),
-    ("messages-lost", &["count", "since", "until"]),
-    ("most-elections", &["count", "node", "since", "started", "until"]),
-    ("not-started", &["nodes"]),
-    ("persists", &["failing", "schedules", "why"]),
-    ("timeout-sufficient", &["timeout", "total"]),
-];
+const RETIRED_CLAIMS: Retired = &[("not-started", &["nodes"]), ("persists", &["failing", "schedules", "why"])];
 const RETIRED_REASONS: Retired = &[
     ("stays-behind", &["node", "slot", "within"]),
     ("unanswered", &["client", "seq", "succeeds", "within"]),
@@ -62,6 +52,7 @@ fn declared_kinds(macro_call: &str) -> BTreeMap<&'static str, Kinds> {
     let mut groups: BTreeMap<_, Kinds> = BTreeMap::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| file != "protocol/sentence.rs") {
         let origin = match file.split('/').next() {
+            _ if file.starts_with("playground/why/compat/") => "Retired",
             Some("raft") => "Raft",
             Some("protocols") if file.starts_with("protocols/multi_paxos") => "Multi-Paxos",
             Some("protocols") => "Other protocols'",
@@ -108,10 +99,12 @@ fn the_documented_kinds_are_those_of_the_source_and_none_is_lost() {
     ] {
         let mut groups = declared_kinds(macro_call);
         for (kind, names) in retired {
-            let is_reused = groups.iter().any(|(origin, kinds)| *origin != "Retired" && kinds.contains_key(*kind));
-            assert!(!is_reused, "programs may know `{kind}` with another meaning");
             let names = names.iter().map(ToString::to_string).collect();
             groups.entry("Retired").or_default().insert(kind.to_string(), names);
+        }
+        for kind in groups.get("Retired").into_iter().flat_map(Kinds::keys) {
+            let is_reused = groups.iter().any(|(origin, kinds)| *origin != "Retired" && kinds.contains_key(kind));
+            assert!(!is_reused, "programs may know `{kind}` with another meaning");
         }
 
         for DocumentedKind { kind, values, .. } in documented_kinds(section) {

@@ -17,13 +17,15 @@ const MAX_WORDS: usize = 120;
 /// The same for [`Account::leading_facts`].
 const MAX_WORDS_OF_FACTS: usize = 75;
 
-/// Returns all claims in order, and the index of the first detail.
-pub(super) fn arrange(
-    run: &Run<'_>,
-    diagnosis: &Diagnosis,
-    results: &Results,
-    past: &CausalPast,
-) -> (Vec<Claim>, usize) {
+pub(super) struct Layout {
+    pub claims: Vec<Claim>,
+    /// The index of the first claim that is a detail.
+    pub details_from: usize,
+    /// The findings that these claims are made from.
+    pub shown: Vec<Finding>,
+}
+
+pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, past: &CausalPast) -> Layout {
     let Diagnosis { facts, account } = diagnosis;
     let is_named_cause = |finding: &Finding| {
         results.quotes_cause(finding) || (results.describes_cause(finding) && !account.repeats_causes)
@@ -49,7 +51,7 @@ pub(super) fn arrange(
 
     claims.extend(wording::claims(run, &details));
     claims.extend_from_slice(&results.details);
-    (claims, details_from)
+    Layout { claims, details_from, shown: [account.opening.clone(), mechanism, details].concat() }
 }
 
 /// General rules come last, so that they are the first to make room.

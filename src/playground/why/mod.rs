@@ -9,6 +9,8 @@
 //!    redundant.
 //! 4. `wording/` turns each finding into a [`Claim`] with its sentence.
 //!
+//! `compat/` then appends the claims that earlier releases gave programs. They are never displayed.
+//!
 //! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a
 //! `Record` of them. Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and
 //! messages in flight make that easy to get wrong: it has to happen in a copy of the cluster.
@@ -26,6 +28,7 @@
 mod breach;
 mod causes;
 mod claim;
+mod compat;
 mod diagnosis;
 mod event;
 mod experiments;
@@ -74,6 +77,7 @@ use diagnosis::{Account, Diagnosis, Facts, find};
 use event::{Event, LinkFault};
 pub(crate) use finding::Finding;
 use finding::{Minority, Quote, Silence};
+use layout::Layout;
 use lookup::{LeaderTerm, Proposal, Trigger};
 use questions::Prospect;
 use record::{Attempt, IndexChange};
@@ -105,11 +109,23 @@ pub struct Explained {
     pub claims: Vec<Claim>,
     /// The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism.
     pub details_from: usize,
+    /// The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
+    /// are true but redundant: they keep the kinds that earlier releases had in this answer. To display an answer, stop
+    /// here. This index is never less than `details_from`.
+    pub compat_from: usize,
     /// What the answer is about.
     pub subject: Subject,
     /// The sentences, and the events that led to this moment.
     #[serde(flatten)]
     pub answer: Answer,
+}
+
+impl Explained {
+    /// The answer for people, without the reasons that are only for programs.
+    pub(crate) fn into_displayed(mut self) -> Answer {
+        self.answer.reasons.truncate(self.compat_from);
+        self.answer
+    }
 }
 
 /// Whether a node would win an election now.
@@ -145,7 +161,7 @@ pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
 /// If the question names a node, client, request or message that does not exist.
 #[doc(hidden)]
 pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> Result<Answer, String> {
-    Ok(explain((run, record), None, None, Asked::About(*question))?.answer)
+    Ok(explain((run, record), None, None, Asked::About(*question))?.into_displayed())
 }
 
 /// Answers a question about the moment at which `record` ends.
@@ -168,7 +184,10 @@ pub(crate) fn explain(
     let faults: Vec<usize> = results.steps().filter_map(|steps| record.event_after_steps(steps)).collect();
     let past = record.causal_past(&[own_event, &faults, others].concat(), &|process| run.name(process));
 
-    let (claims, details_from) = layout::arrange(&run, &diagnosis, &results, &past);
+    let Layout { mut claims, details_from, shown } = layout::arrange(&run, &diagnosis, &results, &past);
+    let compat_from = claims.len();
+    claims.extend(compat::claims(&run, asked, &diagnosis, &shown));
+
     let subject = account.situation.subject(account.began);
     let answer = Answer {
         question: asked.to_string(),
@@ -176,5 +195,5 @@ pub(crate) fn explain(
         reasons: claims.iter().map(Claim::reason).collect(),
         past,
     };
-    Ok(Explained { claims, details_from, subject, answer })
+    Ok(Explained { claims, details_from, compat_from, subject, answer })
 }

@@ -11,6 +11,8 @@ import { BUSY } from './session.js';
  */
 
 /**
+ * The answer as the page shows it, without the claims that are only for programs.
+ *
  * @param {import('./session.js').Session} session
  * @param {string} question for example `leader`, `node n1` or `entry n1 3`
  * @returns {Answer & { origin: Origin }}
@@ -21,5 +23,10 @@ export function explain(session, question) {
   const answer = session.query((core) => core.why(question));
   if (!answer) throw new Error(session.isTravelling ? BUSY : errorMessage(session.lastError));
   const { timeline, steps, now } = session.view;
-  return { ...answer, origin: { script: session.script(), branch: timeline.branch, steps, at: now } };
+  return {
+    ...answer,
+    claims: answer.claims.slice(0, answer.compat_from),
+    reasons: answer.reasons.slice(0, answer.compat_from),
+    origin: { script: session.script(), branch: timeline.branch, steps, at: now },
+  };
 }

@@ -42,7 +42,7 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 }
 
 /// The last elections that followed each other closely.
-fn last_stretch<'a>(run: &Run<'a>) -> &'a [Attempt] {
+pub(crate) fn last_stretch<'a>(run: &Run<'a>) -> &'a [Attempt] {
     let attempts = &run.record.attempts;
     let stable_period = run.stable_period();
     let gap = attempts.windows(2).rposition(|pair| pair[1].at.since(pair[0].at) > stable_period);
@@ -50,7 +50,7 @@ fn last_stretch<'a>(run: &Run<'a>) -> &'a [Attempt] {
 }
 
 /// Notes how many elections a stretch had and, unless it is over, what may keep it going.
-fn note_stretch(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
+pub(crate) fn note_stretch(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
     let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else {
         facts.add(Finding::NoElections { since: None });
         cite::note_unrecorded(run, facts);

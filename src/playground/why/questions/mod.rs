@@ -13,6 +13,7 @@ mod refusal;
 mod request;
 mod violation;
 
+pub(super) use changes::{last_stretch, note_stretch};
 pub(super) use elections::{Prospect, candidacy};
 
 use super::diagnosis::Diagnosis;

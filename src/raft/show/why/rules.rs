@@ -130,7 +130,7 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         ),
         // These are not particular to Raft.
         Mechanism::Retry | Mechanism::Repetition | Mechanism::OwnCopies => return None,
-        // No answer asks for these.
+        // Only programs are told these, by `why/compat/`.
         Mechanism::RequestedElection | Mechanism::Timing | Mechanism::RandomTimeouts => return None,
     };
     Some(StatedRule::new(section, text))

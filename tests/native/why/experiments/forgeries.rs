@@ -6,6 +6,7 @@ use raft_playground::types::{Span, Time};
 use super::judge::{Baseline, Check, flaws, report};
 use super::trace::{Pace, Trace};
 use crate::common::settings::settings;
+use crate::why::displayed;
 
 /// A run, a question and its answer.
 struct Specimen {
@@ -27,7 +28,7 @@ impl Specimen {
             }
         }
         let baseline = Baseline::of(&trace.run, Some(&typed));
-        let answer = trace.run.explain(question).expect("an answer");
+        let answer = displayed(trace.run.explain(question).expect("an answer"));
         let found = flaws(&baseline, question, &answer);
         assert!(found.is_empty(), "{}", report(question, &answer, &found));
         Specimen { baseline, question, answer }

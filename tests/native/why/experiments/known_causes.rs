@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::judge::{Baseline, flaws, kinds_in, report};
 use crate::common::sources::read_files;
+use crate::why::displayed;
 use crate::why::transcripts::Transcript;
 
 #[test]
@@ -15,7 +16,7 @@ fn no_answer_about_known_causes_has_a_flaw_and_every_kind_of_claim_occurs() {
         for asked in &transcript.questions {
             let run = transcript.run_for(asked);
             let question = asked.text();
-            let answer = run.explain(question).expect(question);
+            let answer = displayed(run.explain(question).expect(question));
             seen.extend(kinds_in(&answer));
             let flaws = flaws(&Baseline::of(&run, None), question, &answer);
             if !flaws.is_empty() {

@@ -14,6 +14,7 @@ use super::trace::{Pace, Trace};
 use crate::common::clusters::protocols;
 use crate::common::random::Random;
 use crate::common::settings::settings;
+use crate::why::displayed;
 
 /// `patterns.rs` explains the notation.
 const SETTINGS: &str = "seed={1..999999} num_clients={2|3} traffic={true|true|false} overwrite={true|false}";
@@ -125,7 +126,7 @@ fn examine(protocol: &str, seed: u64) -> Findings {
     let explanations = run.explanations().expect("a run repeats");
     let mut findings = Findings::default();
     for question in drawn.questions(&mut random) {
-        let answer = explanations.explain(&question).expect(&question);
+        let answer = displayed(explanations.explain(&question).expect(&question));
         findings.kinds.extend(kinds_in(&answer));
         let flaws = flaws(&baseline, &question, &answer);
         if !flaws.is_empty() {

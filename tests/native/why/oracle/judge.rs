@@ -13,6 +13,7 @@ use raft_playground::sim::Links;
 use raft_playground::types::{NodeId, NodeSet};
 
 use super::history::{Election, History, Promise, slot_of, text_of};
+use super::retired;
 use super::states::epoch_text;
 
 /// One of these must be in the answer about a request that waits.
@@ -77,8 +78,31 @@ impl<'a> Judge<'a> {
 
     /// What is wrong with the answer, each with the kind of its claim.
     pub(super) fn faults(&mut self) -> Vec<(&'static str, String)> {
+        let mut faults = self.faults_in(&self.answer.claims);
+        let has = |kinds: &[&str]| self.answer.claims.iter().any(|claim| kinds.contains(&claim.kind));
+        if has(&["waiting"]) && !has(CAUSES) {
+            faults.push(("waiting", "the request waits without a cause".to_string()));
+        }
+        faults.extend(self.layout_fault().map(|why| (why, why.to_string())));
+        faults
+    }
+
+    /// What is wrong with the claims that are only for programs. They must be true, but may repeat the others.
+    pub(super) fn compat_faults(&mut self) -> Vec<(&'static str, String)> {
+        let Explained { claims, details_from, compat_from, answer, .. } = self.answer;
+        if claims.len() != answer.reasons.len() || !(*details_from..=claims.len()).contains(compat_from) {
+            return vec![("", "its claims, its sentences and `compat_from` do not line up".to_string())];
+        }
+        let mut faults = self.faults_in(&claims[*compat_from..]);
+        if let Some(claim) = claims[..*compat_from].iter().find(|claim| retired::KINDS.contains(&claim.kind)) {
+            faults.push((claim.kind, format!("a retired kind is displayed: {claim:?}")));
+        }
+        faults
+    }
+
+    fn faults_in(&mut self, claims: &'a [Claim]) -> Vec<(&'static str, String)> {
         let mut faults = Vec::new();
-        for claim in &self.answer.claims {
+        for claim in claims {
             // Many answers share claims, and a replay takes time.
             if !DEPEND_ON_ANSWER.contains(&claim.kind) && self.history.judged.contains(claim) {
                 continue;
@@ -94,11 +118,6 @@ impl<'a> Judge<'a> {
             }
             faults.extend(self.wording_fault().map(|why| (claim.kind, format!("{why}: {claim:?}"))));
         }
-        let has = |kinds: &[&str]| self.answer.claims.iter().any(|claim| kinds.contains(&claim.kind));
-        if has(&["waiting"]) && !has(CAUSES) {
-            faults.push(("waiting", "the request waits without a cause".to_string()));
-        }
-        faults.extend(self.layout_fault().map(|why| (why, why.to_string())));
         faults
     }
 
@@ -121,6 +140,7 @@ impl<'a> Judge<'a> {
             .or_else(|| self.judge_request())
             .or_else(|| self.judge_retry())
             .or_else(|| self.judge_idea())
+            .or_else(|| self.judge_retired())
     }
 
     /// The first claim of the answer that has one of these kinds.

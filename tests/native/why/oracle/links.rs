@@ -5,7 +5,7 @@ use raft_playground::types::{NodeId, Process};
 
 use super::judge::Judge;
 
-fn is_cut(view: &View, from: Process, to: Process) -> bool {
+pub(super) fn is_cut(view: &View, from: Process, to: Process) -> bool {
     view.links.iter().any(|link| link.cut && (link.from, link.to) == (from, to))
 }
 

@@ -17,6 +17,7 @@ mod notes;
 mod reach;
 mod replicas;
 mod requests;
+mod retired;
 mod retries;
 mod states;
 mod stretches;
@@ -131,10 +132,19 @@ impl Results {
                     continue;
                 }
             };
-            for claim in &answer.claims {
+            let displayed = super::displayed(answer.clone());
+            for claim in &displayed.claims {
                 *self.counts.entry((protocol.clone(), claim.kind)).or_default() += 1;
             }
-            for (kind, why) in Judge::new(history, &answer).faults() {
+            // The retired kinds must be reached, but do not count toward the number of claims that ends the test.
+            for claim in answer.claims.iter().filter(|claim| retired::KINDS.contains(&claim.kind)) {
+                self.counts.entry((protocol.clone(), claim.kind)).or_default();
+            }
+
+            // What is displayed must hold up without the claims for programs.
+            let mut faults = Judge::new(history, &displayed).faults();
+            faults.extend(Judge::new(history, &answer).compat_faults());
+            for (kind, why) in faults {
                 let (Answer { question, moment, .. }, all) = (&answer.answer, super::sentences(&answer.answer));
                 let fault = || format!("{name}, `{question}` at {moment}: {why}\n{all}");
                 self.faults.entry((protocol.clone(), kind)).or_insert_with(fault);

@@ -1,0 +1,214 @@
+//! The claims that earlier releases gave programs, and that today's answer does not need.
+//!
+//! Programs match on kinds, so an answer must keep a claim even after another sentence has made it redundant. These
+//! claims come last, from [`Explained::compat_from`](super::Explained::compat_from) on. We never display them, so they
+//! have no translation.
+
+mod stretch;
+
+pub(super) use stretch::Incumbent;
+
+use std::mem::discriminant;
+
+use super::finding::{Wait, WaitedFor};
+use super::mechanisms::{cite, faults, progress, reach};
+use super::subjects::lag;
+use super::{Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, wording};
+use crate::playground::view::NodeCard;
+use crate::protocol::view::Landmark;
+use crate::protocol::{Claims, Mechanism, Point, Sentence, StatedRule, Statement, Topic, claim};
+use crate::types::NodeSet;
+
+/// The claims to add to an answer that has `shown` these findings.
+pub(super) fn claims(run: &Run<'_>, asked: Asked, diagnosis: &Diagnosis, shown: &[Finding]) -> Vec<Claim> {
+    let mut facts = Facts { list: diagnosis.facts.list.clone(), events: Vec::new() };
+    match asked {
+        Asked::Changes => {
+            stretch::note_changes(run, &mut facts);
+            note_leadership(run, &mut facts);
+        }
+        Asked::About(Question::Leader) => {
+            stretch::note_if_unstable(run, &mut facts);
+            note_leadership(run, &mut facts);
+            note_links_of_leaders(run, &mut facts);
+        }
+        Asked::About(Question::Node(id)) => {
+            let card = run.node(id);
+            note_cut_links(run, &mut facts, card, run.all_nodes());
+            note_lag(run, &mut facts, diagnosis, card, run.view.committed);
+            if card.is_leader() {
+                note_stall(run, &mut facts, card);
+            }
+            note_lack_of_leader(run, &mut facts);
+        }
+        Asked::About(Question::Entry { of, slot }) if slot <= run.view.committed => {
+            if let Some(id) = of {
+                note_lag(run, &mut facts, diagnosis, run.node(id), slot);
+            }
+        }
+        Asked::About(Question::Entry { .. } | Question::Elections) => note_lack_of_leader(run, &mut facts),
+        Asked::About(Question::Request { .. }) => {
+            if matches!(diagnosis.account.situation, Situation::Waiting(_)) {
+                note_rule_for_commit(run, &mut facts);
+                note_lack_of_leader(run, &mut facts);
+            }
+        }
+        Asked::About(Question::Refusal(_) | Question::Message(_) | Question::Violation) => {}
+    }
+    note_timing(run, &mut facts);
+    let mechanisms: Vec<Mechanism> = shown.iter().chain(&facts.list).filter_map(mechanism_behind).collect();
+    for mechanism in mechanisms {
+        facts.add(cite::rule_for(run, mechanism));
+    }
+
+    facts.list.retain(|fact| !shown.iter().any(|finding| has_claim_of(finding, fact)));
+    wording::claims(run, &facts.list)
+}
+
+/// Whether the claim of a finding that is shown has the kind and all values of the claim of a fact.
+fn has_claim_of(shown: &Finding, fact: &Finding) -> bool {
+    match (shown, fact) {
+        (Finding::LeadsSince { node, .. }, Finding::Leads(leader)) => node == leader,
+        // An answer has only one of each, and the one that is shown may have a further value.
+        (_, Finding::NoLeader { .. } | Finding::LeaderWithoutMajority { .. }) => {
+            discriminant(shown) == discriminant(fact)
+        }
+        _ => shown == fact,
+    }
+}
+
+/// A claim of a retired kind. No diagnosis looks at these, so they need no findings of their own.
+fn retired(sentence: Sentence) -> Finding {
+    Finding::Stated(Point::Other, Statement { section: "", sentence })
+}
+
+// ---------------------------------------------------------------------------------------------------- leaders
+
+/// Notes that no node leads, or else what keeps the leader from committing.
+fn note_leadership(run: &Run<'_>, facts: &mut Facts) {
+    let Some(leader) = run.latest_leader() else { return note_lack_of_leader(run, facts) };
+    if let Some(minority) = reach::minority_of(run.view, leader.id) {
+        facts.add(Finding::LeaderWithoutMajority { minority, command: None });
+        faults::note_unreachable(run, facts, leader.id, minority.quorum.voters);
+    }
+    note_stall(run, facts, leader);
+}
+
+fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
+    if leader.paused || !progress::is_stalled(run, leader) {
+        return;
+    }
+    let node = leader.id;
+    let slot = leader.node.committed + 1;
+    let needed = run.source.claims(Topic::Uncommitted(slot, Some(node))).waiting_for.with(node);
+    let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
+    facts.add(Finding::CommitStalled { node, slot, writing });
+    note_rule_for_commit(run, facts);
+}
+
+fn note_lack_of_leader(run: &Run<'_>, facts: &mut Facts) {
+    if !run.lacks_leader() {
+        return;
+    }
+    // The other protocols say this in a note.
+    if run.words.has_elections() && !facts.list.iter().any(|fact| matches!(fact, Finding::NoLeader { .. })) {
+        facts.add(Finding::NoLeader { since: None });
+    }
+    note_last_leader(run, facts);
+}
+
+/// Notes which node was elected last, and the event that ended its leadership.
+fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
+    let election = run.record.last_event(|event| event.marks(Landmark::Leader).is_some())?;
+    let node = run.event(election).marks(Landmark::Leader)?.node()?;
+    let end = (election + 1..run.end()).find(|index| run.event(*index).changes_election_of(node.into()))?;
+    if !run.event(election).forces_cluster {
+        facts.add(retired(claim!("last-elected"(node), "The last node to take the lead was {node}.")));
+    }
+    cite::note_event(run, facts, end, None);
+    Some(())
+}
+
+// ---------------------------------------------------------------------------------------------------- links and lag
+
+fn note_links_of_leaders(run: &Run<'_>, facts: &mut Facts) {
+    let leaders = run.leaders();
+    let Some((latest, stale_leaders)) = leaders.split_first() else { return };
+    note_cut_links(run, facts, latest, run.all_nodes());
+    for stale in stale_leaders {
+        note_cut_links(run, facts, stale, run.all_nodes().without(latest.id));
+    }
+}
+
+/// Unlike `cut-off`, these kinds treat each direction separately, and include nodes that are down.
+fn note_cut_links(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, others: NodeSet) {
+    let node = card.id;
+    let receivers = run.nodes_where(&|other| run.view.is_link_cut(node.into(), other.id.into())).and(others);
+    if let Some(nodes) = receivers.nonempty() {
+        facts.add(retired(claim!("links-cut"(node, nodes), "Each link from {node} to {nodes} is cut.")));
+    }
+    let senders = run.nodes_where(&|other| run.view.is_link_cut(other.id.into(), node.into())).and(others);
+    if let Some(nodes) = senders.nonempty() {
+        facts.add(retired(claim!("incoming-links-cut"(node, nodes), "Each link from {nodes} to {node} is cut.")));
+    }
+}
+
+/// Notes if a node lags behind the commits up to `slot`, although the answer has another subject.
+fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &NodeCard, slot: u64) {
+    if !matches!(diagnosis.account.situation, Situation::Behind { .. })
+        && let Some(account) = lag::account(run, &diagnosis.facts, card, slot)
+    {
+        facts.add_all(account.opening);
+    }
+}
+
+// ---------------------------------------------------------------------------------------------------- rules
+
+/// The general rule that earlier releases stated along with a finding.
+fn mechanism_behind(finding: &Finding) -> Option<Mechanism> {
+    Some(match finding {
+        Finding::NoLeader { .. } => Mechanism::Election,
+        Finding::NextTimeout { .. } => Mechanism::Timeout,
+        Finding::OtherLeader { .. } => Mechanism::StaleLeader,
+        Finding::LeaderWithoutMajority { .. } => Mechanism::Commit,
+        Finding::Behind { .. } => Mechanism::Replication,
+        Finding::Waited(Wait { awaited: WaitedFor::Commit(_), .. }) => Mechanism::Commit,
+        Finding::Waited(Wait { awaited: WaitedFor::Leader, .. }) => Mechanism::NeedsLeader,
+        _ => return None,
+    })
+}
+
+fn note_rule_for_commit(run: &Run<'_>, facts: &mut Facts) {
+    if facts.lack_own_entry() {
+        facts.add(cite::rule_for(run, Mechanism::OwnEpoch));
+    } else if facts.stated(&[Point::CopiesMissing, Point::AcceptsMissing]).is_some() {
+        facts.add(cite::rule_for(run, Mechanism::Commit));
+    }
+}
+
+/// Adds to a complaint about the timeouts how long an election takes, and the rule.
+fn note_timing(run: &Run<'_>, facts: &mut Facts) {
+    if facts.stated(&[Point::TimeoutsTooSimilar, Point::HeartbeatTooRare]).is_some() {
+        facts.add(harmless_duration(run));
+    }
+    if facts.stated(&[Point::TimeoutTooShort, Point::TimeoutTight]).is_some() {
+        let text = "For a steady leader, messages and disk writes must take much less time than the election timeout.";
+        note_retired_rule(run, facts, Mechanism::Timing, StatedRule::new("Raft §5.6", text));
+    } else if facts.states(Point::TimeoutsTooSimilar) {
+        let text = "Raft relies on differing election timeouts to keep candidates from splitting the votes.";
+        note_retired_rule(run, facts, Mechanism::RandomTimeouts, StatedRule::new("Raft §5.2", text));
+    }
+}
+
+/// How long an election takes, if the election timeout leaves enough time for it.
+fn harmless_duration(run: &Run<'_>) -> Option<Finding> {
+    let timing = run.source.claims(Topic::Timing(&|from, to| run.source.delays(from, to), None));
+    find!(Facts::from(timing), Stated(Point::ElectionInTime { .. }, _))
+}
+
+/// Notes a rule that Raft no longer states itself.
+fn note_retired_rule(run: &Run<'_>, facts: &mut Facts, mechanism: Mechanism, rule: StatedRule) {
+    if run.has_votes() && run.assumptions_hold() {
+        facts.add_statements(Claims::of_rule(mechanism, run.words.protocol, Some(rule)));
+    }
+}

@@ -1,0 +1,193 @@
+//! The retired kinds that sum up the last stretch of elections: who started them and why, and how leaders were lost.
+
+use super::{harmless_duration, note_retired_rule, retired};
+use crate::playground::why::questions::{last_stretch, note_stretch};
+use crate::playground::why::{Attempt, Event, Facts, Finding, Run};
+use crate::protocol::view::LeadAttempt;
+use crate::protocol::{Mechanism, Point, StatedRule, claim};
+use crate::sim::LossReason;
+use crate::types::{NodeId, NodeSet};
+
+/// A stretch that spans so many epochs is unstable, and a node that has lost so many elections is worth naming.
+const MANY_EPOCHS: u64 = 4;
+
+/// The leader of the latest epoch, at the moment when another node started an election.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Incumbent {
+    pub id: NodeId,
+    pub epoch: u64,
+    pub voters: NodeSet,
+    /// Whether its link to that node was cut.
+    pub is_link_cut: bool,
+}
+
+/// How a node came to start an election, other than for lack of a leader.
+#[derive(Clone, Copy, PartialEq)]
+enum Challenge {
+    Removed,
+    CutOff,
+    LeaderPaused,
+    Refused,
+    Unheard,
+    Told,
+}
+
+/// Each challenge with the value `why` of its claim, and the end of its sentence.
+const CHALLENGES: [(Challenge, &str, &str); 6] = [
+    (Challenge::Removed, "removed", "while another node led that did not count it as a voter"),
+    (Challenge::CutOff, "cut-off", "while the link from the leading node was cut"),
+    (Challenge::LeaderPaused, "leader-paused", "while the leading node was paused"),
+    (Challenge::Refused, "refused", "after refusing the messages of the leading node"),
+    (Challenge::Unheard, "unheard", "although another node led"),
+    (Challenge::Told, "told", "on request, without waiting for its timer"),
+];
+
+/// For the question `changes`.
+pub(super) fn note_changes(run: &Run<'_>, facts: &mut Facts) {
+    let stretch = last_stretch(run);
+    note_summary(run, facts, stretch);
+    if !is_over(run, stretch) {
+        note_sufficient_timeout(run, facts);
+    }
+}
+
+/// A question about the present includes the stretch only if that spans many epochs and is still going on.
+pub(super) fn note_if_unstable(run: &Run<'_>, facts: &mut Facts) {
+    let stretch = last_stretch(run);
+    let lowest = stretch.iter().map(|attempt| attempt.epoch).min().unwrap_or(0);
+    let highest = stretch.iter().map(|attempt| attempt.epoch).max().unwrap_or(0);
+    if highest - lowest + 1 >= MANY_EPOCHS && !is_over(run, stretch) {
+        note_stretch(run, facts, stretch);
+        note_summary(run, facts, stretch);
+    }
+}
+
+fn is_over(run: &Run<'_>, stretch: &[Attempt]) -> bool {
+    stretch.last().is_some_and(|last| run.view.now.since(last.at) > run.stable_period())
+}
+
+fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
+    if let Some(duration @ Finding::Stated(Point::ElectionInTime { total, timeout }, _)) = harmless_duration(run) {
+        facts.add(duration);
+        facts.add(retired(claim!(
+            "timeout-sufficient"(total, timeout),
+            "The election timeout ({timeout}) leaves enough time for an election of {total}."
+        )));
+    }
+}
+
+fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
+    let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else { return };
+    facts.add(most_elections(run, stretch));
+    facts.add(leaders_gone(run, first, last, true));
+    facts.add(leaders_gone(run, first, last, false));
+
+    let starts = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Started);
+    let challenges: Vec<(NodeId, Challenge)> =
+        starts.filter_map(|start| Some((start.node, challenge_of(run, start)?))).collect();
+    for (challenge, why, circumstances) in CHALLENGES {
+        for node in run.all_nodes().iter() {
+            let count = challenges.iter().filter(|own| **own == (node, challenge)).count() as u64;
+            if count > 0 {
+                facts.add(retired(claim!(
+                    "challenges"(node, count, why, since = first.at),
+                    "{node} tried to take the lead {} {}.",
+                    times(count),
+                    circumstances
+                )));
+            }
+        }
+    }
+
+    let has_challenge = |wanted| challenges.iter().any(|(_, challenge)| *challenge == wanted);
+    // Lost heartbeats may be why a node did not hear its leader.
+    if has_challenge(Challenge::Unheard) {
+        facts.add(messages_lost(run, first, last));
+    }
+    if has_challenge(Challenge::Told) && stretch.iter().any(|attempt| attempt.predecessor.is_some()) {
+        let text = "Every election begins a later term, and a leader that learns of one steps down.";
+        note_retired_rule(run, facts, Mechanism::RequestedElection, StatedRule::new("Raft §5.1", text));
+    }
+}
+
+/// The node that has started most elections of a stretch, if it has won none.
+fn most_elections(run: &Run<'_>, stretch: &[Attempt]) -> Option<Finding> {
+    let count_of = |nodes: NodeSet, step: LeadAttempt| {
+        stretch.iter().filter(|attempt| nodes.contains(attempt.node) && attempt.step == step).count() as u64
+    };
+    let starts_of = |node: &NodeId| count_of(NodeSet::only(*node), LeadAttempt::Started);
+    let node = run.all_nodes().iter().max_by_key(starts_of)?;
+    let count = starts_of(&node);
+    let started = count_of(run.all_nodes(), LeadAttempt::Started);
+    let has_won = count_of(NodeSet::only(node), LeadAttempt::Won) > 0;
+    if count < MANY_EPOCHS || 2 * count <= started || has_won {
+        return None;
+    }
+    Some(retired(claim!(
+        "most-elections"(node, count, started, since = stretch.first()?.at, until = stretch.last()?.at),
+        "{node} alone started {count} of the last {started} attempts to lead, and won none."
+    )))
+}
+
+/// Counts the leaders that `crashed` during a stretch, or else those that stepped down for lack of a majority.
+fn leaders_gone(run: &Run<'_>, first: &Attempt, last: &Attempt, crashed: bool) -> Option<Finding> {
+    let endings = if crashed { ["crashed", "write-torn"] } else { ["quorum-lost", "ballot-abandoned"] };
+    // A leadership ends an election timeout before the next election, so look back from the start of the stretch.
+    let stable_period = run.stable_period();
+    let is_counted = |event: &&Event| {
+        event.ex_leader.is_some() && event.at + stable_period >= first.at && endings.iter().any(|kind| event.has(kind))
+    };
+    let losses: Vec<&Event> = run.record.events[..last.event].iter().filter(is_counted).collect();
+    let count = losses.len() as u64;
+    Some(retired(claim!(
+        "leaders-gone"(since = losses.first()?.at, until = last.at, count, crashed),
+        "From {since} to {until}, a leading node {} {}.",
+        if crashed { "crashed" } else { "stepped down for lack of a majority" },
+        times(count)
+    )))
+}
+
+fn messages_lost(run: &Run<'_>, first: &Attempt, last: &Attempt) -> Option<Finding> {
+    let losses = run.record.events[first.event..=last.event].iter().flat_map(|event| &event.lost);
+    let count = losses.filter(|(_, why)| *why == LossReason::Random).count() as u64;
+    if count == 0 {
+        return None;
+    }
+    Some(retired(claim!(
+        "messages-lost"(count, since = first.at, until = last.at),
+        "From {since} to {until}, the network lost a message at random {}.",
+        times(count)
+    )))
+}
+
+fn challenge_of(run: &Run<'_>, start: &Attempt) -> Option<Challenge> {
+    let record = run.record;
+    let event = run.event(start.event);
+    // Many scripts begin with a timeout, only to choose their first leader.
+    let is_first = record.is_complete && record.attempts.first() == Some(start) && start.incumbent.is_none();
+    let is_forced = event.is_forced && !is_first;
+    if is_forced || event.is_election_for("transfer") || event.is_election_for("operator") {
+        return Some(Challenge::Told);
+    }
+
+    let leader = start.incumbent?;
+    if run.words.can_add_nodes && !leader.voters.contains(start.node) {
+        return Some(Challenge::Removed);
+    }
+    if leader.is_link_cut {
+        return Some(Challenge::CutOff);
+    }
+    let last_of_leader = |kind| record.last_line_of(leader.id, kind, start.event).map(|(index, _)| index);
+    if last_of_leader("paused") > last_of_leader("resumed").max(last_of_leader("restarted")) {
+        return Some(Challenge::LeaderPaused);
+    }
+    let previous_start = record.last_start(start.node, start.event).map(|previous| previous.event);
+    let refusal = record.last_line_of(start.node, "stale-append", start.event);
+    let has_refused =
+        refusal.is_some_and(|(index, line)| Some(index) > previous_start && line.number("term") == leader.epoch);
+    Some(if has_refused { Challenge::Refused } else { Challenge::Unheard })
+}
+
+fn times(count: u64) -> String {
+    if count == 1 { "once".to_string() } else { format!("{count} times") }
+}
