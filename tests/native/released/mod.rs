@@ -1,6 +1,7 @@
 //! Both promises of a release: programs that were written against it keep working, and what users stored with it opens.
 //! The programs and files are in `tests/released/`.
 
+mod answers;
 mod command_line;
 mod library;
 mod new_types;
