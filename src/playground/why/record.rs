@@ -1,6 +1,5 @@
 //! A record of some steps of a run: what each step did, and what depended on it. It does not depend on the protocol.
 
-use super::compat::Incumbent;
 use super::event::{Event, FaultyLink, LinkFault};
 use super::request_log::{RequestLog, Stamp};
 use super::source::{ExplainSource, Trial};
@@ -28,7 +27,17 @@ pub(crate) struct Attempt {
     /// For a win: the nodes whose votes it had counted, if the protocol shows them.
     pub supporters: NodeSet,
     /// The other node that led the latest epoch at this moment, if one did.
-    pub incumbent: Option<Incumbent>,
+    pub other_leader: Option<OtherLeader>,
+}
+
+/// The leader of the latest epoch, at the moment when another node started an election.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct OtherLeader {
+    pub id: NodeId,
+    pub epoch: u64,
+    pub voters: NodeSet,
+    /// Whether its link to that node was cut.
+    pub is_link_cut: bool,
 }
 
 impl Attempt {
@@ -210,17 +219,17 @@ impl Record {
                 predecessor: if is_takeover { self.latest_leader } else { None },
                 is_imposed,
                 supporters: if is_win { counted.with(deciding) } else { NodeSet::EMPTY },
-                incumbent: self.incumbent_against(node),
+                other_leader: self.other_leader(node),
             });
         }
     }
 
-    fn incumbent_against(&self, challenger: NodeId) -> Option<Incumbent> {
+    fn other_leader(&self, challenger: NodeId) -> Option<OtherLeader> {
         let id = self.latest_leader.filter(|id| *id != challenger)?;
         let leader = self.nodes.get(id.index()).filter(|node| node.leads && node.election.epoch == self.latest_led)?;
         let is_own_link = |link: &&LinkSummary| link.from == id.into() && link.to == challenger.into();
         let is_link_cut = self.links.iter().find(is_own_link).is_some_and(|link| link.is_cut);
-        Some(Incumbent { id, epoch: self.latest_led, voters: leader.voters, is_link_cut })
+        Some(OtherLeader { id, epoch: self.latest_led, voters: leader.voters, is_link_cut })
     }
 
     /// Stores the links after a step, and returns those that got worse.

@@ -6,14 +6,12 @@
 
 mod stretch;
 
-pub(super) use stretch::Incumbent;
-
 use std::mem::discriminant;
 
 use super::finding::{Wait, WaitedFor};
 use super::mechanisms::{cite, faults, progress, reach};
 use super::subjects::lag;
-use super::{Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, wording};
+use super::{Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, questions, wording};
 use crate::playground::view::NodeCard;
 use crate::protocol::view::Landmark;
 use crate::protocol::{Claims, Mechanism, Point, Sentence, StatedRule, Statement, Topic, claim};
@@ -46,7 +44,11 @@ pub(super) fn claims(run: &Run<'_>, asked: Asked, diagnosis: &Diagnosis, shown: 
                 note_lag(run, &mut facts, diagnosis, run.node(id), slot);
             }
         }
-        Asked::About(Question::Entry { .. } | Question::Elections) => note_lack_of_leader(run, &mut facts),
+        Asked::About(Question::Entry { .. }) => note_lack_of_leader(run, &mut facts),
+        Asked::About(Question::Elections) => {
+            note_other_verdicts(run, &mut facts);
+            note_lack_of_leader(run, &mut facts);
+        }
         Asked::About(Question::Request { .. }) => {
             if matches!(diagnosis.account.situation, Situation::Waiting(_)) {
                 note_rule_for_commit(run, &mut facts);
@@ -100,7 +102,7 @@ fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     }
     let node = leader.id;
     let slot = leader.node.committed + 1;
-    let needed = run.source.claims(Topic::Uncommitted(slot, Some(node))).waiting_for.with(node);
+    let needed = progress::next_commit(run, leader).waiting_for.with(node);
     let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
     facts.add(Finding::CommitStalled { node, slot, writing });
     note_rule_for_commit(run, facts);
@@ -115,6 +117,14 @@ fn note_lack_of_leader(run: &Run<'_>, facts: &mut Facts) {
         facts.add(Finding::NoLeader { since: None });
     }
     note_last_leader(run, facts);
+}
+
+/// Programs expect a verdict with its reason on every node, even on one that never tries to lead.
+fn note_other_verdicts(run: &Run<'_>, facts: &mut Facts) {
+    for node in run.all_nodes().minus(questions::candidates(run)).iter() {
+        facts.add(Finding::WouldLose(node));
+        facts.add_all(questions::candidacy(run, run.node(node)).1.list);
+    }
 }
 
 /// Notes which node was elected last, and the event that ended its leadership.
@@ -143,11 +153,11 @@ fn note_links_of_leaders(run: &Run<'_>, facts: &mut Facts) {
 /// Unlike `cut-off`, these kinds treat each direction separately, and include nodes that are down.
 fn note_cut_links(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, others: NodeSet) {
     let node = card.id;
-    let receivers = run.nodes_where(&|other| run.view.is_link_cut(node.into(), other.id.into())).and(others);
+    let receivers = run.nodes_where(&|other| run.view.is_cut(node, other.id)).and(others);
     if let Some(nodes) = receivers.nonempty() {
         facts.add(retired(claim!("links-cut"(node, nodes), "Each link from {node} to {nodes} is cut.")));
     }
-    let senders = run.nodes_where(&|other| run.view.is_link_cut(other.id.into(), node.into())).and(others);
+    let senders = run.nodes_where(&|other| run.view.is_cut(other.id, node)).and(others);
     if let Some(nodes) = senders.nonempty() {
         facts.add(retired(claim!("incoming-links-cut"(node, nodes), "Each link from {nodes} to {node} is cut.")));
     }

@@ -11,16 +11,6 @@ use crate::types::{NodeId, NodeSet};
 /// A stretch that spans so many epochs is unstable, and a node that has lost so many elections is worth naming.
 const MANY_EPOCHS: u64 = 4;
 
-/// The leader of the latest epoch, at the moment when another node started an election.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Incumbent {
-    pub id: NodeId,
-    pub epoch: u64,
-    pub voters: NodeSet,
-    /// Whether its link to that node was cut.
-    pub is_link_cut: bool,
-}
-
 /// How a node came to start an election, other than for lack of a leader.
 #[derive(Clone, Copy, PartialEq)]
 enum Challenge {
@@ -164,13 +154,13 @@ fn challenge_of(run: &Run<'_>, start: &Attempt) -> Option<Challenge> {
     let record = run.record;
     let event = run.event(start.event);
     // Many scripts begin with a timeout, only to choose their first leader.
-    let is_first = record.is_complete && record.attempts.first() == Some(start) && start.incumbent.is_none();
+    let is_first = record.is_complete && record.attempts.first() == Some(start) && start.other_leader.is_none();
     let is_forced = event.is_forced && !is_first;
     if is_forced || event.is_election_for("transfer") || event.is_election_for("operator") {
         return Some(Challenge::Told);
     }
 
-    let leader = start.incumbent?;
+    let leader = start.other_leader?;
     if run.words.can_add_nodes && !leader.voters.contains(start.node) {
         return Some(Challenge::Removed);
     }

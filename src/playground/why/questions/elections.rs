@@ -36,8 +36,7 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let slow = facts.states(Point::TimeoutTooShort);
     let mut has_winner = false;
     let mut too_slow = Vec::new();
-    let candidates = run.source.claims(Topic::Candidates).electable.nonempty().unwrap_or(run.all_nodes());
-    for card in run.view.nodes.iter().filter(|card| candidates.contains(card.id)) {
+    for card in candidates(run).iter().map(|id| run.node(id)) {
         let (prospect, reasons) = candidacy(run, card);
         match prospect {
             Prospect::LeadsAlready => {}
@@ -62,6 +61,11 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     account.repeats_causes = true;
     facts.add_all(too_slow);
     Diagnosis { facts, account }
+}
+
+/// The nodes that ever try to lead.
+pub(crate) fn candidates(run: &Run<'_>) -> NodeSet {
+    run.source.claims(Topic::Candidates).electable.nonempty().unwrap_or(run.all_nodes())
 }
 
 /// Whether the lack of a leader is greater news than the prospects of the nodes.

@@ -14,7 +14,7 @@ mod request;
 mod violation;
 
 pub(super) use changes::{last_stretch, note_stretch};
-pub(super) use elections::{Prospect, candidacy};
+pub(super) use elections::{Prospect, candidacy, candidates};
 
 use super::diagnosis::Diagnosis;
 use super::finding::Finding;
