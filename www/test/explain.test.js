@@ -11,7 +11,7 @@ import { wasm } from './packages.js';
 const createSession = () => new Session(wasm, { seed: 1 });
 
 test('the page leaves out the claims that are only for programs', () => {
-  const session = new Session(wasm, {});
+  const session = createSession();
   session.apply('timeout n1');
   const kindsOf = ({ claims }) => claims.map(({ kind }) => kind);
   const forPrograms = session.query((core) => core.why('changes'));
