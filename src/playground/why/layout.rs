@@ -3,7 +3,7 @@
 //! The main part states the subject, names its causes with their repair, and tells the mechanism. The remaining facts
 //! and the evidence of the experiments are details.
 
-use super::causes::CausalPast;
+use super::causal_past::CausalPast;
 use super::claim::Claim;
 use super::diagnosis::{Account, Diagnosis};
 use super::experiments::Results;

@@ -4,29 +4,31 @@
 //!
 //! 1. The question's module in `questions/` diagnoses the run. The result is a [`Diagnosis`]: the facts about the
 //!    question, and the account of one subject. Both consist of [`Finding`]s, which are data without any wording.
-//! 2. `experiments/` replays the run without its faults, to find the causes of exactly that subject.
+//! 2. `experiments/` replays the run without its faults, to find the causes of exactly that subject. It words
+//!    its own results.
 //! 3. `layout.rs` puts the account, the causes and the remaining facts in order, and leaves out what `overlap.rs` finds
 //!    redundant.
-//! 4. `wording/` turns each finding into a [`Claim`] with its sentence.
+//! 4. For each finding that remains, it has `wording/` make a [`Claim`] with its sentence.
 //!
 //! `compat/` then appends the claims that earlier releases gave programs. They are never displayed.
 //!
-//! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a
-//! `Record` of them. Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and
-//! messages in flight make that easy to get wrong: it has to happen in a copy of the cluster.
+//! A run does not store its past. `Playground::explanations` replays the last steps and makes a `Record` of them.
+//! Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and messages in flight
+//! make that easy to get wrong: it has to happen in a copy of the cluster.
 //!
 //! | files | job |
 //! | --- | --- |
 //! | `question.rs`, `subject.rs`, `claim.rs` | the public parts of a question and its answer |
+//! | `finding.rs`, `diagnosis.rs` | what a diagnosis can find, and how it collects that |
 //! | `run.rs`, `source.rs`, `breach.rs` | what a diagnosis reads of the present, for any protocol |
 //! | `record.rs`, `event.rs`, `summary.rs`, `request_log.rs` | the recent past |
-//! | `lookup.rs`, `causes.rs` | finding elections, entries, requests and the causal past of an event in it |
+//! | `lookup.rs`, `causal_past.rs` | finding elections, entries, requests and the causal past of an event in it |
 //! | `futures.rs`, `schedule.rs` | the search for a schedule that overwrites or commits an entry |
 //! | `questions/`, `subjects/`, `mechanisms/` | the diagnosis: each of these uses the next |
 //! | `quiz.rs`, `votes.rs` | the short reasons for a question to a learner |
 
 mod breach;
-mod causes;
+mod causal_past;
 mod claim;
 mod compat;
 mod diagnosis;
@@ -53,7 +55,7 @@ mod votes;
 mod wording;
 
 pub(crate) use breach::breaches;
-pub use causes::ChainLink;
+pub use causal_past::ChainLink;
 pub use claim::{Claim, Experiment};
 pub(crate) use experiments::{ExperimentCluster, Original};
 pub(crate) use question::Asked;
@@ -63,7 +65,7 @@ pub(crate) use run::History;
 pub use subject::Subject;
 #[doc(hidden)]
 pub use {
-    causes::{CausalPast, LINKS},
+    causal_past::{CausalPast, LINKS},
     record::Record,
     source::{ExplainSource, Trial, TriedElection},
 };
@@ -174,10 +176,10 @@ pub(crate) fn explain(
     asked: Asked,
 ) -> Result<Explained, String> {
     let view = source.with_details(source.view(asked.slot()));
-    let run = Run { original, ..Run::new((source, record), &view, history) };
-    let diagnosis = questions::diagnose(&run, asked)?;
+    let run = Run::new((source, record), &view, history);
+    let diagnosis = questions::diagnose(&run, asked, original)?;
     let account = &diagnosis.account;
-    let results = experiments::find_causes(&run, account).unwrap_or_default();
+    let results = original.and_then(|original| experiments::find_causes(&run, account, original)).unwrap_or_default();
 
     // The event that the subject is about comes first, and the user's own actions next.
     let (own_event, others) = account.events.split_at(account.events.len().min(1));

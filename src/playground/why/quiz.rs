@@ -43,7 +43,7 @@ pub(crate) fn quiz_reason(
     let run = &Run::new((source, record), &view, Some(history));
     // Only an account looks at the past, which is not worth its replays here.
     let without_past = &Run { history: None, ..*run };
-    let facts_about = |question| diagnose(without_past, Asked::About(question)).map(|it| it.facts.list);
+    let facts_about = |question| diagnose(without_past, Asked::About(question), None).map(|it| it.facts.list);
 
     let facts = match topic {
         QuizTopic::Vote { voter, candidate } => {

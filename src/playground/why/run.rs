@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use super::event::Event;
-use super::experiments::Original;
 use super::finding::Finding;
 use super::record::{Attempt, Record};
 use super::request_log::Stamp;
@@ -46,8 +45,6 @@ pub(crate) struct Run<'a> {
     pub breaches: Option<&'a [Finding]>,
     /// Without it, an answer states nothing that needs a look at the past.
     pub history: Option<&'a dyn History>,
-    /// Without it, there are no experiments.
-    pub original: Option<&'a Original<'a>>,
 }
 
 impl<'a> Run<'a> {
@@ -56,15 +53,7 @@ impl<'a> Run<'a> {
         view: &'a DetailedView,
         history: Option<&'a dyn History>,
     ) -> Self {
-        Run {
-            source,
-            record,
-            view,
-            words: source.words(),
-            breaches: history.map(History::breaches),
-            history,
-            original: None,
-        }
+        Run { source, record, view, words: source.words(), breaches: history.map(History::breaches), history }
     }
 
     // ------------------------------------------------------------------------------------------------ the protocol

@@ -2,7 +2,7 @@
 
 use super::cluster::ExperimentCluster;
 use super::plan::Change;
-use super::runner::{Finding, Runner, SCHEDULES};
+use super::runner::{Evidence, Runner, SCHEDULES};
 use crate::playground::view::OptionCard;
 use crate::protocol::AdminCommand;
 use crate::protocol::view::Kind;
@@ -18,7 +18,7 @@ const TIMEOUT_FACTORS: [u64; 2] = [3, 10];
 
 pub(super) struct Advice {
     pub remedy: Remedy,
-    pub finding: Finding,
+    pub finding: Evidence,
 }
 
 pub(super) enum Remedy {

@@ -2,7 +2,7 @@
 
 use super::advice::{Advice, Remedy};
 use super::faults::Fault;
-use super::runner::{Finding, SCHEDULES};
+use super::runner::{Evidence, SCHEDULES};
 use super::search::Cause;
 use crate::playground::why::claim::rounded_time;
 use crate::protocol::{Sentence, claim, listed};
@@ -87,7 +87,7 @@ impl Naming {
 
 /// Names all causes, and the repair of the `first` one if it has any.
 pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> Sentence {
-    let Finding { agreed, failing, is_replay, .. } = first.finding;
+    let Evidence { agreed, failing, is_replay, .. } = first.finding;
     let schedules = SCHEDULES;
     let doubtful = first.is_doubtful();
     let causes = naming.text(doubtful);
@@ -128,7 +128,7 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
 
 /// Reports the experiment of a cause that an earlier sentence has named.
 pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
-    let Finding { agreed, failing, is_replay, .. } = cause.finding;
+    let Evidence { agreed, failing, is_replay, .. } = cause.finding;
     let frozen = cause.finding.first_omitted.is_some();
     let (cutoff_step, cutoff) = cutoff_of(cause).unwrap_or_default();
     let schedules = SCHEDULES;
@@ -182,7 +182,7 @@ pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
 
 /// Reports the experiment of the first cause.
 pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
-    let Finding { agreed, failing, is_replay: omitted, .. } = cause.finding;
+    let Evidence { agreed, failing, is_replay: omitted, .. } = cause.finding;
     let frozen = cause.finding.first_omitted.is_some();
     let (cutoff_step, cutoff) = cutoff_of(cause).unwrap_or_default();
     let schedules = SCHEDULES;
@@ -208,7 +208,7 @@ pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
 
 /// What the experiment of a cause changes, and in how many schedules that helps, unless it does in all.
 fn describe_experiment(cause: &Cause) -> (String, String) {
-    let Finding { agreed, is_replay, .. } = cause.finding;
+    let Evidence { agreed, is_replay, .. } = cause.finding;
     let steps = quoted(&changed_steps(cause));
     let later_steps = match cutoff_of(cause) {
         Some((step, at)) => format!(" (and without `{step}` at {at} or any later step)"),
@@ -234,7 +234,7 @@ fn cutoff_of(cause: &Cause) -> Option<(String, String)> {
 
 /// A fault from before the start of a replay can only be repaired there. This is the time of that start.
 fn repaired_at(cause: &Cause) -> Option<Time> {
-    let Finding { is_replay, ref example, .. } = cause.finding;
+    let Evidence { is_replay, ref example, .. } = cause.finding;
     (is_replay && example.start_steps > 0 && cause.faults.iter().any(Fault::is_repaired)).then_some(example.start)
 }
 
@@ -244,7 +244,7 @@ fn changed_steps(cause: &Cause) -> Vec<String> {
 }
 
 pub(super) fn advice_sentence(Advice { remedy, finding }: &Advice, place: Place) -> Sentence {
-    let Finding { agreed, failing, is_replay: replayed, .. } = *finding;
+    let Evidence { agreed, failing, is_replay: replayed, .. } = *finding;
     let schedules = SCHEDULES;
     match remedy {
         Remedy::Option { name, value } if place == Place::Further => claim!(

@@ -83,14 +83,14 @@ impl<'a> Original<'a> {
 }
 
 /// What experiments show about the subject of an account.
-pub(super) fn find_causes(run: &Run<'_>, account: &Account) -> Option<Results> {
+pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<'_>) -> Option<Results> {
     if matches!(account.situation, Situation::Ordinary(_)) {
         return None;
     }
-    inquire(run, account.situation, account.began, |inquiry, mut report| {
+    inquire(run, account.situation, account.began, original, |inquiry, mut report| {
         let mut diagnosis = inquiry.diagnose();
         if !diagnosis.causes.is_empty() {
-            let fault_in = |event: &usize| report.original.fault_at(run.event(*event).steps);
+            let fault_in = |event: &usize| original.fault_at(run.event(*event).steps);
             diagnosis.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
         }
         let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
@@ -107,8 +107,8 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account) -> Option<Results> {
 
 /// Sends a get in a copy of the cluster, for a [`Situation::LostWrite`]. Returns the claim that it misses the write, if
 /// it does.
-pub(super) fn try_new_read(run: &Run<'_>, lost: Situation, now: Stamp) -> Option<Claim> {
-    inquire(run, lost, now, |inquiry, report| report.lost_write_claim(&inquiry.missed_by_new_read()?))
+pub(super) fn try_new_read(run: &Run<'_>, lost: Situation, now: Stamp, original: &Original<'_>) -> Option<Claim> {
+    inquire(run, lost, now, original, |inquiry, report| report.lost_write_claim(&inquiry.missed_by_new_read()?))
 }
 
 /// Sets up the experiments about a situation, with a budget of their own, and hands them to `work`.
@@ -116,9 +116,9 @@ fn inquire<T>(
     run: &Run<'_>,
     situation: Situation,
     began: Stamp,
+    original: &Original<'_>,
     work: impl FnOnce(&Inquiry<'_>, Report<'_>) -> Option<T>,
 ) -> Option<T> {
-    let original = run.original?;
     let normal = Normal {
         options: original.normal_options,
         drift_bound: original.present.drift_bound(),

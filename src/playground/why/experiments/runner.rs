@@ -14,7 +14,7 @@ use crate::types::Time;
 pub(super) const SCHEDULES: u64 = 5;
 
 /// A change with which the run's own schedule ends well.
-pub(super) struct Finding {
+pub(super) struct Evidence {
     /// How many schedules end badly without the change.
     pub failing: u64,
     /// How many of those end well with it.
@@ -28,7 +28,7 @@ pub(super) struct Finding {
     pub first_omitted: Option<RecordedStep>,
 }
 
-impl Finding {
+impl Evidence {
     /// Whether the other schedules confirm that the change makes the difference.
     pub(super) fn is_clear(&self) -> bool {
         match SCHEDULES - self.good {
@@ -114,7 +114,7 @@ impl<'a> Runner<'a> {
     }
 
     /// Runs each schedule with and without a change. Most changes do nothing, and the first schedule shows that.
-    pub(super) fn compare(&mut self, change: &Change) -> Option<Finding> {
+    pub(super) fn compare(&mut self, change: &Change) -> Option<Evidence> {
         let own = self.try_once(change).filter(|own| own.success().is_some())?;
         let reseed_after = if self.is_replay { own.reseed_point(self.own_control()) } else { 0 };
 
@@ -136,7 +136,7 @@ impl<'a> Runner<'a> {
         }
         let agreed = agreeing.len() as u64;
         let example = agreeing.into_iter().next()?;
-        Some(Finding {
+        Some(Evidence {
             failing,
             agreed,
             good,

@@ -3,7 +3,7 @@
 use super::faults::{Class, Fault, undoing};
 use super::goal::Goal;
 use super::plan::Change;
-use super::runner::{Finding, Runner, SCHEDULES};
+use super::runner::{Evidence, Runner, SCHEDULES};
 
 /// The search ends after so many causes, each of which is enough to undo.
 const MAX_CAUSES: usize = 5;
@@ -14,7 +14,7 @@ const MAX_PAIRED: usize = 8;
 pub(super) struct Cause {
     /// In the order in which the run got them.
     pub faults: Vec<Fault>,
-    pub finding: Finding,
+    pub finding: Evidence,
     /// Whether it is among the fewest faults that make the run go wrong when all others are left out.
     pub is_essential: bool,
     /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
@@ -63,13 +63,13 @@ impl Cause {
     /// Whether the other schedules do not speak against it. An unsafe setting can be exposed in many ways, so for a
     /// wrong result it is enough if most of them end well.
     fn is_unrefuted(&self) -> bool {
-        let Finding { good, ref example, .. } = self.finding;
+        let Evidence { good, ref example, .. } = self.finding;
         if example.goal.is_about_correctness() { 2 * good > SCHEDULES } else { good == SCHEDULES }
     }
 
     /// Whether the change may have helped only by shifting the timing.
     pub(super) fn is_doubtful(&self) -> bool {
-        let Finding { agreed, good, ref example, .. } = self.finding;
+        let Evidence { agreed, good, ref example, .. } = self.finding;
         // A guarantee holds in every schedule unless its assumptions are broken, so one schedule is proof enough.
         let is_breach = self.faults.iter().all(|fault| fault.class == Class::Breach);
         let restores_guarantee = matches!(example.goal, Goal::Safe) && is_breach && good == SCHEDULES;

@@ -88,7 +88,10 @@ fn tell_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, won: Opti
     account.tell(Finding::TermsLost(terms));
     match (terms.failure, terms.candidates.iter().next(), won) {
         (TermFailure::OldLog, Some(candidate), _) => {
-            gaps::tell_first_gap(run, account, candidate, terms.event);
+            // If a candidate is out of touch anyway, it is plain why its log is behind.
+            if conditions_at(run, terms.event).is_none_or(|view| reach::minority_of(&view, candidate).is_none()) {
+                gaps::tell_first_gap(run, account, candidate, terms.event);
+            }
             let has_better_candidate = terms.newer_logs.iter().any(|id| run.node(id).node.mark == RoleMark::Seeking);
             if won.is_none() && !has_better_candidate {
                 let timeout = progress::next_timeout(run, terms.newer_logs);

@@ -17,6 +17,7 @@ pub(super) use changes::{last_stretch, note_stretch};
 pub(super) use elections::{Prospect, candidacy, candidates};
 
 use super::diagnosis::Diagnosis;
+use super::experiments::Original;
 use super::finding::Finding;
 use super::mechanisms::ideas;
 use super::question::{Asked, Question};
@@ -26,7 +27,8 @@ use crate::playground::view::NodeCard;
 use crate::protocol::Point;
 use crate::types::NodeId;
 
-pub(super) fn diagnose(run: &Run<'_>, asked: Asked) -> Result<Diagnosis, String> {
+/// Only with an `original` to copy can a diagnosis find that a write is lost.
+pub(super) fn diagnose(run: &Run<'_>, asked: Asked, original: Option<&Original<'_>>) -> Result<Diagnosis, String> {
     let diagnosis = match asked {
         Asked::Changes => changes::diagnose(run),
         Asked::About(Question::Leader) => leader::diagnose(run),
@@ -40,7 +42,7 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Asked) -> Result<Diagnosis, String>
         Asked::About(Question::Violation) => violation::diagnose(run),
         // A request decides for itself whether a violation is its subject.
         Asked::About(Question::Request { client, seq }) => {
-            return Ok(completed(run, request::diagnose(run, client, seq)?));
+            return Ok(completed(run, request::diagnose(run, client, seq, original)?));
         }
     };
 

@@ -1,4 +1,4 @@
-// The subjects of "Why?" and how they came about, in German. src/playground/why/account/ has the English sentences.
+// The subjects of "Why?" and how they came about, in German. src/playground/why/wording/ has the English sentences.
 //
 // The value `protocol` is missing outside of the panel, so a sentence that several protocols share must do without it.
 

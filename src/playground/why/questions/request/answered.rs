@@ -9,14 +9,14 @@ use crate::playground::why::finding::StoreRule;
 use crate::playground::why::mechanisms::{cite, faults, reach, serving, timing};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{
-    Account, Diagnosis, Facts, Finding, LoggedRequest, RequestName, Run, Situation, Stamp, find,
+    Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, find,
 };
 use crate::protocol::view::AppliedRequest;
 use crate::protocol::{Mechanism, Point, Topic};
 use crate::types::NodeId;
 
 /// `arrival` is the event in which the client got the answer.
-pub(super) fn diagnose(run: &Run<'_>, name: RequestName, arrival: usize) -> Diagnosis {
+pub(super) fn diagnose(run: &Run<'_>, name: RequestName, arrival: usize, original: Option<&Original<'_>>) -> Diagnosis {
     let mut facts = Facts::default();
     cite::note_event(run, &mut facts, arrival, None);
     if run.event(arrival).has("request-failed") {
@@ -30,12 +30,12 @@ pub(super) fn diagnose(run: &Run<'_>, name: RequestName, arrival: usize) -> Diag
     }
 
     let request = run.record.requests.find(name.client, name.seq);
-    let account = request.and_then(|request| account(run, &facts, request));
+    let account = request.and_then(|request| account(run, &facts, request, original));
     Diagnosis::new(run, account, facts)
 }
 
 /// A wrong result takes precedence over one that is only unknown or late.
-fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> Option<Account> {
+fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, original: Option<&Original<'_>>) -> Option<Account> {
     let (_, answered) = *request.answer.as_ref()?;
     let violation_account = || {
         let mut account = violation::account(run, facts)?;
@@ -43,7 +43,8 @@ fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> Option<Acco
         account.tell(serving::rule_for_unchecked_read(run, request));
         Some(account)
     };
-    missed::lost_write_account(run, facts, request)
+    original
+        .and_then(|original| missed::lost_write_account(run, facts, request, original))
         .or_else(|| missed::stale_read_account(run, request))
         .or_else(|| repetition_account(run, facts, request, answered))
         .or_else(violation_account)

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::kv::Command;
 use crate::playground::why::mechanisms::{cite, ideas, serving};
 use crate::playground::why::subjects::violation;
-use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Run, Situation, Stamp, experiments};
+use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Original, Run, Situation, Stamp, experiments};
 use crate::protocol::Mechanism;
 use crate::types::Time;
 
@@ -48,13 +48,18 @@ fn account(run: &Run<'_>, read: &LoggedRequest, write: &LoggedRequest, headline:
 
 /// `None` unless no get has missed an acknowledged write yet, but one that is sent now would. Only an experiment can show
 /// that.
-pub(super) fn lost_write_account(run: &Run<'_>, facts: &Facts, write: &LoggedRequest) -> Option<Account> {
+pub(super) fn lost_write_account(
+    run: &Run<'_>,
+    facts: &Facts,
+    write: &LoggedRequest,
+    original: &Original<'_>,
+) -> Option<Account> {
     if run.record.requests.read_that_missed(write).is_some() {
         return None;
     }
     let situation = Situation::LostWrite(write.name());
     let now = Stamp { at: run.view.now, steps: run.view.steps };
-    let headline = experiments::try_new_read(run, situation, now)?;
+    let headline = experiments::try_new_read(run, situation, now, original)?;
     let mut account = Account::new(situation, now, Finding::Tested(Box::new(headline)));
 
     let acknowledged = run.record.ends_of(write).next();

@@ -9,11 +9,16 @@ mod missed;
 mod waiting;
 
 use crate::playground::why::mechanisms::cite;
-use crate::playground::why::{Diagnosis, Facts, Finding, RequestName, Run};
+use crate::playground::why::{Diagnosis, Facts, Finding, Original, RequestName, Run};
 use crate::types::ClientId;
 
 /// Without `seq`, the question is about the client's latest request.
-pub(super) fn diagnose(run: &Run<'_>, client: ClientId, seq: Option<u64>) -> Result<Diagnosis, String> {
+pub(super) fn diagnose(
+    run: &Run<'_>,
+    client: ClientId,
+    seq: Option<u64>,
+    original: Option<&Original<'_>>,
+) -> Result<Diagnosis, String> {
     let clients = &run.view.clients;
     let card = clients
         .get(client.index())
@@ -38,5 +43,5 @@ pub(super) fn diagnose(run: &Run<'_>, client: ClientId, seq: Option<u64>) -> Res
         cite::note_unrecorded(run, &mut facts);
         return Ok(Diagnosis::new(run, None, facts));
     };
-    Ok(answered::diagnose(run, name, arrival))
+    Ok(answered::diagnose(run, name, arrival, original))
 }
