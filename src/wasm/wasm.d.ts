@@ -432,11 +432,9 @@ export interface Explained {
   claims: Array<AnswerClaim>;
   /** The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism. */
   details_from: number;
-  /**
-   * The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
+  /** The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
    * are true but redundant: they keep the kinds that earlier releases had in this answer. To display an answer, stop
-   * here. This index is never less than `details_from`.
-   */
+   * here. This index is never less than `details_from`. */
   compat_from: number;
   /** What the answer is about. */
   subject: AnswerSubject;
