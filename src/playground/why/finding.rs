@@ -295,6 +295,8 @@ pub(crate) struct LostTerms {
     pub candidates: NodeSet,
     /// For [`TermFailure::OldLog`], the voters that refused each of the candidates in each of the terms.
     pub newer_logs: NodeSet,
+    /// Whether none of the candidates reached a majority, whatever else was wrong.
+    pub was_out_of_touch: bool,
     /// The start of the last election in them.
     pub event: usize,
 }

@@ -89,7 +89,7 @@ fn tell_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, won: Opti
     match (terms.failure, terms.candidates.iter().next(), won) {
         (TermFailure::OldLog, Some(candidate), _) => {
             // If a candidate is out of touch anyway, it is plain why its log is behind.
-            if conditions_at(run, terms.event).is_none_or(|view| reach::minority_of(&view, candidate).is_none()) {
+            if !terms.was_out_of_touch {
                 gaps::tell_first_gap(run, account, candidate, terms.event);
             }
             let has_better_candidate = terms.newer_logs.iter().any(|id| run.node(id).node.mark == RoleMark::Seeking);
@@ -160,6 +160,7 @@ fn lost_terms(run: &Run<'_>, campaigns: &[Campaign], end: u64) -> Vec<LostTerms>
                 earlier.last = term;
                 earlier.candidates = earlier.candidates.or(lost.candidates);
                 earlier.newer_logs = earlier.newer_logs.and(lost.newer_logs);
+                earlier.was_out_of_touch &= lost.was_out_of_touch;
                 earlier.event = lost.event;
             }
             _ => series.push(lost),
@@ -203,8 +204,9 @@ fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTer
         is_refused(campaign) && conditions_at(run, campaign.start.event).is_some_and(is_unmet)
     };
 
+    let was_out_of_touch = campaigns.iter().all(is_hopeless);
     let mut newer_logs = NodeSet::EMPTY;
-    let failure = if campaigns.iter().all(is_hopeless) && !campaigns.iter().all(is_outvoted) {
+    let failure = if was_out_of_touch && !campaigns.iter().all(is_outvoted) {
         TermFailure::NoMajority
     } else if campaigns.iter().all(|campaign| has_lost_for_log(campaign) || is_hopeless(campaign)) {
         // The sentence must hold for each of its voters and each of its candidates.
@@ -221,7 +223,7 @@ fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTer
         TermFailure::Unanswered
     };
     let candidates = campaigns.iter().map(|campaign| campaign.start.node).collect();
-    LostTerms { first: term, last: term, failure, candidates, newer_logs, event }
+    LostTerms { first: term, last: term, failure, candidates, newer_logs, was_out_of_touch, event }
 }
 
 /// Whether enough voters voted for a candidate in time, although their replies may not have reached it.
