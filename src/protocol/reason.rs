@@ -4,6 +4,7 @@
 
 use serde::Serialize;
 
+use crate::kv::Command;
 use crate::protocol::{Mechanism, NodeName, Protocol, Sentence, StatedRule, claim};
 use crate::types::{ClientId, NodeId, NodeSet, Spread, Time};
 
@@ -104,7 +105,7 @@ pub enum Topic<'a> {
     Withdrawn { node: NodeId, command: &'a str, at: Time, restarted: bool },
     /// The timestamp of the last write of a key in a node's copy, and why that wins if a `rival` has a lower one.
     #[doc(hidden)]
-    LastWrite { node: NodeId, key: &'a str, rival: Option<Timestamp> },
+    LastWrite { node: NodeId, key: &'a str, rival: Option<(&'a Command, Timestamp)> },
 }
 
 /// Orders writes without a log: a counter, and the node that has taken the write.

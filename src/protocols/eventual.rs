@@ -55,7 +55,7 @@ impl Eventual {
 }
 
 /// Why a write wins over one with a lower timestamp.
-fn why_it_wins(key: &str, ((counter, node), value): &Write, rival_counter: u64) -> Sentence {
+fn why_it_wins(key: &str, ((counter, node), value): &Write, rival: &Command, rival_counter: u64) -> Sentence {
     let command = match value {
         Some(value) => Command::Put { key: key.into(), value: value.clone() },
         None => Command::Delete { key: key.into() },
@@ -65,8 +65,8 @@ fn why_it_wins(key: &str, ((counter, node), value): &Write, rival_counter: u64) 
         false => format!("the higher counter, {counter} against {rival_counter}"),
     };
     claim!(
-        "write-wins"(command, node = *node, counter = *counter, rival_counter),
-        "`{command}`, sent to {node}, wins over the missed write: it has {}.",
+        "write-wins"(command, node = *node, counter = *counter, rival = *rival, rival_counter),
+        "`{command}`, sent to {node}, wins over `{rival}`: it has {}.",
         advantage
     )
 }
@@ -156,8 +156,8 @@ impl Node for Eventual {
             && let Some(write @ (timestamp, _)) = server.node.writes.get(&key.into())
         {
             claims.timestamp = Some(*timestamp);
-            if let Some((rival_counter, _)) = rival.filter(|rival| rival < timestamp) {
-                claims.add("", why_it_wins(key, write, rival_counter));
+            if let Some((rival, (rival_counter, _))) = rival.filter(|(_, other)| other < timestamp) {
+                claims.add("", why_it_wins(key, write, rival, rival_counter));
             }
         }
         claims

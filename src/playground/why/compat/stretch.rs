@@ -81,7 +81,7 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
             if count > 0 {
                 facts.add(retired(claim!(
                     "challenges"(node, count, why, since = first.at),
-                    "{node} tried to take the lead {} {}.",
+                    "{node} called for a change of leadership {} {}.",
                     times(count),
                     circumstances
                 )));

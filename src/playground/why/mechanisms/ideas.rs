@@ -4,11 +4,12 @@
 
 use std::ops::Range;
 
+use crate::kv::Command;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::Absence;
 use crate::playground::why::run::MAX_LOOKS;
-use crate::playground::why::{Account, Attempt, Facts, Finding, LoggedRequest, Run, Situation};
+use crate::playground::why::{Account, Attempt, Facts, Finding, IndexChange, LoggedRequest, Run, Situation};
 use crate::protocol::view::Slot;
 use crate::protocol::{Point, Topic, Value};
 use crate::types::{NodeId, NodeSet};
@@ -152,31 +153,46 @@ pub(crate) fn tell_abort(run: &Run<'_>, account: &mut Account, during: Range<usi
         return;
     }
     let removals = run.record.last_slots.iter().rev().filter(|it| it.to < it.from && during.contains(&it.event));
-    for removal in removals.filter(|it| !run.event(it.event).stops_a_node).take(MAX_LOOKS) {
-        let event = run.event(removal.event);
-        let restarted = event.has("restarted");
-        let before = run.view_before(removal.event, Some(removal.from));
-        let entry = before.as_ref().and_then(|view| view.card(removal.node).slot(removal.from));
-        let Some(entry) = entry.filter(|entry| matches(entry) && (restarted || event.timer_fired.is_some())) else {
-            continue;
-        };
-        let topic = Topic::Withdrawn { node: removal.node, command: &entry.text, at: event.at, restarted };
-        if let Some(abort) = ask(run, topic).pop() {
-            return account.tell_of(removal.event, abort);
-        }
+    if let Some((event, abort)) = removals.take(MAX_LOOKS).find_map(|removal| abort_behind(run, removal, matches)) {
+        account.tell_of(event, abort);
     }
+}
+
+/// Whether a node's log got shorter because of an abort, and the event of that abort.
+fn abort_behind(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) -> bool) -> Option<(usize, Finding)> {
+    let IndexChange { event, node, from: slot, .. } = *removal;
+    // The record shows no log for a node that is down, so what a crash has cost becomes clear only at the restart.
+    let restarted = run.event(event).stops_a_node;
+    let decided = match restarted {
+        true => *run.record.events_with(node, "restarted", event..run.end()).first()?,
+        false => run.event(event).timer_fired.map(|_| event)?,
+    };
+
+    let before = run.view_before(event, Some(slot))?;
+    let entry = before.card(node).slot(slot).filter(|entry| matches(entry) && !entry.committed)?;
+    let is_gone = run.view_after(decided, None)?.card(node).node.last_slot < slot;
+    let topic = Topic::Withdrawn { node, command: &entry.text, at: run.event(decided).at, restarted };
+    Some((decided, ask(run, topic).pop().filter(|_| is_gone)?))
 }
 
 // ---------------------------------------------------------------------------------------------------- timestamps
 
+/// For a write, which one has won over it. For a get, why its result has won over one of the last two writes.
+pub(crate) fn outcome_of_race(run: &Run<'_>, request: &LoggedRequest) -> Option<Finding> {
+    let Command::Get { key } = &request.request.command else { return winning_write(run, request, None) };
+    let earlier = run.record.requests.writes_of(key).rev().filter(|write| write.precedes(request));
+    earlier.take(2).find_map(|write| winning_write(run, write, Some(request)))
+}
+
 /// Which write outranked this one in the copy from which a `read` was answered, or else does so in some copy now.
 pub(crate) fn winning_write(run: &Run<'_>, write: &LoggedRequest, read: Option<&LoggedRequest>) -> Option<Finding> {
-    let history = run.history?;
-    let key = write.request.command.key()?;
+    // Where a leader orders the writes, this would only cost replays.
+    let history = run.history.filter(|_| !run.has_leaders())?;
+    let key = write.request.command.key().filter(|_| write.is_acknowledged_write())?;
     let (node, written) = only_arrival(run, write)?;
     let own = history.claims_after(written, Topic::LastWrite { node, key, rival: None })?.timestamp?;
 
-    let topic = |node| Topic::LastWrite { node, key, rival: Some(own) };
+    let topic = |node| Topic::LastWrite { node, key, rival: Some((&write.request.command, own)) };
     let Some(read) = read else { return run.view.running().find_map(|card| ask(run, topic(card.id)).pop()) };
     let (node, steps) = only_arrival(run, read)?;
     Facts::from(history.claims_after(steps, topic(node))?).list.pop()

@@ -13,7 +13,7 @@ use crate::playground::why::finding::{Absence, AttemptFailure, Quote, StoreRule,
 use crate::playground::why::futures::EntryFate;
 use crate::playground::why::record::Attempt;
 use crate::playground::why::subject::RequestName as Request;
-use crate::protocol::view::Quorum;
+use crate::protocol::view::{Quorum, RoleMark};
 use crate::protocol::{Sentence, claim};
 use crate::types::NodeId;
 
@@ -291,7 +291,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             "{} {epoch} failed, because its {} {node} was {}.",
             words.epoch,
             leader_role(run),
-            if absence == Absence::CutOff { "cut off from a majority" } else { absence_name(absence) }
+            if absence == Absence::CutOff { "out of touch with a majority" } else { absence_name(absence) }
         ),
         TieBroken { node, term, at } => claim!(
             "tie-broken"(node, term, at),
@@ -328,6 +328,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             role_article(run.node(node)),
             match (run.has_votes(), words.has_elections()) {
                 (true, _) => "starts no election",
+                (false, true) if run.node(node).node.mark == RoleMark::Seeking => "stays with that attempt to lead",
                 (false, true) => "makes no attempt to lead",
                 (false, false) => "has no timer running",
             }

@@ -158,6 +158,10 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
         "protocol=multi_paxos num_leaders=2 seed=43",
         "at 1s cut n4->n2; cut n4->n3; put c1 x 1 to n4; at 1100ms crash n4; at 3s",
     ),
+    (
+        "protocol=two_phase_commit num_nodes=3",
+        "put c1 k v to n1; when last n2 = 1 crash n1; at 300ms restart n1; at 3s",
+    ),
     ("protocol=viewstamped", "at 500ms crash n2; at 1s crash n1; at 3s"),
     (
         "protocol=eventual num_nodes=3",

@@ -93,13 +93,15 @@ impl Judge<'_> {
         is_undecided && has_command && (!coordinator.up || coordinator.paused || self.is_dead(COORDINATOR, id))
     }
 
-    /// The coordinator had the command undecided before a step at that time, and no longer after it.
+    /// The coordinator had the command in its log when it last ran before a step at that time, and not after it.
     fn was_aborted(&mut self) -> Option<bool> {
         let at: Time = self.get("at");
         let trigger = if self.get("restarted") { "restarted" } else { "timer-fired" };
         let step = self.history.last_frame(|frame| frame.at == at && frame.event(COORDINATOR, trigger).is_some())?;
         let last_entry = |view: &View| view.nodes[COORDINATOR.index()].node.slots.last().cloned();
-        let entry = last_entry(&self.history.view_after(step.steps - 1, None))?;
+        let was_running = |frame: &Frame| frame.steps < step.steps && frame.after(COORDINATOR).up;
+        let before = self.history.last_frame(was_running)?;
+        let entry = last_entry(&self.history.view_after(before.steps, None))?;
         Some(entry.text == self.text("command") && step.after(COORDINATOR).last_slot < entry.index)
     }
 

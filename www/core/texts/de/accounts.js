@@ -336,7 +336,7 @@ export const accountClaims = {
   'missed-commit': (values) =>
     `Als {leader} bei ${rounded(values.at)} ${slotNoun(values)} {slot} bestätigte, war {node} ${ABSENCES[`${values.how}`]}.`,
   'turn-missed': ({ how }) =>
-    `View {epoch} kam nicht zustande, denn ihr Primary {node} war ${how === 'cut-off' ? 'von der Mehrheit abgeschnitten' : ABSENCES[`${how}`]}.`,
+    `View {epoch} kam nicht zustande, denn ihr Primary {node} war ${how === 'cut-off' ? 'ohne Kontakt zu einer Mehrheit' : ABSENCES[`${how}`]}.`,
   'caught-up': ({ first, last, at }) =>
     `{node} hat aufgeholt: Ihm ${first === last ? 'fehlte' : 'fehlten'} ${entries(first, last)}, und {leader} hat ${first === last ? 'ihn' : 'sie'} bis ${rounded(at)} nachgeliefert.`,
   'late-copy': ({ at }) =>

@@ -447,7 +447,7 @@ export const claims = {
   aborted: ({ restarted }) =>
     `Bei {at} brach der Koordinator \`{command}\` ab, denn ${restarted ? 'er war vor der Entscheidung abgestürzt' : 'eine Zusage fehlte noch'}.`,
   'write-wins': ({ counter, rival_counter: rival }) =>
-    `\`{command}\`, an {node} geschickt, gewinnt gegen den übersehenen Schreibzugriff: ${counter === rival ? 'Der Zähler ist gleich und die Servernummer höher' : 'Der Zähler ist höher, {counter} gegen {rival_counter}'}.`,
+    `\`{command}\`, an {node} geschickt, gewinnt gegen \`{rival}\`: ${counter === rival ? 'Der Zähler ist gleich und die Servernummer höher' : 'Der Zähler ist höher, {counter} gegen {rival_counter}'}.`,
 
   // Guarantees and their assumptions.
   violation: (values) => `Die Garantie {invariant} ist seit {at} verletzt${violationDetail(values)}.`,

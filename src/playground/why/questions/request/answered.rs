@@ -6,7 +6,7 @@ use super::{late, missed};
 use crate::check::LINEARIZABILITY;
 use crate::kv::{Command, KvError, outcome_text};
 use crate::playground::why::finding::StoreRule;
-use crate::playground::why::mechanisms::{cite, faults, reach, serving, timing};
+use crate::playground::why::mechanisms::{cite, faults, ideas, reach, serving, timing};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{
     Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, find,
@@ -213,6 +213,7 @@ fn prompt_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answere
 
     let during = run.record.events_of_request(request);
     let arrival = during.end - 1;
+    account.tell(ideas::outcome_of_race(run, request));
     tell_detour(run, &mut account, request, arrival);
     account.tell_all(timing::slow_messages(run, during.start..arrival));
     late::tell_replication(run, &mut account, request);

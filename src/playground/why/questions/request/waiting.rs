@@ -4,7 +4,7 @@ use super::attempts::{appended, late_since, tell_detour, tell_setback, tell_vain
 use super::last_attempt::note_last_attempt;
 use super::logged::{Logged, note_entry};
 use crate::playground::view::{ClientCard, RunningRequest};
-use crate::playground::why::mechanisms::{cite, faults, progress, reach, replicas, serving};
+use crate::playground::why::mechanisms::{cite, faults, ideas, progress, reach, replicas, serving};
 use crate::playground::why::subjects::no_leader;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, LoggedRequest, RequestName, Run, Situation, find};
 use crate::protocol::{Mechanism, Point, Topic};
@@ -50,6 +50,11 @@ pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningReques
         let mut account = Account::new(Situation::Waiting(request.name()), late_since(run, request), waiting);
         account.cite(run.record.ends_of(request));
         tell_wait(run, &facts, &mut account, request, logged);
+        // The leader may have said already that it has dropped the request.
+        if !account.mechanism.iter().any(|told| told.makes(Point::NotInLog)) {
+            let during = run.record.events_of_request(request);
+            ideas::tell_abort(run, &mut account, during, &|entry| entry.text == running.text);
+        }
         account
     });
     Diagnosis::new(run, account, facts)
