@@ -40,8 +40,9 @@ pub struct Experiment {
     /// that is a step of the run has its time as the value `at`. With `repaired`, it is in force where the experiment
     /// starts, and with `partial` only a part of it is.
     pub faults: Vec<Claim>,
-    /// The further faults that the sentence names as causes, although this experiment does not undo them. In both lists,
-    /// the value `sustains` marks one that has only kept the subject going, and `later` one that came after it had begun.
+    /// The further faults that the sentence names as causes, although this experiment does not undo them. In both
+    /// lists, the value `sustains` marks one that has only kept the subject going, and `later` one that came after it
+    /// had begun.
     pub other_faults: Vec<Claim>,
 }
 

@@ -1,7 +1,8 @@
 //! The result of diagnosing a question: the facts about it, and the account of its subject.
 //!
-//! Throughout this module tree, a function named `note_*` adds facts, and one named `tell_*` adds to an account. Both do
-//! nothing if their finding does not apply. A finding is shown only once, so they need not know what was added before.
+//! Throughout this module tree, a function named `note_*` adds facts, and one named `tell_*` adds to an account. Both
+//! do nothing if their finding does not apply. A finding is shown only once, so they need not know what was added
+//! before.
 
 use super::finding::Finding;
 use super::request_log::Stamp;
@@ -106,8 +107,9 @@ pub(crate) struct Account {
     pub mechanism: Vec<Finding>,
     /// The events that matter. If there are too many, the first ones are listed.
     pub events: Vec<usize>,
-    /// The events in which the user has cost a leader its role. The record shows that these are causes, but an experiment
-    /// may not: in a replay without the other causes, they can hit a follower, or a leader that is already useless.
+    /// The events in which the user has cost a leader its role. The record shows that these are causes, but an
+    /// experiment may not: in a replay without the other causes, they can hit a follower, or a leader that is already
+    /// useless.
     pub leader_faults: Vec<usize>,
     /// Whether to keep a fact that only describes a fault which is named as a cause anyway.
     pub repeats_causes: bool,

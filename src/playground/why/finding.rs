@@ -105,8 +105,8 @@ pub(crate) enum Finding {
     // `later`: a voter that had the entry accepted the winner's log, because that ended in a later term.
     WonRegardingEntry { won: Attempt, slot: u64, has: bool, later: bool },
 
-    // Elections in a copy of the cluster, in which no message is lost at random and no other timer runs out. In the run,
-    // the former happens if it is `lossy`, and the latter is certain if it is `slow`.
+    // Elections in a copy of the cluster, in which no message is lost at random and no other timer runs out. In the
+    // run, the former happens if it is `lossy`, and the latter is certain if it is `slow`.
     EntriesUnderWay,
     WouldWin { node: NodeId, lossy: bool, slow: bool },
     WouldLose(NodeId),

@@ -112,8 +112,8 @@ pub struct Explained {
     /// The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism.
     pub details_from: usize,
     /// The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
-    /// are true but not needed: they keep the kinds that earlier releases had in this answer. To display an answer, stop
-    /// here. This index is never less than `details_from`.
+    /// are true but not needed: they keep the kinds that earlier releases had in this answer. To display an answer,
+    /// stop here. This index is never less than `details_from`.
     pub compat_from: usize,
     /// What the answer is about.
     pub subject: Subject,

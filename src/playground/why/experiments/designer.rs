@@ -189,8 +189,8 @@ impl<'a> Designer<'a> {
         Some(Time(next.0.saturating_sub(Span::millis(1).0)).max(self.began.at))
     }
 
-    /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has not
-    /// removed it, but in a replay without the crash, a forced timeout or a healed link could.
+    /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has
+    /// not removed it, but in a replay without the crash, a forced timeout or a healed link could.
     fn last_cause_before(&self, end: Stamp) -> Stamp {
         let record = self.run.record;
         let last = match self.situation {

@@ -124,8 +124,8 @@ pub(crate) fn superseded_entry(view: &View, node: NodeId, slot: u64) -> Option<&
     is_superseded.then_some(entry)
 }
 
-/// Notes that another entry is committed in the place of this one. Returns that finding, unless the run has a violation:
-/// then this node may have committed its own entry, too, before a crash.
+/// Notes that another entry is committed in the place of this one. Returns that finding, unless the run has a
+/// violation: then this node may have committed its own entry, too, before a crash.
 pub(crate) fn note_superseded(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
     let superseded = run.view.violation.is_none().then(|| Finding::Superseded { node, entry: entry.clone() });

@@ -78,8 +78,8 @@ pub(crate) fn note_stretch(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]
     }
 }
 
-/// The account of the last takeovers, followed by a few earlier ones. These have other causes, and so are no part of its
-/// subject.
+/// The account of the last takeovers, followed by a few earlier ones. These have other causes, and so are no part of
+/// its subject.
 fn history_account(run: &Run<'_>, takeovers: &[&Attempt]) -> Option<Account> {
     let mut account = takeover::account(run, takeovers)?;
     let earlier = run.record.wins().rev().filter(|won| won.event < takeovers[0].event);

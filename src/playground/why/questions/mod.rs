@@ -1,4 +1,5 @@
-//! One module for each question. Its `diagnose` notes the facts, and tries its subjects in the order of their importance.
+//! One module for each question. Its `diagnose` notes the facts, and tries its subjects in the order of their
+//! importance.
 //!
 //! Where the stage recognizes an [`Outcome`](crate::playground::outcomes::Outcome) that fits the question, that comes
 //! first, so that the answer explains the caption on screen.

@@ -1,4 +1,5 @@
-//! `refusal n3`: what did this node refuse last? For Raft, also how the two nodes came to disagree, and what came of it.
+//! `refusal n3`: what did this node refuse last? For Raft, also how the two nodes came to disagree, and what came of
+//! it.
 
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::event::Rule;

@@ -7,8 +7,8 @@ use crate::playground::why::{Account, Event, Facts, Finding, Run, Situation, fin
 use crate::protocol::{Awaited, Mechanism, Point};
 use crate::types::{MessageId, NodeId};
 
-/// `None` unless a node has not learned of the commits up to `slot`, and the next messages of the leader would not bring
-/// it up to date in time.
+/// `None` unless a node has not learned of the commits up to `slot`, and the next messages of the leader would not
+/// bring it up to date in time.
 pub(crate) fn account(run: &Run<'_>, facts: &Facts, card: &NodeCard, slot: u64) -> Option<Account> {
     let record = run.record;
     let node = card.id;

@@ -237,8 +237,8 @@ fn tell_outage(run: &Run<'_>, account: &mut Account, leader: NodeId, interventio
     cite::tell_last_line(run, account, repair, fault..run.end())
 }
 
-/// Why a leader goes on, if it has lost touch with some voters. Those that stopped before its election are old news, and
-/// count only together with others.
+/// Why a leader goes on, if it has lost touch with some voters. Those that stopped before its election are old news,
+/// and count only together with others.
 fn remaining_majority(run: &Run<'_>, won: &Attempt) -> Option<Finding> {
     let node = won.node;
     let [Quorum { voters, .. }] = run.view.details[node.index()].quorums[..] else { return None };

@@ -100,8 +100,8 @@ fn committed_retry(run: &Run<'_>, entry: &Slot, proposed: usize) -> Option<Findi
     Some(Finding::RetryCommitted { client: logged.client, command: logged.command(), slot })
 }
 
-/// Tells if a leader has appended another entry in a slot in vain. `own` is the event that appended the committed one, if
-/// there is one.
+/// Tells if a leader has appended another entry in a slot in vain. `own` is the event that appended the committed one,
+/// if there is one.
 pub(crate) fn tell_failed_entry(run: &Run<'_>, account: &mut Account, slot: u64, own: Option<usize>) -> Option<()> {
     if !run.assumptions_hold() {
         return None;
@@ -112,7 +112,8 @@ pub(crate) fn tell_failed_entry(run: &Run<'_>, account: &mut Account, slot: u64,
     let entry = view.card(node).slot(slot)?;
     account.tell_of(event, Finding::FailedEntry { node, entry: entry.clone() });
 
-    // No experiment looks for the cause, since that entry is not the subject. It may not even have reached its own disk.
+    // No experiment looks for the cause, since that entry is not the subject. It may not even have reached its own
+    // disk.
     if let Some(crash) = run.record.crash_in(&LeaderTerm { leader: node, events: event..run.end() })
         && run.view_after(crash, None)?.card(node).node.last_slot < slot
     {

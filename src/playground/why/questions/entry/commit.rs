@@ -94,8 +94,8 @@ fn tell_other_followers(run: &Run<'_>, account: &mut Account, commit: Commit, en
     }
 }
 
-/// Whether a leader that had lost its commit index goes through the whole log once more. `after` shows the cluster right
-/// after that commit.
+/// Whether a leader that had lost its commit index goes through the whole log once more. `after` shows the cluster
+/// right after that commit.
 fn committed_again(run: &Run<'_>, Commit { event, leader, .. }: Commit, after: &DetailedView) -> Option<Finding> {
     let have_all_forgotten = after.nodes.iter().all(|card| card.id == leader || card.node.committed == 0);
     let last = run.view_before(event, None)?.committed;

@@ -1,5 +1,5 @@
-//! A slot that no node has known to be committed: whether its entry can still be overwritten, what its commit is waiting
-//! for, and who can still commit it.
+//! A slot that no node has known to be committed: whether its entry can still be overwritten, what its commit is
+//! waiting for, and who can still commit it.
 
 use super::{discard_account, note_lacking, possible};
 use crate::playground::view::NodeCard;

@@ -107,8 +107,8 @@ fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arriva
     }
 }
 
-/// The event, the node and the execution whose outcome reached the client in the event `arrival`. A request that was sent
-/// again can have been executed several times, with different outcomes.
+/// The event, the node and the execution whose outcome reached the client in the event `arrival`. A request that was
+/// sent again can have been executed several times, with different outcomes.
 fn execution_behind<'a>(
     run: &Run<'a>,
     request: RequestName,

@@ -140,7 +140,8 @@ fn slow_commit(run: &Run<'_>, request: &LoggedRequest) -> Option<replicas::SlowC
     replicas::SlowCommit::of(run, Proposal { leader, event }, slot)
 }
 
-// ---------------------------------------------------------------------------------------------------- measuring the waits
+// ---------------------------------------------------------------------------------------------------- measuring the
+// waits
 
 /// `during` are the events from the request's first attempt to its answer.
 fn longest_wait(run: &Run<'_>, request: &LoggedRequest, during: RangeInclusive<usize>) -> Option<Wait> {

@@ -46,8 +46,8 @@ fn account(run: &Run<'_>, read: &LoggedRequest, write: &LoggedRequest, headline:
     Some(account)
 }
 
-/// `None` unless no get has missed an acknowledged write yet, but one that is sent now would. Only an experiment can show
-/// that.
+/// `None` unless no get has missed an acknowledged write yet, but one that is sent now would. Only an experiment can
+/// show that.
 pub(super) fn lost_write_account(
     run: &Run<'_>,
     facts: &Facts,
