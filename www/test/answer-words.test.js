@@ -10,7 +10,7 @@ import { reasonFor } from '../views/story/quiz.js';
 import { wordAnswer } from '../views/why/answer.js';
 import { withTranslatedNames } from '../views/why/page-words.js';
 import { labelOf, questionsAt } from '../views/why/questions.js';
-import { rulesTexts } from '../views/why/texts.js';
+import { whyTexts } from '../views/why/texts/why.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { openStage, textOf } from './stories.js';
 
@@ -32,7 +32,7 @@ for (const { name, text } of shippedScenarios) {
   for (const question of questionsAt(view, events, { kind: 'node', id: 'n1' })) {
     const answer = explain(session, question);
     for (const language of LANGUAGES) {
-      const label = labelOf(question, withTranslatedNames(view, language), rulesTexts(language.tag).why);
+      const label = labelOf(question, withTranslatedNames(view, language), whyTexts(language.tag));
       for (const line of [label, ...linesOf(answer, session, language)]) lines.push({ name, language, hasNames, line });
     }
   }

@@ -8,7 +8,7 @@ import { explain } from '../core/session/explain.js';
 import { Session } from '../core/session/session.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { momentLabels, wordAnswer } from '../views/why/answer.js';
-import { rulesTexts } from '../views/why/texts.js';
+import { whyTexts } from '../views/why/texts/why.js';
 import { wasm } from './packages.js';
 
 const FOLDER = 'tests/golden/why';
@@ -29,7 +29,7 @@ function scenarioOf(head) {
 function layOut(answer, session) {
   const { reasons, causes } = wordAnswer(answer, session, german);
   const cited = ({ text, section }) => (section ? `${text}  (${section})` : text);
-  const labels = momentLabels(answer.chain, rulesTexts('de').why);
+  const labels = momentLabels(answer.chain, whyTexts('de'));
   const width = Math.max(...labels.map((label) => label.length));
   const main = reasons.filter(({ isDetail }) => !isDetail).map(cited);
   const details = reasons.filter(({ isDetail }) => isDetail).map(cited);

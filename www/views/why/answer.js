@@ -6,7 +6,7 @@ import { formatMoment } from '../../core/model/format.js';
 import { bareClaim, quotedViolation, wordViolationText } from '../../core/texts/bare-claim.js';
 import { pageNamesWithCode } from '../../core/texts/names.js';
 import { wordStepsAndTimes } from './page-words.js';
-import { rulesTexts } from './texts.js';
+import { whyTexts } from './texts/why.js';
 
 /** @import { Answer, AnswerClaim, BareClaim, ChainLink } from '../../core/model/types.js' */
 /** @import { Language } from '../../core/texts/languages.js' */
@@ -54,7 +54,7 @@ function withNamedViolation(claim, session) {
 function wordClaim(claim, session, language) {
   const source = sourceOf(bareClaim(claim, session), session.vocabulary.protocol);
   const english = withNamedViolation(claim, session);
-  const translated = rulesTexts(language.tag).why.quotedRules[english] ?? language.translate(english, source);
+  const translated = whyTexts(language.tag).quotedRules[english] ?? language.translate(english, source);
   const text = wordStepsAndTimes(pageNamesWithCode(translated, language), claim, session, language);
   // An ID such as `n1` and a command such as `x=1` keep their small letter.
   return text.replace(/^[a-z](?!\d|\S*=)/, (first) => first.toUpperCase());

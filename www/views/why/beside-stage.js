@@ -5,6 +5,7 @@ import { toggleSidePanel } from '../../core/widgets/side-panel.js';
 import { Causes } from './causes.js';
 import { StageRules } from './stage-rules.js';
 import { rulesTexts } from './texts.js';
+import { whyTexts } from './texts/why.js';
 
 /** @param {string} className */
 const createPage = (className) => Object.assign(document.createElement('div'), { className });
@@ -19,13 +20,13 @@ export function toggleRules(root, stage) {
   const { language, scenes } = stage;
   if (!('app' in scenes)) return;
   const { app } = scenes;
-  const texts = rulesTexts(language.tag);
-  const side = toggleSidePanel(root, 'rules', texts.why);
+  const words = whyTexts(language.tag);
+  const side = toggleSidePanel(root, 'rules', words);
   if (!side) return;
   const { body, signal, close } = side;
   const pages = [
-    { label: texts.why.causes, element: createPage('why-causes') },
-    { label: texts.why.rules, element: createPage('why-rules') },
+    { label: words.causes, element: createPage('why-causes') },
+    { label: words.rules, element: createPage('why-rules') },
   ];
   const [causesPage, rulesPage] = pages;
 
@@ -35,7 +36,7 @@ export function toggleRules(root, stage) {
     app.show('future', request);
   };
   const causes = new Causes(causesPage.element, app, { language, signal, stage, playElsewhere });
-  const rules = new StageRules(rulesPage.element, stage, texts);
+  const rules = new StageRules(rulesPage.element, stage, rulesTexts(language.tag));
   const follow = () => stage.frame && rules.follow(stage.frame);
 
   // When the Lab opens, its own tab takes over.

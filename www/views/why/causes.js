@@ -11,7 +11,7 @@ import { AnswerDelay } from './answer-delay.js';
 import { citation } from './citation.js';
 import { Inquiry } from './inquiry.js';
 import { entryOf, entryQuestion } from './questions.js';
-import { rulesTexts } from './texts.js';
+import { whyTexts } from './texts/why.js';
 
 /** @import { App } from '../../core/session/app.js' */
 /** @import { AnswerClaim } from '../../core/model/types.js' */
@@ -72,7 +72,7 @@ export class Causes {
     this.#host = host;
     this.#app = app;
     this.#options = options;
-    this.#words = rulesTexts(language.tag).why;
+    this.#words = whyTexts(language.tag);
     this.#inquiry = new Inquiry(app, language, stage);
     const update = () => this.update();
     // The next scene can begin as soon as one ends, so only a watcher sees that end.

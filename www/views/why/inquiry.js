@@ -9,7 +9,7 @@ import { wordAnswer } from './answer.js';
 import { Future } from './future.js';
 import { withTranslatedNames } from './page-words.js';
 import { entryQuestion, labelOf, labelOfSubject, makesSense, questionsAbout, questionsAt } from './questions.js';
-import { rulesTexts } from './texts.js';
+import { whyTexts } from './texts/why.js';
 
 /** @import { App } from '../../core/session/app.js' */
 /** @import { Origin } from '../../core/session/explain.js' */
@@ -261,7 +261,7 @@ export class Inquiry {
       ? questionsAt(view, session.events, selection, this.#caption)
       : questionsAt(view, [], selection);
     const question = chosen ?? suggested[0];
-    const words = rulesTexts(this.#language.tag).why;
+    const words = whyTexts(this.#language.tag);
     const namedView = withTranslatedNames(view, this.#language);
     const offered = [...new Set([...suggested, question])].map((each) => ({
       question: each,
@@ -281,7 +281,7 @@ export class Inquiry {
   #answer({ question, offered }, known) {
     const { session } = this.#app;
     const view = withTranslatedNames(session.view, this.#language);
-    const words = rulesTexts(this.#language.tag).why;
+    const words = whyTexts(this.#language.tag);
     const isFitting = question === offered[0].question;
     this.#answered = { moment: momentOf(session), news: newsOf(session) };
     this.#visit = undefined;

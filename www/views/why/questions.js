@@ -6,7 +6,7 @@ import { askAboutCaption, findPressing, findTopics } from './topic.js';
 
 /** @import { Thing } from '../../core/model/labels.js' */
 /** @import { Answer, EventLine, View } from '../../core/model/types.js' */
-/** @typedef {typeof import('./texts/en.js').texts.why} Words */
+/** @typedef {typeof import('./texts/en/why.js').texts} Words */
 
 /**
  * @param {string} question

@@ -126,7 +126,6 @@ const MECHANISMS = {
       'Ein Server lehnt Heartbeats aus einer früheren Amtszeit ab, also setzen sie seinen Wahl-Timer nicht zurück.',
     'removed-node':
       'Ein Server, der von seiner Entfernung nichts weiß, bekommt keine Heartbeats mehr und beginnt deshalb immer wieder Wahlen.',
-    'requested-election': 'Jede Wahl beginnt eine spätere Amtszeit, und ein Leader, der davon erfährt, tritt zurück.',
     'check-quorum':
       'Mit `check_quorum` tritt ein Leader zurück, wenn er einen Wahl-Timeout lang von keiner Mehrheit hört.',
     transfer:
@@ -135,8 +134,6 @@ const MECHANISMS = {
       'Ein Leader gibt eine Übergabe nach einem Wahl-Timeout auf, aber die spätere Amtszeit des Nachfolgers kann ihn trotzdem absetzen.',
     'transfer-hold': 'Während ein Leader die Führung übergibt, nimmt er keine Anfragen in sein Log auf.',
     'stale-leader': 'Ein Leader weiß nicht, dass er abgelöst wurde, bis er von der späteren Amtszeit erfährt.',
-    timing: 'Damit ein Leader bleibt, müssen Nachrichten und Schreibzugriffe viel kürzer dauern als der Wahl-Timeout.',
-    'random-timeouts': 'Raft braucht unterschiedliche Wahl-Timeouts, damit Kandidaten sich nicht die Stimmen teilen.',
     commit: 'Ein Leader bestätigt einen Eintrag erst, wenn eine Mehrheit ihn auf die Platte geschrieben hat.',
     'own-epoch': 'Ein Leader bestätigt Einträge früherer Amtszeiten nur zusammen mit einem aus seiner eigenen.',
     replication: 'Ein Server erfährt nur vom Leader, welche Einträge es gibt und welche bestätigt sind.',
@@ -185,8 +182,6 @@ const MECHANISMS = {
       'Ein Prozess wird erst Leader, wenn eine Mehrheit der Acceptors ihm für seinen Ballot ihre Zusage gegeben hat.',
     timeout: 'Ein Prozess, der nicht Leader ist, versucht einen höheren Ballot, wenn sein Timer abläuft.',
     'later-epoch':
-      'Acceptors, die für einen höheren Ballot ihre Zusage gegeben haben, lehnen die Vorschläge des früheren Leaders ab.',
-    'requested-election':
       'Acceptors, die für einen höheren Ballot ihre Zusage gegeben haben, lehnen die Vorschläge des früheren Leaders ab.',
     commit: 'Ein Befehl ist erst gewählt, wenn eine Mehrheit der Acceptors ihn angenommen hat.',
     replication: 'Ein Prozess erfährt die gewählten Befehle von einem Leader.',
