@@ -61,8 +61,9 @@ export interface AnswerExperiment {
    * that is a step of the run has its time as the value `at`. With `repaired`, it is in force where the experiment
    * starts, and with `partial` only a part of it is. */
   faults: Array<AnswerClaim>;
-  /** The further faults that the sentence names as causes, although this experiment does not undo them. In both lists,
-   * the value `sustains` marks one that has only kept the subject going, and `later` one that came after it had begun. */
+  /** The further faults that the sentence names as causes, although this experiment does not undo them. In both
+   * lists, the value `sustains` marks one that has only kept the subject going, and `later` one that came after it
+   * had begun. */
   other_faults: Array<AnswerClaim>;
 }
 
@@ -433,8 +434,8 @@ export interface Explained {
   /** The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism. */
   details_from: number;
   /** The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
-   * are true but redundant: they keep the kinds that earlier releases had in this answer. To display an answer, stop
-   * here. This index is never less than `details_from`. */
+   * are true but not needed: they keep the kinds that earlier releases had in this answer. To display an answer,
+   * stop here. This index is never less than `details_from`. */
   compat_from: number;
   /** What the answer is about. */
   subject: AnswerSubject;
