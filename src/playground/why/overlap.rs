@@ -40,6 +40,10 @@ impl Finding {
                 LeaderUnheard { leader, nodes, silence, .. },
                 LeaderUnheard { leader: told_leader, nodes: told_nodes, silence: told_silence, .. },
             ) => (leader, silence) == (told_leader, told_silence) && (nodes == told_nodes || silence.affects_all()),
+            // After a wipe, a node can win the same term again.
+            (WonVotes { won, .. }, WonVotes { won: told, .. }) => {
+                (won.node, won.epoch, won.supporters) == (told.node, told.epoch, told.supporters)
+            }
             _ => self.is_same_fact(told),
         }
     }
