@@ -17,6 +17,7 @@
 
 import { unzlibSync } from 'fflate';
 import { roomTexts } from './texts/room.js';
+import { withBareClaims } from '../../core/texts/bare-claim.js';
 import { randomId } from '../../core/widgets/random-id.js';
 import { unpackScene } from './unpack-scene.js';
 
@@ -228,7 +229,17 @@ export class Connection {
     }
     const id = this.room?.scene;
     if (id !== this.scene?.id) this.scene = id === this.#newestScene?.id ? this.#newestScene : undefined;
+    this.#nameServersInReasons();
     this.#update();
+  }
+
+  /** The master sends the claims of a question with IDs, and the names of the servers with the scene. */
+  #nameServersInReasons() {
+    const { room, notes, scene } = this;
+    const view = scene?.views.at(-1);
+    if (!view) return;
+    if (room?.poll?.graded) room.poll.graded = withBareClaims(room.poll.graded, view);
+    if (notes?.question) notes.question = withBareClaims(notes.question, view);
   }
 
   /** @param {Hello} hello */

@@ -1,6 +1,6 @@
 // What a session can tell about its run at the current moment. No query changes the run.
 
-import { bareClaim } from '../texts/bare-claim.js';
+import { withBareClaims } from '../texts/bare-claim.js';
 
 /** @typedef {import('./wasm.js').Core} Core */
 /** @typedef {import('../model/types.js').View} View */
@@ -183,8 +183,7 @@ export class SessionQueries {
     /** @type {import('../model/types.js').GradedQuestion | undefined} */
     const question = this.query((core) => core.grade(line));
     // Recordings store the question, and the English of the claims is in its reasons already.
-    const claims = question?.claims?.map((list) => list.map((claim) => bareClaim(claim, this)));
-    return question && { ...question, claims };
+    return question && withBareClaims(question, this.view);
   }
 
   /**

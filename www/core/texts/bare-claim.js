@@ -5,8 +5,7 @@ import { ENGLISH } from './languages.js';
 import { pageNames } from './names.js';
 import { nameValues } from './phrases.js';
 
-/** @import { AnswerClaim, BareClaim, CheckCard, View } from '../model/types.js' */
-/** @typedef {{ view: View, invariants: () => CheckCard[] }} Run */
+/** @import { AnswerClaim, BareClaim, View } from '../model/types.js' */
 
 /**
  * What has contradicted an invariant, with the names of the page. A check knows only the IDs of the servers.
@@ -21,34 +20,47 @@ export function wordViolationText(text, view) {
 }
 
 /**
- * The text of the violation that a claim is about, if its English quotes that text.
+ * The text of the run's first violation, if a claim is about that. Answers tell no later one in detail.
  *
- * @param {BareClaim & { text?: string }} claim
- * @param {Run} run
+ * @param {BareClaim} claim
+ * @param {View} view
  */
-export function quotedViolation({ values, text }, run) {
-  if (!values.invariant) return undefined;
-  const quoted = run.invariants().find(({ invariant }) => invariant === values.invariant)?.violation?.text;
-  return quoted && text?.includes(quoted) ? quoted : undefined;
+export function violationTextOf({ values }, { violation }) {
+  if (!violation || values.invariant !== violation.invariant) return undefined;
+  const isLaterEvent = values.steps !== undefined && values.steps !== violation.steps;
+  return isLaterEvent ? undefined : violation.text;
 }
 
 /**
- * A claim whose values have the names that are on screen. One that quotes a violation gets it as the value `text`.
+ * A claim whose values have the names that are on screen. One about a violation gets that as the value `text`.
  *
- * @param {BareClaim & { text?: string }} claim
- * @param {Run} run
+ * @param {BareClaim} claim
+ * @param {View} view
  * @returns {BareClaim}
  */
-export function bareClaim(claim, run) {
+export function bareClaim(claim, view) {
   const { kind, experiment } = claim;
   // Clients keep their IDs, which `pageNames` replaces in every language.
-  const nameOf = (/** @type {string} */ id) => run.view.nodes.find((card) => card.id === id)?.name ?? id;
+  const nameOf = (/** @type {string} */ id) => view.nodes.find((card) => card.id === id)?.name ?? id;
   const values = nameValues(claim.values, nameOf);
-  const quoted = quotedViolation(claim, run);
-  if (quoted) values.text = wordViolationText(quoted, run.view);
+  const violation = violationTextOf(claim, view);
+  if (violation) values.text = wordViolationText(violation, view);
   if (!experiment) return { kind, values };
 
   const named = (/** @type {AnswerClaim} */ fault) => ({ ...fault, values: nameValues(fault.values, nameOf) });
   const faults = { faults: experiment.faults.map(named), other_faults: experiment.other_faults.map(named) };
   return { kind, values, experiment: { ...experiment, ...faults } };
+}
+
+/**
+ * A question to a learner whose reasons are ready for translation. A lecturer's own question has no claims.
+ *
+ * @template {{ claims?: BareClaim[][] }} Question
+ * @param {Question} question
+ * @param {View} view
+ * @returns {Question}
+ */
+export function withBareClaims(question, view) {
+  const claims = question.claims?.map((list) => list.map((claim) => bareClaim(claim, view)));
+  return claims ? { ...question, claims } : question;
 }

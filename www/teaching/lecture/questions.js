@@ -139,6 +139,6 @@ export class Questions {
   #explain(question) {
     const { session } = this.#app;
     const answer = explain(session, question);
-    return { ...answer, claims: answer.claims.map((claim) => ({ ...claim, ...bareClaim(claim, session) })) };
+    return { ...answer, claims: answer.claims.map((claim) => ({ ...claim, ...bareClaim(claim, session.view) })) };
   }
 }

@@ -3,7 +3,7 @@
 import { mainEventOf, wordEvent } from '../diagram/event-words.js';
 import { wordStep } from '../story/words.js';
 import { formatMoment } from '../../core/model/format.js';
-import { bareClaim, quotedViolation, wordViolationText } from '../../core/texts/bare-claim.js';
+import { bareClaim, violationTextOf, wordViolationText } from '../../core/texts/bare-claim.js';
 import { pageNamesWithCode } from '../../core/texts/names.js';
 import { wordStepsAndTimes } from './page-words.js';
 import { whyTexts } from './texts/why.js';
@@ -42,7 +42,7 @@ function sourceOf(claim, protocol) {
  * @param {Session} session
  */
 function withNamedViolation(claim, session) {
-  const quoted = quotedViolation(claim, session);
+  const quoted = violationTextOf(claim, session.view);
   return quoted ? claim.text.replace(quoted, () => wordViolationText(quoted, session.view)) : claim.text;
 }
 
@@ -52,7 +52,7 @@ function withNamedViolation(claim, session) {
  * @param {Language} language
  */
 function wordClaim(claim, session, language) {
-  const source = sourceOf(bareClaim(claim, session), session.vocabulary.protocol);
+  const source = sourceOf(bareClaim(claim, session.view), session.vocabulary.protocol);
   const english = withNamedViolation(claim, session);
   const translated = whyTexts(language.tag).quotedRules[english] ?? language.translate(english, source);
   const text = wordStepsAndTimes(pageNamesWithCode(translated, language), claim, session, language);

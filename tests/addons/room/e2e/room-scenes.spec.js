@@ -9,6 +9,7 @@ import { parse } from 'smol-toml';
 import { tellScene } from '../../../../www/addons/room/tell-scene.js';
 import { unpackScene } from '../../../../www/addons/room/unpack-scene.js';
 import { thingLabel } from '../../../../www/core/model/labels.js';
+import { withBareClaims } from '../../../../www/core/texts/bare-claim.js';
 import { animate } from '../../../../www/views/stage/animation.js';
 import { frameOf } from '../../../../www/views/stage/frame.js';
 import { unpackRecording } from '../../../../www/views/story/recording.js';
@@ -48,7 +49,8 @@ for (const lecture of ['ten_minutes', 'in_practice']) {
         const { room, notes } = presenter.latest;
         const scene = unpackScene(presenter.latest.scene);
         expect([room.number, room.total]).toEqual([at + 1, scenes.length]);
-        expect([scene.sentence, scene.epoch, notes.question]).toEqual([sentence, epoch, question]);
+        const asked = notes.question && withBareClaims(notes.question, scene.views.at(-1));
+        expect([scene.sentence, scene.epoch, asked]).toEqual([sentence, epoch, question]);
         // `toEqual` is slow, but shows the difference.
         if (!isDeepStrictEqual(framesOf(scene), frames)) expect(framesOf(scene), sentence).toEqual(frames);
       }

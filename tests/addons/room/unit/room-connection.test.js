@@ -221,3 +221,27 @@ test('a key is kept only while the master accepts it', (t) => {
   page.socket.push({ type: 'bye', reason: 'wrong-key' });
   assert.equal(page.storage.length, 0);
 });
+
+test('the reasons of a poll and of the coming question get the names and the violation of the scene', (t) => {
+  const page = fakePage(t, SCREEN);
+  const master = page.connect({ as: 'presenter' });
+  const violation = { invariant: 'in-order', steps: 9, text: 'n5 applies slot 3 after slot 1' };
+  const views = [{ nodes: [0], messages: [], clients: [], violation }];
+  const nodes = [[{ id: 'n5', name: 'leader 2' }, 0]];
+  const leads = { kind: 'leads', values: { node: 'n5' } };
+  const question = { claims: [[leads, { kind: 'violation', values: { invariant: 'in-order' } }]] };
+
+  page.socket.greet();
+  page.socket.push(
+    { type: 'scene', id: 1, tables: { views, nodes, logs: [[]], links: [] } },
+    { type: 'room', scene: 1, poll: { graded: question } },
+    { type: 'notes', question },
+  );
+
+  for (const { claims } of [master.room.poll.graded, master.notes.question]) {
+    assert.deepEqual(
+      claims[0].map(({ values }) => values),
+      [{ node: 'leader 2' }, { invariant: 'in-order', text: 'leader 2 applies slot 3 after slot 1' }],
+    );
+  }
+});
