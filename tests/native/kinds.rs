@@ -23,13 +23,7 @@ pub(crate) struct DocumentedKind {
 /// retired kinds are declared in `why/compat/`.
 type Retired = &'static [(&'static str, &'static [&'static str])];
 
-const RETIRED_CLAIMS: Retired = &[("not-started", &["nodes"]), ("persists", &["failing", "schedules", "why"])];
-const RETIRED_REASONS: Retired = &[
-    ("stays-behind", &["node", "slot", "within"]),
-    ("unanswered", &["client", "seq", "succeeds", "within"]),
-    ("unsettled", &["within"]),
-    ("write-unanswered", &["client", "seq", "within"]),
-];
+const RETIRED_CLAIMS: Retired = &[("not-started", &["nodes"])];
 
 /// The kind and the names of the values in `"kind"(a, b = f(c, d)), "template"`.
 fn declaration(text: &str) -> Option<(&str, Vec<&str>)> {
@@ -93,7 +87,7 @@ fn list_item((kind, values): (&String, &BTreeSet<String>)) -> String {
 fn the_documented_kinds_are_those_of_the_source_and_none_is_lost() {
     for (section, macro_call, retired) in [
         ("events", "sentence!(", &[][..]),
-        ("reasons", "reason!(", RETIRED_REASONS),
+        ("reasons", "reason!(", &[]),
         ("refusals", "refusal!(", &[]),
         ("claims", "claim!(", RETIRED_CLAIMS),
     ] {

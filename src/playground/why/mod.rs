@@ -188,7 +188,7 @@ pub(crate) fn explain(
 
     let Layout { mut claims, details_from, shown } = layout::arrange(&run, &diagnosis, &results, &past);
     let compat_from = claims.len();
-    claims.extend(compat::claims(&run, asked, &diagnosis, &shown));
+    claims.extend(compat::claims(&run, asked, &diagnosis, &results, &shown));
 
     let subject = account.situation.subject(account.began);
     let answer = Answer {

@@ -64,12 +64,15 @@ impl<'a> Run<'a> {
         self.source.elects_by_votes()
     }
 
+    /// Whether the protocol has terms, ballots or views.
+    pub(super) fn has_epochs(&self) -> bool {
+        self.words.has_elections() || self.view.nodes.iter().any(|card| card.node.epoch.is_some())
+    }
+
     /// Whether the protocol has leaders at all.
     pub(super) fn has_leaders(&self) -> bool {
-        let knows_leaders = |card: &NodeCard| {
-            card.node.epoch.is_some() || card.node.leader.is_some() || card.node.mark == RoleMark::Crown
-        };
-        self.words.has_elections() || self.view.nodes.iter().any(knows_leaders)
+        let knows_leaders = |card: &NodeCard| card.node.leader.is_some() || card.node.mark == RoleMark::Crown;
+        self.has_epochs() || self.view.nodes.iter().any(knows_leaders)
     }
 
     pub(super) fn breaches(&self) -> &'a [Finding] {

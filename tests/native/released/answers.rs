@@ -15,8 +15,6 @@ const RELEASE_0_1_4: &str = "69c3f533";
 /// These report experiments. Those of 0.1.4 had other goals than today's, so their results cannot be compared.
 const EXPERIMENTS: &[&str] =
     &["cause-replayed", "cause-undone", "no-cause", "option-helps", "passes", "persists", "schedules-agree"];
-/// Today's answer counts only the takeovers that have the same cause, and Multi-Paxos no longer has the rule.
-const NOT_KEPT: &[&str] = &["69c3f533 duel 2s#203 changes: takeovers", "69c3f533 duel 2s#203 changes: mechanism"];
 
 /// A line of `why/answers.jsonl`.
 #[derive(Deserialize)]
@@ -71,5 +69,5 @@ fn answers_keep_the_kinds_and_values_of_each_release() {
         }
     }
     assert!(recordings >= 2, "the recording of a release is missing");
-    assert_eq!(lost, NOT_KEPT, "`src/playground/why/compat/` must add the claims that an answer has lost");
+    assert!(lost.is_empty(), "`src/playground/why/compat/` must add the claims that an answer has lost: {lost:#?}");
 }

@@ -4,21 +4,29 @@
 //! claims come last, from [`Explained::compat_from`](super::Explained::compat_from) on. We never display them, so they
 //! have no translation.
 
+mod persists;
 mod stretch;
 
 use std::mem::discriminant;
 
+use super::experiments::Results;
 use super::finding::{Wait, WaitedFor};
 use super::mechanisms::{cite, faults, progress, reach};
-use super::subjects::lag;
-use super::{Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, questions, wording};
+use super::subjects::{lag, leader};
+use super::{Account, Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, questions, wording};
 use crate::playground::view::NodeCard;
 use crate::protocol::view::Landmark;
-use crate::protocol::{Claims, Mechanism, Point, Sentence, StatedRule, Statement, Topic, claim};
+use crate::protocol::{Mechanism, Point, Sentence, Statement, Topic, claim};
 use crate::types::NodeSet;
 
 /// The claims to add to an answer that has `shown` these findings.
-pub(super) fn claims(run: &Run<'_>, asked: Asked, diagnosis: &Diagnosis, shown: &[Finding]) -> Vec<Claim> {
+pub(super) fn claims(
+    run: &Run<'_>,
+    asked: Asked,
+    diagnosis: &Diagnosis,
+    results: &Results,
+    shown: &[Finding],
+) -> Vec<Claim> {
     let mut facts = Facts { list: diagnosis.facts.list.clone(), events: Vec::new() };
     match asked {
         Asked::Changes => {
@@ -49,14 +57,10 @@ pub(super) fn claims(run: &Run<'_>, asked: Asked, diagnosis: &Diagnosis, shown: 
             note_other_verdicts(run, &mut facts);
             note_lack_of_leader(run, &mut facts);
         }
-        Asked::About(Question::Request { .. }) => {
-            if matches!(diagnosis.account.situation, Situation::Waiting(_)) {
-                note_rule_for_commit(run, &mut facts);
-                note_lack_of_leader(run, &mut facts);
-            }
-        }
+        Asked::About(Question::Request { .. }) => _ = note_delay(run, &mut facts, &diagnosis.account),
         Asked::About(Question::Refusal(_) | Question::Message(_) | Question::Violation) => {}
     }
+    facts.add(results.lasting_problem.map(persists::finding));
     note_timing(run, &mut facts);
     let mechanisms: Vec<Mechanism> = shown.iter().chain(&facts.list).filter_map(mechanism_behind).collect();
     for mechanism in mechanisms {
@@ -64,7 +68,9 @@ pub(super) fn claims(run: &Run<'_>, asked: Asked, diagnosis: &Diagnosis, shown: 
     }
 
     facts.list.retain(|fact| !shown.iter().any(|finding| has_claim_of(finding, fact)));
-    wording::claims(run, &facts.list)
+    let mut claims = wording::claims(run, &facts.list);
+    claims.extend_from_slice(&results.other_agreements);
+    claims
 }
 
 /// Whether the claim of a finding that is shown has the kind and all values of the claim of a fact.
@@ -100,11 +106,7 @@ fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     if leader.paused || !progress::is_stalled(run, leader) {
         return;
     }
-    let node = leader.id;
-    let slot = leader.node.committed + 1;
-    let needed = progress::next_commit(run, leader).waiting_for.with(node);
-    let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
-    facts.add(Finding::CommitStalled { node, slot, writing });
+    facts.add(leader::stalled_commit(run, leader));
     note_rule_for_commit(run, facts);
 }
 
@@ -116,6 +118,7 @@ fn note_lack_of_leader(run: &Run<'_>, facts: &mut Facts) {
     if run.words.has_elections() && !facts.list.iter().any(|fact| matches!(fact, Finding::NoLeader { .. })) {
         facts.add(Finding::NoLeader { since: None });
     }
+    facts.add(cite::rule_for(run, Mechanism::Election));
     note_last_leader(run, facts);
 }
 
@@ -136,6 +139,9 @@ fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
         facts.add(retired(claim!("last-elected"(node), "The last node to take the lead was {node}.")));
     }
     cite::note_event(run, facts, end, None);
+    if run.event(end).has("quorum-lost") {
+        facts.add(cite::rule_for(run, Mechanism::CheckQuorum));
+    }
     Some(())
 }
 
@@ -169,7 +175,32 @@ fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &Node
         && let Some(account) = lag::account(run, &diagnosis.facts, card, slot)
     {
         facts.add_all(account.opening);
+        facts.add_all(account.mechanism.into_iter().filter(|finding| finding.makes(Point::Rule)).collect());
     }
+}
+
+// ---------------------------------------------------------------------------------------------------- requests
+
+/// Notes what has held up a request that waits or was answered late, even if the account has found a deeper reason.
+fn note_delay(run: &Run<'_>, facts: &mut Facts, account: &Account) -> Option<()> {
+    let headline = &account.opening[0];
+    let (Finding::Waiting { request, .. } | Finding::AnsweredLate { request, .. }) = headline else { return None };
+    let request = run.record.requests.find(request.client, request.seq)?;
+
+    if request.answer.is_some() {
+        facts.add(questions::notable_wait(run, request).map(Finding::Waited));
+    } else {
+        if find!(facts, InLog { .. }, Stated(Point::NotInLog, _)).is_some() {
+            facts.add(cite::rule_for(run, Mechanism::Commit));
+        }
+        note_rule_for_commit(run, facts);
+        note_lack_of_leader(run, facts);
+    }
+
+    let mut setback = Account::new(account.situation, account.began, headline.clone());
+    questions::tell_setback(run, &mut setback, request);
+    facts.add_all(setback.mechanism);
+    Some(())
 }
 
 // ---------------------------------------------------------------------------------------------------- rules
@@ -178,6 +209,7 @@ fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &Node
 fn mechanism_behind(finding: &Finding) -> Option<Mechanism> {
     Some(match finding {
         Finding::NoLeader { .. } => Mechanism::Election,
+        Finding::SnapshotInTransit { .. } => Mechanism::Snapshot,
         Finding::NextTimeout { .. } => Mechanism::Timeout,
         Finding::OtherLeader { .. } => Mechanism::StaleLeader,
         Finding::LeaderWithoutMajority { .. } => Mechanism::Commit,
@@ -202,11 +234,9 @@ fn note_timing(run: &Run<'_>, facts: &mut Facts) {
         facts.add(harmless_duration(run));
     }
     if facts.stated(&[Point::TimeoutTooShort, Point::TimeoutTight]).is_some() {
-        let text = "For a steady leader, messages and disk writes must take much less time than the election timeout.";
-        note_retired_rule(run, facts, Mechanism::Timing, StatedRule::new("Raft §5.6", text));
+        facts.add(cite::rule_for(run, Mechanism::Timing));
     } else if facts.states(Point::TimeoutsTooSimilar) {
-        let text = "Raft relies on differing election timeouts to keep candidates from splitting the votes.";
-        note_retired_rule(run, facts, Mechanism::RandomTimeouts, StatedRule::new("Raft §5.2", text));
+        facts.add(cite::rule_for(run, Mechanism::RandomTimeouts));
     }
 }
 
@@ -214,11 +244,4 @@ fn note_timing(run: &Run<'_>, facts: &mut Facts) {
 fn harmless_duration(run: &Run<'_>) -> Option<Finding> {
     let timing = run.source.claims(Topic::Timing(&|from, to| run.source.delays(from, to), None));
     find!(Facts::from(timing), Stated(Point::ElectionInTime { .. }, _))
-}
-
-/// Notes a rule that Raft no longer states itself.
-fn note_retired_rule(run: &Run<'_>, facts: &mut Facts, mechanism: Mechanism, rule: StatedRule) {
-    if run.has_votes() && run.assumptions_hold() {
-        facts.add_statements(Claims::of_rule(mechanism, run.words.protocol, Some(rule)));
-    }
 }

@@ -1,10 +1,13 @@
 //! The retired kinds that sum up the last stretch of elections: who started them and why, and how leaders were lost.
 
-use super::{harmless_duration, note_retired_rule, retired};
-use crate::playground::why::questions::{last_stretch, note_stretch};
+use super::{harmless_duration, retired};
+use crate::playground::why::mechanisms::cite;
+use crate::playground::why::questions::{is_over, last_stretch, note_stretch};
+use crate::playground::why::subjects::takeover;
+use crate::playground::why::wording::times;
 use crate::playground::why::{Attempt, Event, Facts, Finding, Run};
 use crate::protocol::view::LeadAttempt;
-use crate::protocol::{Mechanism, Point, StatedRule, claim};
+use crate::protocol::{Mechanism, Point, claim};
 use crate::sim::LossReason;
 use crate::types::{NodeId, NodeSet};
 
@@ -52,10 +55,6 @@ pub(super) fn note_if_unstable(run: &Run<'_>, facts: &mut Facts) {
     }
 }
 
-fn is_over(run: &Run<'_>, stretch: &[Attempt]) -> bool {
-    stretch.last().is_some_and(|last| run.view.now.since(last.at) > run.stable_period())
-}
-
 fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
     if let Some(duration @ Finding::Stated(Point::ElectionInTime { total, timeout }, _)) = harmless_duration(run) {
         facts.add(duration);
@@ -68,6 +67,9 @@ fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
 
 fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
     let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else { return };
+    // Today's answer counts only the takeovers that have the same cause.
+    let takeovers: Vec<&Attempt> = stretch.iter().filter(|attempt| attempt.predecessor.is_some()).collect();
+    facts.add(takeover::headline(&takeovers));
     facts.add(most_elections(run, stretch));
     facts.add(leaders_gone(run, first, last, true));
     facts.add(leaders_gone(run, first, last, false));
@@ -89,14 +91,32 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
         }
     }
 
-    let has_challenge = |wanted| challenges.iter().any(|(_, challenge)| *challenge == wanted);
     // Lost heartbeats may be why a node did not hear its leader.
-    if has_challenge(Challenge::Unheard) {
+    if challenges.iter().any(|(_, challenge)| *challenge == Challenge::Unheard) {
         facts.add(messages_lost(run, first, last));
     }
-    if has_challenge(Challenge::Told) && stretch.iter().any(|attempt| attempt.predecessor.is_some()) {
-        let text = "Every election begins a later term, and a leader that learns of one steps down.";
-        note_retired_rule(run, facts, Mechanism::RequestedElection, StatedRule::new("Raft §5.1", text));
+    note_rules(run, facts, stretch);
+}
+
+/// Notes the rules behind the elections of a stretch, other than the first one of the run.
+fn note_rules(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
+    let has_takeover = stretch.iter().any(|attempt| attempt.predecessor.is_some());
+    let mut mechanisms = Vec::new();
+    for start in stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Started) {
+        let mechanism = match (challenge_of(run, start), has_takeover) {
+            (Some(Challenge::Told), true) => Mechanism::RequestedElection,
+            (Some(Challenge::Told), false) => Mechanism::Election,
+            (Some(Challenge::Removed), _) => Mechanism::RemovedNode,
+            (Some(Challenge::Refused), _) => Mechanism::StaleHeartbeats,
+            (Some(_), true) => Mechanism::LaterEpoch,
+            (Some(_), false) => Mechanism::Timeout,
+            (None, true) if !run.event(start.event).is_forced => Mechanism::Timeout,
+            (None, _) => continue,
+        };
+        if !mechanisms.contains(&mechanism) {
+            mechanisms.push(mechanism);
+            facts.add(cite::rule_for(run, mechanism));
+        }
     }
 }
 
@@ -176,8 +196,4 @@ fn challenge_of(run: &Run<'_>, start: &Attempt) -> Option<Challenge> {
     let has_refused =
         refusal.is_some_and(|(index, line)| Some(index) > previous_start && line.number("term") == leader.epoch);
     Some(if has_refused { Challenge::Refused } else { Challenge::Unheard })
-}
-
-fn times(count: u64) -> String {
-    if count == 1 { "once".to_string() } else { format!("{count} times") }
 }

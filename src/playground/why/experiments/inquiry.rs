@@ -6,7 +6,7 @@ use super::advice::{Advice, Remedy, helpful_options};
 use super::budget::Budget;
 use super::designer::Designer;
 use super::faults::{Class, Fault, Normal, undoing};
-use super::goal::{Goal, Verdict};
+use super::goal::{Goal, LastingProblem, Verdict};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES};
 use super::search::{Cause, Suspects, find_combination, find_suspects, worth_naming};
@@ -34,6 +34,7 @@ pub(super) struct Diagnosis {
     /// Where the replays begin, if that is not the start of the run.
     pub examined_since: Option<Time>,
     pub course: Option<Course>,
+    pub lasting_problem: Option<LastingProblem>,
 }
 
 impl Diagnosis {
@@ -205,7 +206,7 @@ impl<'a> Inquiry<'a> {
 
         let advice = self.advise_now(ahead, &causes);
         let is_problem = self.designer.is_goal_expected() || !causes.is_empty() || !advice.is_empty();
-        is_problem.then_some(Diagnosis { causes, advice, ..diagnosis })
+        is_problem.then_some(Diagnosis { causes, advice, lasting_problem: ahead.lasting_problem(), ..diagnosis })
     }
 
     fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[Cause]) -> Vec<Advice> {

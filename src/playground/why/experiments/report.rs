@@ -6,7 +6,7 @@ use super::budget::BUDGET;
 use super::cause_text::{Naming, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence};
 use super::fault_text::{FaultText, describes};
 use super::faults::Fault;
-use super::goal::Verdict;
+use super::goal::{LastingProblem, Verdict};
 use super::inquiry::{Course, Diagnosis};
 use super::result_text::tell_success;
 use super::runner::SCHEDULES;
@@ -27,6 +27,9 @@ pub(crate) struct Results {
     /// It ends the main part if there is room.
     pub advice: Option<Claim>,
     pub details: Vec<Claim>,
+    /// The schedules of the causes for which `details` does not count them. Only programs get this and the next field.
+    pub other_agreements: Vec<Claim>,
+    pub lasting_problem: Option<LastingProblem>,
     /// The faults that the verdict names.
     causes: Vec<Fault>,
 }
@@ -62,6 +65,7 @@ pub(super) struct Report<'a> {
 impl Report<'_> {
     pub(super) fn add_diagnosis(&mut self, diagnosis: &Diagnosis) {
         let Diagnosis { causes, advice, course, .. } = diagnosis;
+        self.results.lasting_problem = diagnosis.lasting_problem;
         self.add_causes(diagnosis);
         for (index, advice) in advice.iter().enumerate() {
             match index {
@@ -112,15 +116,22 @@ impl Report<'_> {
         self.results.verdict.extend(main);
 
         // A repair is told with its result, so only a replay or a doubt is left to tell.
-        let finding = &first.finding;
-        if finding.is_replay || finding.agreed < SCHEDULES {
-            let result = tell_success(&finding.example, finding.is_replay, self.run);
-            self.results.details.extend(result.map(|result| self.write(&agreement_sentence(first).because(result))));
+        let agreement = self.agreement_claim(first);
+        if first.finding.is_replay || first.finding.agreed < SCHEDULES {
+            self.results.details.extend(agreement);
+        } else {
+            self.results.other_agreements.extend(agreement);
         }
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
             self.results.details.extend(self.cause_claim(diagnosis, cause, sentence));
+            self.results.other_agreements.extend(self.agreement_claim(cause));
         }
+    }
+
+    fn agreement_claim(&self, cause: &Cause) -> Option<Claim> {
+        let result = tell_success(&cause.finding.example, cause.finding.is_replay, self.run)?;
+        Some(self.write(&agreement_sentence(cause).because(result)))
     }
 
     pub(super) fn add_budget_spent(&mut self) {

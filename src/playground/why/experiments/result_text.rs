@@ -20,7 +20,7 @@ pub(super) fn tell_success(trial: &Trial, is_replay: bool, run: &Run<'_>) -> Opt
         (&Success::Leads { node, elected: Some(elected) }, _) => {
             let held = rounded(trial.moment().at.since(elected));
             // Without epochs, the role belongs to one node for good.
-            let fixed = !run.words.has_elections() && run.view.nodes.iter().all(|card| card.node.epoch.is_none());
+            let fixed = !run.has_epochs();
             reason!(
                 "takes-lead"(node, after = rounded(elected.since(now)), held, fixed),
                 "{node} {} {}",

@@ -5,13 +5,14 @@
 use super::Original;
 use super::budget::Budget;
 use super::cluster::ExperimentCluster;
+use super::goal::{LastingProblem, UnmetGoal};
 use super::plan::{Change, Design, PlannedStep, make_plan};
 use super::trial::{Reseed, Trial};
 use crate::playground::timeline::RecordedStep;
 use crate::types::Time;
 
 /// How many schedules an experiment has. The first is that of the run, and the others go on with another seed.
-pub(super) const SCHEDULES: u64 = 5;
+pub(crate) const SCHEDULES: u64 = 5;
 
 /// A change with which the run's own schedule ends well.
 pub(super) struct Evidence {
@@ -101,6 +102,13 @@ impl<'a> Runner<'a> {
     /// How many controls end badly.
     pub(super) fn failing(&self) -> u64 {
         self.controls.iter().filter(|control| control.success().is_none()).count() as u64
+    }
+
+    pub(super) fn lasting_problem(&self) -> Option<LastingProblem> {
+        let unmet: Vec<UnmetGoal> = self.controls.iter().filter_map(Trial::unmet_goal).collect();
+        let failing = unmet.len() as u64;
+        let Trial { start, deadline, .. } = *self.own_control();
+        (2 * failing > SCHEDULES).then(|| LastingProblem { goal: unmet[0], failing, within: deadline.since(start) })
     }
 
     /// The run's own schedule without a change.

@@ -2,7 +2,7 @@
 
 use super::budget::{Budget, OutOfSteps};
 use super::cluster::ExperimentCluster;
-use super::goal::{Goal, Success, Verdict};
+use super::goal::{Goal, Leadership, Success, UnmetGoal, Verdict};
 use super::plan::{Change, Design, PlannedStep};
 use super::swap::Swap;
 use super::watch::Watch;
@@ -90,6 +90,19 @@ impl Trial {
 
     pub(super) fn moment(&self) -> Moment {
         Moment { at: self.copy.now(), steps: Some(self.copy.steps()) }
+    }
+
+    /// `None` if the copy has reached its goal, or if [`UnmetGoal`] has no name for it.
+    pub(super) fn unmet_goal(&self) -> Option<UnmetGoal> {
+        if self.success().is_some() {
+            return None;
+        }
+        match (self.goal, &self.watch) {
+            (Goal::Leadership(Leadership::Settles), _) => Some(UnmetGoal::StableLeader),
+            (Goal::CatchesUp { node, slot, .. }, _) => Some(UnmetGoal::CatchingUp { node, slot }),
+            (_, Watch::Request(watch)) => watch.unmet_goal(),
+            _ => None,
+        }
     }
 
     pub(super) fn success(&self) -> Option<&Success> {

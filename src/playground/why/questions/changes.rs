@@ -49,6 +49,10 @@ pub(crate) fn last_stretch<'a>(run: &Run<'a>) -> &'a [Attempt] {
     &attempts[gap.map_or(0, |before| before + 1)..]
 }
 
+pub(crate) fn is_over(run: &Run<'_>, stretch: &[Attempt]) -> bool {
+    stretch.last().is_some_and(|last| run.view.now.since(last.at) > run.stable_period())
+}
+
 /// Notes how many elections a stretch had and, unless it is over, what may keep it going.
 pub(crate) fn note_stretch(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
     let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else {
@@ -56,7 +60,7 @@ pub(crate) fn note_stretch(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]
         cite::note_unrecorded(run, facts);
         return facts.add_all(timing::bad_timing(run).list);
     };
-    let is_over = run.view.now.since(last.at) > run.stable_period();
+    let is_over = is_over(run, stretch);
     if is_over {
         facts.add(Finding::NoElections { since: Some(last.at) });
     }

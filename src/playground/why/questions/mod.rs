@@ -14,8 +14,9 @@ mod refusal;
 mod request;
 mod violation;
 
-pub(super) use changes::{last_stretch, note_stretch};
+pub(super) use changes::{is_over, last_stretch, note_stretch};
 pub(super) use elections::{Prospect, candidacy, candidates};
+pub(super) use request::{notable_wait, tell_setback};
 
 use super::diagnosis::Diagnosis;
 use super::experiments::Original;

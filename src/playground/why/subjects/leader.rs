@@ -136,17 +136,19 @@ fn stall_account(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -> Option<Acco
     }
     let node = leader.id;
     let slot = leader.node.committed + 1;
-    // The slot can be waiting for a disk, including that of the leader.
-    let needed = progress::next_commit(run, leader).waiting_for.with(node);
-    let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
-
     let appended = run.record.arrival_of_slot(node, slot);
     let began = run.overdue_since(appended.max(run.election_of(node).map(|won| won.event)));
-    let headline = Finding::CommitStalled { node, slot, writing };
-    let mut account = Account::new(Situation::Stalled { leader: node }, began, headline);
+    let mut account = Account::new(Situation::Stalled { leader: node }, began, stalled_commit(run, leader));
     account.cite(appended);
     replicas::tell_commit_wait(run, facts, &mut account, node, slot);
     Some(account)
+}
+
+pub(crate) fn stalled_commit(run: &Run<'_>, leader: &NodeCard) -> Finding {
+    // The slot can be waiting for a disk, including that of the leader.
+    let needed = progress::next_commit(run, leader).waiting_for.with(leader.id);
+    let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
+    Finding::CommitStalled { node: leader.id, slot: leader.node.committed + 1, writing }
 }
 
 /// `None` unless a leader has lost its commit index in a crash, and has no entry of its own to restore it with.

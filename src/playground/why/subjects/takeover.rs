@@ -22,21 +22,20 @@ pub(crate) fn keeps_happening(run: &Run<'_>, takeovers: &[&Attempt]) -> bool {
     matches!(takeovers, [_, .., last] if run.view.now.since(last.at) <= run.stable_period())
 }
 
+pub(crate) fn headline(takeovers: &[&Attempt]) -> Option<Finding> {
+    let since = takeovers.first()?.at;
+    let Attempt { node, predecessor, at, .. } = **takeovers.last()?;
+    Some(Finding::Takeovers { count: takeovers.len() as u64, since, node, before: predecessor?, at })
+}
+
 pub(crate) fn account(run: &Run<'_>, takeovers: &[&Attempt]) -> Option<Account> {
     let record = run.record;
     let first = takeovers.first()?;
     let last = takeovers.last()?;
     let count = takeovers.len();
-    let headline = Finding::Takeovers {
-        count: count as u64,
-        since: first.at,
-        node: last.node,
-        before: last.predecessor?,
-        at: last.at,
-    };
     let situation =
         Situation::Takeover { first: first.event, last: last.event, keeps_happening: keeps_happening(run, takeovers) };
-    let mut account = Account::new(situation, record.stamp(Some(first.event)), headline);
+    let mut account = Account::new(situation, record.stamp(Some(first.event)), headline(takeovers)?);
 
     account.cite([last.event]);
     for won in takeovers {

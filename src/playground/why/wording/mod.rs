@@ -8,6 +8,7 @@ mod references;
 mod sentences;
 
 pub(super) use elections::supposed_refusal;
+pub(super) use phrases::times;
 
 use super::claim::Claim;
 use super::finding::{Finding, Minority};

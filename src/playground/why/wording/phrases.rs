@@ -87,7 +87,7 @@ pub(super) fn share(loss: Ratio) -> String {
 }
 
 /// `once`, `twice`, `3 times`.
-pub(super) fn times(count: u64) -> String {
+pub(crate) fn times(count: u64) -> String {
     match count {
         1 => "once".to_string(),
         2 => "twice".to_string(),

@@ -3,9 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use super::judge::{Baseline, flaws, kinds_in, report};
+use super::judge::{Baseline, all_flaws, kinds_in, report};
 use crate::common::sources::read_files;
-use crate::why::displayed;
 use crate::why::transcripts::Transcript;
 
 #[test]
@@ -16,9 +15,9 @@ fn no_answer_about_known_causes_has_a_flaw_and_every_kind_of_claim_occurs() {
         for asked in &transcript.questions {
             let run = transcript.run_for(asked);
             let question = asked.text();
-            let answer = displayed(run.explain(question).expect(question));
+            let answer = run.explain(question).expect(question);
             seen.extend(kinds_in(&answer));
-            let flaws = flaws(&Baseline::of(&run, None), question, &answer);
+            let flaws = all_flaws(&Baseline::of(&run, None), question, &answer);
             if !flaws.is_empty() {
                 wrong.push(format!("{}: {}", transcript.path, report(question, &answer, &flaws)));
             }
@@ -26,7 +25,8 @@ fn no_answer_about_known_causes_has_a_flaw_and_every_kind_of_claim_occurs() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 
-    for (file, source) in read_files("src/playground/why/experiments", ".rs") {
+    let for_programs = read_files("src/playground/why/compat", "persists.rs");
+    for (file, source) in read_files("src/playground/why/experiments", ".rs").into_iter().chain(for_programs) {
         let calls = source.split("claim!(").skip(1).chain(source.split("reason!(").skip(1));
         for kind in calls.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next()) {
             assert!(seen.contains(kind), "{file}: no answer had `{kind}`");

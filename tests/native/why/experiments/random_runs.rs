@@ -8,13 +8,12 @@ use raft_playground::sim::faults;
 use raft_playground::types::{Span, Time};
 use rayon::prelude::*;
 
-use super::judge::{Baseline, Check, flaws, kinds_in, report};
+use super::judge::{Baseline, Check, all_flaws, kinds_in, report};
 use super::patterns::{Cast, FIRST_LEADER, Line, TypedStep, expand, number_from_env, scenario_file, size_pattern};
 use super::trace::{Pace, Trace};
 use crate::common::clusters::protocols;
 use crate::common::random::Random;
 use crate::common::settings::settings;
-use crate::why::displayed;
 
 /// `patterns.rs` explains the notation.
 const SETTINGS: &str = "seed={1..999999} num_clients={2|3} traffic={true|true|false} overwrite={true|false}";
@@ -126,9 +125,9 @@ fn examine(protocol: &str, seed: u64) -> Findings {
     let explanations = run.explanations().expect("a run repeats");
     let mut findings = Findings::default();
     for question in drawn.questions(&mut random) {
-        let answer = displayed(explanations.explain(&question).expect(&question));
+        let answer = explanations.explain(&question).expect(&question);
         findings.kinds.extend(kinds_in(&answer));
-        let flaws = flaws(&baseline, &question, &answer);
+        let flaws = all_flaws(&baseline, &question, &answer);
         if !flaws.is_empty() {
             let file = scenario_file(run, &drawn.typed);
             findings.failed.extend(flaws.iter().map(|flaw| flaw.check));

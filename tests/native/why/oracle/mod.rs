@@ -266,7 +266,9 @@ fn declared_kinds() -> Vec<(Option<&'static str>, String)> {
     // A question to a learner states its own condition, and the experiments have their own judge.
     let is_for_quiz =
         |file: &str| ["scenario/ask/reasons.rs", "playground/why/votes.rs", "playground/why/quiz.rs"].contains(&file);
-    let is_judged = |file: &str| !is_for_quiz(file) && !file.starts_with("playground/why/experiments");
+    let is_experiment =
+        |file: &str| file.starts_with("playground/why/experiments") || file.ends_with("compat/persists.rs");
+    let is_judged = |file: &str| !is_for_quiz(file) && !is_experiment(file);
     let mut kinds = Vec::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_judged(file)) {
         let protocol = ["raft", "multi_paxos"].into_iter().find(|name| file.split('/').any(|part| part == *name));

@@ -60,19 +60,32 @@ impl Judge<'_> {
                     && duration.values.get("total") == self.claim.values.get("total")
                     && self.get::<Spread>("total").max < timeout.min
             }
-            "mechanism" => self.retired_rule_applies()? && self.text("protocol") == "raft" && !self.history.is_unsafe,
             _ => return None,
         })
     }
 
-    fn retired_rule_applies(&self) -> Option<bool> {
-        let is_requested = |start: &Start| self.challenge_in(start) == Some("told");
-        Some(match &self.text("name")[..] {
-            "timing" => self.other_claim(&["timeout-too-short", "timeout-tight"]).is_some(),
-            "random-timeouts" => self.other_claim(&["timeouts-too-similar"]).is_some(),
-            "requested-election" => self.history.starts.iter().any(is_requested),
-            _ => return None,
-        })
+    /// Whether the claim is a rule that only programs get, and the run has met its situation. A displayed rule has to
+    /// bear on the subject as well.
+    pub(super) fn is_fitting_rule_for_programs(&self) -> bool {
+        let for_programs = &self.answer.claims[self.answer.compat_from..];
+        if !for_programs.iter().any(|claim| std::ptr::eq(claim, self.claim)) {
+            return false;
+        }
+        let says = |kinds: &[&str]| self.other_claim(kinds).is_some();
+        let has_start =
+            |whys: &[Option<&str>]| self.history.starts.iter().any(|it| whys.contains(&self.challenge_in(it)));
+        let has_missed_leader = || has_start(&[Some("cut-off"), Some("leader-paused"), Some("unheard")]);
+        match &self.text("name")[..] {
+            "timing" => says(&["timeout-too-short", "timeout-tight"]),
+            "random-timeouts" => says(&["timeouts-too-similar"]),
+            "requested-election" | "election" => has_start(&[Some("told")]),
+            "removed-node" => has_start(&[Some("removed")]),
+            "stale-heartbeats" => has_start(&[Some("refused")]),
+            "later-epoch" => says(&["takeovers"]) && has_missed_leader(),
+            "timeout" => has_missed_leader() || (says(&["takeovers"]) && has_start(&[None])),
+            "snapshot" => says(&["snapshot-in-transit"]),
+            _ => false,
+        }
     }
 
     fn is_in_span(&self, at: Time) -> bool {

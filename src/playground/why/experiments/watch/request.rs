@@ -1,8 +1,9 @@
 //! Watches what a client of a copy gets for its request.
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{Demand, RequestId, Success, Verdict};
+use crate::playground::why::experiments::goal::{Demand, RequestId, Success, UnmetGoal, Verdict};
 use crate::playground::why::request_log::{LoggedRequest, RequestLog, Stamp};
+use crate::playground::why::subject::RequestName;
 use crate::types::{Span, Time};
 
 #[derive(Clone)]
@@ -47,6 +48,20 @@ impl RequestWatch {
             return None;
         }
         Some(self.log.find(client, seq).map_or(Verdict::Bad, |request| self.judge(request, copy)))
+    }
+
+    /// Call it only if the copy has ended badly.
+    pub(crate) fn unmet_goal(&self) -> Option<UnmetGoal> {
+        let RequestId::Numbered { client, seq } = self.request else { return None };
+        let request = RequestName { client, seq };
+        let has_result = self.log.find(client, seq).is_some_and(|logged| logged.result().is_some());
+        match self.demand {
+            Demand::Result => Some(UnmetGoal::Answer { request, must_succeed: false }),
+            Demand::Success => Some(UnmetGoal::Answer { request, must_succeed: true }),
+            // Such a copy also ends badly if another leader answers while the old one is still cut off.
+            Demand::Service { .. } if !has_result => Some(UnmetGoal::NewWrite(request)),
+            _ => None,
+        }
     }
 
     fn judge(&self, request: &LoggedRequest, copy: &dyn ExperimentCluster) -> Verdict {

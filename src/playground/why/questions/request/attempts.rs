@@ -60,7 +60,7 @@ pub(super) fn tell_vain_attempts(run: &Run<'_>, account: &mut Account, request: 
 }
 
 /// Tells the last loss of a message after which the client timed out, or else the last attempt that failed.
-pub(super) fn tell_setback(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
+pub(crate) fn tell_setback(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
     if let Some((timed_out, _)) = last_client_line(run, request, TIMED_OUT)
         && let Some((index, id)) = last_lost_message(run, request, timed_out)
     {

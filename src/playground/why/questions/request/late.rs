@@ -1,6 +1,6 @@
 //! A request was answered late: how long it took, and what it waited for.
 
-use std::ops::{Range, RangeInclusive};
+use std::ops::Range;
 
 use super::attempts::{TIMED_OUT, last_client_line, late_since, tell_setback, tell_vain_attempts};
 use crate::playground::why::finding::{Wait, WaitedFor};
@@ -19,8 +19,7 @@ pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> 
     let sent = run.record.event_after_steps(request.sent.steps)?;
     let arrival = run.record.event_after_steps(answered.steps)?;
 
-    let longest = longest_wait(run, request, sent..=arrival);
-    let has_waited = longest.is_some_and(|wait| run.is_notable(wait.length));
+    let has_waited = longest_wait(run, request).is_some_and(|wait| run.is_notable(wait.length));
     let has_lost_message = slow_commit(run, request).is_some_and(|commit| commit.first_loss(run).is_some());
     let has_slow_message = run.is_notable(took) && !timing::slow_messages(run, sent..arrival).is_empty();
     if !request.is_late(run.longest_timeout()) && !has_waited && !has_lost_message && !has_slow_message {
@@ -40,8 +39,7 @@ pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> 
     if let Some(Finding::Applied { slot, .. }) = find!(facts, Applied { .. }) {
         account.tell(progress::committed_entry(run.view, slot).and_then(|(_, entry)| ideas::adoption(run, entry)));
     }
-    let notable_wait = longest.filter(|wait| wait.length.0 * NOTABLE_PART >= took.0);
-    tell_delay(run, facts, &mut account, request, notable_wait);
+    tell_delay(run, facts, &mut account, request);
     if let Some(retry) = serving::skipped_retry_of(run, request) {
         account.tell_of(retry.event, retry.finding(run));
     }
@@ -53,14 +51,15 @@ pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> 
     Some(account)
 }
 
-/// Tells what held a request up in the events before its answer. `wait` is its longest wait, if that is notable.
-fn tell_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, wait: Option<Wait>) {
+/// Tells what held a request up in the events before its answer.
+fn tell_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) {
     let mut during = run.record.events_of_request(request);
     during.end -= 1;
     let has_vain_attempts = tell_vain_attempts(run, account, request);
     tell_weak_leader(run, account, during.clone());
 
     // While there is no leader, a client can also be waiting for one that will never answer.
+    let wait = notable_wait(run, request);
     let awaited = wait.map(|wait| wait.awaited);
     let lacked_leader = matches!(awaited, Some(WaitedFor::Leader | WaitedFor::Restart(_)));
     let has_timed_out = last_client_line(run, request, TIMED_OUT).is_some();
@@ -140,11 +139,16 @@ fn slow_commit(run: &Run<'_>, request: &LoggedRequest) -> Option<replicas::SlowC
     replicas::SlowCommit::of(run, Proposal { leader, event }, slot)
 }
 
-// ---------------------------------------------------------------------------------------------------- measuring the
-// waits
+// ---------------------------------------------------------------------------------------------------- waits
 
-/// `during` are the events from the request's first attempt to its answer.
-fn longest_wait(run: &Run<'_>, request: &LoggedRequest, during: RangeInclusive<usize>) -> Option<Wait> {
+/// The longest wait of an answered request, if it makes up a notable part of the whole time.
+pub(crate) fn notable_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wait> {
+    let took = request.duration()?;
+    longest_wait(run, request).filter(|wait| wait.length.0 * NOTABLE_PART >= took.0)
+}
+
+fn longest_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wait> {
+    let during = run.record.events_of_request(request);
     let events = &run.record.events[during.clone()];
     let waits = [for_commit(run, request, during), for_transfer(request, events), for_leader(run, request, events)];
     waits.into_iter().flatten().max_by_key(|wait| wait.length)
@@ -155,12 +159,12 @@ fn between(awaited: WaitedFor, first: &Event, last: &Event) -> Wait {
 }
 
 /// The time from the request's entry into a log until its commit.
-fn for_commit(run: &Run<'_>, request: &LoggedRequest, during: RangeInclusive<usize>) -> Option<Wait> {
+fn for_commit(run: &Run<'_>, request: &LoggedRequest, during: Range<usize>) -> Option<Wait> {
     let record = run.record;
     let slot = record.first_execution(Some(request.name().origin()))?.applied.slot;
     let commit = record.commit_of(slot).filter(|commit| during.contains(&commit.event))?;
 
-    let before_commit = *during.start()..commit.event;
+    let before_commit = during.start..commit.event;
     let appended = if run.words.has_elections() {
         committed_proposal(run, request, slot, commit)?
     } else {
@@ -172,8 +176,8 @@ fn for_commit(run: &Run<'_>, request: &LoggedRequest, during: RangeInclusive<usi
     Some(between(WaitedFor::Commit(slot), run.event(appended), run.event(commit.event)))
 }
 
-/// The event that proposed the entry of a commit, if that is certain. Several leaders
-/// can have proposed the same request for the same slot.
+/// The event that proposed the entry of a commit, if that is certain. Several leaders can have proposed the same
+/// request for the same slot.
 fn committed_proposal(run: &Run<'_>, request: &LoggedRequest, slot: u64, commit: &IndexChange) -> Option<usize> {
     let IndexChange { event: committed, node: leader, .. } = *commit;
     let events = &run.record.events;
@@ -218,8 +222,7 @@ fn for_leader(run: &Run<'_>, request: &LoggedRequest, events: &[Event]) -> Optio
 
 /// The node that has crashed as the leader, in a protocol in which no other one can take its place.
 fn sole_leader(run: &Run<'_>) -> Option<NodeId> {
-    let has_epochs = run.words.has_elections() || run.view.nodes.iter().any(|card| card.node.epoch.is_some());
-    if has_epochs || !run.record.attempts.is_empty() {
+    if run.has_epochs() || !run.record.attempts.is_empty() {
         return None;
     }
     run.record.events.iter().rfind(|event| event.ex_leader.is_some() && event.stops_a_node)?.ex_leader

@@ -8,6 +8,9 @@ mod logged;
 mod missed;
 mod waiting;
 
+pub(crate) use attempts::tell_setback;
+pub(crate) use late::notable_wait;
+
 use crate::playground::why::mechanisms::cite;
 use crate::playground::why::{Diagnosis, Facts, Finding, Original, RequestName, Run};
 use crate::types::ClientId;

@@ -1,0 +1,28 @@
+//! The retired kind `persists`, which says that a problem does not pass by itself.
+
+use super::retired;
+use crate::playground::why::experiments::{LastingProblem, SCHEDULES, UnmetGoal};
+use crate::playground::why::{Finding, RequestName};
+use crate::protocol::{claim, reason};
+
+pub(super) fn finding(LastingProblem { goal, failing, within }: LastingProblem) -> Finding {
+    let outcome = match goal {
+        UnmetGoal::StableLeader => reason!("unsettled"(within), "no node becomes a stable leader within {within}"),
+        UnmetGoal::CatchingUp { node, slot } => {
+            reason!("stays-behind"(node, slot, within), "{node} does not catch up for good within {within}")
+        }
+        UnmetGoal::Answer { request: RequestName { client, seq }, must_succeed } => reason!(
+            "unanswered"(client, seq, within, succeeds = must_succeed),
+            "{client} gets no {} within {within}",
+            if must_succeed { "successful answer" } else { "result" }
+        ),
+        UnmetGoal::NewWrite(RequestName { client, seq }) => {
+            reason!("write-unanswered"(client, seq, within), "a new write by {client} gets no result within {within}")
+        }
+    };
+    let sentence = claim!(
+        "persists"(failing, schedules = SCHEDULES),
+        "In an unchanged copy of the run, {why} (in {failing} of {schedules} schedules)."
+    );
+    retired(sentence.because(outcome))
+}
