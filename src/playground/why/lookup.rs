@@ -200,7 +200,8 @@ impl Record {
         if slot <= self.committed_before {
             return None;
         }
-        self.commits.iter().find(|change| change.reaches(slot))
+        // Multi-Paxos can choose a later slot first, which takes its index past this one.
+        self.choices.get(&slot).or_else(|| self.commits.iter().find(|change| change.reaches(slot)))
     }
 
     pub(super) fn commit_event(&self, slot: u64) -> Option<usize> {

@@ -89,6 +89,8 @@ pub struct Record {
     pub(super) first_applied: SortedMap<u64, Execution>,
     /// Every change of a commit index.
     pub(super) commits: Vec<IndexChange>,
+    /// When each slot was first chosen, in a protocol that chooses them in any order.
+    pub(super) choices: SortedMap<u64, IndexChange>,
     /// Every change of a last slot.
     pub(super) last_slots: Vec<IndexChange>,
     /// Every election that was started or won.
@@ -323,6 +325,14 @@ impl Record {
                 None => {
                     self.events_of.insert(*process, vec![index]);
                 }
+            }
+        }
+        for line in event.lines.iter().filter(|line| line.kind == "slot-chosen") {
+            let slot = line.number("slot");
+            if let Some(node) = line.node()
+                && self.choices.get(&slot).is_none()
+            {
+                self.choices.insert(slot, IndexChange { event: index, node, from: slot - 1, to: slot });
             }
         }
         for (_, applied) in &event.applied {

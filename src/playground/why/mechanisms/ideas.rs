@@ -9,7 +9,7 @@ use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::Absence;
 use crate::playground::why::run::MAX_LOOKS;
-use crate::playground::why::{Account, Attempt, Facts, Finding, IndexChange, LoggedRequest, Run, Situation};
+use crate::playground::why::{Account, Attempt, Event, Facts, Finding, IndexChange, LoggedRequest, Run, Situation};
 use crate::protocol::view::Slot;
 use crate::protocol::{Point, Topic, Value};
 use crate::types::{NodeId, NodeSet};
@@ -61,17 +61,35 @@ fn duel(run: &Run<'_>) -> Vec<Finding> {
 /// Whether the last leader to propose this entry had learned it from the promises that made it the leader.
 pub(crate) fn adoption(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
-    let proposes_it = |line: &LoggedEvent| line.kind == "slot-proposed" && line.number("slot") == slot;
     let decided = run.record.commit_event(slot).unwrap_or(run.end());
-    let proposed = run.record.events[..decided].iter().rposition(|event| event.lines.iter().any(proposes_it))?;
+    let proposed = run.record.events[..decided].iter().rposition(|event| proposal_in(event, slot).is_some())?;
     let won = run.record.wins().find(|won| won.event == proposed)?;
-    let proposal = run.event(proposed).lines.iter().find(|line| proposes_it(line))?;
+    adoption_by(run, won, entry)
+}
 
+/// Whether a new leader has taken over the command of the last slot that it found open.
+pub(crate) fn last_adoption(run: &Run<'_>, won: &Attempt) -> Option<Finding> {
+    let proposals = run.event(won.event).lines.iter().filter(|line| line.kind == "slot-proposed");
+    let slot = proposals.map(|line| line.number("slot")).max()?;
+    let mut reported = won.supporters.iter().filter_map(|acceptor| accepted_at_promise(run, acceptor, won, slot));
+    reported.find_map(|entry| adoption_by(run, won, &entry))
+}
+
+/// Whether a node proposed this entry as soon as it had `won`, because its supporters had reported it.
+fn adoption_by(run: &Run<'_>, won: &Attempt, entry: &Slot) -> Option<Finding> {
+    let slot = entry.index;
+    let proposal = proposal_in(run.event(won.event), slot)?;
+    if proposal.values.get("command") != Some(&Value::text(&entry.text)) {
+        return None;
+    }
     let has_reported =
         |id: &NodeId| accepted_at_promise(run, *id, won, slot).is_some_and(|it| it.digest == entry.digest);
     let from = won.supporters.iter().filter(has_reported).collect::<NodeSet>().nonempty()?;
-    let is_same = proposal.values.get("command") == Some(&Value::text(&entry.text));
-    ask(run, Topic::Adopted { leader: won.node, slot, command: &entry.text, from }).pop().filter(|_| is_same)
+    ask(run, Topic::Adopted { leader: won.node, slot, command: &entry.text, from }).pop()
+}
+
+fn proposal_in(event: &Event, slot: u64) -> Option<&LoggedEvent> {
+    event.lines.iter().find(|line| line.kind == "slot-proposed" && line.number("slot") == slot)
 }
 
 /// What an acceptor had in a slot when it promised the ballot that was `won`.
@@ -149,7 +167,7 @@ pub(crate) fn blocked(run: &Run<'_>, nodes: NodeSet) -> Vec<Finding> {
 /// Tells of the last time in these events that a leader took back an entry that `matches`.
 pub(crate) fn tell_abort(run: &Run<'_>, account: &mut Account, during: Range<usize>, matches: &dyn Fn(&Slot) -> bool) {
     // Where there are epochs, only followers discard entries.
-    if run.view.nodes.iter().any(|card| card.node.epoch.is_some()) {
+    if run.has_epochs() {
         return;
     }
     let removals = run.record.last_slots.iter().rev().filter(|it| it.to < it.from && during.contains(&it.event));

@@ -3,7 +3,7 @@
 use super::{challenge, takeover};
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::NodeCard;
-use crate::playground::why::mechanisms::{cite, election, progress, reach, replicas, timeouts};
+use crate::playground::why::mechanisms::{cite, election, ideas, progress, reach, replicas, timeouts};
 use crate::playground::why::{Account, Attempt, Facts, Finding, MAX_LOOKS, Minority, Run, Situation, find};
 use crate::protocol::view::{Quorum, RoleMark};
 use crate::protocol::{Mechanism, Point};
@@ -192,6 +192,7 @@ fn election_account(run: &Run<'_>, leader: &NodeCard) -> Option<Account> {
     } else {
         first_leader_account(run, won)
     };
+    account.tell(ideas::last_adoption(run, won));
     tell_why_still_leader(run, &mut account, won);
     Some(account)
 }

@@ -123,6 +123,10 @@ fn split_vote_account(run: &Run<'_>) -> Option<Account> {
         Outcome::SplitVote { term, candidates } => Some((term, candidates)),
         _ => None,
     })?;
+    // Nodes that have lost their disks can go through a term again.
+    if run.record.wins().any(|won| won.epoch == term) {
+        return None;
+    }
     // If no election can succeed, it does not matter how the votes of this one fell.
     let timing = timing::bad_timing(run);
     if timing.states(Point::TimeoutTooShort)

@@ -97,7 +97,9 @@ fn committed_retry(run: &Run<'_>, entry: &Slot, proposed: usize) -> Option<Findi
     let mut earlier = run.record.requests.iter().filter(|request| request.sent.steps < run.event(proposed).steps);
     let logged = earlier.rfind(|it| sender == it.client.into() && it.request.command.to_string() == entry.text)?;
     let slot = run.record.first_execution(logged.request.origin)?.applied.slot;
-    Some(Finding::RetryCommitted { client: logged.client, command: logged.command(), slot })
+    // The overwritten entry can itself be the retry, of an attempt that was committed.
+    let is_later = run.record.events[proposed + 1..].iter().any(|event| event.proposes(&logged.request.command, slot));
+    is_later.then(|| Finding::RetryCommitted { client: logged.client, command: logged.command(), slot })
 }
 
 /// Tells if a leader has appended another entry in a slot in vain. `own` is the event that appended the committed one,

@@ -299,3 +299,18 @@ fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
     let faults = Vec::from_iter(faults.into_values()).join("\n");
     assert!(faults.is_empty() && missing.is_empty(), "{faults}\nThe kinds that no answer had: {missing:?}");
 }
+
+/// These runs lie beyond the seeds of the test above.
+#[test]
+fn the_claims_about_rare_situations_are_true() {
+    let mut results = Results::default();
+    // Slots are chosen out of order.
+    check_run::<MultiPaxos>(505, PAXOS, PAXOS_BREACHES, &mut results);
+    check_run::<MultiPaxos>(507, PAXOS, PAXOS_BREACHES, &mut results);
+    // A retry is overwritten, and the first attempt committed.
+    check_swarm_run::<Raft>(522, &mut results);
+    // A node repeats its pre-vote. After a wipe, terms that had a winner are split or won again.
+    check_run::<Raft>(526, RAFT, RAFT_BREACHES, &mut results);
+    let faults = Vec::from_iter(results.faults.into_values());
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}

@@ -108,7 +108,8 @@ impl Judge<'_> {
         let wins = self.history.frames_where(|it| it.event(node, "elected").is_some() && it.after(node).epoch == epoch);
 
         // After a wipe, a node can win the same term again.
-        wins.into_iter().rfind(|won| {
+        let at: Option<Time> = self.optional("at");
+        wins.into_iter().filter(|won| at.is_none_or(|at| won.at == at)).rfind(|won| {
             let is_own = |start: &&Start| start.node == node && start.steps <= won.steps;
             let Some(start) = self.history.starts.iter().rfind(is_own) else { return false };
             let has_voted = |voter: &NodeId| {

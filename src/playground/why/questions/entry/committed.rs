@@ -1,7 +1,6 @@
 //! A slot that is committed: whether its entry stays, and what the node in question has there and knows of it.
 
 use super::{commit, discard_account, note_lacking, possible};
-use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::EntryFate;
 use crate::playground::why::mechanisms::{cite, faults, ideas, progress};
@@ -51,10 +50,7 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
 
 /// Notes when and why an entry was committed.
 fn note_commit(run: &Run<'_>, facts: &mut Facts, slot: u64) {
-    let Some(committed) = run.record.commit_event(slot) else { return cite::note_unrecorded(run, facts) };
-    // Multi-Paxos can choose a later slot first.
-    let chooses_it = |line: &LoggedEvent| line.kind == "slot-chosen" && line.number("slot") == slot;
-    let index = run.record.events.iter().position(|event| event.lines.iter().any(chooses_it)).unwrap_or(committed);
+    let Some(index) = run.record.commit_event(slot) else { return cite::note_unrecorded(run, facts) };
     let event = run.event(index);
     if let Some(commit) = event.marks(Landmark::Commit) {
         facts.add(Finding::quote(event, commit));
