@@ -169,7 +169,10 @@ impl Attempt<'_> {
     fn is_hopeless(&self) -> bool {
         let card = self.at_start(self.node);
         let has_entry = self.holders.contains(self.node);
+        let has_epochs = self.search.run.words().has_elections() || card.node.epoch.is_some();
         match self.fate {
+            // Without epochs, a node may take its own entry back when it restarts, as a coordinator does.
+            EntryFate::Overwritten if !has_epochs && self.opening == Opening::Unaware => false,
             // It must lead without the entry, but a crash only removes what is not on disk yet.
             EntryFate::Overwritten => has_entry && card.unflushed == 0,
             // A Raft leader commits only entries of its own log. A Multi-Paxos leader, whose view lists no quorums,

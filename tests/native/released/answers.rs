@@ -11,10 +11,17 @@ use serde_json::{Map, Value, json};
 use super::releases;
 use crate::common::clusters::{shipped_scenario, start};
 
-const RELEASE_0_1_4: &str = "69c3f533";
-/// These report experiments. Those of 0.1.4 had other goals than today's, so their results cannot be compared.
-const EXPERIMENTS: &[&str] =
-    &["cause-replayed", "cause-undone", "no-cause", "option-helps", "passes", "persists", "schedules-agree"];
+/// The only claims that may be lost. They report experiments of 0.1.4 that today's answer does not run, because it has
+/// another subject or tries other changes.
+const OTHER_EXPERIMENTS: &[&str] = &[
+    "69c3f533 leader_crash 0ms#48 changes: passes",
+    "69c3f533 partition 0ms#87 changes: passes, schedules-agree",
+    "69c3f533 disruptive_server 5s#523 changes: cause-replayed, option-helps, passes, schedules-agree",
+    "69c3f533 check_quorum 998.169ms#172 changes: cause-replayed, option-helps, passes, schedules-agree",
+    "69c3f533 duel 2s#203 changes: cause-replayed, passes, schedules-agree",
+    "69c3f533 equal_timeouts 240ms#20 node n3: cause-undone, persists, schedules-agree",
+    "69c3f533 split_vote 0ms#7 leader: no-cause",
+];
 
 /// A line of `why/answers.jsonl`.
 #[derive(Deserialize)]
@@ -59,15 +66,15 @@ fn answers_keep_the_kinds_and_values_of_each_release() {
         for line in lines.lines() {
             let recorded: RecordedAnswer = serde_json::from_str(line).expect("a recorded answer");
             let today = claims_today(&folder, &recorded);
-            let RecordedAnswer { scenario, moment, question, claims } = recorded;
-            for (kind, values) in claims {
-                let is_comparable = release != RELEASE_0_1_4 || !EXPERIMENTS.contains(&kind.as_str());
-                if is_comparable && !today.iter().any(|claim| claim.kind == kind && has_values(claim, &values)) {
-                    lost.push(format!("{release} {scenario} {moment} {question}: {kind}"));
-                }
+            let RecordedAnswer { scenario, moment, question, mut claims } = recorded;
+            claims.retain(|(kind, values)| !today.iter().any(|claim| claim.kind == kind && has_values(claim, values)));
+            let mut kinds: Vec<String> = claims.into_iter().map(|(kind, _)| kind).collect();
+            kinds.dedup();
+            if !kinds.is_empty() {
+                lost.push(format!("{release} {scenario} {moment} {question}: {}", kinds.join(", ")));
             }
         }
     }
     assert!(recordings >= 2, "the recording of a release is missing");
-    assert!(lost.is_empty(), "`src/playground/why/compat/` must add the claims that an answer has lost: {lost:#?}");
+    assert_eq!(lost, OTHER_EXPERIMENTS, "`src/playground/why/compat/` must add the claims that an answer has lost");
 }

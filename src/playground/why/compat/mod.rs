@@ -11,7 +11,7 @@ use std::mem::discriminant;
 
 use super::experiments::Results;
 use super::finding::{Wait, WaitedFor};
-use super::mechanisms::{cite, faults, progress, reach};
+use super::mechanisms::{cite, faults, gaps, progress, reach};
 use super::subjects::{lag, leader};
 use super::{Account, Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, questions, wording};
 use crate::playground::view::NodeCard;
@@ -171,11 +171,17 @@ fn note_cut_links(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, others: Nod
 
 /// Notes if a node lags behind the commits up to `slot`, although the answer has another subject.
 fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &NodeCard, slot: u64) {
-    if !matches!(diagnosis.account.situation, Situation::Behind { .. })
-        && let Some(account) = lag::account(run, &diagnosis.facts, card, slot)
-    {
+    if matches!(diagnosis.account.situation, Situation::Behind { .. }) {
+        return;
+    }
+    let known = card.node.committed;
+    // A commit in the state that a run was given has no time, so at first no account finds it overdue.
+    let misses_given_commit = run.has_votes() && card.up && known < slot.min(run.record.committed_before);
+    if let Some(account) = lag::account(run, &diagnosis.facts, card, slot) {
         facts.add_all(account.opening);
-        facts.add_all(account.mechanism.into_iter().filter(|finding| finding.makes(Point::Rule)).collect());
+        facts.add(find!(facts, NotMember { .. }).and_then(|_| cite::rule_for(run, Mechanism::Members)));
+    } else if misses_given_commit && !card.is_leader() {
+        facts.add(Finding::Behind { node: card.id, known, stored: gaps::stored_commits(run, card) });
     }
 }
 
@@ -212,7 +218,7 @@ fn mechanism_behind(finding: &Finding) -> Option<Mechanism> {
         Finding::SnapshotInTransit { .. } => Mechanism::Snapshot,
         Finding::NextTimeout { .. } => Mechanism::Timeout,
         Finding::OtherLeader { .. } => Mechanism::StaleLeader,
-        Finding::LeaderWithoutMajority { .. } => Mechanism::Commit,
+        Finding::LeaderWithoutMajority { .. } | Finding::OutcomeUnknown(_) => Mechanism::Commit,
         Finding::Behind { .. } => Mechanism::Replication,
         Finding::Waited(Wait { awaited: WaitedFor::Commit(_), .. }) => Mechanism::Commit,
         Finding::Waited(Wait { awaited: WaitedFor::Leader, .. }) => Mechanism::NeedsLeader,

@@ -3,13 +3,16 @@
 use super::Original;
 use super::advice::{Advice, Remedy};
 use super::budget::BUDGET;
-use super::cause_text::{Naming, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence};
+use super::cause_text::{
+    Naming, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence,
+    remedy_agreement_sentence,
+};
 use super::fault_text::{FaultText, describes};
 use super::faults::Fault;
 use super::goal::{LastingProblem, Verdict};
 use super::inquiry::{Course, Diagnosis};
 use super::result_text::tell_success;
-use super::runner::SCHEDULES;
+use super::runner::{Evidence, SCHEDULES};
 use super::search::Cause;
 use super::trial::Trial;
 use crate::kv::outcome_text;
@@ -27,8 +30,9 @@ pub(crate) struct Results {
     /// It ends the main part if there is room.
     pub advice: Option<Claim>,
     pub details: Vec<Claim>,
-    /// The schedules of the causes for which `details` does not count them. Only programs get this and the next field.
+    /// In how many schedules each change helps, where `details` does not say. Only programs get these.
     pub other_agreements: Vec<Claim>,
+    /// Also only for programs.
     pub lasting_problem: Option<LastingProblem>,
     /// The faults that the verdict names.
     causes: Vec<Fault>,
@@ -68,6 +72,8 @@ impl Report<'_> {
         self.results.lasting_problem = diagnosis.lasting_problem;
         self.add_causes(diagnosis);
         for (index, advice) in advice.iter().enumerate() {
+            let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.finding);
+            self.results.other_agreements.extend(agreement);
             match index {
                 0 if causes.is_empty() => self.results.verdict.extend(self.advice_claim(advice, Place::Main)),
                 // A change of members is the repair of what a replay has found.
@@ -116,7 +122,7 @@ impl Report<'_> {
         self.results.verdict.extend(main);
 
         // A repair is told with its result, so only a replay or a doubt is left to tell.
-        let agreement = self.agreement_claim(first);
+        let agreement = self.agreement_claim(agreement_sentence(first), &first.finding);
         if first.finding.is_replay || first.finding.agreed < SCHEDULES {
             self.results.details.extend(agreement);
         } else {
@@ -125,13 +131,13 @@ impl Report<'_> {
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
             self.results.details.extend(self.cause_claim(diagnosis, cause, sentence));
-            self.results.other_agreements.extend(self.agreement_claim(cause));
+            self.results.other_agreements.extend(self.agreement_claim(agreement_sentence(cause), &cause.finding));
         }
     }
 
-    fn agreement_claim(&self, cause: &Cause) -> Option<Claim> {
-        let result = tell_success(&cause.finding.example, cause.finding.is_replay, self.run)?;
-        Some(self.write(&agreement_sentence(cause).because(result)))
+    fn agreement_claim(&self, sentence: Sentence, evidence: &Evidence) -> Option<Claim> {
+        let result = tell_success(&evidence.example, evidence.is_replay, self.run)?;
+        Some(self.write(&sentence.because(result)))
     }
 
     pub(super) fn add_budget_spent(&mut self) {

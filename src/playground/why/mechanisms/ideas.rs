@@ -29,6 +29,7 @@ pub(crate) fn tell_standstill(run: &Run<'_>, account: &mut Account) {
     let reasons = match account.situation {
         Situation::NoLeader | Situation::Waiting(_) => [duel(run), blocked(run, run.all_nodes())].concat(),
         Situation::Takeover { .. } | Situation::TwoLeaders => duel(run),
+        Situation::Behind { node, .. } => blocked(run, NodeSet::only(node)),
         _ => return,
     };
     account.mechanism.splice(..0, reasons);

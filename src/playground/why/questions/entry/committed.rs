@@ -35,7 +35,7 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     }
 
     let account = if let Some(loss) = loss {
-        Some(loss_account(run, &facts, loss))
+        Some(loss_account(run, &facts, slot, loss))
     } else if let Some(mut discard) = discard_account(run, of, slot, false) {
         discard.mechanism.insert(0, Finding::CommittedInstead(slot));
         Some(discard)
@@ -99,12 +99,32 @@ fn safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
     possible(run, holder.id, entry, EntryFate::Overwritten)
 }
 
-fn loss_account(run: &Run<'_>, facts: &Facts, loss: Finding) -> Account {
+fn loss_account(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Account {
     let mut account = Account::of_facts(run, "replaced", facts);
     account.leading_facts.clear();
+    let replacement =
+        if let Finding::Replaced { node, .. } = loss { run.record.arrival_of_slot(node, slot) } else { None };
     account.opening.push(loss);
-    account.tell(find!(facts, DataLost { .. }, UnsafeOption { .. }, ClusterForced { .. }));
+    account.tell_all(lost_replicas(run, slot, replacement.unwrap_or(run.end())));
+    if account.mechanism.is_empty() {
+        account.tell(find!(facts, UnsafeOption { .. }, ClusterForced { .. }, DataLost { .. }));
+    }
     account
+}
+
+/// The first loss of each disk after it had got an entry in this slot, and before the event `end`.
+fn lost_replicas(run: &Run<'_>, slot: u64, end: usize) -> Vec<Finding> {
+    let loss_of = |node: NodeId| {
+        let stored = run.record.last_slots.iter().find(|change| change.node == node && change.reaches(slot))?;
+        let lost = run
+            .record
+            .events
+            .get(stored.event..end)?
+            .iter()
+            .find(|it| it.loses_disk() && it.who.contains(&node.into()))?;
+        Some(Finding::DataLost { node, at: lost.at, wiped: lost.has("disk-wiped") })
+    };
+    run.all_nodes().iter().filter_map(loss_of).collect()
 }
 
 // ---------------------------------------------------------------------------------------------------- one node

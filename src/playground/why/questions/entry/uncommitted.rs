@@ -51,7 +51,13 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
             pending.opening.insert(1, Finding::LacksEntry { node, slot });
         }
     }
-    Diagnosis::new(run, account, facts)
+    let mut diagnosis = Diagnosis::new(run, account, facts);
+    // If the leader has the entry again, or this node got it afterward, an abort concerns only an earlier attempt.
+    if run.latest_leader().is_none_or(|leader| !same_command(run, entry).contains(leader.id)) {
+        let since = run.record.arrival_of_slot(holder, slot).unwrap_or(0);
+        ideas::tell_abort(run, &mut diagnosis.account, since..run.end(), &|own| own.digest == entry.digest);
+    }
+    diagnosis
 }
 
 fn diagnose_empty_slot(run: &Run<'_>, mut facts: Facts, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
