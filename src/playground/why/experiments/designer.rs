@@ -171,22 +171,22 @@ impl<'a> Designer<'a> {
             Situation::Violation => {
                 let deadline = Time((self.began.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
                 let replay = Replay { start, decided: self.began.steps, is_frozen: false };
-                let safe_until =
-                    |deadline| Design { goal: Goal::Safe, deadline, replay: Some(replay), requests: Vec::new() };
-                let early_end = self.end_before_next_breach().filter(|end| *end < deadline);
-                [deadline].into_iter().chain(early_end).map(safe_until).collect()
+                let whole = Design { goal: Goal::Safe, deadline, replay: Some(replay), requests: Vec::new() };
+                // A later wipe can break the guarantee again in every replay that includes it.
+                let without_later_steps =
+                    self.has_later_breach(deadline).then(|| frozen(self.began, Goal::Safe, deadline));
+                [whole].into_iter().chain(without_later_steps).collect()
             }
             _ => self.better_answer(start).unwrap_or_default(),
         }
     }
 
-    /// A later wipe can break the guarantee again, in every replay. So this is the last time to judge the first one.
-    fn end_before_next_breach(&self) -> Option<Time> {
-        let next = self.run.breaches().iter().find_map(|breach| match *breach {
-            Finding::DataLost { at, .. } | Finding::ClusterForced { at, .. } if at > self.began.at => Some(at),
-            _ => None,
-        })?;
-        Some(Time(next.0.saturating_sub(Span::millis(1).0)).max(self.began.at))
+    /// Whether a disk is lost or a cluster is forced between the beginning of the subject and a deadline.
+    fn has_later_breach(&self, deadline: Time) -> bool {
+        self.run.breaches().iter().any(|breach| match *breach {
+            Finding::DataLost { at, .. } | Finding::ClusterForced { at, .. } => self.began.at < at && at <= deadline,
+            _ => false,
+        })
     }
 
     /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has
