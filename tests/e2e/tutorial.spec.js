@@ -15,7 +15,7 @@ const forAnyServer = (text) =>
     text
       .replace(/[.()?]/g, '\\$&')
       .replace(/n\d/g, 'n\\d')
-      .replace(/\b\d[\d\\.]* s\b/g, '[\\d.]+ s'),
+      .replace(/\b\d[\d\\.]* s\b/g, '[\\d.]+\\ss'),
   );
 
 test('the tutorial works as written', async ({ page }) => {

@@ -32,6 +32,13 @@ import { whyTexts } from './texts/why.js';
 const hasFuture = ({ schedule, experiment }) => schedule.length > 0 || experiment !== undefined;
 
 /**
+ * No line breaks between a time and its unit.
+ *
+ * @param {string} text
+ */
+const sentenceTemplate = (text) => withCode(text.replace(/(\d) (m?s)\b/g, '$1\u00a0$2'));
+
+/**
  * Plays a future until it ends, or until a click or a key stops it.
  *
  * @param {Future} future
@@ -267,7 +274,7 @@ export class Causes {
       ${this.#inquiry.futureOf(claim)?.isPlaying ? words.stop : words.showMe}
     </button>`;
     return html`<li>
-      ${withCode(text)} ${link ? this.#momentButton(link.steps, words.event(link.steps), text) : nothing}
+      ${sentenceTemplate(text)} ${link ? this.#momentButton(link.steps, words.event(link.steps), text) : nothing}
       ${citation(section)} ${hasFuture(claim) ? showMe : nothing}
     </li>`;
   }
@@ -295,7 +302,7 @@ export class Causes {
     const item = (/** @type {Cause} */ { link, text, section }, /** @type {number} */ index) =>
       html`<li aria-current=${this.#inquiry.isAt(link.steps) ? 'true' : 'false'}>
         ${this.#momentButton(link.steps, labels[index], text)}
-        <span>${withCode(text)} ${citation(section)}</span>
+        <span>${sentenceTemplate(text)} ${citation(section)}</span>
       </li>`;
     return html`<h2>${words.events}</h2>
       <ol class="causes">

@@ -116,12 +116,8 @@ fn loss_account(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Accou
 fn lost_replicas(run: &Run<'_>, slot: u64, end: usize) -> Vec<Finding> {
     let loss_of = |node: NodeId| {
         let stored = run.record.last_slots.iter().find(|change| change.node == node && change.reaches(slot))?;
-        let lost = run
-            .record
-            .events
-            .get(stored.event..end)?
-            .iter()
-            .find(|it| it.loses_disk() && it.who.contains(&node.into()))?;
+        let since_stored = run.record.events.get(stored.event..end)?;
+        let lost = since_stored.iter().find(|event| event.loses_disk() && event.who.contains(&node.into()))?;
         Some(Finding::DataLost { node, at: lost.at, wiped: lost.has("disk-wiped") })
     };
     run.all_nodes().iter().filter_map(loss_of).collect()
