@@ -200,7 +200,7 @@ impl Event {
     }
 
     /// The slot and the command of each proposal.
-    fn proposals(&self) -> impl Iterator<Item = (u64, &Value)> {
+    pub(super) fn proposals(&self) -> impl Iterator<Item = (u64, &Value)> {
         self.lines.iter().filter(|line| matches!(line.kind, "entry-proposed" | "slot-proposed")).filter_map(|line| {
             let Value::Number(slot) = line.values.get("index").or(line.values.get("slot"))? else { return None };
             Some((*slot, line.values.get("command")?))

@@ -36,7 +36,7 @@ enum Opening {
     /// the most up to date before it hears of a later term.
     Stale,
     /// The chosen node restarts, and does not hear the nodes that have the entry until it leads. In Paxos they would
-    /// tell it the command.
+    /// tell it the command. In two-phase commit, the restart makes the coordinator abort.
     Unaware,
 }
 

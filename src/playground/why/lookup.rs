@@ -200,7 +200,7 @@ impl Record {
         if slot <= self.committed_before {
             return None;
         }
-        // Multi-Paxos can choose a later slot first, which takes its index past this one.
+        // Multi-Paxos can choose a later slot first, which moves the node's commit index past this one.
         self.choices.get(&slot).or_else(|| self.commits.iter().find(|change| change.reaches(slot)))
     }
 

@@ -229,7 +229,7 @@ export class Connection {
     }
     const id = this.room?.scene;
     if (id !== this.scene?.id) this.scene = id === this.#newestScene?.id ? this.#newestScene : undefined;
-    this.#nameServersInReasons();
+    if (['scene', 'room', 'notes'].includes(message.type)) this.#nameServersInReasons();
     this.#update();
   }
 

@@ -179,7 +179,9 @@ fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &Node
     let misses_given_commit = run.has_votes() && card.up && known < slot.min(run.record.committed_before);
     if let Some(account) = lag::account(run, &diagnosis.facts, card, slot) {
         facts.add_all(account.opening);
-        facts.add(find!(facts, NotMember { .. }).and_then(|_| cite::rule_for(run, Mechanism::Members)));
+        if find!(facts, NotMember { .. }).is_some() {
+            facts.add(cite::rule_for(run, Mechanism::Members));
+        }
     } else if misses_given_commit && !card.is_leader() {
         facts.add(Finding::Behind { node: card.id, known, stored: gaps::stored_commits(run, card) });
     }
@@ -203,6 +205,7 @@ fn note_delay(run: &Run<'_>, facts: &mut Facts, account: &Account) -> Option<()>
         note_lack_of_leader(run, facts);
     }
 
+    // This account only collects the findings, and is not shown.
     let mut setback = Account::new(account.situation, account.began, headline.clone());
     questions::tell_setback(run, &mut setback, request);
     facts.add_all(setback.mechanism);

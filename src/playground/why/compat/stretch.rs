@@ -67,7 +67,7 @@ fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
 
 fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
     let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else { return };
-    // Today's answer counts only the takeovers that have the same cause.
+    // The displayed claim counts only the takeovers that have the same cause.
     let takeovers: Vec<&Attempt> = stretch.iter().filter(|attempt| attempt.predecessor.is_some()).collect();
     facts.add(takeover::headline(&takeovers));
     facts.add(most_elections(run, stretch));
@@ -75,11 +75,11 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
     facts.add(leaders_gone(run, first, last, false));
 
     let starts = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Started);
-    let challenges: Vec<(NodeId, Challenge)> =
-        starts.filter_map(|start| Some((start.node, challenge_of(run, start)?))).collect();
+    let starts: Vec<(&Attempt, Option<Challenge>)> = starts.map(|start| (start, challenge_of(run, start))).collect();
     for (challenge, why, circumstances) in CHALLENGES {
         for node in run.all_nodes().iter() {
-            let count = challenges.iter().filter(|own| **own == (node, challenge)).count() as u64;
+            let count =
+                starts.iter().filter(|(start, own)| start.node == node && *own == Some(challenge)).count() as u64;
             if count > 0 {
                 facts.add(retired(claim!(
                     "challenges"(node, count, why, since = first.at),
@@ -92,32 +92,30 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
     }
 
     // Lost heartbeats may be why a node did not hear its leader.
-    if challenges.iter().any(|(_, challenge)| *challenge == Challenge::Unheard) {
+    if starts.iter().any(|(_, challenge)| *challenge == Some(Challenge::Unheard)) {
         facts.add(messages_lost(run, first, last));
     }
-    note_rules(run, facts, stretch);
-}
 
-/// Notes the rules behind the elections of a stretch, other than the first one of the run.
-fn note_rules(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
-    let has_takeover = stretch.iter().any(|attempt| attempt.predecessor.is_some());
-    let mut mechanisms = Vec::new();
-    for start in stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Started) {
-        let mechanism = match (challenge_of(run, start), has_takeover) {
-            (Some(Challenge::Told), true) => Mechanism::RequestedElection,
-            (Some(Challenge::Told), false) => Mechanism::Election,
-            (Some(Challenge::Removed), _) => Mechanism::RemovedNode,
-            (Some(Challenge::Refused), _) => Mechanism::StaleHeartbeats,
-            (Some(_), true) => Mechanism::LaterEpoch,
-            (Some(_), false) => Mechanism::Timeout,
-            (None, true) if !run.event(start.event).is_forced => Mechanism::Timeout,
-            (None, _) => continue,
-        };
-        if !mechanisms.contains(&mechanism) {
-            mechanisms.push(mechanism);
+    let has_takeover = !takeovers.is_empty();
+    for (start, challenge) in starts {
+        if let Some(mechanism) = mechanism_of_election(run.event(start.event), challenge, has_takeover) {
             facts.add(cite::rule_for(run, mechanism));
         }
     }
+}
+
+/// The rule behind an election. If its stretch `has_takeover`, the rule also says what it does to the old leader.
+fn mechanism_of_election(start: &Event, challenge: Option<Challenge>, has_takeover: bool) -> Option<Mechanism> {
+    Some(match challenge {
+        Some(Challenge::Told) if has_takeover => Mechanism::RequestedElection,
+        Some(Challenge::Told) => Mechanism::Election,
+        Some(Challenge::Removed) => Mechanism::RemovedNode,
+        Some(Challenge::Refused) => Mechanism::StaleHeartbeats,
+        Some(_) if has_takeover => Mechanism::LaterEpoch,
+        Some(_) => Mechanism::Timeout,
+        None if has_takeover && !start.is_forced => Mechanism::Timeout,
+        None => return None,
+    })
 }
 
 /// The node that has started most elections of a stretch, if it has won none.

@@ -34,7 +34,6 @@ pub(super) struct Diagnosis {
     /// Where the replays begin, if that is not the start of the run.
     pub examined_since: Option<Time>,
     pub course: Option<Course>,
-    pub lasting_problem: Option<LastingProblem>,
 }
 
 impl Diagnosis {
@@ -62,11 +61,9 @@ impl Diagnosis {
 /// What happens in copies that run on unchanged.
 pub(super) enum Course {
     /// The trouble passes by itself in so many schedules, such as in this one.
-    Passes {
-        agreed: u64,
-        example: Box<Trial>,
-    },
-    Lasts,
+    Passes { agreed: u64, example: Box<Trial> },
+    /// It lasts in most schedules. Only some goals can be described as a [`LastingProblem`].
+    Lasts(Option<LastingProblem>),
 }
 
 /// The experiments of one answer.
@@ -106,7 +103,7 @@ impl<'a> Inquiry<'a> {
         diagnosis.causes = worth_naming(diagnosis.causes);
         match diagnosis.course {
             // An option that would have prevented a problem need not end it.
-            Some(Course::Lasts) => diagnosis,
+            Some(Course::Lasts(_)) => diagnosis,
             _ if diagnosis.tried > 0 && !diagnosis.advice.is_empty() => diagnosis,
             _ => Diagnosis {
                 advice: origin.advice,
@@ -182,7 +179,8 @@ impl<'a> Inquiry<'a> {
         let mut causes = Suspects { faults: in_force.iter().collect(), are_essential: false }.test(ahead);
         causes.retain(|cause| !cause.is_doubtful());
 
-        let mut diagnosis = Diagnosis { tried: in_force.len(), course: Some(Course::Lasts), ..Diagnosis::default() };
+        let course = Some(Course::Lasts(ahead.lasting_problem()));
+        let mut diagnosis = Diagnosis { tried: in_force.len(), course, ..Diagnosis::default() };
         for (round, start) in self.designer.starts().into_iter().enumerate() {
             let mut replay = self.designer.recovery(Some(start)).and_then(|design| self.bad_replay(&design));
             if let Some(replay) = &mut replay {
@@ -206,7 +204,7 @@ impl<'a> Inquiry<'a> {
 
         let advice = self.advise_now(ahead, &causes);
         let is_problem = self.designer.is_goal_expected() || !causes.is_empty() || !advice.is_empty();
-        is_problem.then_some(Diagnosis { causes, advice, lasting_problem: ahead.lasting_problem(), ..diagnosis })
+        is_problem.then_some(Diagnosis { causes, advice, ..diagnosis })
     }
 
     fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[Cause]) -> Vec<Advice> {

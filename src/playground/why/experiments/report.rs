@@ -32,7 +32,7 @@ pub(crate) struct Results {
     pub details: Vec<Claim>,
     /// In how many schedules each change helps, where `details` does not say. Only programs get these.
     pub other_agreements: Vec<Claim>,
-    /// Also only for programs.
+    /// For the claim `persists`, which only programs get.
     pub lasting_problem: Option<LastingProblem>,
     /// The faults that the verdict names.
     causes: Vec<Fault>,
@@ -69,7 +69,6 @@ pub(super) struct Report<'a> {
 impl Report<'_> {
     pub(super) fn add_diagnosis(&mut self, diagnosis: &Diagnosis) {
         let Diagnosis { causes, advice, course, .. } = diagnosis;
-        self.results.lasting_problem = diagnosis.lasting_problem;
         self.add_causes(diagnosis);
         for (index, advice) in advice.iter().enumerate() {
             let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.finding);
@@ -88,8 +87,10 @@ impl Report<'_> {
         if causes.is_empty() {
             self.add_no_cause(diagnosis);
         }
-        if let Some(Course::Passes { agreed, example }) = course {
-            self.add_passing(*agreed, example);
+        match course {
+            Some(Course::Passes { agreed, example }) => self.add_passing(*agreed, example),
+            Some(Course::Lasts(problem)) => self.results.lasting_problem = *problem,
+            None => {}
         }
     }
 
@@ -103,7 +104,7 @@ impl Report<'_> {
         let began = self.began;
         let only_sustains = |fault: &Fault| diagnosis.only_sustains(fault, began);
         let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| only_sustains(fault));
-        let lasts = matches!(diagnosis.course, Some(Course::Lasts));
+        let lasts = matches!(diagnosis.course, Some(Course::Lasts(_)));
         let naming = Naming {
             origins: self.text.noun_phrase(&origins),
             origin_count: origins.len(),
@@ -205,7 +206,7 @@ impl Report<'_> {
 
     fn add_no_cause(&mut self, Diagnosis { advice, tried, examined_since, course, .. }: &Diagnosis) {
         let tried = *tried as u64;
-        let is_lasting = matches!(course, Some(Course::Lasts));
+        let is_lasting = matches!(course, Some(Course::Lasts(_)));
         // Without any fault, a delay such as the first election is nothing unusual, and a remedy speaks for itself.
         let is_unexplained = is_lasting && advice.is_empty();
         if tried == 0 && !is_unexplained {

@@ -5,7 +5,6 @@
 use std::ops::Range;
 
 use crate::kv::Command;
-use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::Absence;
 use crate::playground::why::run::MAX_LOOKS;
@@ -63,15 +62,15 @@ fn duel(run: &Run<'_>) -> Vec<Finding> {
 pub(crate) fn adoption(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
     let decided = run.record.commit_event(slot).unwrap_or(run.end());
-    let proposed = run.record.events[..decided].iter().rposition(|event| proposal_in(event, slot).is_some())?;
+    let proposes_for_slot = |event: &Event| event.proposals().any(|(own, _)| own == slot);
+    let proposed = run.record.events[..decided].iter().rposition(proposes_for_slot)?;
     let won = run.record.wins().find(|won| won.event == proposed)?;
     adoption_by(run, won, entry)
 }
 
 /// Whether a new leader has taken over the command of the last slot that it found open.
 pub(crate) fn last_adoption(run: &Run<'_>, won: &Attempt) -> Option<Finding> {
-    let proposals = run.event(won.event).lines.iter().filter(|line| line.kind == "slot-proposed");
-    let slot = proposals.map(|line| line.number("slot")).max()?;
+    let slot = run.event(won.event).proposals().map(|(slot, _)| slot).max()?;
     let mut reported = won.supporters.iter().filter_map(|acceptor| accepted_at_promise(run, acceptor, won, slot));
     reported.find_map(|entry| adoption_by(run, won, &entry))
 }
@@ -79,18 +78,15 @@ pub(crate) fn last_adoption(run: &Run<'_>, won: &Attempt) -> Option<Finding> {
 /// Whether a node proposed this entry as soon as it had `won`, because its supporters had reported it.
 fn adoption_by(run: &Run<'_>, won: &Attempt, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
-    let proposal = proposal_in(run.event(won.event), slot)?;
-    if proposal.values.get("command") != Some(&Value::text(&entry.text)) {
+    let command = Value::text(&entry.text);
+    if !run.event(won.event).proposals().any(|proposal| proposal == (slot, &command)) {
         return None;
     }
+
     let has_reported =
         |id: &NodeId| accepted_at_promise(run, *id, won, slot).is_some_and(|it| it.digest == entry.digest);
     let from = won.supporters.iter().filter(has_reported).collect::<NodeSet>().nonempty()?;
     ask(run, Topic::Adopted { leader: won.node, slot, command: &entry.text, from }).pop()
-}
-
-fn proposal_in(event: &Event, slot: u64) -> Option<&LoggedEvent> {
-    event.lines.iter().find(|line| line.kind == "slot-proposed" && line.number("slot") == slot)
 }
 
 /// What an acceptor had in a slot when it promised the ballot that was `won`.
@@ -182,16 +178,22 @@ fn abort_behind(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) ->
     let IndexChange { event, node, from: slot, .. } = *removal;
     // The record shows no log for a node that is down, so what a crash has cost becomes clear only at the restart.
     let restarted = run.event(event).stops_a_node;
-    let decided = match restarted {
-        true => *run.record.events_with(node, "restarted", event..run.end()).first()?,
-        false => run.event(event).timer_fired.map(|_| event)?,
+    let decided = if restarted {
+        *run.record.events_with(node, "restarted", event..run.end()).first()?
+    } else if run.event(event).timer_fired.is_some() {
+        event
+    } else {
+        return None;
     };
 
     let before = run.view_before(event, Some(slot))?;
     let entry = before.card(node).slot(slot).filter(|entry| matches(entry) && !entry.committed)?;
     let is_gone = run.view_after(decided, None)?.card(node).node.last_slot < slot;
+    if !is_gone {
+        return None;
+    }
     let topic = Topic::Withdrawn { node, command: &entry.text, at: run.event(decided).at, restarted };
-    Some((decided, ask(run, topic).pop().filter(|_| is_gone)?))
+    Some((decided, ask(run, topic).pop()?))
 }
 
 // ---------------------------------------------------------------------------------------------------- timestamps
@@ -206,8 +208,11 @@ pub(crate) fn outcome_of_race(run: &Run<'_>, request: &LoggedRequest) -> Option<
 /// Which write outranked this one in the copy from which a `read` was answered, or else does so in some copy now.
 pub(crate) fn winning_write(run: &Run<'_>, write: &LoggedRequest, read: Option<&LoggedRequest>) -> Option<Finding> {
     // Where a leader orders the writes, this would only cost replays.
-    let history = run.history.filter(|_| !run.has_leaders())?;
-    let key = write.request.command.key().filter(|_| write.is_acknowledged_write())?;
+    if run.has_leaders() || !write.is_acknowledged_write() {
+        return None;
+    }
+    let history = run.history?;
+    let key = write.request.command.key()?;
     let (node, written) = only_arrival(run, write)?;
     let own = history.claims_after(written, Topic::LastWrite { node, key, rival: None })?.timestamp?;
 

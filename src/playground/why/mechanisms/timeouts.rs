@@ -81,7 +81,7 @@ fn timed_out(run: &Run<'_>, node: NodeId, index: usize) -> Finding {
     // A node that is cut off can have missed that election.
     let last_election = run.record.last_win(index).map_or(0, |won| won.event + 1);
     let since = last_election.min(run.record.since_following(node, index));
-    // A repeated pre-vote changes nothing in its node.
+    // A repeated pre-vote leaves the role, term and tally as they were, so `is_election_timeout` misses it.
     let is_timeout = |event: &Event| event.is_election_timeout() || event.has("pre-vote-started");
     let first = !forced && !run.record.events[since..index].iter().any(is_timeout);
     Finding::TimedOut { node, at, forced, first }

@@ -102,6 +102,8 @@ fn safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
 fn loss_account(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Account {
     let mut account = Account::of_facts(run, "replaced", facts);
     account.leading_facts.clear();
+
+    // A disk that was lost after the replacement is not to blame for it.
     let replacement =
         if let Finding::Replaced { node, .. } = loss { run.record.arrival_of_slot(node, slot) } else { None };
     account.opening.push(loss);

@@ -52,8 +52,10 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
         }
     }
     let mut diagnosis = Diagnosis::new(run, account, facts);
+
     // If the leader has the entry again, or this node got it afterward, an abort concerns only an earlier attempt.
-    if run.latest_leader().is_none_or(|leader| !same_command(run, entry).contains(leader.id)) {
+    let leader_has_entry = run.latest_leader().is_some_and(|leader| same_command(run, entry).contains(leader.id));
+    if !leader_has_entry {
         let since = run.record.arrival_of_slot(holder, slot).unwrap_or(0);
         ideas::tell_abort(run, &mut diagnosis.account, since..run.end(), &|own| own.digest == entry.digest);
     }
