@@ -1,5 +1,6 @@
 //! Decides when one finding makes another one redundant.
 
+use super::claim::rounded;
 use super::finding::Finding::{self, *};
 use super::finding::{Minority, Quote, Silence};
 use crate::protocol::Point;
@@ -40,6 +41,9 @@ impl Finding {
                 LeaderUnheard { leader, nodes, silence, .. },
                 LeaderUnheard { leader: told_leader, nodes: told_nodes, silence: told_silence, .. },
             ) => (leader, silence) == (told_leader, told_silence) && (nodes == told_nodes || silence.affects_all()),
+            (MessageSlow { id, message, took }, MessageSlow { id: told, message: told_message, took: told_took }) => {
+                (id.from, id.to, message, rounded(*took)) == (told.from, told.to, told_message, rounded(*told_took))
+            }
             // After a wipe, a node can win the same term again.
             (WonVotes { won, .. }, WonVotes { won: told, .. }) => {
                 (won.node, won.epoch, won.supporters) == (told.node, told.epoch, told.supporters)

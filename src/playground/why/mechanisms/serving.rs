@@ -82,8 +82,10 @@ pub(crate) struct SkippedRetry {
 pub(crate) fn skipped_retries(run: &Run<'_>) -> impl Iterator<Item = SkippedRetry> {
     run.record.events.iter().enumerate().flat_map(move |(index, event)| {
         let skipped = event.applied.iter().filter(|(_, applied)| applied.in_log && applied.outcome.is_none());
-        skipped.filter_map(move |(node, applied)| {
-            event.line_of(*node, "entry-skipped").filter(|line| line.word("why") == "duplicate")?;
+        skipped.filter_map(move |(_, applied)| {
+            // A node can skip several entries in one step, for different reasons.
+            let mut skips = event.lines.iter().filter(|line| line.kind == "entry-skipped");
+            skips.find(|line| line.number("index") == applied.slot && line.word("why") == "duplicate")?;
             let origin = applied.request.origin;
             let first = run.record.first_execution(origin)?.applied.slot;
             Some(SkippedRetry { origin, first, slot: applied.slot, event: index })
