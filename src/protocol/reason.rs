@@ -93,6 +93,9 @@ pub enum Topic<'a> {
     /// A new leader has proposed a command again that some of its supporters had accepted.
     #[doc(hidden)]
     Adopted { leader: NodeId, slot: u64, command: &'a str, from: NodeSet },
+    /// A leader has proposed its own command, because none of its supporters had accepted an earlier leader's.
+    #[doc(hidden)]
+    NothingToAdopt { leader: NodeId, slot: u64, command: &'a str, from: NodeSet },
     /// These nodes have had to give up so many attempts to lead.
     #[doc(hidden)]
     Duel { nodes: NodeSet, count: u64, since: Time },

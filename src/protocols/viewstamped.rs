@@ -303,8 +303,10 @@ impl Node for Viewstamped {
     fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         let text = match mechanism {
             Mechanism::Election => "A new view begins only once its primary has the logs of a majority.",
-            Mechanism::Timeout | Mechanism::LaterEpoch => {
-                "A backup that does not hear from the primary in time starts the next view."
+            Mechanism::Timeout => "A backup that does not hear from the primary in time starts the next view.",
+            Mechanism::LaterEpoch => {
+                "A backup that hears no primary keeps starting later views, and even a working primary leaves its view \
+                 once it learns of a later one."
             }
             Mechanism::Commit => "The primary commits an entry only once a majority has it.",
             Mechanism::Replication => "A backup gets new entries, and learns of commits, from the primary.",

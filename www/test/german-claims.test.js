@@ -34,3 +34,14 @@ test('a replay names the first step that it leaves out', () => {
   const replay = { steps: 'crash n1', omitted: true, frozen: true, cutoff_step: 'heal', cutoff: '2s' };
   assert.match(german('schedules-agree', replay), /ohne `heal` bei 2s und alle späteren Schritte/);
 });
+
+test('a role is worded in the terms of its protocol', () => {
+  const word = (protocol, node, role, epoch) => german('role', { protocol, node, role, epoch });
+  assert.equal(word('raft', 'n1', 'follower', '2'), 'n1 ist in Amtszeit 2 Follower.');
+  assert.equal(word('multi_paxos', 'acceptor 3', 'acceptor', '2.2'), 'Acceptor 3 läuft in Ballot 2.2.');
+  assert.equal(word('multi_paxos', 'replica 1', 'replica', ''), 'Replikat 1 läuft.');
+  assert.equal(word('multi_paxos', 'leader 2', 'waiting', ''), 'Leader 2 wartet.');
+  assert.equal(word('viewstamped', 'n1', 'primary', '1'), 'n1 ist in View 1 Primary.');
+  assert.equal(word('two_phase_commit', 'n1', 'coordinator', ''), 'n1 ist der Koordinator.');
+  assert.equal(word('single_server', 'server', 'server', ''), 'Der Server läuft.');
+});

@@ -74,6 +74,14 @@ pub(super) fn claims(state: &ClusterState<'_, MultiPaxos>, topic: Topic<'_>) -> 
             );
             claims.add(SYNOD, claim);
         }
+        Topic::NothingToAdopt { leader, slot, command, from } => {
+            let claim = claim!(
+                "nothing-to-adopt"(leader, slot, command = command.to_string(), nodes = from),
+                "In Phase 1, {leader} learned that {nodes} had accepted nothing for slot {slot}. So no command had \
+                 been chosen, and it was free to propose `{command}`."
+            );
+            claims.add(SYNOD, claim);
+        }
         Topic::Duel { nodes, count, since } => {
             let claim = claim!(
                 "dueling"(nodes, count, since),

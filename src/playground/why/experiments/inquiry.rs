@@ -277,13 +277,20 @@ fn or_combination(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fau
 
 /// If each of several breaches is enough for a wrong result, none is a cause alone, and the failure that exposed them
 /// would get all the blame. So this tries them together.
-fn with_joint_breaches(causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<Cause> {
+fn with_joint_breaches(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<Cause> {
     let is_breach = |fault: &&Fault| fault.class == Class::Breach;
     if causes.iter().flat_map(|cause| &cause.faults).any(|fault| is_breach(&fault)) {
         return causes;
     }
     let breaches: Vec<Fault> = faults.iter().filter(is_breach).cloned().collect();
-    worth_naming(find_combination(runner, &breaches).into_iter().chain(causes).collect())
+    let joint = find_combination(runner, &breaches);
+
+    // Without a crash there is no wipe either. If the wipes are a cause, such a crash is none of its own.
+    if joint.as_ref().is_some_and(Cause::is_credible) {
+        let is_breach_step = |step: &u64| breaches.iter().any(|breach| breach.undo.from == Some(*step));
+        causes.retain(|cause| !cause.finding.example.skipped.iter().any(is_breach_step));
+    }
+    worth_naming(joint.into_iter().chain(causes).collect())
 }
 
 /// Adds the causes that only a replay shows to those whose repair helps. The first of the latter stays first, since

@@ -4,13 +4,14 @@
 
 use std::ops::Range;
 
+use super::cite;
 use crate::kv::Command;
 use crate::playground::view::{DetailedView, NodeCard};
-use crate::playground::why::finding::Absence;
+use crate::playground::why::finding::{Absence, Silence};
 use crate::playground::why::run::MAX_LOOKS;
 use crate::playground::why::{Account, Attempt, Event, Facts, Finding, IndexChange, LoggedRequest, Run, Situation};
 use crate::protocol::view::Slot;
-use crate::protocol::{Point, Topic, Value};
+use crate::protocol::{Mechanism, Point, Topic, Value};
 use crate::types::{NodeId, NodeSet};
 
 /// Fewer ballots are also preempted when several processes start at once, and one of them wins for good.
@@ -97,6 +98,27 @@ fn accepted_at_promise(run: &Run<'_>, acceptor: NodeId, won: &Attempt, slot: u64
     run.view_after(promise, Some(slot))?.card(acceptor).slot(slot).cloned()
 }
 
+/// Whether a leader proposed this entry in the place of an earlier proposal, because none of its supporters had one.
+pub(crate) fn free_choice(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
+    let slot = entry.index;
+    let command = Value::text(&entry.text);
+    let events = &run.record.events;
+    let proposed = events.iter().position(|event| event.proposals().any(|proposal| proposal == (slot, &command)))?;
+    let leader = events[proposed].line("slot-proposed")?.node()?;
+    let has_rival = events[..proposed].iter().any(|event| event.proposals().any(|(own, _)| own == slot));
+    if !has_rival || !run.assumptions_hold() {
+        return None;
+    }
+
+    // While the assumptions hold, an acceptor that has nothing at the win had nothing at its promise either.
+    let won = run.record.wins().rfind(|won| won.node == leader && won.event <= proposed)?;
+    let view = run.view_after(won.event, Some(slot))?;
+    if won.supporters.iter().any(|acceptor| view.card(acceptor).slot(slot).is_some()) {
+        return None;
+    }
+    ask(run, Topic::NothingToAdopt { leader, slot, command: &entry.text, from: won.supporters }).pop()
+}
+
 // ---------------------------------------------------------------------------------------------------- turns
 
 /// Tells whose turn it is to lead the epoch that was `won` or else the latest one, and which turns have failed in the
@@ -125,11 +147,24 @@ pub(crate) fn tell_turns(
         let absence = lasting_absence(run, node, timeout..during.end);
         account.tell(absence.map(|absence| Finding::TurnMissed { node, epoch, absence }));
     }
+    tell_disruption(run, account, timeout..during.end);
     account.tell(turn);
     if won.is_none() && !run.node(primary).up {
         account.tell(Finding::Down(NodeSet::only(primary)));
     }
     Some(())
+}
+
+/// If only a minority had lost touch with the leader, tells why that was enough to replace it in these events.
+fn tell_disruption(run: &Run<'_>, account: &mut Account, during: Range<usize>) {
+    let is_cut_off_minority = |told: &Finding| match told {
+        Finding::LeaderUnheard { silence: Silence::CutOff(nodes), .. } => 2 * nodes.len() < run.all_nodes().len(),
+        _ => false,
+    };
+    if account.mechanism.iter().any(is_cut_off_minority) {
+        cite::tell_last_line(run, account, "links-healed", during);
+        cite::tell_rule(run, account, &[Mechanism::LaterEpoch]);
+    }
 }
 
 /// What kept a node from a majority throughout these events. Only interventions can change that.

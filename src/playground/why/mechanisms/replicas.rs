@@ -55,6 +55,17 @@ pub(crate) fn past_holders(view: &DetailedView, node: NodeId, entry: &Slot) -> F
     held_by_minority(view, node, entry, Some(view.now)).unwrap_or(majority)
 }
 
+/// The first loss of each disk after it had got an entry in this slot, and before the event `end`.
+pub(crate) fn lost_replicas(run: &Run<'_>, slot: u64, end: usize) -> Vec<Finding> {
+    let loss_of = |node: NodeId| {
+        let stored = run.record.last_slots.iter().find(|change| change.node == node && change.reaches(slot))?;
+        let since_stored = run.record.events.get(stored.event..end)?;
+        let lost = since_stored.iter().find(|event| event.loses_disk() && event.who.contains(&node.into()))?;
+        Some(Finding::DataLost { node, at: lost.at, wiped: lost.has("disk-wiped") })
+    };
+    run.all_nodes().iter().filter_map(loss_of).collect()
+}
+
 /// Whether the leader has appended nothing in its own term.
 pub(crate) fn no_own_entry(run: &Run<'_>) -> Option<Finding> {
     let won = run.election_of(run.latest_leader()?.id)?;
@@ -163,6 +174,8 @@ pub(crate) fn tell_slow_commit(run: &Run<'_>, account: &mut Account, commit: Slo
     if was_writing && timing::is_slow(record.time_between(stored, replied)) {
         cite::tell_rule(run, account, &[Mechanism::WriteBeforeReply]);
     }
+    // A write to disk breaks the chain of messages, so each half needs its own search.
+    account.tell_all(timing::slow_messages(run, proposal.event..stored));
     account.tell_all(timing::slow_messages(run, proposal.event..committed));
     Some(())
 }

@@ -18,20 +18,24 @@ pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
         _ => follower_account(run, &facts, card),
     };
     let mut diagnosis = Diagnosis::new(run, account, facts);
-    tell_own_snapshot(run, &mut diagnosis.account, card.id);
+    tell_last_intervention(run, &mut diagnosis.account, card.id);
     diagnosis
 }
 
-/// The page asks about a node after the visitor has made it take a snapshot, so the answer has to mention that.
-fn tell_own_snapshot(run: &Run<'_>, account: &mut Account, node: NodeId) {
-    if let Some((index, line)) = run.record.last_line_of(node, "snapshot-taken", run.end())
-        && run.event(index).is_intervention
-        && run.record.is_latest_news(index)
-        && matches!(account.situation, Situation::Ordinary(_))
-    {
-        account.opening.push(Finding::quote(run.event(index), line));
+/// The page asks about a node after the visitor has repaired it or made it take a snapshot, so the answer has to
+/// mention that.
+fn tell_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
+    let index = run.record.last_event(|event| event.is_intervention)?;
+    let event = run.event(index);
+    let line = ["snapshot-taken", "restarted", "resumed"].iter().find_map(|kind| event.line_of(node, kind))?;
+
+    let quote = Finding::quote(event, line);
+    let is_told = account.leading_facts.contains(&quote) || account.mechanism.contains(&quote);
+    if !is_told && run.record.is_latest_news(index) && matches!(account.situation, Situation::Ordinary(_)) {
+        account.opening.push(quote);
         account.cite([index]);
     }
+    Some(())
 }
 
 fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {

@@ -159,6 +159,11 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
         "at 1s cut n4->n2; cut n4->n3; put c1 x 1 to n4; at 1100ms crash n4; at 3s",
     ),
     (
+        "protocol=multi_paxos num_leaders=2 num_replicas=1",
+        "at 500ms cut n4->n2; cut n4->n3; put c1 x 1 to n4; at 550ms crash n4; crash n1; at 1080ms put c2 z 3 to n5; \
+         at 2s",
+    ),
+    (
         "protocol=two_phase_commit num_nodes=3",
         "put c1 k v to n1; when last n2 = 1 crash n1; at 300ms restart n1; at 3s",
     ),

@@ -15,6 +15,7 @@ impl Judge<'_> {
     pub(super) fn judge_idea(&mut self) -> Option<bool> {
         Some(match self.claim.kind {
             "adopted" => self.was_adopted()?,
+            "nothing-to-adopt" => self.was_free_to_propose(),
             "dueling" => self.have_dueled(),
             "turn" => self.has_turn(self.number("view")),
             "turn-missed" => self.has_missed_turn()?,
@@ -49,6 +50,36 @@ impl Judge<'_> {
             })
         });
         acceptors.iter().next().map(|_| is_adoption)
+    }
+
+    /// The leader proposed the command in a ballot that a majority had promised with nothing in the slot, and no
+    /// command was chosen for the slot before that ballot was won.
+    fn was_free_to_propose(&mut self) -> bool {
+        let leader: NodeId = self.get("leader");
+        let slot = self.number("slot");
+        let command = self.text("command");
+        let acceptors = self.nodes("nodes");
+        let proposes_it = |line: &LoggedEvent| number_of(line, "slot") == slot && text_of(line, "command") == command;
+        let proposals = self.history.frames_where(|frame| frame.events_of(leader, "slot-proposed").any(proposes_it));
+        let Some(proposal) = proposals.first() else { return false };
+        let wins =
+            self.history.frames_where(|it| it.steps <= proposal.steps && it.event(leader, "ballot-won").is_some());
+        let Some(won) = wins.last() else { return false };
+        let win = won.event(leader, "ballot-won").expect("a win");
+
+        let ballot = text_of(win, "ballot");
+        let is_majority = 2 * u64::from(acceptors.len()) > number_of(win, "of");
+        let has_empty_promises = acceptors.iter().all(|id| {
+            let promises =
+                |it: &Frame| it.event(id, "ballot-promised").is_some_and(|it| text_of(it, "ballot") == ballot);
+            let promise = self.history.frames_where(|frame| frame.steps < won.steps && promises(frame));
+            promise.first().is_some_and(|promise| {
+                slot_of(&self.history.view_after(promise.steps, Some(slot)).nodes[id.index()], slot).is_none()
+            })
+        });
+        let chooses_it = |line: &LoggedEvent| line.kind == "slot-chosen" && number_of(line, "slot") == slot;
+        let earlier_choices = self.history.frames_where(|it| it.steps < won.steps && it.events.iter().any(chooses_it));
+        is_majority && has_empty_promises && earlier_choices.is_empty()
     }
 
     fn have_dueled(&self) -> bool {
@@ -96,8 +127,9 @@ impl Judge<'_> {
     /// The coordinator had the command in its log when it last ran before a step at that time, and not after it.
     fn was_aborted(&mut self) -> Option<bool> {
         let at: Time = self.get("at");
-        let trigger = if self.get("restarted") { "restarted" } else { "timer-fired" };
-        let step = self.history.last_frame(|frame| frame.at == at && frame.event(COORDINATOR, trigger).is_some())?;
+        let triggers = if self.get("restarted") { &["restarted"][..] } else { &["timer-fired", "timer-triggered"] };
+        let has_trigger = |frame: &Frame| triggers.iter().any(|kind| frame.event(COORDINATOR, kind).is_some());
+        let step = self.history.last_frame(|frame| frame.at == at && has_trigger(frame))?;
         let last_entry = |view: &View| view.nodes[COORDINATOR.index()].node.slots.last().cloned();
         let was_running = |frame: &Frame| frame.steps < step.steps && frame.after(COORDINATOR).up;
         let before = self.history.last_frame(was_running)?;

@@ -39,7 +39,7 @@ impl Judge<'_> {
         Some(match &self.text("name")[..] {
             "election" => self.has_no_leader(),
             "timeout" => self.has_no_leader() || is_paused,
-            "later-epoch" => says(&["challenger"]),
+            "later-epoch" => says(&["challenger"]) || (says(&["turn"]) && says_how("leader-unheard", "cut-off")),
             "heartbeat-interval" => says_how("leader-unheard", "gap") || says_how("leader-unheard", "not-yet"),
             "removed-leader" => happened("leader-retired"),
             "stale-heartbeats" => says_how("leader-unheard", "refused"),

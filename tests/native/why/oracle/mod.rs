@@ -311,6 +311,13 @@ fn the_claims_about_rare_situations_are_true() {
     check_swarm_run::<Raft>(522, &mut results);
     // A node repeats its pre-vote. After a wipe, terms that had a winner are split or won again.
     check_run::<Raft>(526, RAFT, RAFT_BREACHES, &mut results);
+    // One step skips entries for different reasons.
+    check_swarm_run::<Raft>(906, &mut results);
+    // A forced cluster commits an entry in a lower term than that of the last elected leader.
+    check_run::<Raft>(907, RAFT, RAFT_BREACHES, &mut results);
+    // Two messages are equally slow, and a forced timeout makes the coordinator abort.
+    check_swarm_run::<Member<TwoPhaseCommit>>(902, &mut results);
+    check_swarm_run::<Member<TwoPhaseCommit>>(903, &mut results);
     let faults = Vec::from_iter(results.faults.into_values());
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

@@ -107,6 +107,22 @@ const ROLES = {
   outsider: 'kein Mitglied',
 };
 
+/** By protocol and role. @type {Record<string, string>} */
+const OTHER_ROLES = {
+  'viewstamped primary': '{node} ist in View {epoch} Primary.',
+  'two_phase_commit coordinator': '{node} ist der Koordinator.',
+  'single_server server': 'Der Server läuft.',
+};
+
+/** In Multi-Paxos, the name of a process says what it is. @type {Record<string, string>} */
+const PAXOS_ACTIVITIES = {
+  leader: 'führt',
+  preparing: 'sammelt Zusagen',
+  waiting: 'wartet',
+  acceptor: 'läuft',
+  replica: 'läuft',
+};
+
 /** The general rules, by protocol and name. Those under `any` hold for all. @type {Record<string, Record<string, string>>} */
 const MECHANISMS = {
   any: {
@@ -190,7 +206,8 @@ const MECHANISMS = {
   viewstamped: {
     election: 'Eine neue View beginnt erst, wenn ihr Primary die Logs einer Mehrheit hat.',
     timeout: 'Ein Backup, das nicht rechtzeitig vom Primary hört, beginnt die nächste View.',
-    'later-epoch': 'Ein Backup, das nicht rechtzeitig vom Primary hört, beginnt die nächste View.',
+    'later-epoch':
+      'Ein Backup, das keinen Primary hört, beginnt immer spätere Views, und selbst ein intakter Primary verlässt seine View, sobald er von einer späteren erfährt.',
     commit: 'Der Primary bestätigt einen Eintrag erst, wenn eine Mehrheit ihn hat.',
     replication: 'Ein Backup erfährt vom Primary, welche Einträge es gibt und welche bestätigt sind.',
     'needs-leader': 'Anfragen laufen über den Primary, also versucht es ein Client so lange, bis er einen findet.',
@@ -233,8 +250,11 @@ export const claims = {
   'disk-slow': 'Ein Schreibvorgang auf der Platte von {node} dauert {write}.',
   'link-cut': 'Die Verbindung von {from} nach {to} ist getrennt.',
   writing: ({ nodes }) => `{nodes} ${count(nodes) > 1 ? 'schreiben' : 'schreibt'} noch auf die Platte.`,
-  role: ({ role, epoch }) =>
-    ROLES[`${role}`] && /^\d+$/.test(`${epoch}`) ? `{node} ist in Amtszeit {epoch} ${ROLES[`${role}`]}.` : undefined,
+  role: ({ role, epoch, protocol }) => {
+    if (protocol === 'multi_paxos') return `{node} ${PAXOS_ACTIVITIES[`${role}`]}${epoch ? ' in Ballot {epoch}' : ''}.`;
+    if (ROLES[`${role}`] && /^\d+$/.test(`${epoch}`)) return `{node} ist in Amtszeit {epoch} ${ROLES[`${role}`]}.`;
+    return OTHER_ROLES[`${protocol} ${role}`];
+  },
   follows: '{node} hält {leader} für den Leader.',
   'snapshot-in-transit':
     '{leader} schickt {node} einen Snapshot, denn die Einträge, die als Nächstes an der Reihe wären, stehen nicht mehr in seinem Log. {node} hat {received} von {total} Bytes bestätigt.',
@@ -433,6 +453,8 @@ export const claims = {
   // The ideas that Raft lacks.
   adopted: ({ nodes }) =>
     `In Phase 1 erfuhr {leader}, dass {nodes} \`{command}\` für Slot {slot} angenommen ${count(nodes) > 1 ? 'hatten' : 'hatte'}. Das konnte schon gewählt sein, also schlug er denselben Befehl vor.`,
+  'nothing-to-adopt': ({ nodes }) =>
+    `In Phase 1 erfuhr {leader}, dass {nodes} für Slot {slot} nichts angenommen ${count(nodes) > 1 ? 'hatten' : 'hatte'}. Also war noch kein Befehl gewählt, und er durfte \`{command}\` vorschlagen.`,
   dueling: '{nodes} duellieren sich: Seit {since} musste {count}-mal einer von ihnen einem höheren Ballot weichen.',
   turn: 'Die Server sind reihum Primary, und View {view} fällt an {node}.',
   blocked: ({ nodes }) =>

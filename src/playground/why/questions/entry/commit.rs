@@ -28,7 +28,7 @@ pub(super) fn account(run: &Run<'_>, slot: u64, is_forgotten: bool, safety: Opti
     account.cite(proposal.map(|proposal| proposal.event));
     let inherited = entry.epoch.number < card.epoch_number();
     if inherited {
-        tell_survival(run, &mut account, entry, event);
+        tell_survival(run, &mut account, entry, commit);
     }
 
     account.tell(Finding::CommittedBy { commit, slot, inherited, line: Quote::of(run.event(event), line) });
@@ -42,6 +42,9 @@ pub(super) fn account(run: &Run<'_>, slot: u64, is_forgotten: bool, safety: Opti
     }
 
     tell_skipped_retry(run, &mut account, slot);
+    if matches!(safety, Some(Finding::Possible { .. })) {
+        account.tell_all(replicas::lost_replicas(run, slot, run.end()));
+    }
     tell_successor(run, &mut account, entry, commit);
     if is_forgotten {
         tell_forgotten_commit(run, &mut account, slot);
@@ -65,9 +68,11 @@ fn counted_replicas(run: &Run<'_>, leader: &NodeCard, slot: u64, event: usize) -
     Some(acknowledged.chain(last_reply).chain(own).collect())
 }
 
-/// Tells how an entry outlasted its leader, up to the event `committed`.
-fn tell_survival(run: &Run<'_>, account: &mut Account, entry: &Slot, committed: usize) {
-    let Some(won) = run.record.last_win(committed) else { return };
+/// Tells how an entry outlasted its leader, until the one that has committed it took over.
+fn tell_survival(run: &Run<'_>, account: &mut Account, entry: &Slot, commit: Commit) {
+    let Some(won) = run.record.wins().rfind(|won| won.node == commit.leader && won.event <= commit.event) else {
+        return;
+    };
     account.cite([won.event]);
     if let Some(proposal) = run.record.proposal_of(entry) {
         replicas::tell_failed_replication(run, account, entry, won.event);

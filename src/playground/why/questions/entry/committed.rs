@@ -3,7 +3,7 @@
 use super::{commit, discard_account, note_lacking, possible};
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::mechanisms::{cite, faults, ideas, progress};
+use crate::playground::why::mechanisms::{cite, faults, ideas, progress, replicas};
 use crate::playground::why::subjects::{lag, overwrite};
 use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Run, Situation, find};
 use crate::protocol::view::{Landmark, Slot};
@@ -19,7 +19,10 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
 
     let mut facts = Facts::default();
     facts.add(Finding::Committed(slot));
-    facts.add(progress::committed_entry(run.view, slot).and_then(|(_, entry)| ideas::adoption(run, entry)));
+    if let Some((_, entry)) = progress::committed_entry(run.view, slot) {
+        facts.add(ideas::free_choice(run, entry));
+        facts.add(ideas::adoption(run, entry));
+    }
     note_commit(run, &mut facts, slot);
     let loss = loss_of_entry(run, of, slot);
     let safety = if loss.is_none() { safety(run, slot) } else { None };
@@ -32,6 +35,8 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     }
     if let Some(card) = of {
         note_knowledge(run, &mut facts, card, slot);
+    } else {
+        facts.add_all(ideas::blocked(run, run.nodes_where(&|card| card.node.last_slot == slot)));
     }
 
     let account = if let Some(loss) = loss {
@@ -107,22 +112,11 @@ fn loss_account(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Accou
     let replacement =
         if let Finding::Replaced { node, .. } = loss { run.record.arrival_of_slot(node, slot) } else { None };
     account.opening.push(loss);
-    account.tell_all(lost_replicas(run, slot, replacement.unwrap_or(run.end())));
+    account.tell_all(replicas::lost_replicas(run, slot, replacement.unwrap_or(run.end())));
     if account.mechanism.is_empty() {
         account.tell(find!(facts, UnsafeOption { .. }, ClusterForced { .. }, DataLost { .. }));
     }
     account
-}
-
-/// The first loss of each disk after it had got an entry in this slot, and before the event `end`.
-fn lost_replicas(run: &Run<'_>, slot: u64, end: usize) -> Vec<Finding> {
-    let loss_of = |node: NodeId| {
-        let stored = run.record.last_slots.iter().find(|change| change.node == node && change.reaches(slot))?;
-        let since_stored = run.record.events.get(stored.event..end)?;
-        let lost = since_stored.iter().find(|event| event.loses_disk() && event.who.contains(&node.into()))?;
-        Some(Finding::DataLost { node, at: lost.at, wiped: lost.has("disk-wiped") })
-    };
-    run.all_nodes().iter().filter_map(loss_of).collect()
 }
 
 // ---------------------------------------------------------------------------------------------------- one node
@@ -132,6 +126,7 @@ fn diagnose_superseded(run: &Run<'_>, card: &NodeCard, entry: &Slot) -> Diagnosi
     let slot = entry.index;
     let mut facts = Facts::default();
     let superseded = progress::note_superseded(run, &mut facts, card.id, entry);
+    facts.add(progress::committed_entry(run.view, slot).and_then(|(_, winner)| ideas::free_choice(run, winner)));
     if card.up {
         note_knowledge(run, &mut facts, card, slot);
     } else {

@@ -5,11 +5,11 @@ use super::{discard_account, note_lacking, possible};
 use crate::playground::view::NodeCard;
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::mechanisms::{election, faults, ideas, progress, reach, replicas, timeouts};
+use crate::playground::why::mechanisms::{cite, election, faults, ideas, progress, reach, replicas, timeouts};
 use crate::playground::why::subjects::overwrite;
 use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, LeaderTerm, Proposal, Run, Situation};
-use crate::protocol::Point;
 use crate::protocol::view::Slot;
+use crate::protocol::{Mechanism, Point};
 use crate::types::{NodeId, NodeSet};
 
 pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
@@ -58,6 +58,9 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     if !leader_has_entry {
         let since = run.record.arrival_of_slot(holder, slot).unwrap_or(0);
         ideas::tell_abort(run, &mut diagnosis.account, since..run.end(), &|own| own.digest == entry.digest);
+    } else if !run.has_epochs() {
+        // A count such as "2 of 3 servers" would otherwise read as enough.
+        cite::tell_rule(run, &mut diagnosis.account, &[Mechanism::Commit]);
     }
     diagnosis
 }

@@ -1,5 +1,8 @@
 // The steps that an answer can quote, in the German words of their buttons.
 
+/** @type {Record<string, string>} */
+const TIMERS = { election: 'Wahl', heartbeat: 'Heartbeat', phase1: 'Phase-1' };
+
 /** @type {typeof import('../en/steps.js').texts} */
 export const texts = {
   link: (from, to, isOneWay) => (isOneWay ? `von ${from} nach ${to}` : `zwischen ${from} und ${to}`),
@@ -10,7 +13,7 @@ export const texts = {
     start: (node) => `Neuen Server ${node} starten`,
     pause: (node) => `${node} anhalten`,
     resume: (node) => `${node || 'Alle Server'} weiterlaufen lassen`,
-    timeout: (node, timer) => `${timer === 'election' ? 'Wahl' : timer}-Timer von ${node} ablaufen lassen`,
+    timeout: (node, timer) => `${TIMERS[timer] ?? timer}-Timer von ${node} ablaufen lassen`,
     align: () => 'Timer gleichzeitig ablaufen lassen',
     spread: () => 'Timer nacheinander ablaufen lassen',
     drift: (node, drift) => `Uhr von ${node} ${drift === '0%' ? 'normal laufen' : `um ${drift} abweichen`} lassen`,
@@ -24,7 +27,7 @@ export const texts = {
     isolate: (node) => `${node} vom Netz trennen`,
     partition: (...groups) => `Netz in ${groups.join(' | ')} trennen`,
     cut: (link) => `${link ? `Verbindung ${link}` : 'Alle Verbindungen'} trennen`,
-    heal: (link) => `${link ? `Verbindung ${link}` : 'Alle Verbindungen'} reparieren`,
+    heal: (link) => `${link ? `Verbindung ${link}` : 'Netz'} reparieren`,
     latency: (link, time) => `Latenz ${link || 'aller Verbindungen'} auf ${time} setzen`,
     loss: (link, share) => `${share} der Nachrichten ${link || 'im Netz'} verloren gehen lassen`,
     duplication: (link, share) => `${share} der Nachrichten ${link || 'im Netz'} verdoppeln`,

@@ -46,6 +46,16 @@ export const texts = {
   trueAt: (time, steps) => `Galt bei ${time}, Ereignis ${steps}.`,
   goThere: 'Dorthin',
   quotedRules: {
+    'An acceptor that has promised a ballot rejects all lower ballots.':
+      'Ein Acceptor, der für einen Ballot seine Zusage gegeben hat, lehnt alle niedrigeren Ballots ab.',
+    "Acceptors that have promised the higher ballot reject this leader's proposals.":
+      'Acceptors, die für den höheren Ballot ihre Zusage gegeben haben, lehnen die Vorschläge dieses Leaders ab.',
+    'The command may still be chosen later, because no acceptor forgets what it has accepted.':
+      'Der Befehl kann später noch gewählt werden, denn kein Acceptor vergisst, was er angenommen hat.',
+    'Another leader may be able to reach a majority of the acceptors.':
+      'Vielleicht erreicht ein anderer Leader eine Mehrheit der Acceptors.',
+    'All processes apply the commands in slot order, so that their stores stay equal.':
+      'Alle Prozesse wenden die Befehle in der Reihenfolge der Slots an, damit ihre Speicher gleich bleiben.',
     "A node rejects messages from an earlier term's leader and replies with its own term.":
       'Ein Server lehnt Nachrichten eines Leaders aus einer früheren Amtszeit ab und antwortet mit seiner eigenen.',
     'A follower accepts new entries only if it has the entry just before them. Otherwise the leader tries earlier entries.':

@@ -30,9 +30,9 @@ export const texts = {
     set: (option, value, node) => `Set ${option} to ${value}${node ? ` on ${node}` : ''}`,
 
     isolate: (node) => `Isolate ${node}`,
-    partition: (...groups) => `Cut the network into ${groups.join(' | ')}`,
+    partition: (...groups) => `Split the network into ${groups.join(' | ')}`,
     cut: (link) => (link ? `Cut link ${link}` : 'Cut all links'),
-    heal: (link) => (link ? `Heal link ${link}` : 'Heal all'),
+    heal: (link) => (link ? `Heal link ${link}` : 'Heal the network'),
     latency: (link, time) => `Set latency ${link || 'of all links'} to ${time}`,
     loss: (link, share) => `Lose ${share} of messages ${link || 'on all links'}`,
     duplication: (link, share) => `Duplicate ${share} of messages ${link || 'on all links'}`,
