@@ -73,10 +73,16 @@ export const RENAMED_QUESTIONS = {
   retries: {
     'Client 1 is about to retry. Will n1 commit x=1 a second time?':
       'These servers keep no record of their clients. If client 1 retries, will n1 commit x=1 a second time?',
+    'These servers keep no record of their clients. If client 1 retries, will n1 commit x=1 a second time?':
+      'These servers keep no record of their clients. If client 1 retries, will x stay 2?',
     'Client 1 is about to retry. Will the log get a third entry?':
       'These state machines keep sessions. If client 1 retries x=1 with n2, will the log get a third entry?',
     'Suppose client 2 had skipped its first read, and everything else had happened as before. Would the history be linearizable?':
       'Client 1 writes 1 to x from time 1 to 6, and its retry is applied, too. Client 2 writes 2 from time 4 to 5, and its only read, from time 7 to 8, returns 1. Is this history linearizable?',
+  },
+  snapshots: {
+    'n3 lacks five entries. May n1 replace all six with a snapshot?':
+      'n3 lacks five entries. Must n1 wait for n3 before replacing them with a snapshot?',
   },
   members: {
     'The timer of n1 runs out next. Will n1 win, too?':
