@@ -1,7 +1,7 @@
 // Shortcuts do not interfere with controls, text fields or speech input.
 
 import { expect, test } from './fixtures.js';
-import { chooseInBar, findInRing, openPaused, playButton, press, readView } from './page.js';
+import { chooseInBar, findInRing, openPage, openPaused, playButton, press, readView } from './page.js';
 
 /** How many events a key press adds. */
 async function pressAndCount(page, key) {
@@ -52,6 +52,26 @@ test(
     await expect(speed).toBeFocused();
   },
 );
+
+test('a key that closes a dialog is no shortcut as well', async ({ page }) => {
+  // This story has three servers.
+  await openPage(page, '?view=stage&story=replication');
+  const dialog = page.getByRole('dialog');
+  await press(page, '/');
+  await expect(dialog).toBeVisible();
+  // With Ctrl, a digit switches the browser's tab.
+  await press(page, 'Control+4', '5');
+  await expect.soft(page.locator('.sentence')).toContainText('Which server would win an election now?');
+  await expect.soft(page.getByText('There is no server 5')).toHaveCount(0);
+
+  await press(page, '?');
+  await expect(dialog).toBeVisible();
+  await press(page, '?');
+  // A dialog that had opened again would swallow this key.
+  await press(page, 'b');
+  await expect(page.locator('.black-screen')).toBeVisible();
+  await expect(dialog).toHaveCount(0);
+});
 
 test('letters can be switched off as shortcuts, also on the next visit', async ({ page }) => {
   await openPaused(page);

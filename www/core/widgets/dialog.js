@@ -7,6 +7,24 @@ import { icon } from './icons.js';
 export const closeDialog = (body) => body.closest('dialog')?.close();
 
 /**
+ * Shortcuts are off only while a dialog is open. So a key whose handler closes the dialog would go on to act as a
+ * shortcut, or be typed into whatever gets the focus back.
+ *
+ * @param {HTMLElement} container of the dialog, which gets each key before and after the dialog's own handlers
+ */
+function consumeClosingKey(container) {
+  const isOpen = () => container.querySelector('dialog[open]') !== null;
+  // A closed dialog keeps the focus until the browser draws again. Keys in that time are meant for the page.
+  let wasOpen = false;
+  container.addEventListener('keydown', () => (wasOpen = isOpen()), { capture: true });
+  container.addEventListener('keydown', (event) => {
+    if (!wasOpen || isOpen()) return;
+    event.stopPropagation();
+    event.preventDefault();
+  });
+}
+
+/**
  * Opens a dialog. It is removed when it closes.
  *
  * @param {HTMLElement} host
@@ -20,6 +38,7 @@ export function openDialog(host, title, name, onClose) {
   const container = document.createElement('div');
   container.className = `${name}-dialog-host`;
   host.append(container);
+  consumeClosingKey(container);
   // A click on the backdrop is a click on the dialog, outside of its box.
   const isOutside = (/** @type {MouseEvent} */ { target, currentTarget, clientX: x, clientY: y }) => {
     const { left, right, top, bottom } = /** @type {Element} */ (currentTarget).getBoundingClientRect();

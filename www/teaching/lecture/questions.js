@@ -87,6 +87,8 @@ export class Questions {
     );
     body.querySelector('button')?.focus();
     body.closest('dialog')?.addEventListener('keydown', (event) => {
+      // With these keys, a digit switches the browser's tab.
+      if (event.ctrlKey || event.altKey || event.metaKey) return;
       const name = names[Number(event.key) - 1];
       if (name) choose(name);
     });
