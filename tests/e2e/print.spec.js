@@ -1,5 +1,6 @@
-// Lessons and exercises on paper: questions without answers, unless the lecturer wants them.
-import { expect, test } from './fixtures.js';
+// Lessons, exercises and lectures on paper: questions without answers, unless the lecturer wants them.
+import { expect, expectAccessible, test } from './fixtures.js';
+import { openPage } from './page.js';
 
 // The tests need no dialog of the browser. After a click on "Print", the page stays as it would be printed.
 test.beforeEach(({ page }) => page.addInitScript(() => (window.print = () => {})));
@@ -50,4 +51,54 @@ test('a sheet has the same exercises for everybody, and its answers on a page of
   await print.click();
   await page.emulateMedia({ media: 'print' });
   await expect(sheet.getByText('vote for n2').filter({ visible: true })).toHaveCount(1);
+});
+
+const LECTURE = `format = 2
+title = "My <b>lecture</b>"
+[[part]]
+title = "Terms"
+slide = "- At most one leader"
+note = "Draw a timeline."
+[[part]]
+title = "A telling title"
+text = '''
+script = """
+say "First scene."
+say "Second scene."
+"""
+'''
+[[part.question]]
+scene = 1
+text = "How many votes?"
+choices = ["Two", "Three"]
+right = "B"
+why = "That is a majority."`;
+
+test('a lecture prints as a light handout, with answers and notes only on request', async ({ page }) => {
+  await page.route('**/lectures/mine.toml', (route) => route.fulfill({ body: LECTURE }));
+  await openPage(page, '?view=stage&lecture=mine&theme=dark');
+  const handout = page.locator('.handout');
+  const countPages = async () => (await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g).length;
+
+  // This is the browser's own command. The scene after the question starts the second page.
+  await expect.poll(countPages).toBe(2);
+  await expect(handout).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('.stage-page')).toBeHidden();
+  await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+  await expect(handout.getByRole('heading')).toHaveText([
+    'My <b>lecture</b>',
+    'Terms',
+    'How many votes?',
+    'A telling title',
+  ]);
+  await expect(handout.locator('figure svg:visible')).toHaveCount(2);
+  await expect(handout).not.toContainText(/Right answer|majority|timeline/);
+
+  await page.emulateMedia({ media: null });
+  await page.getByRole('button', { name: 'Print a handout' }).press('Enter');
+  await expectAccessible(page, { include: 'dialog' });
+  for (const key of ['Space', 'Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
+  await expect(handout).toContainText(/Draw a timeline.*Right answer: B\s+That is a majority/s);
+  expect(await countPages()).toBe(1);
 });

@@ -42,6 +42,7 @@ const ENTRIES = [
   'views/lab/styles/plots.css',
   'views/break-it/styles/break.css',
   'teaching/course/styles/learn.css',
+  'teaching/lecture/styles/handout.css',
 ];
 /** The simulation: the package of the page, and last that of the workers, which has everything. */
 const WASM = ['raft', 'fast'].map((name) => `pkg/${name}/${name}_bg.wasm`);

@@ -85,6 +85,7 @@ test('built styles use no newer feature', async () => {
     'shell/startup/styles/style',
     'core/styles/site',
     'teaching/course/styles/learn',
+    'teaching/lecture/styles/handout',
     'site/manual/styles/manual',
     'shell/embed/styles/element',
     'shell/embed/styles/element-lab',

@@ -7,6 +7,7 @@ import { html, render } from 'lit-html';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { LECTURES } from '../../core/model/lectures.js';
 import { button } from '../../views/story/controls.js';
+import { handoutTexts } from './texts/handout.js';
 import { lectureTexts } from './texts/lecture.js';
 import { pageTexts } from '../../core/texts/page.js';
 import { pageUrl, replaceOptions } from '../../core/widgets/address.js';
@@ -14,6 +15,8 @@ import { withCode } from '../../core/widgets/code.js';
 import { randomId } from '../../core/widgets/random-id.js';
 import { watchSize } from '../../core/widgets/resize.js';
 import { joinGroups, stepActions, windowActions } from './actions.js';
+import { Handout } from './handout.js';
+import { openHandoutDialog } from './handout-dialog.js';
 import { Lecture } from './lecture.js';
 import { loadLecture } from './load-lecture.js';
 import { isUnanswered } from './poll.js';
@@ -59,6 +62,7 @@ class LectureWindow {
   #slide = document.createElement('div');
   #partTitle = document.createElement('h2');
   #window;
+  #handout;
   #language;
   #stage;
   lecture;
@@ -86,6 +90,7 @@ class LectureWindow {
     const channel = openChannel(id);
     const lecture = new Lecture(app, stage, channel ?? NO_CHANNEL);
     this.lecture = lecture;
+    this.#handout = new Handout(app, stage);
     const say = (/** @type {string} */ text) => app.setFeedback('caption', text);
     /** @type {import('./windows.js').Host<import('./actions.js').TalkCommand>} */
     const host = {
@@ -97,6 +102,7 @@ class LectureWindow {
       locals: {
         'qr-code': () => app.show('qr-code'),
         questions: () => app.show('questions'),
+        handout: () => this.#openHandoutDialog(),
         undo: () => app.run('undo'),
         play: () => stage.togglePlay(),
         'event-back': () => stage.stepEvent(-1),
@@ -139,6 +145,7 @@ class LectureWindow {
         [...stepActions(talk, tag), { label: pageTexts(tag).questions, key: '/', local: 'questions' }],
         isPage ? [] : this.#timeActions,
         windowActions({ maySteer: true, isPresenter: this.#isPresenter }, tag),
+        [{ label: handoutTexts(tag).open, local: 'handout' }],
       ]),
       forward: this.#forwardLabel(talk),
       tools: isAsked ? handsForm(poll, (...hands) => this.lecture.countHands(...hands), this.#language) : undefined,
@@ -176,8 +183,14 @@ class LectureWindow {
     return place === 'title' ? start : this.#language.texts.next;
   }
 
+  #openHandoutDialog() {
+    const host = /** @type {HTMLElement} */ (document.querySelector('.dialogs'));
+    openHandoutDialog(host, this.#handout, this.#language.tag);
+  }
+
   #update() {
-    const { isPage, talk } = this.lecture;
+    const { isPage, talk, lecture } = this.lecture;
+    if (lecture) this.#handout.prepare(lecture);
     this.#window.pen.clear();
     this.#window.render();
     const isCard = isPage && !talk?.slide;
@@ -240,6 +253,7 @@ class LectureWindow {
     const step = () => (isTitle ? this.#stage.next() : this.#stage.back());
     return html`<div class="lecture-buttons" data-for=${card}>
       <button type="button" @click=${step}>${isTitle ? start : texts.back}</button>
+      <button type="button" @click=${() => this.#openHandoutDialog()}>${handoutTexts(tag).open}</button>
       <a href=${pageUrl().href}>${pageTexts(tag).home}</a>
       ${isTitle ? '' : html`<a href=${placeOf('learn')}>${learn}</a>`} ${this.#linksToOthers()}
       ${isTitle ? html`<span>${keys}</span>` : ''}

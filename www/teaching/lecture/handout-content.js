@@ -1,0 +1,114 @@
+// Plays the stories of a lecture out of sight, and collects what its handout can show of each scene.
+
+import { errorMessage } from '../../core/model/format.js';
+import { startSlicing } from '../../core/session/long-run.js';
+import { Session } from '../../core/session/session.js';
+import { hiddenFor } from '../../views/stage/verdicts.js';
+import { Scenes } from '../../views/story/scenes.js';
+import { drawStill, withoutThresholds } from './handout-picture.js';
+
+/** @import { PollQuestion as Question } from '../../core/model/types.js' */
+/** @import { Language } from '../../core/texts/languages.js' */
+/** @import { LoadedPart } from './lecture.js' */
+
+/**
+ * @typedef {object} HandoutScene
+ * @property {number} number from 1
+ * @property {string} caption translated
+ * @property {string[]} notes
+ * @property {Question[]} questions those that follow it, in the order in which the lecture asks them
+ * @property {string} picture an SVG element as text
+ * @property {string} pictureWithoutClues the same for a handout without answers
+ */
+
+/**
+ * @typedef {object} HandoutStory
+ * @property {HandoutScene[]} scenes
+ * @property {string} [error] why further scenes are missing
+ * @property {boolean} [isShortened] whether the run has more scenes than a handout shows
+ */
+
+/** A run without captions is cut into scenes for as long as something happens, which can be forever. */
+const MAX_UNTOLD_SCENES = 40;
+
+/**
+ * Plays each story in a session of its own, so the lecture on screen keeps its place. It works in slices.
+ *
+ * @param {LoadedPart[]} parts
+ * @param {import('../../core/session/wasm.js').Wasm} wasm
+ * @param {Language} language
+ * @param {() => Promise<void> | void} [awaitTurn] can put off the next scene
+ * @returns {AsyncGenerator<HandoutStory>} one for each part. That of a slide has no scenes.
+ */
+export async function* playStories(parts, wasm, language, awaitTurn = () => {}) {
+  const session = new Session(wasm, {});
+  const context = { session, scenes: new Scenes(session), language, awaitTurn };
+  try {
+    for (const part of parts) {
+      if (part.slide) {
+        yield { scenes: [] };
+        continue;
+      }
+      // One broken story must not cost the lecturer the rest of the handout.
+      yield await playStory(part, context).catch((error) => ({ scenes: [], error: errorMessage(error) }));
+    }
+  } finally {
+    session.close();
+  }
+}
+
+/**
+ * @param {LoadedPart} part
+ * @param {{ session: Session, scenes: Scenes, language: Language, awaitTurn: () => Promise<void> | void }} context
+ * @returns {Promise<HandoutStory>}
+ */
+async function playStory(part, { session, scenes, language, awaitTurn }) {
+  let error = part.error ?? (await session.open(part.text));
+  if (error !== undefined) return { scenes: [], error };
+  scenes.sync();
+
+  const yieldIfDue = startSlicing();
+  const isTold = scenes.total !== undefined;
+  const count = scenes.total ?? MAX_UNTOLD_SCENES;
+  /** @type {HandoutScene[]} */
+  const played = [];
+  while (played.length < count && error === undefined) {
+    await awaitTurn();
+    error = await scenes.next();
+    // A scene in which the script fails is still shown, whereas any other error leaves the run at the scene before.
+    if (scenes.number === played.length) break;
+    played.push(await describeCurrentScene(part, scenes, session.vocabulary.epoch, language));
+    const hasEnded = scenes.isOver || scenes.current?.ending === 'calm';
+    if (hasEnded && !scenes.upcoming) return { scenes: played, error };
+    await yieldIfDue();
+  }
+  return { scenes: played, error, isShortened: !isTold && error === undefined };
+}
+
+/**
+ * @param {LoadedPart} part
+ * @param {Scenes} scenes
+ * @param {string} epochWord `term` in Raft
+ * @param {Language} language
+ * @returns {Promise<HandoutScene>}
+ */
+async function describeCurrentScene(part, scenes, epochWord, language) {
+  const ofStory = await scenes.question();
+  await scenes.film();
+  const { number, earlier } = scenes;
+  const scene = /** @type {NonNullable<Scenes['current']>} */ (scenes.current);
+  const own = (part.questions ?? []).filter(({ after }) => after === number);
+  const questions = ofStory ? [...own, ofStory] : own;
+
+  const how = { earlier, epochWord, translate: language.translate };
+  const picture = drawStill(scene.frames, { ...how, hidden: 'nothing' });
+  let pictureWithoutClues = picture;
+  if (questions.length > 0) {
+    pictureWithoutClues = drawStill(scene.frames, { ...how, hidden: hiddenFor(questions) });
+  } else if (number < part.last_asking_scene) {
+    pictureWithoutClues = drawStill(scene.frames.map(withoutThresholds), { ...how, hidden: 'nothing' });
+  }
+
+  const caption = language.translate(scene.sentence, scene.event);
+  return { number, caption, notes: scene.notes, questions, picture, pictureWithoutClues };
+}

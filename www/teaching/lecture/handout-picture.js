@@ -1,0 +1,53 @@
+// The end of a scene as a picture for a handout. Unlike a picture file, it leaves its caption and styles to the page.
+
+import { animate } from '../../views/stage/animation.js';
+import { keptAnswers } from '../../views/stage/kept-answers.js';
+import { layoutScene } from '../../views/stage/layout.js';
+import { drawPicture } from '../../views/stage/picture.js';
+import { drawMarks, element } from '../../views/stage/to-svg.js';
+import { animationEvidence } from '../../views/stage/verdicts.js';
+
+/** @import { Frame } from '../../views/stage/frame.js' */
+
+/**
+ * The layout keeps text at 12 pixels or more. Two pictures share the width of a page, so in a larger room that text
+ * would print at less than 6 points.
+ */
+const ROOM = { width: 480, height: 310, top: 4, bottom: 4 };
+
+/**
+ * @param {Frame[]} frames of the scene
+ * @param {object} how
+ * @param {{ frames: Frame[] }[]} how.earlier the scenes before it
+ * @param {string} how.epochWord `term` in Raft
+ * @param {(text: string) => string} how.translate
+ * @param {import('../../views/stage/verdicts.js').Hidden} how.hidden
+ * @returns {string} an SVG element, in which all texts are escaped
+ */
+export function drawStill(frames, { earlier, epochWord, translate, hidden }) {
+  const look = { keptAnswers: keptAnswers(frames, earlier) };
+  const animation = animationEvidence(animate(frames, look), hidden);
+  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidden !== 'nothing' });
+  const options = { ...look, epochWord: translate(epochWord), translate, isStill: true };
+  const picture = drawPicture(animation, animation.duration, layout, options);
+  const attributes = { class: 'stage-marks', viewBox: `0 0 ${ROOM.width} ${ROOM.height}`, 'aria-hidden': 'true' };
+  return element('svg', attributes, drawMarks(picture));
+}
+
+/**
+ * Leaves out how many votes or copies a server still needs, but no other verdict. It suits the scenes that lead up to a
+ * question: on paper they stay in sight, and their captions may well say that an entry is committed.
+ *
+ * @param {Frame} frame
+ * @returns {Frame}
+ */
+export function withoutThresholds(frame) {
+  /** @param {import('../../views/stage/frame.js').Count} count */
+  const isOpen = ({ granted, needed = 0 }) => granted.length < needed;
+  const nodes = frame.nodes.map((node) => ({
+    ...node,
+    counts: node.counts.map((count) => (isOpen(count) ? { ...count, needed: undefined } : count)),
+    ...(node.configuration && { configuration: node.configuration.map(({ voters }) => ({ voters })) }),
+  }));
+  return { ...frame, nodes };
+}

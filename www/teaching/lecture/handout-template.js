@@ -1,0 +1,141 @@
+// The pages of a handout. styles/handout.css says how they look.
+
+import { html, nothing } from 'lit-html';
+import { takesOneChoice } from '../../views/story/quiz.js';
+import { arrangeRows } from './handout-rows.js';
+import { withInlineCode } from './inline-code.js';
+import { answerTemplate, choicesTemplate, pollOf, questionText } from './poll.js';
+import { slideTemplate } from './slide.js';
+import { handoutTexts } from './texts/handout.js';
+import { lectureTexts } from './texts/lecture.js';
+
+/** @import { PollQuestion as Question } from '../../core/model/types.js' */
+/** @import { HandoutScene, HandoutStory } from './handout-content.js' */
+/** @import { Row } from './handout-rows.js' */
+/** @import { LoadedLecture, LoadedPart } from './lecture.js' */
+
+/** @typedef {{ hasNotes: boolean, hasAnswers: boolean }} HandoutOptions */
+/** @typedef {HandoutOptions & { language: import('../../core/texts/languages.js').Language }} Edition */
+
+/** @param {string} text */
+const label = (text) => html`<p class="handout-label">${text}</p>`;
+
+/**
+ * @param {LoadedLecture} lecture
+ * @param {HandoutStory[]} stories one for each part, as far as they have been played
+ * @param {Edition} edition
+ */
+export function handoutTemplate({ title, subtitle, end, parts }, stories, edition) {
+  const { tag, translate } = edition.language;
+  const words = handoutTexts(tag);
+  const contents = words.contents(edition);
+  const isComplete = parts.every((part, at) => part.slide || stories[at]);
+  const partTemplate = (/** @type {LoadedPart} */ part, /** @type {number} */ at) =>
+    html`<section>
+      ${part.slide ? slidePart(part, at + 1, edition) : storyPart(part, at + 1, stories[at], edition)}
+      ${closingQuestions(part, edition)}
+    </section>`;
+  return html`<header>
+      <h1>${translate(title)}</h1>
+      <p>${translate(subtitle)}</p>
+      ${contents ? label(contents) : nothing} ${isComplete ? nothing : html`<p class="error">${words.incomplete}</p>`}
+    </header>
+    ${parts.map(partTemplate)}
+    <footer>${translate(end)}</footer>`;
+}
+
+/**
+ * @param {LoadedPart} part
+ * @param {number} number
+ * @param {Edition} edition
+ */
+function slidePart({ title, slide = [], note }, number, edition) {
+  const { language } = edition;
+  return html`<div class="handout-block">
+    ${label(handoutTexts(language.tag).part(number))} ${slideTemplate(title, slide, language)}
+    ${notesTemplate(note ? [note] : [], edition)}
+  </div>`;
+}
+
+/**
+ * @param {LoadedPart} part
+ * @param {number} number
+ * @param {HandoutStory | undefined} story undefined if it has not been played yet
+ * @param {Edition} edition
+ */
+function storyPart(part, number, story, edition) {
+  const { tag, translate } = edition.language;
+  const words = handoutTexts(tag);
+  const error = story?.error ? html`<p class="error">${withInlineCode(translate(story.error))}</p>` : nothing;
+  const rows = arrangeRows(story?.scenes ?? [], edition);
+  if (rows.length === 0) return html`<div class="handout-block">${label(words.part(number))} ${error}</div>`;
+
+  const titleRow = rows.find((row) => row.mayShowTitle);
+  const headingOf = (/** @type {Row} */ row) => [
+    row === rows[0] ? label(words.part(number)) : nothing,
+    row.startsPage ? label(words.continued(number)) : nothing,
+    row === titleRow ? html`<h2>${translate(part.title)}</h2>` : nothing,
+  ];
+  // The heading is inside a row's block, because not every browser can keep it with the next element.
+  const rowTemplate = (/** @type {Row} */ row) =>
+    html`<div class="handout-block ${row.startsPage ? 'starts-page' : ''}">
+      ${headingOf(row)}
+      <div class="handout-row">${row.scenes.map((scene) => sceneTemplate(scene, edition))}</div>
+    </div>`;
+  return [rows.map(rowTemplate), error, story?.isShortened ? label(words.shortened) : nothing];
+}
+
+/**
+ * @param {HandoutScene} scene
+ * @param {Edition} edition
+ */
+function sceneTemplate({ number, caption, notes, questions, picture, pictureWithoutClues }, edition) {
+  const heading = label(handoutTexts(edition.language.tag).afterScene(number));
+  const asked = questions.map((question) => questionTemplate(question, edition, heading));
+  return html`<figure>
+      <div class="handout-picture" .innerHTML=${edition.hasAnswers ? picture : pictureWithoutClues}></div>
+      <figcaption>
+        <p><b>${number}.</b> ${caption}</p>
+        ${notesTemplate(notes, edition)}
+      </figcaption>
+    </figure>
+    ${asked.length > 0 ? html`<div class="handout-questions">${asked}</div>` : nothing}`;
+}
+
+/**
+ * The lecturer's own questions that follow the whole part.
+ *
+ * @param {LoadedPart} part
+ * @param {Edition} edition
+ */
+function closingQuestions({ questions = [] }, edition) {
+  return questions
+    .filter(({ after }) => after === 0)
+    .map((question) => html`<div class="handout-block">${questionTemplate(question, edition)}</div>`);
+}
+
+/**
+ * @param {Question} question
+ * @param {Edition} edition
+ * @param {unknown} [heading]
+ */
+function questionTemplate(question, { hasAnswers, language }, heading = nothing) {
+  const poll = { ...pollOf(question), graded: hasAnswers ? question : undefined };
+  const hint = takesOneChoice(question) ? '' : lectureTexts(language.tag).audience.several;
+  return html`<div class="handout-question ${poll.labels ? 'has-labels' : ''}">
+    ${heading}
+    <h3>${questionText(poll, language)}</h3>
+    ${hint ? label(hint) : nothing} ${choicesTemplate(poll, language)}
+    ${hasAnswers ? answerTemplate(question, [], language, { maxLetters: Infinity }) : nothing}
+  </div>`;
+}
+
+/**
+ * @param {string[]} notes
+ * @param {Edition} edition
+ */
+function notesTemplate(notes, { hasNotes, language }) {
+  if (!hasNotes || notes.length === 0) return nothing;
+  const paragraphs = notes.flatMap((note) => language.translate(note).split(/\n+/));
+  return html`<div class="handout-notes">${paragraphs.map((text) => html`<p>${text}</p>`)}</div>`;
+}
