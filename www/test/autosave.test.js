@@ -85,6 +85,19 @@ test('opening and watching replace nothing, and a reload shows what the tab show
   assert.deepEqual(storage.items, before);
 });
 
+test('a resumed run with inferred terms replaces its stored session, although it opens with a notice', async () => {
+  const storage = fakeStorage();
+  const first = await openTab(storage);
+  await first.app.open('open', wasm.read_logs('1 2\n1\n1').scenario, { isPaused: true });
+  first.app.apply('caption', 'crash n1');
+
+  const { app, session, autosave } = await openTab(storage);
+  await autosave.open(autosave.sessions[0]);
+  assert.match(session.notice, /start in term 2/);
+  app.apply('caption', 'crash n2');
+  assert.deepEqual(stepsIn(autosave), ['crash n1, crash n2']);
+});
+
 test('a new entry of the history gets the run, although that has not changed', async () => {
   const { app } = await openTab(fakeStorage());
   const entries = { lab: fakeStorage(), stage: fakeStorage() };

@@ -4,6 +4,7 @@
 // only runs that the user has changed, so opening and watching replace nothing. The front page offers these sessions.
 
 import { AutosaveStore } from './autosave-store.js';
+import { noticeOfInferredTerms } from './open-scenario.js';
 import { isAccepted, messageOf, refused } from './result.js';
 import { Session } from './session.js';
 
@@ -112,7 +113,8 @@ export class Autosave {
     const { runId } = session;
     const result = await this.#openBranches(saved).finally(() => (this.#isOpening = false));
     // What did not open as it was saved stays in the storage, next to what the user makes of it.
-    const isAsSaved = isAccepted(result) && !session.notice;
+    const hasWarning = session.notice !== session.query(noticeOfInferredTerms);
+    const isAsSaved = isAccepted(result) && !hasWarning;
     if (session.runId !== runId) this.#beginRun(isAsSaved ? saved : undefined);
     return result;
   }

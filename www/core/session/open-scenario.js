@@ -42,6 +42,27 @@ export function sizeError(wasm, name, content) {
 }
 
 /**
+ * A translation finds this sentence by its wording, in its phrases.js.
+ *
+ * @param {{ term: number, nodes: string[] }} inferred servers that start in a later term than that of their last entry
+ */
+export function describeInferredTerms({ term, nodes }) {
+  const subject =
+    nodes.length === 1 ? `${nodes[0]} starts` : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)} start`;
+  return `${subject} in term ${term}, because the logs show that this term has had its election.`;
+}
+
+/**
+ * The part of a run's notice that is no warning.
+ *
+ * @param {Core} core
+ */
+export function noticeOfInferredTerms(core) {
+  const inferred = core.inferred_terms();
+  return inferred && describeInferredTerms(inferred);
+}
+
+/**
  * Opens a text in a core of its own, while the current run continues.
  *
  * @param {Wasm} wasm
@@ -61,7 +82,8 @@ export async function openScenario(wasm, text, travel) {
       core.free();
       return CANCELLED;
     }
-    const notice = [NOTICES[core.replay_check()], ...warnings].join(' ').trim() || undefined;
+    const sentences = [NOTICES[core.replay_check()], ...warnings, noticeOfInferredTerms(core)];
+    const notice = sentences.join(' ').trim() || undefined;
     return { status: 'opened', core, notice };
   } catch (reason) {
     if (!isRefusal(reason)) return { status: 'panicked', panic: reason };

@@ -18,6 +18,15 @@ export const phrases = {
   'Your last session was saved by a newer version of this app, so this version will not open or overwrite it.':
     'Eine neuere Version der Seite hat deine letzte Sitzung gespeichert, daher öffnet und ersetzt diese sie nicht.',
 
+  // Runs that start from given logs.
+  'Given logs': 'Vorgegebene Logs',
+  'The servers start with these logs, and nobody leads yet.':
+    'Die Server beginnen mit diesen Logs, und noch ist keiner Leader.',
+  '# starts in term #, because the logs show that this term has had its election.':
+    '# beginnt in Amtszeit #, denn die Logs zeigen, dass ihre Wahl schon stattgefunden hat.',
+  '# start in term #, because the logs show that this term has had its election.':
+    '# beginnen in Amtszeit #, denn die Logs zeigen, dass ihre Wahl schon stattgefunden hat.',
+
   // Reasons of questions that have no kind of their own.
   "#'s log is #.": 'Die Einträge im Log von # haben die Amtszeiten #.',
   "#'s commitIndex is #.": 'Der commitIndex von # ist #.',
