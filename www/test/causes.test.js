@@ -42,6 +42,16 @@ function read(inquiry) {
 
 const readFresh = ({ app }) => read(new Inquiry(app, ENGLISH));
 
+test('only Raft offers the question who can become leader, and never first', async () => {
+  const labelsAt = async (story) => {
+    const inquiry = new Inquiry((await openAt(story, 1)).app, ENGLISH);
+    read(inquiry);
+    return inquiry.reply.offered.map(({ label }) => label);
+  };
+  assert.ok((await labelsAt('figure_7')).indexOf('Who can become leader?') > 0);
+  assert.ok(!(await labelsAt('paxos_round')).includes('Who can become leader?'));
+});
+
 test('the first question fits the scene', async () => {
   const expected = {
     replication: {

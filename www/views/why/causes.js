@@ -14,7 +14,7 @@ import { entryOf, entryQuestion } from './questions.js';
 import { whyTexts } from './texts/why.js';
 
 /** @import { App } from '../../core/session/app.js' */
-/** @import { AnswerClaim } from '../../core/model/types.js' */
+/** @import { AnswerClaim, View } from '../../core/model/types.js' */
 /** @import { Cause, Reason, WordedAnswer } from './answer.js' */
 /** @import { Future } from './future.js' */
 /** @import { Menu } from './inquiry.js' */
@@ -186,7 +186,7 @@ export class Causes {
       <select aria-label=${this.#words.question} @change=${choose}>
         ${offered.map(option)}
       </select>
-      ${entry ? this.#indexField(entry) : nothing}
+      ${entry ? html`<div class="entry-fields">${this.#indexField(entry)} ${this.#holderField(entry)}</div>` : nothing}
     </div>`;
   }
 
@@ -199,6 +199,30 @@ export class Causes {
     return html`<label>
       ${this.#words.index}
       <input type="number" min="1" required .value=${String(entry.index)} @change=${choose} />
+    </label>`;
+  }
+
+  /**
+   * Logs can differ at an index, and then only a server tells which entry is meant.
+   *
+   * @param {{ index: number, node?: string }} entry
+   */
+  #holderField({ index, node = '' }) {
+    const words = this.#words;
+    const { translate } = this.#options.language;
+    const choose = (/** @type {Event} */ { target }) =>
+      this.#ask(entryQuestion({ index, node: /** @type {HTMLSelectElement} */ (target).value }));
+    // For a server without this entry, the answer would be about that of another server.
+    const option = (/** @type {View['nodes'][number]} */ { id, name, node: log }) =>
+      html`<option value=${id} ?disabled=${log.last_slot < index} .selected=${live(id === node)}>
+        ${translate(name)}
+      </option>`;
+    return html`<label>
+      ${words.holder}
+      <select @change=${choose}>
+        <option value="" .selected=${live(node === '')}>${words.anyHolder}</option>
+        ${this.#app.session.view.nodes.map(option)}
+      </select>
     </label>`;
   }
 

@@ -263,7 +263,9 @@ export class Inquiry {
     const question = chosen ?? suggested[0];
     const words = whyTexts(this.#language.tag);
     const namedView = withTranslatedNames(view, this.#language);
-    const offered = [...new Set([...suggested, question])].map((each) => ({
+    // Only in Raft do the logs decide who can lead.
+    const standing = session.vocabulary.protocol === 'raft' ? ['elections'] : [];
+    const offered = [...new Set([...suggested, ...standing, question])].map((each) => ({
       question: each,
       label: labelOf(each, namedView, words),
     }));

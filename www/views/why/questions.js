@@ -123,6 +123,8 @@ export function labelOf(question, view, words) {
     }
     case 'changes':
       return words.changes;
+    case 'elections':
+      return words.elections;
     case 'violation':
       return words.broken;
     case 'node':

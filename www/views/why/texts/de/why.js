@@ -11,6 +11,7 @@ export const texts = {
   leader: (node) => `Warum ist ${node} Leader?`,
   noLeader: 'Warum gibt es keinen Leader?',
   changes: 'Warum wechselt der Leader?',
+  elections: 'Wer kann Leader werden?',
   broken: 'Warum ist die Garantie verletzt?',
   entryName: (index, node, command) => {
     const entry = node ? `Eintrag ${index} von ${node}` : `Eintrag ${index}`;
@@ -20,6 +21,8 @@ export const texts = {
   safe: (entry) => `Ist ${entry} sicher?`,
   survived: (entry) => `Hat ${entry} überlebt?`,
   index: 'Eintrag',
+  holder: 'von Server',
+  anyHolder: 'egal',
   node: (node) => `Warum ist ${node} in diesem Zustand?`,
   refusal: (node) => `Was hat ${node} abgelehnt, und warum?`,
   waits: (client) => `Warum wartet Client ${client}?`,

@@ -10,6 +10,7 @@ export const texts = {
   leader: (/** @type {string} */ node) => `Why does ${node} lead?`,
   noLeader: 'Why is there no leader?',
   changes: 'Why does the leader change?',
+  elections: 'Who can become leader?',
   broken: 'Why is the guarantee broken?',
   /** @type {(index: number, node?: string, command?: string) => string} */
   entryName: (index, node, command) => {
@@ -20,6 +21,8 @@ export const texts = {
   safe: (/** @type {string} */ entry) => `Is ${entry} safe?`,
   survived: (/** @type {string} */ entry) => `Did ${entry} survive?`,
   index: 'Entry',
+  holder: 'of server',
+  anyHolder: 'any',
   node: (/** @type {string} */ node) => `Why is ${node} in this state?`,
   refusal: (/** @type {string} */ node) => `What did ${node} refuse, and why?`,
   waits: (/** @type {string} */ client) => `Why is client ${client} waiting?`,
