@@ -37,8 +37,8 @@ import { skyForLane, topLane, wiresOf } from './wires.js';
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
  * @property {number} configurationHeight the part of that room for its configuration, in units
  * @property {number} numbersX the middle of the numbers of the rows
- * @property {boolean} isBare whether the logs are long and mostly without commands, so that such an entry shows only
- *   its epoch
+ * @property {boolean} isBare whether the logs are long or given, and mostly without commands, so that such an entry
+ *   shows only its epoch
  * @property {{ size: number, x: number, isBelow: boolean, isOmitted?: boolean }} word where the ground says what it
  *   means: centered beside the logs, or below them and starting at `x`
  * @property {number} minText the size of the smallest text, in units
@@ -155,7 +155,7 @@ const SCROLL_MS = 250;
  * @property {number} [overwritten] how many entries a log loses in the scene: they are shown above it
  * @property {number} [partitions] the highest number of partitions in the scene
  * @property {number} [wireLane] the highest lane of a cut link in the scene
- * @property {boolean} [isBare] whether most entries have no command, so that their epoch says all
+ * @property {boolean} [isBare] as in `Layout`
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
  * @property {import('./configurations.js').Configuration[]} [configurations] those that the nodes show in the scene
  * @property {boolean} [hasCounts] whether a node counts anything in the scene
@@ -166,8 +166,8 @@ const SCROLL_MS = 250;
  */
 
 /**
- * The input of the layout, with the defaults filled in. Here `isBare` means the same as in `Layout`. `isTight` asks for
- * as many rows as can be read, and `omitsWords` gives them the line between the logs and the stores as well.
+ * The input of the layout, with the defaults filled in. `isTight` asks for as many rows as can be read, and
+ * `omitsWords` gives them the line between the logs and the stores as well.
  *
  * @typedef {Room & Required<Content> & { isTall: boolean, isTight?: boolean, omitsWords?: boolean }} Input
  */
@@ -176,6 +176,7 @@ const DEFAULT_CONTENT = {
   overwritten: 0,
   partitions: 1,
   wireLane: 0,
+  isBare: false,
   isJoint: false,
   configurations: [],
   hasStores: false,
@@ -354,9 +355,8 @@ function hasRoomForConfigurations(layout) {
  */
 export function layoutStage(size) {
   const isTall = size.height > size.width;
-  const isBare = Boolean(size.isBare) && size.lastEntry > MAX_TALL_ROWS;
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
-  const input = { ...DEFAULT_CONTENT, ...size, hasCounts: true, isTall, isBare };
+  const input = { ...DEFAULT_CONTENT, ...size, hasCounts: true, isTall };
   const needed = neededRows(input);
   const usual = layoutWithUnit(input, preferredUnit(input));
   const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);
@@ -474,7 +474,12 @@ export function layoutScene(frames, { entries, network }, room) {
     if (until < Infinity) overwritten[node] = (overwritten[node] ?? 0) + 1;
   }
   const allNodes = [...new Set(frames.flatMap(({ nodes }) => nodes))];
+  const lastEntry = Math.max(...allNodes.map(({ last }) => last));
   const noOps = entries.filter(({ entry }) => entry.text === NO_OP);
+  // A leader's no-op is the first entry of its term. Any other one stems from a log that was given as terms.
+  const isGiven = allNodes.some((node) =>
+    node.entries.some(({ text, epoch }, at) => text === NO_OP && epoch.text === node.entries[at - 1]?.epoch.text),
+  );
   const framesWithConfigurations = frames.filter(({ nodes }) => nodes.some(({ configuration }) => configuration));
   const configurations = framesWithConfigurations.flatMap(({ nodes }) => {
     const bandOwner = findBandOwner(nodes);
@@ -483,9 +488,9 @@ export function layoutScene(frames, { entries, network }, room) {
   return layoutStage({
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
-    lastEntry: Math.max(...allNodes.map(({ last }) => last)),
+    lastEntry,
     overwritten: Math.max(0, ...Object.values(overwritten)),
-    isBare: noOps.length > entries.length / 2,
+    isBare: noOps.length > entries.length / 2 && (isGiven || lastEntry > MAX_TALL_ROWS),
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
     hasStores: allNodes.some(({ store }) => store),

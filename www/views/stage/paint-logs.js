@@ -220,7 +220,7 @@ const classesOf = ({ isUp, isOutside }, { entry }) =>
   `entry ${epochClass(entry.epoch)}${isUp && !isOutside ? '' : ' faded'}`;
 
 /**
- * In a long log of epochs, an entry without a command shows only its epoch. Undefined for any other entry.
+ * In a long or given log of epochs, an entry without a command shows only its epoch. Undefined for any other entry.
  *
  * @param {Canvas} canvas
  * @param {StoredEntry['entry']} entry
