@@ -93,6 +93,7 @@
  *   branches: undefined,
  *   share: { text?: string } | undefined,
  *   'open-file': undefined,
+ *   'type-logs': undefined,
  *   embed: undefined,
  *   'qr-code': undefined,
  *   check: CheckRequest | undefined,

@@ -59,6 +59,8 @@ export function moreMenu(app) {
     command(app, words.recover, 'recover-all'),
     ...(view === 'lab' ? [] : ofStage),
     command(app, view === 'lab' ? words.onStage : words.inLab, 'switch-view'),
+    // In a lecture, the new run would take the place of the current part.
+    ...(lecture ? [] : [command(app, words.typeLogs, 'type-logs')]),
     command(app, words.record, 'record'),
     command(app, isLargeText() ? words.ordinaryText : words.largeText, 'large-text', true),
     command(app, isDark() ? words.light : words.dark, 'dark'),

@@ -2,7 +2,7 @@
 
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { NEWER, isNewer } from '../../core/model/formats.js';
-import { withTexts } from '../../core/texts/languages.js';
+import { ENGLISH, withTexts } from '../../core/texts/languages.js';
 import { frontPageRun } from '../front-page/run.js';
 import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';
@@ -93,6 +93,7 @@ export class Views {
       /** @type {HTMLElement} */ (findHeader().querySelector('[data-place="stories"]')).click(),
     );
     app.addPanel('start-over', () => app.load(() => this.#startOver()));
+    app.addPanel('type-logs', () => app.load(() => this.#typeLogs()));
     app.addPanel('stage-rules', () => app.load(() => this.#toggleRules()));
     app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
   }
@@ -226,6 +227,21 @@ export class Views {
     this.#app.update();
     // Lecture halls have bad networks.
     (await this.#loadQuestions()).preload().catch(() => {});
+  }
+
+  async #typeLogs() {
+    const [{ openLogs }] = await Promise.all([import('./dialogs/logs.js').then(withTexts), loadLateStyles()]);
+    const stage = this.#stage;
+    const language = this.#current === 'stage' ? stage.language : ENGLISH;
+    openLogs(find('dialogs'), this.#app, language, async () => {
+      await stage.whenReady();
+      // The Lab's other pictures don't show the logs.
+      if (!stage.isVisible) return void this.#app.show('log');
+      // Otherwise Play would only finish the first scene, in which nothing moves.
+      stage.finishMotion();
+      // On a paused stage the user can crash servers and fire timers before anything else happens.
+      stage.freeze();
+    });
   }
 
   async #record() {

@@ -25,6 +25,7 @@ export const texts = {
   questions: 'Fragen',
   inLab: 'Im Labor öffnen',
   onStage: 'Vom Labor zur Bühne',
+  typeLogs: 'Logs eingeben …',
   record: 'Eine Geschichte aufnehmen',
   largeText: 'Große Schrift',
   ordinaryText: 'Normale Schrift',

@@ -26,6 +26,7 @@ export const texts = {
   questions: 'Questions',
   inLab: 'Open in the Lab',
   onStage: 'Leave the Lab for the stage',
+  typeLogs: 'Type logs…',
   record: 'Record a story',
   largeText: 'Large text',
   ordinaryText: 'Ordinary text',

@@ -56,6 +56,7 @@ export class ClusterPanel {
         <div class="row">
           <button type="button" @click=${this.#chooseRandomSeed}>Random seed</button>
           <button type="submit">Start over</button>
+          ${this.#app.canShow('type-logs') ? html`<button type="button" @click=${this.#typeLogs}>Type logs…</button>` : nothing}
         </div>
         <p id="${this.#app.id}-settings-error" class="error" role="alert">${withCode(this.#error?.text ?? '')}</p>
         <p class="note">${reword(vocabulary.sentence)} ${compared.length > 0 ? COMPARISON_NOTE : nothing}</p>
@@ -115,6 +116,8 @@ export class ClusterPanel {
     event.preventDefault();
     this.#start(/** @type {HTMLFormElement} */ (event.currentTarget));
   };
+
+  #typeLogs = () => this.#app.show('type-logs');
 
   #chooseRandomSeed = (/** @type {Event} */ event) => {
     const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);

@@ -1,0 +1,212 @@
+// The dialog "Type logs": a line per server, from which a paused run starts.
+
+import { html, nothing, render } from 'lit-html';
+import { describeInferredTerms } from '../../../core/session/open-scenario.js';
+import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-logs.js';
+import { withCode } from '../../../core/widgets/code.js';
+import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { logsTexts } from './texts.js';
+
+/** @import { App } from '../../../core/session/app.js' */
+/** @import { Wasm } from '../../../core/session/wasm.js' */
+/** @import { Language } from '../../../core/texts/languages.js' */
+/** @typedef {ReturnType<Wasm['read_logs']>} TypedLogs */
+/** @typedef {TypedLogs['problems'][number]} Problem */
+
+/** In milliseconds. Half-typed lines are often wrong, so the text is checked only when the user pauses. */
+const TYPING_PAUSE = 400;
+const MIN_ROWS = 5;
+/** A longer field would push the button out of reach. No valid text needs that many lines, except for comments. */
+const MAX_ROWS = 40;
+
+class LogsDialog {
+  #app;
+  #language;
+  #words;
+  #onStart;
+  #body;
+  #initial;
+  #text;
+  #logs;
+  /** Why the run could not be opened. */
+  #refusal = '';
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #checkTimer;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   * @param {Language} language
+   * @param {() => unknown} onStart
+   */
+  constructor(host, app, language, onStart) {
+    this.#app = app;
+    this.#language = language;
+    this.#words = logsTexts(language.tag);
+    this.#onStart = onStart;
+    this.#initial = writeCurrentLogs(app.session);
+    this.#text = this.#initial.text;
+    this.#logs = app.session.wasm.read_logs(this.#text);
+    this.#body = openDialog(host, this.#words.title, 'logs', () => clearTimeout(this.#checkTimer));
+  }
+
+  get #field() {
+    return /** @type {HTMLTextAreaElement} */ (this.#body.querySelector('textarea'));
+  }
+
+  open() {
+    this.#render();
+    this.#field.focus();
+    // The first key or paste then replaces an example, and the arrow keys keep it.
+    const { remark } = this.#initial;
+    if (remark && remark !== 'empty') this.#field.select();
+    else this.#goToEndOf(1);
+  }
+
+  /** @param {number} line from 1 */
+  #goToEndOf(line) {
+    const end = this.#text.split('\n', line).join('\n').length;
+    this.#field.focus();
+    this.#field.setSelectionRange(end, end);
+  }
+
+  #check() {
+    clearTimeout(this.#checkTimer);
+    this.#logs = this.#app.session.wasm.read_logs(this.#text);
+    this.#refusal = '';
+    this.#render();
+  }
+
+  #edit = () => {
+    this.#text = this.#field.value;
+    clearTimeout(this.#checkTimer);
+    this.#checkTimer = setTimeout(() => this.#check(), TYPING_PAUSE);
+    this.#render();
+  };
+
+  #startOnCtrlEnter = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) this.#start(event);
+  };
+
+  #start = async (/** @type {Event} */ event) => {
+    event.preventDefault();
+    const app = this.#app;
+    const seenWarnings = this.#warnings;
+    const seenTerms = this.#inferredTerms;
+    this.#check();
+    const { scenario, problems } = this.#logs;
+    const firstError = problems.find(({ severity }) => severity === 'error');
+    if (scenario === undefined) return this.#goToEndOf(firstError?.line ?? 1);
+    // Whoever pastes and starts at once must still see that the state is impossible.
+    if (this.#warnings.some((warning) => !seenWarnings.includes(warning))) return;
+
+    if (await app.open('open', withOpeningScene(app.session.wasm, scenario), { isPaused: true })) {
+      // The run's notice would cover the picture, only to repeat what the dialog has said.
+      const unseenTerms = this.#inferredTerms === seenTerms ? undefined : this.#inferredTerms;
+      app.setFeedback(app.defaultPlace, unseenTerms);
+      closeDialog(this.#body);
+      this.#onStart();
+    } else {
+      this.#refusal = app.feedback('open');
+      app.setFeedback('open');
+      this.#render();
+    }
+  };
+
+  get #warnings() {
+    return this.#logs.problems.filter(({ severity }) => severity === 'warning').map(({ text }) => text);
+  }
+
+  /** The English sentence about the inferred terms, or an empty text. */
+  get #inferredTerms() {
+    const { inferred } = this.#logs;
+    return inferred ? describeInferredTerms(inferred) : '';
+  }
+
+  #render() {
+    const words = this.#words;
+    const { remark, text: initialText } = this.#initial;
+    const isUntouched = this.#text === initialText;
+    const isDoubtful = this.#logs.scenario !== undefined && this.#warnings.length > 0;
+    render(
+      html`<form novalidate @submit=${this.#start}>
+        <label for="logs-text">${words.label}</label>
+        ${this.#editor()}
+        <p id="logs-hint" class="note">${withCode(words.hint)}</p>
+        <p id="logs-remark" role="status">
+          ${remark && isUntouched ? words.remarks[remark] : nothing} ${this.#language.translate(this.#inferredTerms)}
+        </p>
+        <p class="error" role="alert">${withCode(this.#refusal)}</p>
+        <div class="row">
+          <button type="submit" class="primary" aria-keyshortcuts="Control+Enter">
+            ${isDoubtful ? words.startAnyway : words.start}
+          </button>
+          <span class="note">${words.effect}</span>
+        </div>
+      </form>`,
+      this.#body,
+    );
+  }
+
+  /** The field, with line numbers on one side and the problems on the other. */
+  #editor() {
+    const lineCount = this.#text.split('\n').length;
+    const rows = Math.min(MAX_ROWS, Math.max(MIN_ROWS, lineCount + 1));
+    const numbers = Array.from({ length: Math.min(lineCount, rows) }, (_, at) => at + 1);
+    // A text can have any number of headings, and the notes about them would hide an error.
+    const isShown = (/** @type {Problem} */ { severity, line }) => severity !== 'note' || line <= MAX_ROWS;
+    const problems = this.#logs.problems.filter(isShown).sort((one, other) => one.line - other.line);
+    const number = (/** @type {number} */ line) => {
+      const severities = problems.filter((problem) => problem.line === line).map(({ severity }) => `has-${severity}`);
+      return html`<div class=${severities.join(' ')}>${line}</div>`;
+    };
+    // A field that scrolls would move its lines away from their numbers.
+    const scrolls = lineCount > rows;
+    return html`<div class="logs-editor">
+      <div class="logs-field">
+        <div class="logs-numbers" aria-hidden="true">${scrolls ? nothing : numbers.map(number)}</div>
+        <textarea
+          id="logs-text"
+          rows=${rows}
+          wrap="off"
+          spellcheck="false"
+          autocomplete="off"
+          autocapitalize="off"
+          aria-invalid=${this.#logs.scenario === undefined ? 'true' : nothing}
+          aria-describedby="logs-problems logs-remark logs-hint"
+          .value=${this.#initial.text}
+          @input=${this.#edit}
+          @keydown=${this.#startOnCtrlEnter}
+        ></textarea>
+      </div>
+      <div id="logs-problems" role="status">${this.#problemList(problems, scrolls)}</div>
+    </div>`;
+  }
+
+  /**
+   * Each problem begins level with its line, unless those above it need more room. To that end they are wrapped in a
+   * box that is at least as high as the lines above.
+   *
+   * @param {Problem[]} problems in the order of their lines
+   * @param {boolean} scrolls whether the field does, so that its lines have no fixed place
+   */
+  #problemList(problems, scrolls) {
+    /** @type {unknown} */
+    let list = nothing;
+    for (const { line, severity, text } of problems) {
+      list = html`<div class="logs-above" .style="--lines: ${scrolls ? 0 : line - 1}">${list}</div>
+        <p class="has-${severity}">
+          <b>${this.#words.severities[severity]} ${line}:</b> <span lang="en">${withCode(text)}</span>
+        </p>`;
+    }
+    return list;
+  }
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {Language} language
+ * @param {() => unknown} onStart called once the new run has opened
+ */
+export const openLogs = (host, app, language, onStart) => new LogsDialog(host, app, language, onStart).open();
