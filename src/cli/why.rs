@@ -1,15 +1,18 @@
 //! `raft-playground why`: explains a moment of a run.
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use crate::compat::json::with_former_fields;
+use crate::playground::Playground;
 use crate::playground::timeline::Moment;
-use crate::playground::why::{Asked, Explained};
-use crate::scenario::{self, Failure};
+use crate::playground::why::{Asked, Claim, Explained};
+use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
 use clap::Args;
 
 use crate::cli::read_time;
+use crate::host::output::Outputs;
 use crate::host::scenario_file::read_scenario;
 use crate::host::{limits, output};
 
@@ -25,7 +28,7 @@ Questions:
   node n3             why the node is in its current role
   message n1->n3#17   why the message was sent, and what happened to it
   violation           which invariant was violated, and why
-  elections           which nodes would win an election now, and why
+  elections           who can become leader, and who would win an election now
 
 Examples:
   raft-playground why split_vote leader --at 0ms#12
@@ -43,6 +46,9 @@ pub(crate) struct Why {
     /// Moment to explain, such as 250ms or 250ms#312 [default: the end of the run]
     #[arg(long, value_name = "MOMENT")]
     at: Option<String>,
+    /// If the entry is not safe, save a run that overwrites it as a scenario file
+    #[arg(long, value_name = "FILE")]
+    save: Option<PathBuf>,
     /// Print the explanation as a JSON object
     #[arg(long)]
     json: bool,
@@ -52,6 +58,7 @@ impl Why {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         let question: Asked = self.question.join(" ").parse()?;
         let at: Option<Moment> = self.at.as_ref().map(|at| read_time("--at", at)).transpose()?;
+        let save = Outputs::new([&self.file]).optional(&self.save)?;
         let mut run = scenario::Run::new(&read_scenario(&self.file)?)?;
         // A run that fails stops early. The question may be about this moment.
         match limits::play(&mut run, |_| Ok(())) {
@@ -75,8 +82,27 @@ impl Why {
         } else {
             print!("{}", output::shortened(&text(&explained)));
         }
+
+        let overwrite = explained.claims.iter().find(|claim| claim.kind == "can-be-overwritten");
+        match (save, overwrite) {
+            (Some(file), Some(claim)) => file.write(&run_with_schedule(cluster, claim)?.to_string())?,
+            (Some(_), None) => {
+                output::report("nothing was saved, because this answer has no run that overwrites an entry")
+            }
+            (None, Some(_)) if !self.json => println!("\nTo get the run that overwrites it, add `--save FILE`."),
+            (None, _) => {}
+        }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// The run up to the moment of the question, at which it opens, followed by the steps of a claim.
+fn run_with_schedule(mut cluster: Playground, claim: &Claim) -> Result<Scenario, Refused> {
+    let opens_at = Some(cluster.exact_moment());
+    for step in &claim.schedule {
+        cluster.apply(step)?;
+    }
+    Ok(Scenario { opens_at, ..Scenario::from_run(&cluster) })
 }
 
 /// The answer for people.

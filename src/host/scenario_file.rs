@@ -4,12 +4,13 @@ use std::fmt::Display;
 use std::path::Path;
 
 use crate::host::{bug_runs, input, limits, output};
+use crate::playground::inferred_terms;
 use crate::playground::timeline::Moment;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
 use crate::types::did_you_mean;
 
-/// Parses the text of a scenario file, and prints what looks like a mistake in it.
+/// Parses the text of a scenario file, and prints what looks like a mistake in it and which terms are inferred.
 pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
     let name = input::name(file);
     let (scenario, warnings) = Scenario::parse_with_warnings(text).or_else(|error| {
@@ -17,6 +18,9 @@ pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
         Err(Refused(error.in_file(&name)))
     })?;
     warnings.iter().for_each(|warning| warn(warning.in_file(&name)));
+    if let Some(inferred) = inferred_terms(&scenario.settings) {
+        output::report(format!("note: {name}: {inferred}"));
+    }
     Ok(scenario)
 }
 

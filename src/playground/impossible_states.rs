@@ -1,21 +1,54 @@
 //! Finds given states that Raft cannot reach while all disks are intact.
 
 use super::registry::card;
-use crate::playground::settings::Settings;
-use crate::protocol::{InitialMembers, InitialState};
+use crate::playground::settings::{self, Settings};
+use crate::protocol::InitialState;
 use crate::types::{NodeId, NodeSet};
 
 type Node = (NodeId, InitialState);
 
-/// For each rule that the given state breaks, the node to look at and one sentence.
-pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
+/// The number of nodes, if these are the settings of a Raft cluster with given states.
+fn given_cluster_size(settings: &Settings) -> Option<u8> {
     if settings.protocol != "raft" || settings.environment.given.is_empty() {
-        return Vec::new();
+        return None;
     }
     let default = || Some(u64::from(card("raft").ok()?.counts.first()?.value));
-    let count = settings.chosen("num_nodes").or_else(default).and_then(|count| count.try_into().ok()).unwrap_or(0);
-    let Ok(mut nodes) = settings.environment.given_states(count) else { return Vec::new() };
+    settings.chosen("num_nodes").or_else(default)?.try_into().ok()
+}
+
+/// The terms that a run with these settings fills in because the default ones are impossible.
+#[cfg(any(target_arch = "wasm32", feature = "cli"))]
+pub(crate) fn inferred_terms(settings: &Settings) -> Option<settings::InferredTerms> {
+    settings.environment.inferred_terms(given_cluster_size(settings)?)
+}
+
+/// Makes each node without a `term` start in that of its last entry, even if that is impossible.
+pub(crate) fn keep_default_terms(settings: &mut Settings) {
+    if let Some(count) = given_cluster_size(settings) {
+        settings.environment.keep_default_terms(count);
+    }
+}
+
+/// The states from which the nodes start, in order. Empty if none is given.
+fn given_nodes(settings: &Settings) -> Vec<Node> {
+    let states = |count| settings.environment.with_inferred_terms(count).given_states(count).ok();
+    let mut nodes = given_cluster_size(settings).and_then(states).unwrap_or_default();
     nodes.sort_by_key(|(id, _)| *id);
+    nodes
+}
+
+fn as_warning((node, why): (NodeId, String)) -> (NodeId, String) {
+    (node, format!("Raft cannot reach this state: {why}"))
+}
+
+/// The one of the [`impossible_states`] that is about terms.
+pub(crate) fn impossible_terms(settings: &Settings) -> Option<(NodeId, String)> {
+    settings::impossible_terms(&given_nodes(settings)).map(as_warning)
+}
+
+/// For each rule that the given state breaks, the node to look at and one sentence.
+pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
+    let nodes = given_nodes(settings);
     let pairs = || nodes.iter().enumerate().flat_map(|(at, later)| nodes[..at].iter().map(move |first| (first, later)));
     let in_pairs = |rule: fn(&Node, &Node) -> Option<String>| {
         pairs().find_map(|(first, later)| Some((later.0, rule(first, later)?)))
@@ -28,29 +61,14 @@ pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
         in_pairs(different_commits).or_else(|| in_nodes(no_majority)).or_else(|| in_nodes(unsafe_commit)),
         in_pairs(different_members),
         in_nodes(vote_for_outsider).or_else(|| in_nodes(vote_without_candidate)),
+        settings::impossible_terms(&nodes),
     ];
-    found.into_iter().flatten().map(|(node, why)| (node, format!("Raft cannot reach this state: {why}"))).collect()
+    found.into_iter().flatten().map(as_warning).collect()
 }
 
 /// How many entries two logs share from their start.
 fn shared(one: &InitialState, other: &InitialState) -> usize {
     one.slots.iter().zip(&other.slots).take_while(|(one, other)| one == other).count()
-}
-
-/// The term and the index of the last entry, by which votes are decided (§5.4.1).
-fn log_end(state: &InitialState) -> (u64, usize) {
-    (state.slots.last().map_or(0, |(term, _)| *term), state.slots.len())
-}
-
-fn term(state: &InitialState) -> u64 {
-    state.epoch.unwrap_or(log_end(state).0)
-}
-
-/// The members after the first `count` entries, and those of each later change.
-fn members_from(state: &InitialState, count: usize) -> impl Iterator<Item = InitialMembers> {
-    let count = count.max(state.snapshot);
-    let later = state.slots[count..].iter().filter_map(|(_, content)| content.members());
-    std::iter::once(state.members_after(count)).chain(later)
 }
 
 fn log_matching((a, one): &Node, (b, other): &Node) -> Option<String> {
@@ -99,7 +117,7 @@ fn no_majority((id, state): &Node, nodes: &[Node]) -> Option<String> {
     let index = state.commit;
     let ids = holders(state, nodes).map(|(id, _)| *id).collect::<NodeSet>();
     // The leader may have counted the members of a later entry.
-    let mut members = holders(state, nodes).flat_map(|(_, holder)| members_from(holder, index));
+    let mut members = holders(state, nodes).flat_map(|(_, holder)| holder.members_from(index));
     (!members.any(|members| members.is_majority(ids))).then(|| {
         format!("{id}'s commitIndex is {index}, but that entry is only on {ids}, which is not a majority (§5.3)")
     })
@@ -109,7 +127,7 @@ fn unsafe_commit((id, state): &Node, nodes: &[Node]) -> Option<String> {
     let index = state.commit;
     nodes.iter().filter(|(_, other)| shared(state, other) < index).find_map(|(candidate, other)| {
         let members = other.members_after(other.slots.len());
-        let willing = nodes.iter().filter(|(_, voter)| log_end(voter) <= log_end(other)).map(|(id, _)| *id);
+        let willing = nodes.iter().filter(|(_, voter)| voter.log_end() <= other.log_end()).map(|(id, _)| *id);
         let votes = willing.collect::<NodeSet>().and(members.electorate());
         (votes.contains(*candidate) && members.is_majority(votes)).then(|| {
             format!(
@@ -127,21 +145,21 @@ fn different_members((a, one): &Node, (b, other): &Node) -> Option<String> {
     Some(format!(
         "{a} has the members {first} and {b} has {second}, but no entry changes them: write the change into the log, \
          such as `{} members {second}` (§6)",
-        term(other).max(1)
+        other.current_epoch().max(1)
     ))
 }
 
 fn vote_for_outsider((id, state): &Node, nodes: &[Node]) -> Option<String> {
     let candidate = state.vote?;
-    let mut members = nodes.iter().flat_map(|(_, state)| members_from(state, 0));
+    let mut members = nodes.iter().flat_map(|(_, state)| state.members_from(0));
     (!members.any(|members| members.electorate().contains(candidate)))
         .then(|| format!("{id} has voted for {candidate}, which is not a voter in any log (§6)"))
 }
 
 fn vote_without_candidate((id, state): &Node, nodes: &[Node]) -> Option<String> {
     let (candidate, other) = nodes.iter().find(|(id, _)| Some(*id) == state.vote)?;
-    let voted_in = term(state);
-    let own = term(other);
+    let voted_in = state.current_epoch();
+    let own = other.current_epoch();
     let but = match other.vote {
         _ if own < voted_in => format!("is only in term {own}"),
         Some(vote) if own == voted_in && vote != *candidate => format!("has voted for {vote} and not for itself"),

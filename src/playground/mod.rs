@@ -78,7 +78,9 @@ use crate::types::{MessageId, NodeId, Process, Span, Time, read_switch};
 use any_run::AnyRun;
 #[doc(hidden)]
 pub use explanations::Explanations;
-pub(crate) use impossible_states::impossible_states;
+#[cfg(any(target_arch = "wasm32", feature = "cli"))]
+pub(crate) use impossible_states::inferred_terms;
+pub(crate) use impossible_states::{impossible_states, impossible_terms, keep_default_terms};
 
 /// A run of a cluster of any protocol. It can be advanced, changed and inspected, and it can travel through its past;
 /// see [`timeline`].

@@ -42,6 +42,22 @@ impl InitialState {
     pub(crate) fn members_after(&self, count: usize) -> InitialMembers {
         self.slots[self.snapshot..count].iter().rev().find_map(|(_, content)| content.members()).unwrap_or(self.members)
     }
+
+    /// The members after the first `count` slots, and those of each later change.
+    pub(crate) fn members_from(&self, count: usize) -> impl Iterator<Item = InitialMembers> {
+        let count = count.max(self.snapshot);
+        let later = self.slots[count..].iter().filter_map(|(_, content)| content.members());
+        std::iter::once(self.members_after(count)).chain(later)
+    }
+
+    /// The epoch and the index of the last slot, by which Raft decides votes (§5.4.1).
+    pub(crate) fn log_end(&self) -> (u64, usize) {
+        (self.slots.last().map_or(0, |(epoch, _)| *epoch), self.slots.len())
+    }
+
+    pub(crate) fn current_epoch(&self) -> u64 {
+        self.epoch.unwrap_or(self.log_end().0)
+    }
 }
 
 /// Members as people write them: `n1 n2 n3`, `n1 n2 n3 learners n4`, and `n1 n2 n3 | n3 n4 n5` during joint consensus.

@@ -68,7 +68,7 @@ pub use {
     injected_bug::{Bugs, Need},
     invariant::StepActivity,
     mechanism::{Mechanism, StatedRule},
-    reason::{Claims, Topic},
+    reason::{Claims, Topic, UncommittedEntry},
     sentence::listed,
 };
 

@@ -109,6 +109,27 @@ pub enum Topic<'a> {
     /// The timestamp of the last write of a key in a node's copy, and why that wins if a `rival` has a lower one.
     #[doc(hidden)]
     LastWrite { node: NodeId, key: &'a str, rival: Option<(&'a Command, Timestamp)> },
+    /// Which nodes can become leader with the present logs, in `electable`. The first claim names them. Not asked in a
+    /// run with an injected bug.
+    #[doc(hidden)]
+    Electable,
+    /// Why an uncommitted entry stays, if that is certain. Asked only while the assumptions of the protocol hold and
+    /// no node is writing to its disk.
+    #[doc(hidden)]
+    Safe(UncommittedEntry<'a>),
+}
+
+/// The entry of `holder` in a slot, with what the state of the nodes does not show.
+#[derive(Clone, Copy)]
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct UncommittedEntry<'a> {
+    pub(crate) holder: NodeId,
+    pub(crate) slot: u64,
+    /// The last slot that any node has ever known to be committed.
+    pub(crate) committed: u64,
+    /// The epochs of the leaders whose entries or snapshots are in flight.
+    pub(crate) terms_in_flight: &'a [u64],
 }
 
 /// Orders writes without a log: a counter, and the node that has taken the write.
@@ -151,6 +172,8 @@ pub(crate) enum Point {
     // Why no node leads.
     /// No node is able to win. The most basic obstacle is stated first.
     ElectionObstacle,
+    /// Which nodes can win with the present logs.
+    Electable,
     LearnersRunning,
     NoCandidate,
     /// How far a candidate has come.
@@ -177,6 +200,8 @@ pub(crate) enum Point {
 
     // Why an entry is committed, or not.
     NeverOverwritten,
+    /// It is not committed, but cannot be overwritten either.
+    Safe,
     /// These acceptors have chosen a command, but no process knows that.
     Chosen(NodeSet),
     /// These nodes can neither commit nor abort it.

@@ -243,7 +243,7 @@ const MAX_TIMEOUT_WIDENINGS: u8 = 7;
 
 /// The membership changes on a disk: the members at the end of the snapshot, or else the first members, and each change
 /// from there on.
-fn stored_membership(id: NodeId, config: &Config, disk: &Disk) -> MembershipLog {
+pub(super) fn stored_membership(id: NodeId, config: &Config, disk: &Disk) -> MembershipLog {
     let (start, members) = if let Some(snapshot) = &disk.snapshot {
         (snapshot.index, snapshot.members)
     } else if let Some(given) = disk.given() {

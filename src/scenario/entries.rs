@@ -155,6 +155,9 @@ impl Reader<'_> {
     fn finish(mut self, format: u64) -> Result<Scenario, EntryError> {
         let settings = &mut self.scenario.settings;
         format::turn_off_later_rules(settings, format);
+        if format < format::INFERRED_TERMS {
+            playground::keep_default_terms(settings);
+        }
 
         let has_default_traffic =
             self.script.is_none() && self.traffic.is_none() && settings.requests_per_client.is_none();

@@ -4,7 +4,10 @@ use crate::playground::settings::Settings;
 use crate::scenario::{Entry, EntryError, ErrorLocation};
 
 /// The format that this version writes, and the newest that it reads. No other code repeats the number.
-pub(crate) const FORMAT: u64 = 6;
+pub(crate) const FORMAT: u64 = 7;
+
+/// The first format in which the missing terms of given nodes are inferred from all logs.
+pub(super) const INFERRED_TERMS: u64 = 7;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.
 /// To add one, raise [`FORMAT`].

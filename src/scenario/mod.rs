@@ -67,6 +67,8 @@ mod seek;
 mod tidy;
 mod trial;
 #[cfg(target_arch = "wasm32")]
+mod typed_logs;
+#[cfg(target_arch = "wasm32")]
 mod undo;
 #[cfg(target_arch = "wasm32")]
 mod undo_groups;
@@ -83,6 +85,8 @@ pub(crate) use format::FORMAT;
 pub(crate) use parts::find_parts;
 pub use run::{Observer, Run};
 pub use run_state::Failure;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use typed_logs::TypedLogs;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
 pub(crate) use warnings::input_warnings;
 #[doc(hidden)]

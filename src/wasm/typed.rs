@@ -3,7 +3,8 @@
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::scenario::input_warnings;
+use crate::playground::inferred_terms;
+use crate::scenario::{TypedLogs, input_warnings};
 use crate::sim::TypedRequest;
 use crate::types::{self, Span, Text};
 use crate::wasm::{Playground, plain, refuse};
@@ -15,6 +16,14 @@ extern "C" {
         typescript_type = "{ operation: string, key: string, value?: string, client?: string, to?: string, by?: string, warning?: string } | undefined"
     )]
     pub type JsTypedRequest;
+    /// The nodes without a given term, and the term in which they start.
+    #[wasm_bindgen(typescript_type = "{ term: number, nodes: string[] } | undefined")]
+    pub type JsInferredTerms;
+    /// What typed logs say.
+    #[wasm_bindgen(
+        typescript_type = "{ lines: number[], problems: { line: number, severity: 'error' | 'warning' | 'note', text: string }[], inferred?: { term: number, nodes: string[] }, scenario?: string }"
+    )]
+    pub type JsTypedLogs;
 }
 
 #[wasm_bindgen]
@@ -24,6 +33,27 @@ impl Playground {
     pub fn step_warning(&self, step: &str) -> Option<String> {
         input_warnings::in_step(step, self.run.cluster())
     }
+
+    /// The terms that this run has inferred from its given logs; `undefined` if every node starts in its default or
+    /// given term.
+    ///
+    /// # Errors
+    ///
+    /// None: the result has only plain data, which always converts to JavaScript.
+    pub fn inferred_terms(&self) -> Result<JsInferredTerms, JsError> {
+        plain(&inferred_terms(self.run.cluster().settings()))
+    }
+}
+
+/// Reads a log per line, such as `n1: 1 1 2`. Returns the line of each node, the problems with their lines, and a
+/// scenario file unless one of them is an error. Lines count from 1.
+///
+/// # Errors
+///
+/// None: the result has only plain data, which always converts to JavaScript.
+#[wasm_bindgen]
+pub fn read_logs(text: &str) -> Result<JsTypedLogs, JsError> {
+    plain(&TypedLogs::read(text))
 }
 
 /// Reads a request such as `x=1`, `x=?` or `put c2 x 1 to n3`; `undefined` if the text is none.

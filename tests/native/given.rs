@@ -1,5 +1,6 @@
 //! Runs that start from a given state, and the warnings about states that Raft cannot reach.
 
+use raft_playground::check::InvariantChecker;
 use raft_playground::kv::Command;
 use raft_playground::raft::{Config, Entry, Members, Raft};
 use raft_playground::scenario::Scenario;
@@ -9,6 +10,7 @@ use raft_playground::types::{LogIndex, NodeId, Span, Time};
 use crate::common::cli::{empty_folder, run, stderr, write_file};
 use crate::common::clusters::{play, run_with_faults, scenario, start};
 use crate::common::random::Random;
+use crate::common::random_logs::{given_logs, random_logs};
 
 /// A file with three nodes, in which `; ` separates the lines of the script and those of the table `given`.
 fn file(given: &str, script: &str) -> String {
@@ -105,6 +107,11 @@ fn a_state_that_raft_cannot_reach_gets_a_warning_and_runs() {
         ("n1.members = 'n1 n2'; n1.term = 1; n1.vote = 'n3'", "n1 has voted for n3, which is not a voter in any log"),
         ("n1.term = 2; n1.vote = 'n3'", "n1 has voted for n3 in term 2, but n3 is only in term 0"),
         ("n1.term = 2; n1.vote = 'n3'; n3.term = 2; n3.vote = 'n1'", "n1 has voted for n3 in term 2, but n3 has voted"),
+        ("n1.log = '2'; n2.term = 1; n3.term = 1", "n1 has an entry of term 2, but no majority has reached that term"),
+        (
+            "n1.log = '2'; n2.term = 2; n3.term = 1",
+            "n1 has an entry of term 2, but n3 can win that term again with the votes of n2 n3",
+        ),
     ] {
         let (said, _) = warnings("impossible-states", &file(given, "at 1s"));
         assert!(said.contains(&format!("Raft cannot reach this state: {why}")), "{given}: {said}");
@@ -163,7 +170,88 @@ fn a_state_of_a_real_run_gets_no_warning_and_keeps_the_guarantees() {
             with_changes += usize::from(text.contains(" members "));
             with_commits += usize::from(text.matches("commit = 0").count() < 5);
             assert_eq!(warnings("real-states", &text), (String::new(), true), "seed {seed}:\n{text}");
+
+            let is_kept = |line: &&str| !line.starts_with("term = ") && !line.starts_with("vote = ");
+            let without_terms = text.lines().filter(is_kept).collect::<Vec<_>>().join("\n");
+            let (said, passes) = warnings("real-states", &without_terms);
+            assert!(passes && !said.contains("warning"), "seed {seed}: {said}\n{without_terms}");
         }
     }
     assert!(with_changes > 0 && with_commits > 0, "{with_changes} {with_commits}");
+}
+
+const FIGURE_7: [&[u64]; 7] = [
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6],
+    &[1, 1, 1, 4],
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+    &[1, 1, 1, 4, 4, 4, 4],
+    &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+];
+
+fn start_terms(text: &str) -> Vec<u64> {
+    let view = start(&scenario(text)).cluster().view(None);
+    view.nodes.iter().map(|card| card.node.epoch.as_ref().map_or(0, |epoch| epoch.number)).collect()
+}
+
+#[test]
+fn missing_terms_are_inferred_only_if_the_default_is_impossible() {
+    for (given, terms) in [
+        ("n1.log = '1 2'; n2.log = '1 2'; n3.log = '1'", [2, 2, 1]),
+        ("n1.log = '1 2'; n2.log = '1'", [2, 2, 2]),
+        ("n1.log = '1 2'; n2.log = '1'; n2.term = 5", [2, 5, 0]),
+        // n2 has not voted in term 2, so n3 could win that term again.
+        ("n1.log = '1 2'; n2.log = '1'; n2.term = 2; n3.log = '1'", [2, 2, 2]),
+        ("n1.log = '1 2'; n2.log = '1'; n2.term = 2; n2.vote = 'n1'; n3.log = '1'", [2, 2, 1]),
+        ("n1.log = '1 2'; n1.members = 'n1 n2'", [2, 2, 0]),
+    ] {
+        assert_eq!(start_terms(&file(given, "at 0ms")), terms, "{given}");
+    }
+}
+
+#[test]
+fn format_7_infers_the_terms_of_figure_7_and_earlier_formats_warn() {
+    let logs = given_logs(&FIGURE_7.map(<[u64]>::to_vec));
+    let text = format!("script = '''\ncrash n1\ntimeout n2\nwhen leader n2\nput c1 x 1 to n2\nat 1s\n'''\n{logs}");
+    let (said, passes) = warnings("inferred-terms", &text);
+    assert!(passes && !said.contains("warning"), "{said}");
+    assert!(said.contains("n1, n2, n3, n4, n6 and n7 start in term 7, because"), "{said}");
+
+    // Saving an old run again writes the newest format, which must not change its terms.
+    let old = format!("format = 6\n{text}");
+    let mut old_run = start(&scenario(&old));
+    assert!(old_run.play(&mut |_| ()).is_err());
+    assert_eq!(old_run.cluster().hash(), 0xc31a_f458_573b_a78e, "the hash that format 6 gave this run");
+    for text in [old, Scenario::from_run(old_run.cluster()).to_string()] {
+        assert_eq!(start_terms(&text), [6, 6, 4, 6, 7, 4, 3]);
+        let (said, passes) = warnings("default-terms", &text);
+        assert!(!passes && said.contains("n5 has an entry of term 7, but no majority has reached that term"), "{said}");
+    }
+}
+
+#[test]
+fn random_logs_without_terms_get_no_warning_and_keep_the_guarantees() {
+    for seed in 0..60 {
+        let mut random = Random::new(seed);
+        let count = 2 + random.below(6);
+        let logs = random_logs(&mut random, count, 5);
+        let text = format!("seed = {seed}\ntraffic = true\nscript = 'at 0ms'\n{}", given_logs(&logs));
+        assert!(!warnings("random-logs", &text).0.contains("warning"), "{text}");
+
+        // Whoever campaigns first must not win a term that the logs already have.
+        let last_term = logs.iter().flatten().copied().max().unwrap_or(0);
+        for id in 1..=count {
+            let script = format!("script = '''\ntimeout n{id}\nsettle\n'''\n{}", given_logs(&logs));
+            let view = play(&scenario(&script)).cluster().view(None);
+            let card = &view.nodes[id - 1];
+            assert!(!card.is_leader() || card.node.epoch.as_ref().unwrap().number > last_term, "{script}");
+        }
+
+        let mut cluster = Cluster::<Raft>::new(scenario(&text).settings.setup().unwrap());
+        let mut checker = InvariantChecker::default();
+        run_with_faults(&mut cluster, Time::START + Span::secs(3), |cluster| {
+            checker.check(cluster).unwrap_or_else(|violation| panic!("{violation:?}: {text}"));
+        });
+    }
 }

@@ -35,6 +35,8 @@ readonly NATIVE_REST_FILTERS=(
   why::experiments::known_causes::
   why::experiments::planted::
   why::experiments::random_runs::
+  why::given_logs::an_entry_that_is_called_safe_in_a_random_run
+  why::given_logs::the_model_checker
   why::oracle::
 )
 

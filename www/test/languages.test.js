@@ -124,7 +124,7 @@ async function documentedKinds(section) {
 /**
  * Claims that quote an event or a text of the protocol, and those of questions that the stage never asks or rewords.
  */
-const CLAIMS_NOT_TRANSLATED = ['event', 'note', 'rule', 'no-violation', 'would-win', 'would-lose'];
+const CLAIMS_NOT_TRANSLATED = ['event', 'note', 'rule', 'no-violation'];
 
 test('every claim that the stage can show has a translation, which uses only values that its kind has', async () => {
   const documented = new Map(await documentedKinds('claims'));

@@ -29,6 +29,12 @@ const ADVICE = {
   exam: 'Keep this list in the first lines of the exam in each language, as rules_N with this number, next to the new rules.',
 };
 
+/** Released targets whose result was wrong, each with its corrected meaning. docs/upgrading.md lists them. */
+const CORRECTED = new Map([
+  // The followers were in terms that no majority could be in after the election of term 7.
+  ['scene figure_7 0a', '9d4c2b34'],
+]);
+
 const hashOf = (value) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 8);
 
 const namesIn = async (folder, extension) =>
@@ -108,7 +114,7 @@ export function findChanges(recorded, current, renamed = RENAMED_QUESTIONS) {
     const [kind, lesson, ...words] = name.split(' ');
     const question = kind === 'question' ? currentName(lesson, words.join(' '), renamed) : undefined;
     const now = meanings.get(question ? `question ${lesson} ${question}` : name);
-    if (now === meaning || question === '') return [];
+    if (now === (CORRECTED.get(name) ?? meaning) || question === '') return [];
     return `“${name}”${note ? ` (${note})` : ''} ${now === undefined ? 'is gone' : 'has changed'}. ${ADVICE[kind]}`;
   });
 }

@@ -49,17 +49,9 @@ const SPELLINGS = {
   'with dashes for missing entries': 'S1 1 1 2\nS2 1 1 -\nS3 1 – –',
   'with comments and blank lines': '# Exam 2\n\n  n1: 1 1 2  # leader\n\nn2: 1 1\nn3: 1\n\n',
   'with non-breaking spaces': 'S1\u00a01\u00a01\u00a02\nS2\u00a01\u00a01\nS3\u00a01',
-};
-
-for (const [name, text] of Object.entries(SPELLINGS)) {
-  test(`logs are read ${name}`, () => {
-    assert.deepEqual(logsOf(text), ['1 1 2', '1 1', '1']);
-    assert.deepEqual(problemsOf(text, 'warning'), []);
-  });
-}
-
-/** What `read_logs` still rejects or misreads. */
-const MISSING_SPELLINGS = {
+  'with full-width punctuation': 'n1：1，1，2\nn2：1，1\nn3：1',
+  'with a tab at the end': 'S1 1 1 2\t\nS2 1 1\t\nS3 1\t',
+  'with other names of two words': 'Knoten 1\t1\t1\t2\nKnoten 2\t1\t1\nKnoten 3\t1',
   'with names of two words and only spaces': 'Server 1  1 1 2\nServer 2  1 1\nServer 3  1',
   'below the heading of the paper': 'log index 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1',
   'below the heading of a sheet': 'Server\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3\t1',
@@ -68,13 +60,12 @@ const MISSING_SPELLINGS = {
     '| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |',
 };
 
-for (const [name, text] of Object.entries(MISSING_SPELLINGS)) {
-  test(`logs are read ${name}`, { todo: true }, () => assert.deepEqual(logsOf(text), ['1 1 2', '1 1', '1']));
+for (const [name, text] of Object.entries(SPELLINGS)) {
+  test(`logs are read ${name}`, () => {
+    assert.deepEqual(logsOf(text), ['1 1 2', '1 1', '1']);
+    assert.deepEqual(problemsOf(text, 'warning'), []);
+  });
 }
-
-test('an empty first cell is a gap', { todo: true }, () => {
-  assert.match(problemsOf('S1,,1,2', 'error').join(), /^1: entry 1 is missing/);
-});
 
 test('a log can be empty', () => {
   for (const line of ['n3:', 'n3', 'n3: -', 'n3: []', 'n3: (empty)', 'n3\t\t']) {
@@ -90,12 +81,14 @@ test('each server knows its line, and a note says how other names and headings a
 });
 
 test('an error names its line, and leaves no scenario', () => {
-  const seventeen = Array.from({ length: 17 }, (_, at) => `n${at + 1}: 1`).join('\n');
+  const ten = Array.from({ length: 10 }, (_, at) => `n${at + 1}: 1`).join('\n');
   const errors = [
     ['', /^1: type one line per server/],
     [' \n# nothing\n', /^1: type one line per server/],
     ['n1: 1\nn2: 1 2 1', /^2: entry 3 has term 1, after term 2/],
     ['S1\t1\t\t2', /^1: entry 2 is missing/],
+    ['S1,,1,2', /^1: entry 1 is missing/],
+    ['S1\t\t1\t2', /^1: entry 1 is missing/],
     ['S1 1,,2', /^1: entry 2 is missing/],
     ['S1 1 - 2', /^1: entry 2 is missing/],
     ['n1: 0 1', /^1: `0` is not a term/],
@@ -103,12 +96,12 @@ test('an error names its line, and leaves no scenario', () => {
     ['n1: 1 1.5', /^1: `1.5` is not a term/],
     ['n1: 1 <b>x</b>', /^1: `<b>x<\/b>` is not a term/],
     [`n1: ${'9'.repeat(30)}`, /^1: /],
-    ['n1: 1\nn2: 18446744073709551615', /^2: /],
+    ['n1: 1\nn2: 9007199254740993', /^2: .* is not a term/],
     ['n1: 1\nn3: 1', /^2: server 2 has no line/],
     ['n1: 1\nN1: 1', /^2: line 1 is also named/],
     ['n1: 1\nS1: 1', /^2: server 1 has two lines/],
     ['\t1\t2\t3\nS1\t1\t1\t2', /^1: this line names no server/],
-    [seventeen, /^17: too many servers/],
+    [ten, /^10: too many servers/],
     ['n1: 1\n'.repeat(100_000), /^1: this text is too long/],
   ];
   for (const [text, expected] of errors) {
@@ -126,6 +119,7 @@ test('every wrong line is reported at once', () => {
 test('terms without spaces and impossible states get a warning, and can still start', () => {
   const warnings = [
     ['n1: 1\nn2: 112\nn3: 1', /^2: .*112/],
+    ['S1 (term 3): 1\nS2: 1', /^1: `S1 term 3` is taken for a name/],
     ['n1: 1 2 3\nn2: 1 1 3\nn3: 1', /^[12]: .*Log Matching/],
   ];
   for (const [text, expected] of warnings) {

@@ -160,6 +160,11 @@ impl Environment {
         self.given.iter().any(|(_, disk)| given::is_extended(disk))
     }
 
+    /// The given disk of a node, which is added if there is none.
+    pub(super) fn given_disk(&mut self, id: NodeId) -> &mut InitialDisk {
+        entry(&mut self.given, id)
+    }
+
     /// The states in which the nodes of a cluster start, in any order.
     pub(crate) fn given_states(&self, count: u8) -> Result<Vec<(NodeId, InitialState)>, SettingsError> {
         given::states(&self.given, count)

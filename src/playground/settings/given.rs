@@ -16,6 +16,8 @@ const PREFIX: &str = "given ";
 const CHANGE: &str = "change";
 /// The entries that a snapshot has replaced are made up, one by one.
 const MAX_SNAPSHOT: usize = 100_000;
+/// Far more than any run reaches, and small enough that later terms do not overflow.
+pub(crate) const MAX_TERM: u64 = 1_000_000_000;
 
 type Slot = (u64, Command);
 
@@ -39,9 +41,8 @@ pub(super) fn change(command: &Command) -> Option<&str> {
 
 /// Parses a term.
 pub(super) fn epoch(text: &str) -> Result<u64, String> {
-    // Far more than any run reaches, and small enough that later terms do not overflow.
-    let epoch = text.parse().ok().filter(|epoch| *epoch <= 1_000_000_000);
-    epoch.ok_or_else(|| format!("`{text}` is not a term: expected a whole number up to 1000000000"))
+    let epoch = text.parse().ok().filter(|epoch| *epoch <= MAX_TERM);
+    epoch.ok_or_else(|| format!("`{text}` is not a term: expected a whole number up to {MAX_TERM}"))
 }
 
 /// Parses the members of an entry.

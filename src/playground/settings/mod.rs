@@ -5,9 +5,16 @@
 
 mod environment;
 mod given;
+mod given_terms;
 
 pub use environment::Environment;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use given::MAX_TERM;
+#[cfg(any(target_arch = "wasm32", feature = "cli"))]
+pub(crate) use given_terms::InferredTerms;
+pub(super) use given_terms::impossible_terms;
 
+use std::borrow::Cow;
 use std::fmt;
 
 use crate::protocol::{ADDED_RULES, FromSizes, ProcessKind, Protocol, ProtocolOption};
@@ -174,8 +181,17 @@ impl Settings {
             setup.client.overwrite();
         }
         setup.traffic = self.traffic;
-        self.environment.apply_to(&mut setup)?;
+        self.environment_for(P::node_count(&setup.protocol)).apply_to(&mut setup)?;
         Ok(setup)
+    }
+
+    /// The environment of a cluster of `count` nodes. Only Raft's rules say which given terms are possible.
+    fn environment_for(&self, count: u8) -> Cow<'_, Environment> {
+        if self.protocol == "raft" {
+            self.environment.with_inferred_terms(count)
+        } else {
+            Cow::Borrowed(&self.environment)
+        }
     }
 
     /// Applies the preset, the options and the injected bugs.

@@ -105,6 +105,8 @@ pub(crate) struct Account {
     pub leading_facts: Vec<Finding>,
     /// In the order in which it happened.
     pub mechanism: Vec<Finding>,
+    /// Follows the mechanism, but is never in the main part.
+    pub details: Vec<Finding>,
     /// The events that matter. If there are too many, the first ones are listed.
     pub events: Vec<usize>,
     /// The events in which the user has cost a leader its role. The record shows that these are causes, but an
@@ -123,6 +125,7 @@ impl Account {
             opening: vec![headline],
             leading_facts: Vec::new(),
             mechanism: Vec::new(),
+            details: Vec::new(),
             events: Vec::new(),
             leader_faults: Vec::new(),
             repeats_causes: false,

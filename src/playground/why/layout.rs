@@ -37,10 +37,12 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
     let mut mechanism = mechanism_in_order(run, account);
     mechanism.retain(|finding| !(is_event(finding) && is_named_cause(finding)));
 
-    let is_told = |fact: &Finding| account.opening.iter().chain(&mechanism).any(|told| told.covers(fact));
+    let told = [&account.opening[..], &mechanism, &account.details].concat();
+    let is_told = |fact: &Finding| told.iter().any(|told| told.covers(fact));
     let is_in_chain = |fact: &Finding| past.chain.iter().any(|link| fact.only_quotes(link.steps));
     let mut details = facts.list.clone();
     details.retain(|fact| !is_named_cause(fact) && !is_told(fact) && !is_in_chain(fact));
+    details.splice(..0, account.details.iter().cloned());
 
     let mut claims = wording::claims(run, &account.opening);
     claims.extend_from_slice(&results.verdict);

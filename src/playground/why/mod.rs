@@ -14,7 +14,8 @@
 //!
 //! A run does not store its past. `Playground::explanations` replays the last steps and makes a `Record` of them.
 //! Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and messages in flight
-//! make that easy to get wrong: it has to happen in a copy of the cluster.
+//! make that easy to get wrong: it has to happen in a copy of the cluster. That it cannot needs a proof, which only the
+//! protocol can give.
 //!
 //! | files | job |
 //! | --- | --- |

@@ -70,6 +70,7 @@ impl Finding {
             VotesSplit { .. } => {
                 matches!(fact, Tally { .. } | Stated(Point::RivalCandidates | Point::Campaign | Point::NoCandidate, _))
             }
+            NotCommitted { .. } => matches!(fact, NotCommitted { .. }),
             NextTimeout { .. } => fact.makes(Point::NoCandidate),
             Superseded { .. } => matches!(fact, CommitIndex { .. }),
             Discarded { .. } => {

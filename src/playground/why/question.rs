@@ -41,7 +41,7 @@ pub enum Question {
     Message(MessageId),
     /// `violation`: what led to the first violation?
     Violation,
-    /// `elections`: would each node win an election now?
+    /// `elections`: who can become leader, and would each node win an election now?
     Elections,
 }
 

@@ -85,7 +85,8 @@ fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
 
 /// Whether a fact is too general or too long for a question.
 fn is_aside(fact: &Finding) -> bool {
-    let is_about_future = matches!(fact, Possible { .. } | NoOverwriteFound { .. } | OtherEntry { .. });
+    let is_about_future =
+        matches!(fact, Possible { .. } | NoOverwriteFound { .. } | OtherEntry { .. } | Stated(Point::Safe, _));
     is_about_future || matches!(fact, RuleOfEvent(_) | Follows { .. } | Unexamined { .. })
 }
 

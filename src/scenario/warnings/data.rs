@@ -16,7 +16,7 @@ enum Operand {
     Value,
 }
 
-pub(super) fn in_log(log: &str, given: &Environment) -> Option<String> {
+pub(crate) fn in_log(log: &str, given: &Environment) -> Option<String> {
     let in_entry = |entry: &str| {
         let command = read_command(entry.split_whitespace().collect::<Vec<_>>().get(1..)?)?;
         in_data(command.key(), command.value())

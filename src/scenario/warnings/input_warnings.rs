@@ -7,7 +7,7 @@ use crate::playground::settings::Settings;
 use crate::scenario::Line;
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use super::short_forms::in_request_field;
+pub(crate) use super::{data::in_log, short_forms::in_request_field};
 
 /// The warnings about a step that is typed for this cluster, as one text.
 pub(crate) fn in_step(typed: &str, cluster: &Playground) -> Option<String> {

@@ -15,7 +15,7 @@ mod times;
 mod workload;
 
 use crate::playground::settings::{Settings, TomlString};
-use crate::playground::{self, ProtocolCard, impossible_states};
+use crate::playground::{self, ProtocolCard, impossible_states, impossible_terms};
 use crate::scenario::entries::script_lines;
 use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
 use crate::types::fold_name;
@@ -64,12 +64,13 @@ pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError
         }
     }
 
-    if !is_saved {
-        for (node, why) in impossible_states(&scenario.settings) {
-            let table = format!("given.{node}.");
-            let entry = entries.iter().position(|entry| Settings::respell_name(&entry.name).starts_with(&table));
-            found.push(EntryError { entry, location: ErrorLocation::Name, why });
-        }
+    // Earlier releases chose impossible terms by themselves, so the author of a saved run may not know of them.
+    let settings = &scenario.settings;
+    let impossible = if is_saved { Vec::from_iter(impossible_terms(settings)) } else { impossible_states(settings) };
+    for (node, why) in impossible {
+        let table = format!("given.{node}.");
+        let entry = entries.iter().position(|entry| Settings::respell_name(&entry.name).starts_with(&table));
+        found.push(EntryError { entry, location: ErrorLocation::Name, why });
     }
     if found.len() > MAX_WARNINGS {
         found.truncate(MAX_WARNINGS);

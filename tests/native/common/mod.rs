@@ -13,6 +13,7 @@ pub(crate) mod paxos;
 pub(crate) mod platform_hashes;
 pub(crate) mod raft_tla;
 pub(crate) mod random;
+pub(crate) mod random_logs;
 pub(crate) mod round_trip;
 pub(crate) mod seeded;
 pub(crate) mod settings;

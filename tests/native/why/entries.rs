@@ -24,7 +24,7 @@ fn a_stale_leader_can_still_append_and_then_win() {
     // Entry 1 of term 2 is in every log that could win now. But n5 still leads term 3.
     let given = ["n1", "n2", "n3", "n4"]
         .map(|node| format!("[given.{node}]\nterm = 2\nlog = '{}'\n", if node < "n3" { "2" } else { "" }));
-    let script = "partition n1 n2 | n3 n4 n5\ntimeout n5\nsettle\ntimeout n5\nsettle\nexpect term n5 = 3\nexpect leader n5\n\
+    let script = "partition n1 n2 | n3 n4 n5\ntimeout n5\nsettle\nexpect term n5 = 3\nexpect leader n5\n\
                   partition n1 n2 n3 n4 | n5\ntimeout n1\nsettle\ntimeout n1\nsettle\nexpect leader n1\nexpect log n4 = 2";
     let run = play(&scenario(&format!("num_nodes = 5\nnoop = false\nscript = '''\n{script}\n'''\n{}", given.concat())))
         .into_cluster();

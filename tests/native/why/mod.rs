@@ -6,6 +6,7 @@ mod elections;
 mod entries;
 mod errors;
 mod experiments;
+mod given_logs;
 mod openings;
 mod oracle;
 mod transcripts;

@@ -10,7 +10,7 @@ export const MAX_LETTERS = 300;
 /** The claims that say whether an entry is safe. */
 const VERDICTS = [
   ...['committed', 'discarded', 'superseded', 'differs-from-committed', 'lost', 'replaced'],
-  ...['can-be-overwritten', 'no-overwrite-found', 'no-entry'],
+  ...['safe', 'can-be-overwritten', 'no-overwrite-found', 'no-entry'],
 ];
 /** These claims would take the room of the reason. */
 const ASIDES = ['can-be-committed', 'other-entry'];

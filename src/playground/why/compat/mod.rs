@@ -52,7 +52,10 @@ pub(super) fn claims(
                 note_lag(run, &mut facts, diagnosis, run.node(id), slot);
             }
         }
-        Asked::About(Question::Entry { .. }) => note_lack_of_leader(run, &mut facts),
+        Asked::About(Question::Entry { .. }) => {
+            note_search_despite_proof(run, &mut facts);
+            note_lack_of_leader(run, &mut facts);
+        }
         Asked::About(Question::Elections) => {
             note_other_verdicts(run, &mut facts);
             note_lack_of_leader(run, &mut facts);
@@ -78,7 +81,7 @@ fn has_claim_of(shown: &Finding, fact: &Finding) -> bool {
     match (shown, fact) {
         (Finding::LeadsSince { node, .. }, Finding::Leads(leader)) => node == leader,
         // An answer has only one of each, and the one that is shown may have a further value.
-        (_, Finding::NoLeader { .. } | Finding::LeaderWithoutMajority { .. }) => {
+        (_, Finding::NoLeader { .. } | Finding::LeaderWithoutMajority { .. } | Finding::NotCommitted { .. }) => {
             discriminant(shown) == discriminant(fact)
         }
         _ => shown == fact,
@@ -143,6 +146,17 @@ fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
         facts.add(cite::rule_for(run, Mechanism::CheckQuorum));
     }
     Some(())
+}
+
+// ---------------------------------------------------------------------------------------------------- entries
+
+/// Programs expect the result of the search for an overwrite, even if the entry is proven to be safe.
+fn note_search_despite_proof(run: &Run<'_>, facts: &mut Facts) {
+    if facts.states(Point::Safe)
+        && let Some(Finding::NotCommitted { node, entry, .. }) = find!(facts, NotCommitted { .. })
+    {
+        facts.add(questions::search_for_overwrite(run, node, &entry));
+    }
 }
 
 // ---------------------------------------------------------------------------------------------------- links and lag

@@ -1,6 +1,6 @@
-//! `elections`: would each node win an election now?
+//! `elections`: who can become leader, and would each node win an election now?
 //!
-//! Many rules decide this: who is reachable, whose log is newer, who has voted already, pre-vote, priorities. So
+//! The protocol answers the first from the logs. Many rules decide the second: who is reachable, whose log is newer, who has voted already, pre-vote, priorities. So
 //! nothing is computed here. In a copy of the cluster the election timer of the node fires, and all messages arrive.
 
 use crate::playground::view::NodeCard;
@@ -10,7 +10,7 @@ use crate::playground::why::source::{RefusedSupport, TriedElection};
 use crate::playground::why::subjects::no_leader;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::view::Shape;
-use crate::protocol::{Point, Statement, Topic, Value, node_id};
+use crate::protocol::{Claims, Point, Statement, Topic, Value, node_id};
 use crate::types::NodeSet;
 
 /// How an election would end for a node that started one now.
@@ -34,13 +34,18 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 
     let lossy = faults::has_lossy_link(run);
     let slow = facts.states(Point::TimeoutTooShort);
+    let has_caveats = !facts.list.is_empty();
     let mut has_winner = false;
+    let mut losers = NodeSet::EMPTY;
     let mut too_slow = Vec::new();
     for card in candidates(run).iter().map(|id| run.node(id)) {
         let (prospect, reasons) = candidacy(run, card);
         match prospect {
             Prospect::LeadsAlready => {}
-            Prospect::Loses => facts.add(Finding::WouldLose(card.id)),
+            Prospect::Loses => {
+                facts.add(Finding::WouldLose(card.id));
+                losers.insert(card.id);
+            }
             Prospect::Wins(supporters) => {
                 facts.add(Finding::WouldWin { node: card.id, lossy, slow });
                 has_winner = true;
@@ -55,12 +60,56 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
         facts.cite(reasons.events);
     }
 
-    let mut account =
-        if is_stuck(run, &facts, has_winner) { no_leader::account(run, &facts) } else { verdicts_account(run, &facts) };
+    let is_stuck = is_stuck(run, &facts, has_winner);
+    let mut account = if is_stuck { no_leader::account(run, &facts) } else { verdicts_account(run, &facts) };
+    if let Some(by_logs) = electable_by_logs(run) {
+        let is_decided_by_logs = !has_caveats && by_logs.electable.and(losers).is_empty();
+        let mut standings = Facts::from(by_logs).list;
+        let headline = standings.remove(0);
+        if is_stuck {
+            account.opening.insert(0, headline);
+            facts.add_all(standings);
+        } else {
+            put_standings_first(run, &mut account, headline, standings, is_decided_by_logs);
+        }
+    }
     // Each verdict on a node needs its reason, even if that is a cause too.
     account.repeats_causes = true;
     facts.add_all(too_slow);
     Diagnosis { facts, account }
+}
+
+/// Which nodes can become leader, if the protocol tells that from the logs. An injected bug may have changed its rules.
+fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
+    let is_bug = |breach: &Finding| matches!(breach, Finding::UnsafeOption { option, .. } if option == "bug");
+    if run.breaches?.iter().any(is_bug) {
+        return None;
+    }
+    Some(run.source.claims(Topic::Electable)).filter(|claims| !claims.list.is_empty())
+}
+
+/// Makes an account of verdicts begin with what the logs allow. If that decides the elections, the verdicts only repeat
+/// it, and become details.
+fn put_standings_first(
+    run: &Run<'_>,
+    account: &mut Account,
+    headline: Finding,
+    standings: Vec<Finding>,
+    is_decided_by_logs: bool,
+) {
+    let mut verdicts = std::mem::replace(&mut account.opening, vec![headline]);
+    verdicts.append(&mut account.mechanism);
+    if !is_decided_by_logs {
+        account.mechanism = verdicts;
+        account.details = standings;
+        return;
+    }
+
+    let mut stopped = Facts::default();
+    faults::note_stopped(run, &mut stopped, run.all_nodes());
+    account.tell_all(stopped.list);
+    account.tell_all(standings);
+    account.details = verdicts;
 }
 
 /// The nodes that ever try to lead.

@@ -16,6 +16,7 @@ mod violation;
 
 pub(super) use changes::{is_over, last_stretch, note_stretch};
 pub(super) use elections::{Prospect, candidacy, candidates};
+pub(super) use entry::search_for_overwrite;
 pub(super) use request::{notable_wait, tell_setback};
 
 use super::diagnosis::Diagnosis;

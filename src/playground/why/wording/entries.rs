@@ -46,15 +46,21 @@ pub(super) fn committed_by(run: &Run<'_>, commit: Commit, slot: u64, inherited: 
     )
 }
 
-pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot) -> Sentence {
+pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Option<bool>) -> Sentence {
+    let verdict = match safe {
+        Some(true) => ", but it is safe",
+        Some(false) => ", and it is not safe",
+        None => "",
+    };
     let epoch = &entry.epoch.text;
     claim!(
         "not-committed"(slot = entry.index, node, command = entry.text, epoch),
-        "{node}'s {} {slot}, `{command}`{}, is not {}.",
+        "{node}'s {} {slot}, `{command}`{}, is not {}{}.",
         noun(run),
         if epoch.is_empty() { String::new() } else { format!(" from {} {epoch}", run.words.epoch) },
         // Acceptors can have chosen a command without any process knowing it.
-        if run.source.decides_slots_separately() { "known to be chosen" } else { "committed" }
+        if run.source.decides_slots_separately() { "known to be chosen" } else { "committed" },
+        verdict
     )
 }
 

@@ -38,6 +38,7 @@ pub(super) fn claim(run: &Run<'_>, finding: &Finding) -> Claim {
             claim.values.add("at", at);
         }
         Finding::LeaderWithoutMajority { command: Some(command), .. } => claim.values.add("command", command),
+        Finding::NotCommitted { safe: Some(safe), .. } => claim.values.add("safe", safe),
         Finding::Possible { future, .. } => claim.schedule = future.steps.iter().map(ToString::to_string).collect(),
         _ => {}
     }

@@ -438,7 +438,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
 
         // Entries that are not.
         NoEntry(slot) => claim!("no-entry"(slot), "No node has {} {slot}.", noun),
-        NotCommitted { node, ref entry } => entries::not_committed(run, node, entry),
+        NotCommitted { node, ref entry, safe } => entries::not_committed(run, node, entry, safe),
         OtherEntry { node, nodes, slot, ref command } => claim!(
             "other-entry"(node, slot, nodes, command),
             "{nodes} {} another {} {slot}, `{command}`.",

@@ -1,6 +1,7 @@
 //! The claims that "Why?" makes about the rules of Raft. `playground::explain` adds crashes, cut links and delays.
 
 mod entries;
+mod logs;
 mod members;
 mod no_leader;
 mod replicas;
@@ -32,6 +33,8 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
                  wins a later term."
             ),
         ),
+        Topic::Safe(entry) => _ = logs::safe(state, entry, out),
+        Topic::Electable => logs::electable(state, out),
         Topic::HeldRequest(client, seq) => requests::held(state, (client, seq), out),
         Topic::Busy(node) => requests::busy(state, node, out),
         Topic::LostData(node) => entries::lost_data(state, node, out),

@@ -18,6 +18,8 @@ use super::frames::{Frame, NodeState};
 pub(super) enum Promise {
     /// A slot keeps its committed entry.
     Stays(u64),
+    /// These nodes keep the entry with this digest.
+    Kept { slot: u64, holders: NodeSet, digest: String },
     /// The entry with this digest is not committed in a slot.
     NeverCommitted(u64, String),
     /// If a process learns a command for this slot, it is the one with this digest.
@@ -308,6 +310,12 @@ impl History {
                     view.nodes.iter().any(has_it)
                         && view.nodes.iter().all(|card| card.node.applied < *slot || has_it(card))
                 }),
+                Promise::Kept { slot, holders, digest } => {
+                    let view = self.run.view_without_messages(Some(*slot));
+                    holders.iter().map(|id| &view.nodes[id.index()]).all(|card| {
+                        card.node.first_slot > *slot || slot_of(card, *slot).is_some_and(|own| own.digest == *digest)
+                    })
+                }
                 Promise::NeverCommitted(slot, digest) => {
                     let view = self.run.view_without_messages(Some(*slot));
                     view.nodes.iter().all(|card| {

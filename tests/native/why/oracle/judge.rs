@@ -125,6 +125,7 @@ impl<'a> Judge<'a> {
     fn verdict(&mut self) -> Option<bool> {
         self.judge_entry()
             .or_else(|| self.judge_future())
+            .or_else(|| self.judge_logs())
             .or_else(|| self.judge_state())
             .or_else(|| self.judge_rule())
             .or_else(|| self.judge_past())
@@ -184,7 +185,7 @@ impl<'a> Judge<'a> {
         &self.view.nodes[self.get::<NodeId>(name).index()]
     }
 
-    fn promise(&mut self, promise: Promise) -> bool {
+    pub(super) fn promise(&mut self, promise: Promise) -> bool {
         if !self.history.promises.contains(&promise) {
             self.history.promises.push(promise);
         }
@@ -216,7 +217,9 @@ impl<'a> Judge<'a> {
                 committed.is_some_and(|digest| digest.zip(asked).is_none_or(|(digest, asked)| asked.digest == digest))
             }
             "not-committed" => {
+                let proof = |safe: bool| self.other_claim(&[if safe { "safe" } else { "can-be-overwritten" }]);
                 committed.is_none()
+                    && self.optional("safe").is_none_or(|safe| proof(safe).is_some())
                     && own().is_some_and(|own| own.text == self.text("command") && own.epoch.text == self.text("epoch"))
             }
             "no-overwrite-found" => committed.is_none(),

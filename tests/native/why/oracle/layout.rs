@@ -70,7 +70,8 @@ impl Judge<'_> {
             // The others begin with whichever fact comes first.
             _ => return true,
         };
-        headlines.contains(&self.answer.claims[0].kind)
+        // The answer to `elections` names the possible winners before anything else.
+        self.answer.claims.iter().find(|claim| claim.kind != "can-lead").is_some_and(|it| headlines.contains(&it.kind))
     }
 
     fn explains_missing_leader(&self) -> bool {

@@ -12,6 +12,7 @@ mod judge;
 mod lag;
 mod layout;
 mod links;
+mod logs;
 mod mechanisms;
 mod notes;
 mod reach;

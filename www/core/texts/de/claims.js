@@ -289,6 +289,24 @@ export const claims = {
       values,
       { granted: 'Dafür', refused: REFUSED, silent: 'Noch ohne Antwort' },
     )}`,
+  'can-lead': ({ nodes }) => {
+    if (count(nodes) === 0) return 'So wie es steht, kann kein Server Leader werden.';
+    return `Mit diesen Logs ${count(nodes) > 1 ? 'können' : 'kann nur'} {nodes} Leader werden.`;
+  },
+  'could-lead': ({ nodes }) =>
+    `Wenn alle Server liefen und verbunden wären, ${count(nodes) > 1 ? 'könnten' : 'könnte'} {nodes} Leader werden.`,
+  'possible-votes': ({ nodes, votes, wins }) => {
+    const can = count(nodes) > 1 ? 'können jeweils' : 'kann';
+    const ballots = `${wins ? '' : 'nur '}die ${count(votes) > 1 ? 'Stimmen' : 'Stimme'}`;
+    return `{nodes} ${can} ${ballots} von {votes} bekommen, also ${wins ? 'eine' : 'keine'} Mehrheit.`;
+  },
+  'up-to-date-rule':
+    'Ein Server stimmt nur für ein Log, das mindestens so aktuell ist wie seines: Zuerst zählt die letzte Amtszeit, dann die Länge.',
+  'would-win': ({ lossy, slow }) => {
+    const withoutLoss = lossy ? 'keine Nachricht verloren ginge und ' : '';
+    return `{node} würde eine Wahl${slow ? '' : ' jetzt'} gewinnen, wenn ${withoutLoss}kein Timer vorher abliefe.`;
+  },
+  'would-lose': '{node} würde eine Wahl jetzt nicht gewinnen.',
   'would-support': ({ votes }) =>
     count(votes) === 0
       ? '{node} braucht keinen anderen Server.'
@@ -343,7 +361,17 @@ export const claims = {
   // Entries.
   committed: ({ replacement }) =>
     replacement ? 'An seiner Stelle ist ein anderer Eintrag {slot} bestätigt.' : 'Eintrag {slot} ist bestätigt.',
-  'not-committed': 'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt.',
+  'not-committed': ({ safe }) => {
+    const verdict = safe ? ', aber sicher' : ' und nicht sicher';
+    return `Eintrag {slot} von {node}, \`{command}\`, ist nicht bestätigt${safe === undefined ? '' : verdict}.`;
+  },
+  safe: ({ nodes, everywhere }) => {
+    const condition = 'solange die Platten ihre Daten behalten';
+    if (everywhere) return `Jeder Server hat ihn, also auch jeder künftige Leader, ${condition}.`;
+    const guards =
+      count(nodes) > 1 ? 'einer von {nodes}, deren Logs aktueller sind' : '{nodes}, dessen Log aktueller ist';
+    return `Ohne ihn gewinnt kein Server eine neue Wahl, ${condition}: Zu jeder Mehrheit gehört ${guards} als jedes Log ohne ihn.`;
+  },
   superseded:
     'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt: An seiner Stelle ist ein anderer bestätigt.',
   'differs-from-committed':

@@ -6,6 +6,8 @@ mod commit;
 mod committed;
 mod uncommitted;
 
+pub(crate) use uncommitted::search_for_overwrite;
+
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::{EntryFate, Search};
 use crate::playground::why::mechanisms::{faults, progress};

@@ -2,14 +2,14 @@
 //! waiting for, and who can still commit it.
 
 use super::{discard_account, note_lacking, possible};
-use crate::playground::view::NodeCard;
 use crate::playground::view::lookup::holders_of;
+use crate::playground::view::{MessageCard, NodeCard};
 use crate::playground::why::futures::EntryFate;
 use crate::playground::why::mechanisms::{cite, election, faults, ideas, progress, reach, replicas, timeouts};
 use crate::playground::why::subjects::overwrite;
 use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, LeaderTerm, Proposal, Run, Situation};
-use crate::protocol::view::Slot;
-use crate::protocol::{Mechanism, Point};
+use crate::protocol::view::{Shape, Slot};
+use crate::protocol::{Mechanism, Point, Topic, UncommittedEntry};
 use crate::types::{NodeId, NodeSet};
 
 pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
@@ -30,8 +30,8 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     if is_chosen {
         note_other_entries(run, &mut facts, holder, entry);
     } else {
-        facts.add(Finding::NotCommitted { node: holder, entry: entry.clone() });
-        safety = search_for_overwrite(run, holder, entry);
+        facts.add(Finding::NotCommitted { node: holder, entry: entry.clone(), safe: None });
+        safety = proof_of_safety(run, holder, slot).or_else(|| search_for_overwrite(run, holder, entry));
         facts.add(safety.clone());
     }
     facts.add_all(ideas::blocked(run, same_command(run, entry)));
@@ -111,8 +111,23 @@ fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Sl
     }
 }
 
+/// The protocol's argument that the entry of `holder` is never overwritten, if it has one.
+fn proof_of_safety(run: &Run<'_>, holder: NodeId, slot: u64) -> Option<Finding> {
+    let is_writing = run.view.nodes.iter().any(|card| card.unflushed > 0);
+    if is_writing || !run.assumptions_hold() {
+        return None;
+    }
+    let changes_log = |message: &&MessageCard| {
+        message.lost.is_none() && !message.reply && matches!(message.shape, Shape::Square | Shape::Block)
+    };
+    let epochs = run.view.messages.iter().filter(changes_log).filter_map(|message| message.epoch.as_ref());
+    let terms_in_flight: Vec<u64> = epochs.map(|epoch| epoch.number).collect();
+    let entry = UncommittedEntry { holder, slot, committed: run.view.committed, terms_in_flight: &terms_in_flight };
+    Facts::from(run.source.claims(Topic::Safe(entry))).list.pop()
+}
+
 /// `None` for a protocol without an election timer, with which the search makes a node lead.
-fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
+pub(crate) fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
     run.words.main_timer?;
     possible(run, node, entry, EntryFate::Overwritten).or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))
 }
@@ -122,7 +137,12 @@ fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, saf
     let slot = entry.index;
     let proposal = run.record.proposal_of(entry);
     let appended = proposal.map(|proposal| proposal.event);
-    let headline = Finding::NotCommitted { node, entry: entry.clone() };
+    let safe = match safety {
+        Some(Finding::Stated(Point::Safe, _)) => Some(true),
+        Some(Finding::Possible { .. }) => Some(false),
+        _ => None,
+    };
+    let headline = Finding::NotCommitted { node, entry: entry.clone(), safe };
     let mut account = Account::since(run, appended, Situation::Ordinary("uncommitted"), headline);
 
     // The leader that could commit it may be another node than the one in question.
