@@ -85,7 +85,13 @@ impl Why {
 
         let overwrite = explained.claims.iter().find(|claim| claim.kind == "can-be-overwritten");
         match (save, overwrite) {
-            (Some(file), Some(claim)) => file.write(&run_with_schedule(cluster, claim)?.to_string())?,
+            (Some(file), Some(claim)) => {
+                let command = file.run_command().filter(|_| !self.json);
+                file.write(&run_with_schedule(cluster, claim)?.to_string())?;
+                if let Some(command) = command {
+                    println!("\nSee the entry being overwritten with: {command}");
+                }
+            }
             (Some(_), None) => {
                 output::report("nothing was saved, because this answer has no run that overwrites an entry")
             }

@@ -99,7 +99,9 @@ impl TypedLogs {
                 break;
             }
             let log = read_log(terms).unwrap_or_else(|why| {
-                self.report(line, Severity::Error, why);
+                let hint =
+                    if name.is_empty() { " (if the line begins with a server's number, add a colon)" } else { "" };
+                self.report(line, Severity::Error, why + hint);
                 String::new()
             });
             rows.push(Row { line, name: name.join(" "), log });
@@ -137,8 +139,11 @@ impl TypedLogs {
             return;
         }
 
-        for row in rows.iter().filter(|row| numbers_in(&row.name).count() > 1) {
-            let why = format!("`{}` is taken for a name, so only its first number counts", excerpt(&row.name));
+        for row in rows.iter().filter(|row| row.has_remark()) {
+            let why = format!(
+                "`{}` is only a name: every server starts as a running follower, and you can crash it afterward",
+                excerpt(&row.name)
+            );
             self.report(row.line, Severity::Warning, why);
         }
         rows.sort_by_key(Row::number);
@@ -185,6 +190,12 @@ impl Row {
     /// The first number in the name, unless that is 0.
     fn number(&self) -> Option<usize> {
         numbers_in(&self.name).next()?.parse().ok().filter(|number| *number > 0)
+    }
+
+    /// Whether anything follows that number, as in `S1 (crashed)`.
+    fn has_remark(&self) -> bool {
+        let from_number = self.name.trim_start_matches(|c: char| !c.is_ascii_digit());
+        from_number.contains(|c: char| !c.is_ascii_digit())
     }
 }
 

@@ -41,7 +41,9 @@ test('typed logs start a paused run that can be asked about and shared', async (
   await expect(answer).toContainText(/n2.s entry 3.*not safe/);
   await button(page, 'Show me').first().click();
   await expect(page.locator('.explanation .future')).toContainText('overwrites entry 3');
+  await expect(page.locator('.lab .sentence')).toBeVisible();
   await button(page, 'Back to my branch').click();
+  await expect.poll(() => readView(page, 'steps')).toBe(0);
 
   await button(await openSection(page, 'Cluster'), 'Type logs…').click();
   await expect(field).toHaveValue(LOGS);

@@ -53,7 +53,7 @@ export async function planSite() {
   // Regular expressions in which a dot is only a dot.
   const patterns = [
     '(index|frame|test|404).html',
-    '(style|late|site|overview|picture|lab|plots|break|learn|test).css',
+    '(style|late|site|overview|picture|lab|plots|break|learn|handout|test).css',
     '(main|first-paint|worker|theme|footer|gallery|test|raft-playground|frame|frame-error|sim).js',
     `(learn|results|sliders|practice|practice-${language}).js`,
     '(latest-view|open-story|register-worker|service-worker).js',

@@ -55,7 +55,6 @@ const SPELLINGS = {
   'with names of two words and only spaces': 'Server 1  1 1 2\nServer 2  1 1\nServer 3  1',
   'below the heading of the paper': 'log index 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1',
   'below the heading of a sheet': 'Server\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3\t1',
-  'with a remark after a name': 'S2 (leader): 1 1\nS1: 1 1 2\nS3: 1',
   'as a Markdown table':
     '| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |',
 };
@@ -91,6 +90,7 @@ test('an error names its line, and leaves no scenario', () => {
     ['S1\t\t1\t2', /^1: entry 1 is missing/],
     ['S1 1,,2', /^1: entry 2 is missing/],
     ['S1 1 - 2', /^1: entry 2 is missing/],
+    ['1\t1\n2\t1', /^2: .*add a colon/],
     ['n1: 0 1', /^1: `0` is not a term/],
     ['n1: 1 -2', /^1: `-2` is not a term/],
     ['n1: 1 1.5', /^1: `1.5` is not a term/],
@@ -119,7 +119,7 @@ test('every wrong line is reported at once', () => {
 test('terms without spaces and impossible states get a warning, and can still start', () => {
   const warnings = [
     ['n1: 1\nn2: 112\nn3: 1', /^2: .*112/],
-    ['S1 (term 3): 1\nS2: 1', /^1: `S1 term 3` is taken for a name/],
+    ['S2 (crashed): 1\nS1: 1', /^1: `S2 crashed` is only a name/],
     ['n1: 1 2 3\nn2: 1 1 3\nn3: 1', /^[12]: .*Log Matching/],
   ];
   for (const [text, expected] of warnings) {

@@ -45,12 +45,15 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
     details.splice(..0, account.details.iter().cloned());
 
     let mut claims = wording::claims(run, &account.opening);
-    claims.extend_from_slice(&results.verdict);
+    let (causes, deferred_causes) =
+        results.verdict.split_at(if account.defers_causes { 0 } else { results.verdict.len() });
+    claims.extend_from_slice(causes);
     let essential = claims.len();
     claims.extend(wording::claims(run, &mechanism));
     claims.extend(results.advice.clone());
     let details_from = count_fitting(&claims, MAX_WORDS).max(essential);
 
+    claims.extend_from_slice(deferred_causes);
     claims.extend(wording::claims(run, &details));
     claims.extend_from_slice(&results.details);
     Layout { claims, details_from, shown: [account.opening.clone(), mechanism, details].concat() }

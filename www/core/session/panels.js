@@ -69,6 +69,7 @@
  *   'stage-diagram': undefined,
  *   ring: { node: string },
  *   'single-steps': undefined,
+ *   columns: undefined,
  *   compare: undefined,
  *   comparison: { protocols: string[] },
  *   search: SearchRequest,

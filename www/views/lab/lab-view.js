@@ -129,6 +129,7 @@ export class LabView {
       ...this.#sections.map(addSection),
       // The columns tell whole scenes, and move the run to cut them.
       app.addPanel('single-steps', () => this.picture === 'columns' && this.choosePicture('ring')),
+      app.addPanel('columns', () => this.choosePicture('columns')),
       app.addPanel('comparison', ({ protocols }) => this.compare(protocols)),
       ...(app.canShow('header') ? [app.addPanel('compare', () => app.show('header', { field: 'beside' }))] : []),
     ];

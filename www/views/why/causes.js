@@ -143,7 +143,7 @@ export class Causes {
    * @param {AnswerClaim} claim
    * @param {HTMLElement} button
    */
-  #showFuture(claim, button) {
+  async #showFuture(claim, button) {
     const { question, answer } = this.#inquiry.reply ?? {};
     if (!question || !answer) return;
     const { playElsewhere } = this.#options;
@@ -153,7 +153,10 @@ export class Causes {
     this.#app.show('single-steps');
     // On a phone the picture, in which it all happens, is above the screen by now.
     button.closest('.lab')?.querySelector('.cluster')?.scrollIntoView({ block: 'nearest' });
-    playUntilInput(future, button);
+    await playUntilInput(future, button);
+    // The ring, which can play single steps, draws no logs.
+    const isAtEnd = future === this.#inquiry.shownFuture && future.position === future.length;
+    if (isAtEnd && claim.kind === 'can-be-overwritten') this.#app.show('columns');
   }
 
   // ------------------------------------------------------------------------------------------------ templates

@@ -163,10 +163,15 @@ fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, saf
     let has_lost_copies = proposal.is_some_and(|proposal| !replicas::lost_copies(run, proposal).is_empty());
     let is_slow = run.is_notable(run.view.now.since(account.began.at));
     let is_on_majority = run.view.unmet_quorum(node, holders).is_none() && !facts.states(Point::CopiesMissing);
-    if (is_cut_off || has_lost_copies || is_slow) && !is_on_majority {
+    let is_stuck = (is_cut_off || has_lost_copies || is_slow) && !is_on_majority;
+    if is_stuck {
         account.situation = Situation::Uncommitted(EntryName::of(entry));
         account.began = run.overdue_since(appended);
-        account.tell(safety);
+    }
+    // A fault can delay the commit of a given entry, but is not why that entry is safe or unsafe.
+    account.defers_causes = proposal.is_none() && run.record.is_complete;
+    if is_stuck && !account.defers_causes {
+        account.mechanism.splice(..0, safety);
     } else {
         account.opening.extend(safety);
     }
