@@ -93,7 +93,7 @@ impl Why {
                 }
             }
             (Some(_), None) => {
-                output::report("nothing was saved, because this answer has no run that overwrites an entry")
+                output::report("nothing was saved, because this answer has no run that overwrites an entry");
             }
             (None, Some(_)) if !self.json => println!("\nTo get the run that overwrites it, add `--save FILE`."),
             (None, _) => {}

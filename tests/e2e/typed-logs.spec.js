@@ -39,9 +39,13 @@ test('typed logs start a paused run that can be asked about and shared', async (
   await page.getByRole('spinbutton', { name: 'Entry' }).fill('3');
   await page.keyboard.press('Enter');
   await expect(answer).toContainText(/n2.s entry 3.*not safe/);
+  await page.evaluate(() => {
+    const { setTimeout } = window;
+    window.setTimeout = (run, pause) => setTimeout(run, Math.min(pause, 50));
+  });
   await button(page, 'Show me').first().click();
   await expect(page.locator('.explanation .future')).toContainText('overwrites entry 3');
-  await expect(page.locator('.lab .sentence')).toBeVisible();
+  await expect(page.locator('.lab')).toHaveAttribute('data-picture', 'columns');
   await button(page, 'Back to my branch').click();
   await expect.poll(() => readView(page, 'steps')).toBe(0);
 

@@ -1,7 +1,8 @@
 //! `elections`: who can become leader, and would each node win an election now?
 //!
-//! The protocol answers the first from the logs. Many rules decide the second: who is reachable, whose log is newer, who has voted already, pre-vote, priorities. So
-//! nothing is computed here. In a copy of the cluster the election timer of the node fires, and all messages arrive.
+//! The protocol answers the first from the logs. Many rules decide the second: who is reachable, whose log is newer,
+//! who has voted already, pre-vote, priorities. So nothing is computed here. In a copy of the cluster the election
+//! timer of the node fires, and all messages arrive.
 
 use crate::playground::view::NodeCard;
 use crate::playground::why::finding::{LaterReason, TriedRefusal};
