@@ -166,17 +166,23 @@ fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
     }
 }
 
-/// A new scenario format changes all IDs, so this test fixes one. Stored revisions keep theirs, see the next test.
+impl Program {
+    /// A new scenario format changes all IDs, so tests of recorded IDs fix one. Stored revisions keep theirs.
+    pub(in crate::addons::room) fn id_in_format_6(mut self, kind: Kind) -> String {
+        let current = format!("format = {}\n", crate::scenario::FORMAT);
+        for part in &mut self.parts {
+            part.text = format!("format = 6\n{}", part.text.strip_prefix(&current).unwrap());
+        }
+        self.id(kind)
+    }
+}
+
 #[test]
 fn the_id_is_the_sha_256_of_the_canonical_form() {
     let id_in_format_6 = |kind: Kind, text: &str| {
-        let (mut program, _) = read(text).unwrap();
+        let (program, _) = read(text).unwrap();
         assert_eq!(program.id(kind), id(text));
-        let current = format!("format = {}\n", crate::scenario::FORMAT);
-        for part in &mut program.parts {
-            part.text = format!("format = 6\n{}", part.text.strip_prefix(&current).unwrap());
-        }
-        program.id(kind)
+        program.id_in_format_6(kind)
     };
 
     // printf 'format = 6\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::addons::room::SavedRoom;
-use crate::addons::room::wire::File;
+use crate::addons::room::wire::{DefinitionKind, File};
 
 const STORY: &str = r#"title = "Mine"
 num_nodes = 3
@@ -115,6 +115,7 @@ fn the_id_of_a_slide_ignores_its_layout_and_nothing_else() {
 /// A release without slides has computed these IDs.
 #[test]
 fn a_lecture_without_slides_keeps_its_id() {
+    let id = |lecture: &str| program(lecture).id_in_format_6(DefinitionKind::Lecture);
     assert_eq!(id(MINE), "4e1635b0d44b566af7a71ddb4341e5deafe730a167735eec98e9c364c959ad0e");
     assert_eq!(
         id(&format!("{MINE}skip = [3]\n{QUESTION}")),
