@@ -115,7 +115,11 @@ fn the_id_of_a_slide_ignores_its_layout_and_nothing_else() {
 /// A release without slides has computed these IDs.
 #[test]
 fn a_lecture_without_slides_keeps_its_id() {
-    let id = |lecture: &str| program(lecture).id_in_format_6(DefinitionKind::Lecture);
+    let id = |lecture: &str| {
+        // An ID covers the lecture as it was applied, before it got its file's name as a title.
+        let applied = Program { title: String::new(), ..program(lecture) };
+        applied.id_in_format_6(DefinitionKind::Lecture)
+    };
     assert_eq!(id(MINE), "4e1635b0d44b566af7a71ddb4341e5deafe730a167735eec98e9c364c959ad0e");
     assert_eq!(
         id(&format!("{MINE}skip = [3]\n{QUESTION}")),
