@@ -66,6 +66,17 @@ fn a_client_that_is_refused_learns_why() {
     master.participant(&code, "anna");
 }
 
+/// Whether a message has a field or a type named `runs`, other than in the picture's `carried_slots`.
+fn has_runs(value: &serde_json::Value) -> bool {
+    match value {
+        serde_json::Value::Object(fields) => {
+            fields.iter().any(|(name, field)| name == "runs" || (name != "carried_slots" && has_runs(field)))
+        }
+        serde_json::Value::Array(items) => items.iter().any(has_runs),
+        other => other == "runs",
+    }
+}
+
 #[test]
 fn guests_cannot_steer_and_get_no_secrets() {
     let master = Master::start(&["ten_minutes"]);
@@ -92,9 +103,11 @@ fn guests_cannot_steer_and_get_no_secrets() {
         }
         assert_eq!(guest.latest["room"], presenter.latest["room"]);
         let heard = json!(guest.received).to_string();
-        for secret in [&master.key, "\"notes\"", "\"overview\"", "\"graded\"", "\"counts\"", "\"runs\""] {
+        for secret in [&master.key, "\"notes\"", "\"overview\"", "\"graded\"", "\"counts\""] {
             assert!(!heard.contains(secret), "{secret}");
         }
+        // The entries that a message carries are also called `runs`, but they are part of the picture.
+        assert!(guest.received.iter().all(|message| !has_runs(message)), "saved runs");
     }
     let poll = &presenter.latest["room"]["poll"];
     let answer = json!({ "do": "answer", "poll": poll["id"], "choices": [poll["choices"][0]] });
