@@ -172,8 +172,6 @@ pub(crate) enum Point {
     // Why no node leads.
     /// No node is able to win. The most basic obstacle is stated first.
     ElectionObstacle,
-    /// Which nodes can win with the present logs.
-    Electable,
     LearnersRunning,
     NoCandidate,
     /// How far a candidate has come.

@@ -235,7 +235,8 @@ fn split_name(line: &str) -> (&str, &str) {
     for word in line.split_inclusive(is_padding) {
         let text = word.trim_end_matches(is_padding);
         let begins_log = text.starts_with(|c: char| c.is_ascii_digit() || c == '-') || is_one_of(&BLANKS, text);
-        if begins_log && !text.is_empty() && !is_one_of(&["server ", "node "], &line[..end]) {
+        let name_awaits_number = is_one_of(&["server ", "node "], &line[..end]);
+        if begins_log && !text.is_empty() && !name_awaits_number {
             break;
         }
         if text.contains(|c: char| c.is_ascii_digit()) || word.ends_with(SEPARATORS) {

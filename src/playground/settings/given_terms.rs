@@ -39,6 +39,7 @@ impl Environment {
             return None;
         }
         let states = self.given_states(count).ok()?;
+        // Default terms that are possible stay as they are.
         impossible_terms(&states)?;
 
         // Raising only a majority would not do: without its votes, one of the others could still win this term.

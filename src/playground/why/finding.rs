@@ -21,9 +21,7 @@ pub(crate) enum Finding {
     Quoted(Box<Quote>),
     RuleOfEvent(Rule),
     Tested(Box<Claim>),
-    Unexamined {
-        before: Time,
-    },
+    Unexamined { before: Time },
 
     // Machines and links.
     Down(NodeSet),
@@ -31,81 +29,25 @@ pub(crate) enum Finding {
     Writing(NodeSet),
     SlowDisk(NodeId),
     ClocksDrift(NodeSet),
-    SlowLink {
-        from: NodeId,
-        to: NodeId,
-    },
-    LinkCut {
-        from: Process,
-        to: Process,
-    },
-    LinkLossy {
-        from: Process,
-        to: Process,
-        loss: Ratio,
-    },
-    LinksLossy {
-        node: NodeId,
-        nodes: NodeSet,
-        loss: Ratio,
-    },
+    SlowLink { from: NodeId, to: NodeId },
+    LinkCut { from: Process, to: Process },
+    LinkLossy { from: Process, to: Process, loss: Ratio },
+    LinksLossy { node: NodeId, nodes: NodeSet, loss: Ratio },
     NetworkLossy(Ratio),
-    CutOff {
-        node: NodeId,
-        nodes: NodeSet,
-    },
-    CannotHear {
-        node: NodeId,
-        nodes: NodeSet,
-    },
-    CannotSend {
-        node: NodeId,
-        nodes: NodeSet,
-    },
+    CutOff { node: NodeId, nodes: NodeSet },
+    CannotHear { node: NodeId, nodes: NodeSet },
+    CannotSend { node: NodeId, nodes: NodeSet },
 
     // Messages. `message` is the type of a message, such as `AppendEntries`.
-    MessageSent {
-        id: MessageId,
-        message: &'static str,
-        at: Time,
-    },
-    MessageDuplicated {
-        id: MessageId,
-        at: Time,
-    },
-    MessageContent {
-        id: MessageId,
-        content: String,
-    },
-    InFlight {
-        id: MessageId,
-        message: &'static str,
-        due: Time,
-    },
-    MessageHeld {
-        id: MessageId,
-        message: &'static str,
-    },
-    MessageArrived {
-        id: MessageId,
-        at: Time,
-    },
-    MessageLost {
-        id: MessageId,
-        message: &'static str,
-        at: Time,
-    },
-    MessageSlow {
-        id: MessageId,
-        message: &'static str,
-        took: Span,
-    },
-    LateCopy {
-        node: NodeId,
-        from: Process,
-        last: u64,
-        at: Time,
-    },
+    MessageSent { id: MessageId, message: &'static str, at: Time },
+    MessageDuplicated { id: MessageId, at: Time },
+    MessageContent { id: MessageId, content: String },
+    InFlight { id: MessageId, message: &'static str, due: Time },
+    MessageHeld { id: MessageId, message: &'static str },
+    MessageArrived { id: MessageId, at: Time },
+    MessageLost { id: MessageId, message: &'static str, at: Time },
+    MessageSlow { id: MessageId, message: &'static str, took: Span },
+    LateCopy { node: NodeId, from: Process, last: u64, at: Time },
 
     // Guarantees and their assumptions.
     NoViolation,
@@ -113,516 +55,143 @@ pub(crate) enum Finding {
     Violation,
     Guarantee,
     AnswerBrokeGuarantee(RequestName),
-    VoteForgotten {
-        node: NodeId,
-        at: Time,
-    },
-    DataLost {
-        node: NodeId,
-        at: Time,
-        wiped: bool,
-    },
-    ClusterForced {
-        node: NodeId,
-        at: Time,
-    },
-    UnsafeOption {
-        option: String,
-        value: String,
-    },
+    VoteForgotten { node: NodeId, at: Time },
+    DataLost { node: NodeId, at: Time, wiped: bool },
+    ClusterForced { node: NodeId, at: Time },
+    UnsafeOption { option: String, value: String },
     ImpossibleStart,
     NoGuarantee,
 
     // Leaders.
     Leads(NodeId),
-    LeadsSince {
-        node: NodeId,
-        before: NodeId,
-        at: Time,
-    },
-    NoLeader {
-        since: Option<Time>,
-    },
+    LeadsSince { node: NodeId, before: NodeId, at: Time },
+    NoLeader { since: Option<Time> },
     LeaderPaused(NodeId),
-    OtherLeader {
-        stale: NodeId,
-        leader: NodeId,
-    },
-    LaterEpoch {
-        node: NodeId,
-        leader: NodeId,
-    },
-    Takeovers {
-        count: u64,
-        since: Time,
-        node: NodeId,
-        before: NodeId,
-        at: Time,
-    },
-    EarlierTakeover {
-        node: NodeId,
-        before: NodeId,
-        at: Time,
-    },
+    OtherLeader { stale: NodeId, leader: NodeId },
+    LaterEpoch { node: NodeId, leader: NodeId },
+    Takeovers { count: u64, since: Time, node: NodeId, before: NodeId, at: Time },
+    EarlierTakeover { node: NodeId, before: NodeId, at: Time },
     // `steps` is the step in which one of the nodes starts an election, or else that in which the leader stops leading.
-    LeaderUnheard {
-        leader: NodeId,
-        nodes: NodeSet,
-        silence: Silence,
-        steps: u64,
-    },
-    HeartbeatsHeard {
-        leader: NodeId,
-        nodes: NodeSet,
-    },
-    SteppedDown {
-        leader: NodeId,
-        from: NodeId,
-        term: u64,
-        at: Time,
-        reconnected: bool,
-    },
-    TransferFailed {
-        leader: NodeId,
-        target: NodeId,
-        failure: TransferFailure,
-        at: Time,
-    },
-    LeaderWithoutMajority {
-        minority: Minority,
-        command: Option<String>,
-    },
-    CommitStalled {
-        node: NodeId,
-        slot: u64,
-        writing: NodeSet,
-    },
+    LeaderUnheard { leader: NodeId, nodes: NodeSet, silence: Silence, steps: u64 },
+    HeartbeatsHeard { leader: NodeId, nodes: NodeSet },
+    SteppedDown { leader: NodeId, from: NodeId, term: u64, at: Time, reconnected: bool },
+    TransferFailed { leader: NodeId, target: NodeId, failure: TransferFailure, at: Time },
+    LeaderWithoutMajority { minority: Minority, command: Option<String> },
+    CommitStalled { node: NodeId, slot: u64, writing: NodeSet },
     CommitsForgotten(NodeId),
-    NoOwnEntry {
-        node: NodeId,
-        term: u64,
-    },
+    NoOwnEntry { node: NodeId, term: u64 },
 
     // Majorities.
     ReachesMinority(Minority),
-    ReachesMajority {
-        node: NodeId,
-        reached: NodeSet,
-        voters: NodeSet,
-    },
-    MajorityRegained {
-        node: NodeId,
-        absent: NodeSet,
-        event: usize,
-    },
-    MembersInForce {
-        leader: NodeId,
-        slot: u64,
-        quorum: Quorum,
-    },
+    ReachesMajority { node: NodeId, reached: NodeSet, voters: NodeSet },
+    MajorityRegained { node: NodeId, absent: NodeSet, event: usize },
+    MembersInForce { leader: NodeId, slot: u64, quorum: Quorum },
 
     // Elections that have taken place.
-    NoElections {
-        since: Option<Time>,
-    },
-    ElectionsCounted {
-        since: Time,
-        until: Time,
-        started: u64,
-        won: u64,
-    },
-    NextTimeout {
-        node: NodeId,
-        due: Time,
-    },
-    TimerRunning {
-        node: NodeId,
-        due: Time,
-    },
-    TimedOut {
-        node: NodeId,
-        at: Time,
-        forced: bool,
-        first: bool,
-    },
-    Challenger {
-        node: NodeId,
-        leader: NodeId,
-        count: u64,
-        since: Time,
-    },
-    PreVotesOnly {
-        node: NodeId,
-        count: u64,
-        since: Time,
-    },
-    Tally {
-        node: NodeId,
-        voters: NodeSet,
-        granted: NodeSet,
-        refused: NodeSet,
-    },
-    VotesSplit {
-        nodes: NodeSet,
-        term: u64,
-    },
-    HasVotes {
-        node: NodeId,
-        term: u64,
-        votes: NodeSet,
-    },
+    NoElections { since: Option<Time> },
+    ElectionsCounted { since: Time, until: Time, started: u64, won: u64 },
+    NextTimeout { node: NodeId, due: Time },
+    TimerRunning { node: NodeId, due: Time },
+    TimedOut { node: NodeId, at: Time, forced: bool, first: bool },
+    Challenger { node: NodeId, leader: NodeId, count: u64, since: Time },
+    PreVotesOnly { node: NodeId, count: u64, since: Time },
+    Tally { node: NodeId, voters: NodeSet, granted: NodeSet, refused: NodeSet },
+    VotesSplit { nodes: NodeSet, term: u64 },
+    HasVotes { node: NodeId, term: u64, votes: NodeSet },
     TermsLost(LostTerms),
-    TurnMissed {
-        node: NodeId,
-        epoch: u64,
-        absence: Absence,
-    },
-    TieBroken {
-        node: NodeId,
-        term: u64,
-        at: Time,
-    },
-    WonVotes {
-        won: Attempt,
-        of: u64,
-        line: Box<Quote>,
-    },
+    TurnMissed { node: NodeId, epoch: u64, absence: Absence },
+    TieBroken { node: NodeId, term: u64, at: Time },
+    WonVotes { won: Attempt, of: u64, line: Box<Quote> },
     // `later`: a voter that had the entry accepted the winner's log, because that ended in a later term.
-    WonRegardingEntry {
-        won: Attempt,
-        slot: u64,
-        has: bool,
-        later: bool,
-    },
+    WonRegardingEntry { won: Attempt, slot: u64, has: bool, later: bool },
 
     // Elections in a copy of the cluster, in which no message is lost at random and no other timer runs out. In the
     // run, the former happens if it is `lossy`, and the latter is certain if it is `slow`.
     EntriesUnderWay,
-    WouldWin {
-        node: NodeId,
-        lossy: bool,
-        slow: bool,
-    },
+    WouldWin { node: NodeId, lossy: bool, slow: bool },
     WouldLose(NodeId),
     StartsNoElection(NodeId),
-    WouldSupport {
-        node: NodeId,
-        votes: NodeSet,
-    },
-    WouldBeBeaten {
-        node: NodeId,
-        rival: NodeId,
-    },
+    WouldSupport { node: NodeId, votes: NodeSet },
+    WouldBeBeaten { node: NodeId, rival: NodeId },
     WouldRefuse(Box<TriedRefusal>),
     VotesTooLate(NodeId),
 
     // Followers. Of the committed entries, a node has those up to `stored`, and knows of those up to `known`.
     Role(NodeId),
-    Follows {
-        node: NodeId,
-        leader: NodeId,
-    },
-    NotMember {
-        node: NodeId,
-        leader: NodeId,
-    },
+    Follows { node: NodeId, leader: NodeId },
+    NotMember { node: NodeId, leader: NodeId },
     NoRefusal(NodeId),
-    Behind {
-        node: NodeId,
-        known: u64,
-        stored: u64,
-    },
+    Behind { node: NodeId, known: u64, stored: u64 },
     // `follows_commit`: the finding before it is about that very commit.
-    MissedCommit {
-        node: NodeId,
-        leader: NodeId,
-        slot: u64,
-        absence: Absence,
-        at: Time,
-        follows_commit: bool,
-    },
-    CommitWithheld {
-        leader: NodeId,
-        node: NodeId,
-        matched: u64,
-    },
-    CaughtUp {
-        node: NodeId,
-        leader: NodeId,
-        first: u64,
-        last: u64,
-        at: Time,
-    },
-    SnapshotsOnly {
-        node: NodeId,
-        count: u64,
-        since: Time,
-    },
-    SnapshotInTransit {
-        leader: NodeId,
-        node: NodeId,
-        received: u64,
-        total: u64,
-    },
-    LacksEntry {
-        node: NodeId,
-        slot: u64,
-    },
-    CommitIndex {
-        node: NodeId,
-        slot: u64,
-        knows: bool,
-    },
-    Progress {
-        leader: NodeId,
-        node: NodeId,
-        next: u64,
-        matched: u64,
-    },
+    MissedCommit { node: NodeId, leader: NodeId, slot: u64, absence: Absence, at: Time, follows_commit: bool },
+    CommitWithheld { leader: NodeId, node: NodeId, matched: u64 },
+    CaughtUp { node: NodeId, leader: NodeId, first: u64, last: u64, at: Time },
+    SnapshotsOnly { node: NodeId, count: u64, since: Time },
+    SnapshotInTransit { leader: NodeId, node: NodeId, received: u64, total: u64 },
+    LacksEntry { node: NodeId, slot: u64 },
+    CommitIndex { node: NodeId, slot: u64, knows: bool },
+    Progress { leader: NodeId, node: NodeId, next: u64, matched: u64 },
 
     // Entries that are committed.
     Committed(u64),
-    CommittedBy {
-        commit: Commit,
-        slot: u64,
-        inherited: bool,
-        line: Box<Quote>,
-    },
-    CommittedAgain {
-        leader: NodeId,
-        last: u64,
-    },
+    CommittedBy { commit: Commit, slot: u64, inherited: bool, line: Box<Quote> },
+    CommittedAgain { leader: NodeId, last: u64 },
     CommitUnknown(u64),
-    SentAfterWrite {
-        leader: NodeId,
-        slot: u64,
-        waited: Span,
-        at: Time,
-    },
-    DecidingReply {
-        leader: NodeId,
-        node: NodeId,
-        slot: u64,
-        stored: Time,
-        at: Time,
-    },
-    Replaced {
-        node: NodeId,
-        entry: Slot,
-        first: String,
-    },
+    SentAfterWrite { leader: NodeId, slot: u64, waited: Span, at: Time },
+    DecidingReply { leader: NodeId, node: NodeId, slot: u64, stored: Time, at: Time },
+    Replaced { node: NodeId, entry: Slot, first: String },
     Lost(u64),
 
     // Entries that are not.
     NoEntry(u64),
-    /// `safe` is the verdict that a headline adds, if there is one.
-    NotCommitted {
-        node: NodeId,
-        entry: Slot,
-        safe: Option<bool>,
-    },
-    OtherEntry {
-        node: NodeId,
-        nodes: NodeSet,
-        slot: u64,
-        command: String,
-    },
-    HeldByMinority {
-        slot: u64,
-        holders: NodeSet,
-        quorum: Quorum,
-        at: Option<Time>,
-    },
-    HeldByMajority {
-        slot: u64,
-        holders: NodeSet,
-        term: u64,
-    },
-    CopiesLost {
-        leader: NodeId,
-        slot: u64,
-        nodes: NodeSet,
-        dropped: bool,
-    },
-    Possible {
-        fate: EntryFate,
-        holder: NodeId,
-        slot: u64,
-        future: Box<Future>,
-    },
-    NoOverwriteFound {
-        node: NodeId,
-        slot: u64,
-    },
-    Superseded {
-        node: NodeId,
-        entry: Slot,
-    },
-    DiffersFromCommitted {
-        node: NodeId,
-        entry: Slot,
-    },
-    NeverCommitted {
-        node: NodeId,
-        slot: u64,
-    },
-    KeptWhileDown {
-        node: NodeId,
-        slot: u64,
-    },
-    Discarded {
-        node: NodeId,
-        entry: Slot,
-        leader: NodeId,
-        at: Time,
-    },
+    // `safe` is the verdict that a headline adds, if there is one.
+    NotCommitted { node: NodeId, entry: Slot, safe: Option<bool> },
+    OtherEntry { node: NodeId, nodes: NodeSet, slot: u64, command: String },
+    HeldByMinority { slot: u64, holders: NodeSet, quorum: Quorum, at: Option<Time> },
+    HeldByMajority { slot: u64, holders: NodeSet, term: u64 },
+    CopiesLost { leader: NodeId, slot: u64, nodes: NodeSet, dropped: bool },
+    Possible { fate: EntryFate, holder: NodeId, slot: u64, future: Box<Future> },
+    NoOverwriteFound { node: NodeId, slot: u64 },
+    Superseded { node: NodeId, entry: Slot },
+    DiffersFromCommitted { node: NodeId, entry: Slot },
+    NeverCommitted { node: NodeId, slot: u64 },
+    KeptWhileDown { node: NodeId, slot: u64 },
+    Discarded { node: NodeId, entry: Slot, leader: NodeId, at: Time },
     CommittedInstead(u64),
-    FailedEntry {
-        node: NodeId,
-        entry: Slot,
-    },
-    RetryCommitted {
-        client: ClientId,
-        command: Command,
-        slot: u64,
-    },
+    FailedEntry { node: NodeId, entry: Slot },
+    RetryCommitted { client: ClientId, command: Command, slot: u64 },
 
     // Requests that wait.
     NoRequest(ClientId),
-    Waiting {
-        request: RequestName,
-        command: String,
-        since: Time,
-        attempts: u64,
-    },
-    NextAttempt {
-        client: ClientId,
-        due: Time,
-    },
+    Waiting { request: RequestName, command: String, since: Time, attempts: u64 },
+    NextAttempt { client: ClientId, due: Time },
     TurnedAway(ClientId),
-    Throttled {
-        client: ClientId,
-        node: NodeId,
-    },
-    InLog {
-        request: RequestName,
-        node: NodeId,
-        slot: u64,
-    },
-    Appended {
-        node: NodeId,
-        count: u64,
-        first: u64,
-        waiting: bool,
-    },
-    AttemptFailed {
-        client: ClientId,
-        node: NodeId,
-        failure: AttemptFailure,
-        at: Time,
-    },
-    Abandoned {
-        client: ClientId,
-        node: NodeId,
-        at: Time,
-    },
-    Unanswered {
-        client: ClientId,
-        node: NodeId,
-        at: Time,
-        logged: bool,
-    },
-    RefusalIgnored {
-        client: ClientId,
-        id: MessageId,
-        asked: NodeId,
-    },
-    AnswerIgnored {
-        client: ClientId,
-        id: MessageId,
-    },
+    Throttled { client: ClientId, node: NodeId },
+    InLog { request: RequestName, node: NodeId, slot: u64 },
+    Appended { node: NodeId, count: u64, first: u64, waiting: bool },
+    AttemptFailed { client: ClientId, node: NodeId, failure: AttemptFailure, at: Time },
+    Abandoned { client: ClientId, node: NodeId, at: Time },
+    Unanswered { client: ClientId, node: NodeId, at: Time, logged: bool },
+    RefusalIgnored { client: ClientId, id: MessageId, asked: NodeId },
+    AnswerIgnored { client: ClientId, id: MessageId },
 
     // Requests that are answered.
     Answered(RequestName),
-    AnsweredLate {
-        request: RequestName,
-        command: Command,
-        took: Span,
-        retries: u64,
-        attempts: u64,
-    },
+    AnsweredLate { request: RequestName, command: Command, took: Span, retries: u64, attempts: u64 },
     Waited(Wait),
-    Applied {
-        request: RequestName,
-        node: NodeId,
-        slot: u64,
-        at: Time,
-    },
-    AppliedTwice {
-        request: RequestName,
-        command: Command,
-        outcome: String,
-        slot: u64,
-        again: u64,
-    },
-    RetrySkipped {
-        client: ClientId,
-        command: Command,
-        first: u64,
-        slot: u64,
-        resent: bool,
-    },
+    Applied { request: RequestName, node: NodeId, slot: u64, at: Time },
+    AppliedTwice { request: RequestName, command: Command, outcome: String, slot: u64, again: u64 },
+    RetrySkipped { client: ClientId, command: Command, first: u64, slot: u64, resent: bool },
     OutcomeUnknown(RequestName),
-    OutcomeForgotten {
-        request: RequestName,
-        slot: u64,
-        outcome: String,
-    },
-    LastChange {
-        key: String,
-        before: u64,
-        slot: u64,
-        command: Command,
-        own: bool,
-        rule: StoreRule,
-    },
-    NoChange {
-        key: String,
-        before: u64,
-        rule: StoreRule,
-    },
-    ReadFromStore {
-        request: RequestName,
-        node: NodeId,
-        slot: u64,
-        at: Time,
-    },
-    ReadByLease {
-        node: Process,
-        at: Time,
-    },
-    CopyOutdated {
-        node: NodeId,
-        applied: u64,
-        slot: u64,
-        replaced: bool,
-    },
+    OutcomeForgotten { request: RequestName, slot: u64, outcome: String },
+    LastChange { key: String, before: u64, slot: u64, command: Command, own: bool, rule: StoreRule },
+    NoChange { key: String, before: u64, rule: StoreRule },
+    ReadFromStore { request: RequestName, node: NodeId, slot: u64, at: Time },
+    ReadByLease { node: Process, at: Time },
+    CopyOutdated { node: NodeId, applied: u64, slot: u64, replaced: bool },
     // A `get` has missed a write that was acknowledged `at` this time. The question is about the former, or the latter.
-    StaleRead {
-        read: RequestName,
-        get: Command,
-        writer: ClientId,
-        write: Command,
-        at: Time,
-    },
-    WriteMissed {
-        request: RequestName,
-        write: Command,
-        at: Time,
-        reader: ClientId,
-        get: Command,
-        read_at: Time,
-    },
+    StaleRead { read: RequestName, get: Command, writer: ClientId, write: Command, at: Time },
+    WriteMissed { request: RequestName, write: Command, at: Time, reader: ClientId, get: Command, read_at: Time },
 }
 
 impl Finding {

@@ -45,8 +45,8 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
     details.splice(..0, account.details.iter().cloned());
 
     let mut claims = wording::claims(run, &account.opening);
-    let (causes, deferred_causes) =
-        results.verdict.split_at(if account.defers_causes { 0 } else { results.verdict.len() });
+    let causes_in_main_part = if account.defers_causes { 0 } else { results.verdict.len() };
+    let (causes, deferred_causes) = results.verdict.split_at(causes_in_main_part);
     claims.extend_from_slice(causes);
     let essential = claims.len();
     claims.extend(wording::claims(run, &mechanism));

@@ -72,7 +72,7 @@ impl Node<'_> {
         ids_where(nodes, &|voter| voter.rank() <= self.rank()).and(self.members().electorate())
     }
 
-    /// The ranks of the entries from the last one backward, ending with the one before the first that is left.
+    /// The ranks of the entries from the last one backward, ending with the last compacted entry or with index 0.
     fn ranks(&self) -> impl Iterator<Item = Rank> {
         let indexes = (self.log.base().index.0..=self.log.last_index().0).rev().map(LogIndex);
         indexes.filter_map(|index| Some((self.log.term_at(index)?, index)))
@@ -94,7 +94,7 @@ pub(super) fn electable(state: &State<'_>, out: &mut Claims) {
         1 => claim!("can-lead"(nodes = winners), "With these logs, only {nodes} can become leader."),
         _ => claim!("can-lead"(nodes = winners), "With these logs, {nodes} can become leader."),
     };
-    out.state(Point::Electable, ELECTION_RESTRICTION, headline);
+    out.add(ELECTION_RESTRICTION, headline);
     out.electable = winners;
 
     // Nodes with the same prospects share a sentence.
@@ -229,13 +229,13 @@ impl<'a> Barrier<'a> {
 
     fn is_in_every_majority(&self, members: Members) -> bool {
         // Half of the voters will do, unless an earlier leader can still remove one of them.
-        let is_half = !members.is_majority(members.electorate().minus(self.above));
+        let is_at_least_half = !members.is_majority(members.electorate().minus(self.above));
         let has_earlier_leader = self.nodes_below().any(|node| !matches!(node.role, Role::Follower { .. }))
             || self.entry.terms_in_flight.iter().any(|term| *term < self.entry_term.0);
-        members.is_majority(self.above) || (is_half && !has_earlier_leader)
+        members.is_majority(self.above) || (is_at_least_half && !has_earlier_leader)
     }
 
-    /// Whether a node cannot replace the entry in its present term.
+    /// Whether a node cannot replace the entry in its present term. Later terms need votes from above the barrier.
     fn is_harmless(&self, node: &Node<'_>, members: Members) -> bool {
         // The nodes that have the entry reject a leader of an earlier term.
         if self.above.contains(node.id) || node.term < self.entry_term {
