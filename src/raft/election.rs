@@ -31,10 +31,8 @@ pub(super) struct Vote {
 }
 
 impl Raft {
-    /// Whether this node may become a candidate: it is a voter, either now or if its uncommitted membership changes are
-    /// lost. A node that has removed itself may have to lead until that change is committed (dissertation, §4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
-        self.membership.since(self.commit).any(|members| members.electorate().contains(self.id))
+        self.membership.lets_campaign(self.id, self.commit)
     }
 
     /// Starts an election (Figure 2, Rules for Followers and for Candidates), or first a pre-vote if that option is on.

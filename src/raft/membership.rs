@@ -179,6 +179,12 @@ impl MembershipLog {
         std::iter::once(self.at(index)).chain(later).map(|change| &change.members)
     }
 
+    /// Whether a node may become a candidate: it is a voter, either now or if the changes after `commit` are lost. A
+    /// node that has removed itself may have to lead until that change is committed (dissertation, §4.2.2).
+    pub(super) fn lets_campaign(&self, id: NodeId, commit: LogIndex) -> bool {
+        self.since(commit).any(|members| members.electorate().contains(id))
+    }
+
     /// The entry that removed a node. `None` if it is still a member, or if the log does not show that it ever was.
     pub(super) fn removal_of(&self, id: NodeId) -> Option<LogIndex> {
         let last_as_member = self.changes.iter().rposition(|change| change.members.all().contains(id))?;

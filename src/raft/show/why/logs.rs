@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use super::{State, reachable_from};
-use crate::protocol::{Claims, Point, UncommittedEntry, claim};
+use crate::protocol::{Claims, Point, Sentence, UncommittedEntry, claim};
 use crate::raft::membership::MembershipLog;
 use crate::raft::state::{Role, stored_membership};
 use crate::raft::{Disk, Log, Members};
@@ -64,7 +64,11 @@ impl Node<'_> {
     }
 
     fn may_campaign(&self) -> bool {
-        self.membership.since(self.commit).any(|members| members.electorate().contains(self.id))
+        self.membership.lets_campaign(self.id, self.commit)
+    }
+
+    fn wins_with(&self, votes: NodeSet) -> bool {
+        self.may_campaign() && self.members().is_majority(votes)
     }
 
     /// The voters whose logs are not ahead of this node's.
@@ -81,56 +85,70 @@ impl Node<'_> {
 
 // ---------------------------------------------------------------------------------------------------- who can lead
 
+/// What a node would get if it campaigned now.
+#[derive(Clone, Copy, PartialEq)]
+struct Prospect {
+    votes: NodeSet,
+    wins: bool,
+}
+
 /// States which nodes can become leader, and the votes that each can get.
 pub(super) fn electable(state: &State<'_>, out: &mut Claims) {
     let nodes = all_nodes(state);
-    let reachable_votes = |node: &Node<'_>| reachable_from(state, node.id, node.possible_votes(&nodes));
-    let running = ids_where(&nodes, &|node| (state.connected)(node.id, node.id));
-    let candidates = ids_where(&nodes, &|node| node.may_campaign());
-    let winners = ids_where(&nodes, &|node| node.members().is_majority(reachable_votes(node))).and(candidates);
-
-    let headline = match winners.len() {
-        0 => claim!("can-lead"(nodes = winners), "As things stand, no node can become leader."),
-        1 => claim!("can-lead"(nodes = winners), "With these logs, only {nodes} can become leader."),
-        _ => claim!("can-lead"(nodes = winners), "With these logs, {nodes} can become leader."),
+    let prospect_of = |node: &Node<'_>| {
+        let votes = reachable_from(state, node.id, node.possible_votes(&nodes));
+        Prospect { votes, wins: node.wins_with(votes) }
     };
-    out.add(ELECTION_RESTRICTION, headline);
+    let winners = ids_where(&nodes, &|node| prospect_of(node).wins);
+    out.add(ELECTION_RESTRICTION, winners_sentence(winners));
     out.electable = winners;
 
-    // Nodes with the same prospects share a sentence.
-    let mut untold = candidates.and(running);
+    // Nodes with the same prospect share a sentence.
+    let mut untold = ids_where(&nodes, &|node| node.may_campaign() && (state.connected)(node.id, node.id));
     while let Some(first) = untold.iter().next() {
-        let prospects = |node: &Node<'_>| (reachable_votes(node), winners.contains(node.id));
-        let (votes, wins) = prospects(&nodes[first.index()]);
-        let alike = ids_where(&nodes, &|node| prospects(node) == (votes, wins)).and(untold);
+        let prospect = prospect_of(&nodes[first.index()]);
+        let alike = ids_where(&nodes, &|node| prospect_of(node) == prospect).and(untold);
         untold = untold.minus(alike);
         // A node that is removing itself has no vote of its own.
-        if votes.is_empty() {
-            continue;
+        if !prospect.votes.is_empty() {
+            out.add("", votes_sentence(alike, prospect));
         }
-        let sentence = claim!(
-            "possible-votes"(nodes = alike, votes, wins),
-            "{nodes} can {}get {}the {} of {votes}, which is {}a majority.",
-            alike.verb("", "each "),
-            if wins { "" } else { "only " },
-            votes.verb("vote", "votes"),
-            if wins { "" } else { "not " }
-        );
-        out.add("", sentence);
     }
 
-    let without_faults = ids_where(&nodes, &|node| node.members().is_majority(node.possible_votes(&nodes)));
-    if let Some(nodes) = without_faults.and(candidates).nonempty().filter(|nodes| *nodes != winners) {
-        let sentence =
-            claim!("could-lead"(nodes), "If all nodes were running and connected, {nodes} could become leader.");
+    let without_faults = ids_where(&nodes, &|node| node.wins_with(node.possible_votes(&nodes)));
+    if !without_faults.is_empty() && without_faults != winners {
+        let sentence = claim!(
+            "could-lead"(nodes = without_faults),
+            "If all nodes were running and connected, {nodes} could become leader."
+        );
         out.add(ELECTION_RESTRICTION, sentence);
     }
+
     let rule = claim!(
         "up-to-date-rule"(),
         "A node votes only for a log that is at least as up to date as its own: the last term counts first, and then \
          the length."
     );
     out.state(Point::Rule, ELECTION_RESTRICTION, rule);
+}
+
+fn winners_sentence(nodes: NodeSet) -> Sentence {
+    match nodes.len() {
+        0 => claim!("can-lead"(nodes), "As things stand, no node can become leader."),
+        1 => claim!("can-lead"(nodes), "With these logs, only {nodes} can become leader."),
+        _ => claim!("can-lead"(nodes), "With these logs, {nodes} can become leader."),
+    }
+}
+
+fn votes_sentence(nodes: NodeSet, Prospect { votes, wins }: Prospect) -> Sentence {
+    claim!(
+        "possible-votes"(nodes, votes, wins),
+        "{nodes} can {}get {}the {} of {votes}, which is {}a majority.",
+        nodes.verb("", "each "),
+        if wins { "" } else { "only " },
+        votes.verb("vote", "votes"),
+        if wins { "" } else { "not " }
+    )
 }
 
 // ---------------------------------------------------------------------------------------------------- safe entries
