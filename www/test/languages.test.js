@@ -109,6 +109,10 @@ test('the cause that an experiment has found is worded from its faults', async (
       'Nach `restart n1` ist n3 bei 2s Leader.',
   );
   assert.equal(
+    word('cause-replayed', { place: 'first', delays_commit: true }, [crash('n1', '1s', true)], [isolation]),
+    'Das Abschneiden von n2 bei 250ms und der Absturz von n1 bei 1s halten die Bestätigung auf.',
+  );
+  assert.equal(
     word('cause-replayed', { place: 'further', steps: 'crash n1' }, [crash('n1', '1s')]),
     'In einer Wiederholung ohne `crash n1` ist n3 bei 2s Leader; das macht in 4 von 5 Abläufen den Unterschied.',
   );

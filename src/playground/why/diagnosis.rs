@@ -115,8 +115,6 @@ pub(crate) struct Account {
     pub leader_faults: Vec<usize>,
     /// Whether to keep a fact that only describes a fault which is named as a cause anyway.
     pub repeats_causes: bool,
-    /// Whether the causes are details, because a reader would take them for the reason of the opening.
-    pub defers_causes: bool,
 }
 
 impl Account {
@@ -131,7 +129,6 @@ impl Account {
             events: Vec::new(),
             leader_faults: Vec::new(),
             repeats_causes: false,
-            defers_causes: false,
         }
     }
 

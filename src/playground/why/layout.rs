@@ -45,15 +45,12 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
     details.splice(..0, account.details.iter().cloned());
 
     let mut claims = wording::claims(run, &account.opening);
-    let causes_in_main_part = if account.defers_causes { 0 } else { results.verdict.len() };
-    let (causes, deferred_causes) = results.verdict.split_at(causes_in_main_part);
-    claims.extend_from_slice(causes);
+    claims.extend_from_slice(&results.verdict);
     let essential = claims.len();
     claims.extend(wording::claims(run, &mechanism));
     claims.extend(results.advice.clone());
     let details_from = count_fitting(&claims, MAX_WORDS).max(essential);
 
-    claims.extend_from_slice(deferred_causes);
     claims.extend(wording::claims(run, &details));
     claims.extend_from_slice(&results.details);
     Layout { claims, details_from, shown: [account.opening.clone(), mechanism, details].concat() }

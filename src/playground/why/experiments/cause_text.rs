@@ -57,6 +57,9 @@ pub(super) struct Naming {
     pub lasts: bool,
     /// Whether the subject is an event, which a later fault repeats instead of prolonging it.
     pub recurs: bool,
+    /// Whether the subject is an uncommitted entry. Its answer begins with whether it is safe, so "the cause" would
+    /// read as the reason for that.
+    pub delays_commit: bool,
     /// Whether another repair would do, too.
     pub has_alternative: bool,
 }
@@ -65,6 +68,15 @@ impl Naming {
     /// One sentence for each group of faults, that of the most useful cause first.
     fn text(&self, is_doubtful: bool) -> String {
         let Naming { origins, sustaining, .. } = self;
+        if self.delays_commit {
+            let verb = if is_doubtful { "may be" } else { "is" };
+            return match (self.origin_count, self.sustaining_count) {
+                (_, 0) => format!("The commit {verb} held up by {origins}."),
+                (0, _) => format!("The commit {verb} held up by {sustaining}."),
+                _ => format!("The commit {verb} held up by {origins}, and by {sustaining}."),
+            };
+        }
+
         let began = match (self.origin_count, self.starts_with_sustaining, is_doubtful) {
             (0, ..) => None,
             (_, true, _) => Some(format!("It began with {origins}.")),
@@ -91,10 +103,10 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
     let schedules = SCHEDULES;
     let doubtful = first.is_doubtful();
     let causes = naming.text(doubtful);
-    let Naming { lasts, recurs, has_alternative: suffices, .. } = *naming;
+    let Naming { lasts, recurs, delays_commit, has_alternative: suffices, .. } = *naming;
     if is_replay {
         return claim!(
-            "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), lasts, recurs),
+            "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), lasts, recurs, delays_commit),
             "{}",
             causes
         );
@@ -118,7 +130,8 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
             schedules,
             place = place.word(),
             lasts,
-            suffices
+            suffices,
+            delays_commit
         ),
         "{} {} {why}.",
         causes,

@@ -130,8 +130,7 @@ fn inquire<T>(
     let inquiry = Inquiry { designer: &designer, normal: &normal, budget: &Budget::new() };
     let name = |id: NodeId| run.name(id.into());
     let text = FaultText { normal: &normal, name: &name };
-    let recurs = matches!(situation, Situation::Takeover { .. });
-    work(&inquiry, Report { run, original, text, began, recurs, results: Results::default() })
+    work(&inquiry, Report { run, original, text, situation, began, results: Results::default() })
 }
 
 /// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.

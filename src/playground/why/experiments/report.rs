@@ -20,6 +20,7 @@ use crate::playground::why::claim::{Claim, Experiment};
 use crate::playground::why::finding::Finding;
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::playground::why::run::Run;
+use crate::playground::why::subject::Situation;
 use crate::protocol::{Sentence, claim};
 
 /// What experiments add to an account.
@@ -59,10 +60,9 @@ pub(super) struct Report<'a> {
     pub run: &'a Run<'a>,
     pub original: &'a Original<'a>,
     pub text: FaultText<'a>,
+    pub situation: Situation,
     /// When the subject began.
     pub began: Stamp,
-    /// See [`Naming::recurs`].
-    pub recurs: bool,
     pub results: Results,
 }
 
@@ -105,14 +105,16 @@ impl Report<'_> {
         let only_sustains = |fault: &Fault| diagnosis.only_sustains(fault, began);
         let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| only_sustains(fault));
         let lasts = matches!(diagnosis.course, Some(Course::Lasts(_)));
+        let recurs = matches!(self.situation, Situation::Takeover { .. });
         let naming = Naming {
             origins: self.text.noun_phrase(&origins),
             origin_count: origins.len(),
             sustaining: self.text.noun_phrase(&sustaining),
             sustaining_count: sustaining.len(),
-            starts_with_sustaining: first.faults.iter().all(only_sustains) && (lasts || !self.recurs),
+            starts_with_sustaining: first.faults.iter().all(only_sustains) && (lasts || !recurs),
             lasts,
-            recurs: self.recurs,
+            recurs,
+            delays_commit: matches!(self.situation, Situation::Uncommitted(_)),
             has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.finding.is_replay),
         };
         let mut main = self.cause_claim(diagnosis, first, causes_sentence(first, &naming, Place::of(0, causes.len())));

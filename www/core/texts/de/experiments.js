@@ -129,12 +129,20 @@ function nameSustaining({ sustaining, sustainingCount, lasts, recurs, doubtful }
   return `${subject} ${isOne ? 'hat' : 'haben'} diesen Zustand ${doubtful ? 'vielleicht ' : ''}verlängert.`;
 }
 
+/** @param {Values} values */
+function nameCommitDelay({ origins, originCount, sustaining, sustainingCount, doubtful }) {
+  const subject = capitalize(listed([origins, sustaining].flat().map(String)));
+  const isOne = Number(originCount) + Number(sustainingCount) === 1;
+  return `${subject} ${isOne ? 'hält' : 'halten'} die Bestätigung ${doubtful ? 'vielleicht ' : ''}auf.`;
+}
+
 /**
  * One sentence for each group of faults, that of the most useful cause first.
  *
  * @param {Values} values
  */
 function nameCauses(values) {
+  if (values.delays_commit) return nameCommitDelay(values);
   // A series of events that is over is told in its order.
   const startsWithSustaining = values.startsWithSustaining && (values.lasts || !values.recurs);
   const sentences = [nameOrigins({ ...values, startsWithSustaining }), nameSustaining(values)];

@@ -144,6 +144,7 @@ fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, saf
     };
     let headline = Finding::NotCommitted { node, entry: entry.clone(), safe };
     let mut account = Account::since(run, appended, Situation::Ordinary("uncommitted"), headline);
+    account.opening.extend(safety);
 
     // The leader that could commit it may be another node than the one in question.
     let holders = holders_of(run.view, entry);
@@ -167,13 +168,6 @@ fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, saf
     if is_stuck {
         account.situation = Situation::Uncommitted(EntryName::of(entry));
         account.began = run.overdue_since(appended);
-    }
-    // A fault can delay the commit of a given entry, but is not why that entry is safe or unsafe.
-    account.defers_causes = proposal.is_none() && run.record.is_complete;
-    if is_stuck && !account.defers_causes {
-        account.mechanism.splice(..0, safety);
-    } else {
-        account.opening.extend(safety);
     }
 
     // The history comes last, since a lecture shows only the first sentences.

@@ -47,6 +47,11 @@ fn check_wording(cause: &Claim) -> Result<(), Flaw> {
     if let Some(fault) = faults.iter().find(|fault| fault.is_set("later") && !fault.is_set("sustains")) {
         return Err(Check::CausePrecedes.fails(format!("`{}` is said to have begun it", fault.text_of("step"))));
     }
+    if cause.is_set("delays_commit") {
+        // This wording is true of both groups.
+        let is_neutral = says(&["held up by "]) && !says(&WORDS_OF_ORIGIN) && !says(&WORDS_OF_PROLONGING);
+        return Check::CausePrecedes.require(is_neutral, format!("it is not about the commit: {}", cause.text));
+    }
     let has_origin = faults.iter().any(|fault| !fault.is_set("sustains"));
     let has_sustaining_fault = faults.iter().any(|fault| fault.is_set("sustains"));
     let is_right = says(&WORDS_OF_ORIGIN) == has_origin && says(&WORDS_OF_PROLONGING) == has_sustaining_fault;
