@@ -65,7 +65,7 @@ fn install_hook() {
     }));
 }
 
-/// The trap that follows a panic says only "unreachable", so `www/core/model/format.js` takes the text from a global.
+/// The trap that follows a panic says only "unreachable", so `www/core/model/errors.js` takes the text from a global.
 /// The hook cannot throw a better error itself: unless it returns, Rust never calls it again.
 #[cfg(target_arch = "wasm32")]
 fn leave_text_for_js(text: &str) {

@@ -19,7 +19,7 @@ pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
     })?;
     warnings.iter().for_each(|warning| warn(warning.in_file(&name)));
     if let Some(inferred) = inferred_terms(&scenario.settings) {
-        output::report(format!("note: {name}: {inferred}"));
+        output::report(format!("note: {name}: {}", inferred.sentence));
     }
     Ok(scenario)
 }

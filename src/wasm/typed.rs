@@ -17,11 +17,11 @@ extern "C" {
     )]
     pub type JsTypedRequest;
     /// The nodes without a given term, and the term in which they start.
-    #[wasm_bindgen(typescript_type = "{ term: number, nodes: string[] } | undefined")]
+    #[wasm_bindgen(typescript_type = "{ term: number, nodes: string[], sentence: string } | undefined")]
     pub type JsInferredTerms;
     /// What typed logs say.
     #[wasm_bindgen(
-        typescript_type = "{ lines: number[], problems: { line: number, severity: 'error' | 'warning' | 'note', text: string }[], inferred?: { term: number, nodes: string[] }, scenario?: string }"
+        typescript_type = "{ lines: number[], problems: { line: number, severity: 'error' | 'warning' | 'note', text: string }[], inferred?: { term: number, nodes: string[], sentence: string }, scenario?: string }"
     )]
     pub type JsTypedLogs;
 }

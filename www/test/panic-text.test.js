@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatReport } from '../core/dialogs/failure.js';
-import { errorMessage } from '../core/model/format.js';
+import { errorMessage } from '../core/model/errors.js';
 import { JobRunner } from '../core/session/job-runner.js';
 import { Session } from '../core/session/session.js';
 import { wasm } from './packages.js';

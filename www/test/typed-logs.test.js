@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { describeInferredTerms } from '../core/session/open-scenario.js';
 import { MAX_ENTRIES, withOpeningScene, writeCurrentLogs } from '../core/session/typed-logs.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { openText, wasm } from './packages.js';
@@ -130,7 +129,7 @@ test('terms without spaces and impossible states get a warning, and can still st
 
 test('a run starts still, with a caption and a notice of its inferred terms in each language', async () => {
   const { inferred } = wasm.read_logs(WHO_CAN_WIN);
-  assert.deepEqual(inferred, { term: 5, nodes: ['n2', 'n3', 'n4', 'n5'] });
+  assert.deepEqual([inferred.term, inferred.nodes], [5, ['n2', 'n3', 'n4', 'n5']]);
   const { session, scenes } = await openTyped(WHO_CAN_WIN);
   assert.equal(session.view.steps, 0);
   assert.match(scenes.current.sentence, /start with these logs/);
@@ -139,7 +138,7 @@ test('a run starts still, with a caption and a notice of its inferred terms in e
   const { translate } = await loadLanguage('de');
   assert.match(translate(scenes.current.sentence), /beginnen mit diesen Logs/);
   assert.match(translate(session.notice), /^n2, n3, n4 und n5 beginnen in Amtszeit 5, denn/);
-  assert.match(translate(describeInferredTerms({ term: 2, nodes: ['n3'] })), /^n3 beginnt in Amtszeit 2, denn/);
+  assert.match(translate(wasm.read_logs('1 2\n1').inferred.sentence), /^n2 beginnt in Amtszeit 2, denn/);
   assert.equal((await openTyped('n1: 1\nn2: 1\nn3: 1')).session.notice, undefined);
 });
 

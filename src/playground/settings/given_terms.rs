@@ -5,7 +5,6 @@
 //! second time. The missing terms are then inferred from all logs.
 
 use std::borrow::Cow;
-use std::fmt;
 
 use serde::Serialize;
 
@@ -16,19 +15,22 @@ use crate::types::{NodeId, NodeSet};
 type Node = (NodeId, InitialState);
 
 /// Nodes without a `term` that start in a later term than that of their last entry.
-#[derive(Clone, Copy, Serialize)]
+#[derive(Serialize)]
 pub(crate) struct InferredTerms {
     /// The latest term of any entry.
     pub term: u64,
     pub nodes: NodeSet,
+    /// Tells the user so. Like the other notices of an opened run, it is translated in each language's `phrases.js`.
+    pub sentence: String,
 }
 
-impl fmt::Display for InferredTerms {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let InferredTerms { term, nodes } = *self;
+impl InferredTerms {
+    fn new(term: u64, nodes: NodeSet) -> InferredTerms {
         let names = listed(nodes.iter());
         let start = nodes.verb("starts", "start");
-        write!(f, "{names} {start} in term {term}, because the logs show that this term has had its election")
+        let sentence =
+            format!("{names} {start} in term {term}, because the logs show that this term has had its election.");
+        InferredTerms { term, nodes, sentence }
     }
 }
 
@@ -48,12 +50,12 @@ impl Environment {
         let voters = all_members.fold(NodeSet::EMPTY, |voters, members| voters.or(members.electorate()));
         let behind = states.iter().filter(|(_, state)| state.epoch.is_none() && state.current_epoch() < term);
         let nodes = behind.map(|(id, _)| *id).collect::<NodeSet>().and(voters).nonempty()?;
-        Some(InferredTerms { term, nodes })
+        Some(InferredTerms::new(term, nodes))
     }
 
     /// The environment from which a Raft cluster of `count` nodes starts.
     pub(crate) fn with_inferred_terms(&self, count: u8) -> Cow<'_, Environment> {
-        let Some(InferredTerms { term, nodes }) = self.inferred_terms(count) else { return Cow::Borrowed(self) };
+        let Some(InferredTerms { term, nodes, .. }) = self.inferred_terms(count) else { return Cow::Borrowed(self) };
         let mut completed = self.clone();
         for id in nodes.iter() {
             completed.given_disk(id).epoch = Some(term);

@@ -1,7 +1,7 @@
 // The worker's side of the dialog "Check a history". The history stays open from one job to the next.
 
 import { decodeText } from '../../core/model/decode-text.js';
-import { takePanicText } from '../../core/model/format.js';
+import { takePanicText } from '../../core/model/errors.js';
 
 /** The bytes, the text and its copy in wasm must fit into a tab, and a text ends at 512 MB in Chrome. */
 const MAX_MEGABYTES = 256;

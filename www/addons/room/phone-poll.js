@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit-html';
 import { withInlineCode } from '../../teaching/lecture/inline-code.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { Quiz, SIGNS, choiceLabel, takesOneChoice } from '../../views/story/quiz.js';
 import { phoneTexts } from './texts/phone.js';
 import { Disconnected } from './connection.js';

@@ -1,7 +1,7 @@
 // The form with which a participant writes a key, and what becomes of that write.
 
 import { html } from 'lit-html';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { textAt } from '../../views/stage/text.js';
 import { phoneTexts } from './texts/phone.js';
 import { onSubmit } from './on-submit.js';

@@ -8,7 +8,7 @@
 // what concerns only the projector are those of every lecture; see teaching/lecture/windows.js.
 
 import { html, nothing, render } from 'lit-html';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { thingLabel, thingName } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
 import { actionsFor, translateAction } from '../../core/model/thing-actions.js';

@@ -1,7 +1,7 @@
 // What the buttons and fields of the start page have in common: an outcome appears next to the control that caused it.
 
 import { html } from 'lit-html';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { withCode } from '../../core/widgets/code.js';
 
 export class Actions {

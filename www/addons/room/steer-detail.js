@@ -3,7 +3,8 @@
 
 import { html, nothing, render } from 'lit-html';
 import { commandText } from '../../core/model/commands.js';
-import { errorMessage, formatCount, formatDuration, formatMoment } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
+import { formatCount, formatDuration, formatMoment } from '../../core/model/format.js';
 import { clientName, reword, rewordValue } from '../../core/model/names.js';
 import { openDialog } from '../../core/widgets/dialog.js';
 import { isLocal } from '../../core/widgets/qr-image.js';

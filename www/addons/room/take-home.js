@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { until } from 'lit-html/directives/until.js';
 import { encodeLink } from '../../core/session/share-link.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { roomTexts } from './texts/room.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 

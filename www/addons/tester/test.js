@@ -7,7 +7,7 @@
 
 import { loadWorkerPackage } from '../../core/session/wasm.js';
 import { decodeText } from '../../core/model/decode-text.js';
-import { errorMessage, isRefusal } from '../../core/model/format.js';
+import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { InputQueue } from '../../core/session/input-queue.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';

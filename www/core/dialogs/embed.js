@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { oneLine } from '../model/control-characters.js';
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 import { FORMATS } from '../model/formats.js';
 import { inlineElement } from '../model/inline-element.js';
 import { WITHOUT_MOMENT, editScenario } from '../session/edit-scenario.js';

@@ -4,7 +4,7 @@
 // knows no DOM, so tests need no browser.
 
 import { findFreeClient, keepClientsDisconnected } from '../model/clients.js';
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 import { suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
 import { InputQueue } from './input-queue.js';

@@ -1,6 +1,6 @@
 // Answers "Why?" questions about the current moment of a session.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 import { BUSY } from './session.js';
 
 /** @typedef {import('../model/types.js').Answer} Answer */

@@ -1,6 +1,6 @@
 // Runs one job at a time in slices, so that its worker can react to messages in between.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 
 /**
  * Something that takes long. worker.js lists the kinds of jobs.

@@ -1,6 +1,6 @@
 // A job in a worker, as the page sees it. The worker starts with the first command.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 
 /** @typedef {import('./job-runner.js').JobCommand} JobCommand */
 /** @typedef {import('./job-runner.js').JobReport} JobReport */

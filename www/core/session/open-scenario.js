@@ -1,6 +1,6 @@
 // Opens scenario texts: as a new run, or as branches of the current run.
 
-import { errorMessage, isRefusal } from '../model/format.js';
+import { errorMessage, isRefusal } from '../model/errors.js';
 import { CANCELLED, DONE, refused } from './result.js';
 
 /** @typedef {import('./result.js').Result} Result */
@@ -42,25 +42,11 @@ export function sizeError(wasm, name, content) {
 }
 
 /**
- * A translation finds this sentence by its wording, in its phrases.js.
- *
- * @param {{ term: number, nodes: string[] }} inferred servers that start in a later term than that of their last entry
- */
-export function describeInferredTerms({ term, nodes }) {
-  const subject =
-    nodes.length === 1 ? `${nodes[0]} starts` : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)} start`;
-  return `${subject} in term ${term}, because the logs show that this term has had its election.`;
-}
-
-/**
  * The part of a run's notice that is no warning.
  *
  * @param {Core} core
  */
-export function noticeOfInferredTerms(core) {
-  const inferred = core.inferred_terms();
-  return inferred && describeInferredTerms(inferred);
-}
+export const noticeOfInferredTerms = (core) => core.inferred_terms()?.sentence;
 
 /**
  * Opens a text in a core of its own, while the current run continues.

@@ -6,7 +6,7 @@
 //
 // The public members are released API, so they return an `ErrorText`. Private methods return a `Result`; see result.js.
 
-import { isRefusal } from '../model/format.js';
+import { isRefusal } from '../model/errors.js';
 import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
 import { loadFormerSentences } from '../texts/languages.js';

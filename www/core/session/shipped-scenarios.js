@@ -1,6 +1,6 @@
 // Fetches the shipped scenarios. They lie next to the bundled scripts.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 import { loadWasm } from './wasm.js';
 
 /** @param {string} name */

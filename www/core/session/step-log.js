@@ -1,6 +1,6 @@
 // Remembers how a run came about, so that the report of a panic can repeat it.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage } from '../model/errors.js';
 import { momentText } from '../model/selectors.js';
 
 /** @typedef {import('../model/types.js').View} View */

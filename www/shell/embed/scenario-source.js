@@ -1,6 +1,6 @@
 // Gets the scenario of a live figure: a built-in one, a file, or the text between the element's tags.
 
-import { errorMessage, isRefusal } from '../../core/model/format.js';
+import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { fetchText } from './fetch-text.js';
 import { intactText } from './inline-damage.js';
 import { findInlineScenario } from './inline-scenario.js';

@@ -1,6 +1,6 @@
 // What the element <raft-playground> shows in its shadow root: the recording of a story, a live cluster, or the Lab.
 
-import { errorMessage, isRefusal } from '../../core/model/format.js';
+import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { isNumbered } from '../../core/model/scene-ids.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';

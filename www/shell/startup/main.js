@@ -2,7 +2,7 @@
 // cluster.
 
 import { FrontPage } from '../front-page/front-page.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { loadFrontLater } from '../../site/pages/front.js';
 import { createStage, playRecording } from './stage-page.js';
 import { loadLanguage, withTexts } from '../../core/texts/languages.js';

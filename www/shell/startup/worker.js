@@ -2,7 +2,7 @@
 
 import { historyJobs } from '../../addons/history/history-job.js';
 import { JobRunner } from '../../core/session/job-runner.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import init, { Explorer, Fuzzer, JudgedHistory, check_linearizability, scenario_entries } from '../../pkg/fast/fast.js';
 
 /** @typedef {import('../../core/session/job-runner.js').Job} Job */

@@ -6,7 +6,7 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { encodeLink } from '../../core/session/share-link.js';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { loadWasm } from '../../core/session/wasm.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { LECTURES } from '../../core/model/lectures.js';
 import { texts as words } from './texts/en/editor.js';
 import { copyText } from '../../core/widgets/clipboard.js';

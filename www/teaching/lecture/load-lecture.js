@@ -1,7 +1,7 @@
 // Loads a lecture with all its scenarios. src/story/lecture/ reads it, and says what looks like a mistake in it.
 
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { loadFormerSentences } from '../../core/texts/languages.js';
 
 /** @typedef {import('../../core/session/wasm.js').Wasm} Wasm */

@@ -4,7 +4,7 @@
 import { html, render } from 'lit-html';
 import { explain } from '../../core/session/explain.js';
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { findScene } from '../../core/model/scene-ids.js';
 import { lectureTexts } from './texts/lecture.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';

@@ -5,7 +5,7 @@ import { encodeLink } from '../../core/session/share-link.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { elementSnippet } from '../../core/dialogs/embed.js';
 import { readScenarioFile, titleAsName } from '../../core/dialogs/files.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { choiceLabel } from '../../views/story/quiz.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';

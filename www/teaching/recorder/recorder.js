@@ -7,7 +7,7 @@ import { html, nothing, render } from 'lit-html';
 import { headingOf } from '../../core/session/menus.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
 import { shortenMenu } from '../../core/model/short-menu.js';

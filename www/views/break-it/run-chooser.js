@@ -1,7 +1,7 @@
 // Decides what the stage of Break it plays: the run that the search has found, or a recorded one if that takes too
 // long.
 
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { clusterWithout } from './bug-runs.js';
 import { fetchRecorded, scenarioOf, verdictFinder } from './counterexample.js';
 import { smallCluster } from './search.js';

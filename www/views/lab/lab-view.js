@@ -2,7 +2,7 @@
 // them.
 
 import { html, nothing, render } from 'lit-html';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ClusterView } from './cluster-view.js';
 import { Comparison } from './compare.js';

@@ -2,7 +2,7 @@
 // `back`, `goTo`, `idle` and `question`. Only a live run can be changed, so what the reader does to a recording waits
 // until there is one.
 
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 
 /** @typedef {import('./recorded-scenes.js').RecordedScenes} RecordedScenes */
 /** @typedef {import('./live-scenes.js').LiveScenes} LiveScenes */

@@ -3,7 +3,8 @@
 // A copy of the run takes the steps and is then added as a branch. So the user's branch stays as it is, even at its
 // live end, and the new one is complete if the playing stops early.
 
-import { errorMessage, truncate } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
+import { truncate } from '../../core/model/format.js';
 import { reword } from '../../core/model/names.js';
 import { displayName } from '../../core/model/selectors.js';
 import { runToGoal } from '../../core/session/long-run.js';

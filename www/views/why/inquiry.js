@@ -4,7 +4,7 @@
 // the answer. It knows no DOM; causes.js draws it.
 
 import { explain } from '../../core/session/explain.js';
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { wordAnswer } from './answer.js';
 import { Future } from './future.js';
 import { withTranslatedNames } from './page-words.js';

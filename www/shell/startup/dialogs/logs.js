@@ -1,7 +1,6 @@
 // The dialog "Type logs": a line per server, from which a paused run starts.
 
 import { html, nothing, render } from 'lit-html';
-import { describeInferredTerms } from '../../../core/session/open-scenario.js';
 import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-logs.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
@@ -119,8 +118,7 @@ class LogsDialog {
 
   /** The English sentence about the inferred terms, or an empty text. */
   get #inferredTerms() {
-    const { inferred } = this.#logs;
-    return inferred ? describeInferredTerms(inferred) : '';
+    return this.#logs.inferred?.sentence ?? '';
   }
 
   #render() {

@@ -1,7 +1,7 @@
 // The dialog "Go to": a time such as `1.25` or `850 ms`, or an event such as `#312`.
 
 import { html, render } from 'lit-html';
-import { errorMessage } from '../../../core/model/format.js';
+import { errorMessage } from '../../../core/model/errors.js';
 import { readMoment } from '../../../core/model/moment.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';

@@ -2,7 +2,8 @@
 
 import { html, nothing, render } from 'lit-html';
 import { encodeLink, readPastedText } from '../../../core/session/share-link.js';
-import { errorMessage, formatCount, formatMoment } from '../../../core/model/format.js';
+import { errorMessage } from '../../../core/model/errors.js';
+import { formatCount, formatMoment } from '../../../core/model/format.js';
 import { copyText } from '../../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { saveFile } from '../../../core/widgets/save-file.js';

@@ -1,7 +1,7 @@
 // A section that folds. Its panel loads when it first unfolds, and renders only while it is open.
 
 import { html, render } from 'lit-html';
-import { errorMessage } from '../../../core/model/format.js';
+import { errorMessage } from '../../../core/model/errors.js';
 import { appsOnScreen } from '../model/compared-apps.js';
 import { EachCluster } from './each-cluster.js';
 
