@@ -139,6 +139,17 @@ test('questions are answered at any moment, and one key returns to the lecture',
   await expect.poll(() => readView(page, 'hash')).toBe(hash);
 });
 
+test('the scene before a question does not say how many votes are needed', async ({ page }) => {
+  await openPage(page, '?view=stage&lecture=ten_minutes');
+  await expect(card(page)).toContainText('Raft in ten minutes');
+  await page.keyboard.press('g');
+  await page.getByRole('dialog').waitFor();
+  await page.keyboard.press('3');
+  await expect(sentence(page)).toContainText('Five servers have to agree');
+  await stepScene(page);
+  await expect(page.locator('.stage [data-key="status n1"]')).toContainText('1 of 5 votes');
+});
+
 test('an experiment opens on the front page in a second tab, in the language of the lecture', async ({ page }) => {
   await openPage(page, '?view=stage&lecture=how_raft_works&lang=de');
   await expect(page.locator('.lecture-card h1')).toHaveText('Wie Raft funktioniert');

@@ -5,14 +5,16 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LECTURES } from '../core/model/lectures.js';
 import { loadLecture } from '../teaching/lecture/load-lecture.js';
+import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { unpackRecording } from '../views/story/recording.js';
 import { wasm } from './packages.js';
+import { openLive, openPlayer } from './paused-player.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const read = (path) => readFileSync(path, 'utf8');
-const scenesOf = (story) => unpackRecording(JSON.parse(read(`www/pkg/recordings/${story}.json`))).scenes;
+const recordingOf = (story) => unpackRecording(JSON.parse(read(`www/pkg/recordings/${story}.json`)));
 
-/** The yes-or-no questions that a lecture asks, each with its scene and the one before it. */
+/** The yes-or-no questions that a lecture asks. */
 async function yesNoQuestionsOf(name) {
   const lecture = read(`www/teaching/lecture/lectures/${name}.toml`);
   const { parts, warnings } = await loadLecture(lecture, wasm, async (story) => read(`www/scenarios/${story}.toml`));
@@ -20,22 +22,12 @@ async function yesNoQuestionsOf(name) {
 
   const questions = [];
   for (const { story, text } of parts.filter(({ slide }) => !slide)) {
-    const scenes = scenesOf(story);
-    for (const [at, scene] of scenes.entries()) {
-      const { question } = scene;
-      if (question?.kind !== 'yes-no') continue;
-      const line = text.split('\n').find((each) => each.startsWith(`ask "${question.text}"`));
-      if (line) questions.push({ ...question, line, scene, before: scenes[at - 1] });
+    const asked = wasm.read_outline(text).questions;
+    for (const { question } of recordingOf(story).scenes) {
+      if (question?.kind === 'yes-no' && asked.includes(question.text)) questions.push(question);
     }
   }
   return questions;
-}
-
-/** The unfinished counts at the end of a scene, which the picture labels as in “needs 3 votes”. */
-function openCounts({ frames }) {
-  const describe = (node, { index }) => `${node.id} counts ${index ? `copies of entry ${index}` : 'votes'}`;
-  const isOpen = ({ granted, needed }) => granted.length < needed;
-  return frames.at(-1).nodes.flatMap((node) => node.counts.filter(isOpen).map((count) => describe(node, count)));
 }
 
 for (const name of Object.keys(LECTURES)) {
@@ -45,20 +37,33 @@ for (const name of Object.keys(LECTURES)) {
     const yes = questions.filter(({ choices }) => choices.find(({ id }) => id === 'yes').is_right).length;
     assert.ok(3 * Math.max(yes, questions.length - yes) <= 2 * questions.length, `${yes} of ${questions.length}`);
   });
+}
 
-  test(`${name}: no question asks whether a count is enough after the previous scene has shown what it needs`, () => {
-    for (const { text, line, scene, before } of questions) {
-      const asksForMajority = /" (now )?(leader|committed) /.test(line);
-      if (!asksForMajority || !before) continue;
-      const shownEarlier = openCounts(scene).filter((count) => openCounts(before).includes(count));
-      assert.deepEqual(shownEarlier, [], text);
-    }
+const SOURCES = {
+  recorded: (t, story) => openPlayer(t, new RecordedScenes(recordingOf(story))),
+  live: (t, story) => openLive(t, read(`www/scenarios/${story}.toml`)),
+};
+
+for (const [source, open] of Object.entries(SOURCES)) {
+  test(`a ${source} story hides what a count needs from its start, if it asks its questions`, async (t) => {
+    const player = await open(t, 'election');
+    const hiddenByScene = async (hasQuestions) => {
+      player.setControls('all', hasQuestions);
+      const hidden = [];
+      for (const number of [1, 2, 3, 4]) {
+        await player.goTo(number);
+        hidden.push(player.hidden);
+      }
+      return hidden;
+    };
+    assert.deepEqual(await hiddenByScene(true), ['thresholds', 'thresholds', 'verdicts and roles', 'nothing']);
+    assert.deepEqual(await hiddenByScene(false), ['nothing', 'nothing', 'nothing', 'nothing']);
   });
 }
 
 test('a scene with a question hides the commits, so its caption announces none', () => {
   for (const { name } of shippedScenarios.filter(({ text }) => /^ask /m.test(text))) {
-    for (const { sentence } of scenesOf(name).filter(({ question }) => question)) {
+    for (const { sentence } of recordingOf(name).scenes.filter(({ question }) => question)) {
       assert.doesNotMatch(sentence, /\b(commits|committed|applies|applied)\b/, name);
     }
   }

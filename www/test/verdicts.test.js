@@ -81,6 +81,23 @@ test('with hidden roles, only the number of votes tells a winner from a candidat
   assert.deepEqual(withKey(winner, 'timer'), []);
 });
 
+test('before a question, the picture and the table lose only what a count still needs', () => {
+  const statusOf = (lines, hidden) => textsOf(withKey(marksOf(sceneOf(lines), hidden), 'status n1'));
+  assert.deepEqual(statusOf(ONE_VOTE, 'nothing'), ['candidate', 'needs 3 votes']);
+  assert.deepEqual(statusOf(ONE_VOTE, 'thresholds'), ['candidate', '2 of 5 votes']);
+  assert.deepEqual(statusOf(TWO_VOTES, 'thresholds'), statusOf(TWO_VOTES, 'nothing'));
+
+  const frames = sceneOf(CUT_OFF, ELECTED);
+  const withoutStatus = (hidden) => marksOf(frames, hidden).filter(({ key }) => key !== 'status n1');
+  assert.equal(JSON.stringify(withoutStatus('thresholds')), JSON.stringify(withoutStatus('nothing')));
+
+  const table = describeScene(frames, 'term', ENGLISH, { hidden: 'thresholds' });
+  const usualTable = describeScene(frames, 'term', ENGLISH);
+  assert.match(table.rows[0][1], /2 of 5 copies/);
+  assert.deepEqual(table.rows.slice(1), usualTable.rows.slice(1));
+  assert.deepEqual(table.sentences, usualTable.sentences);
+});
+
 test('the table has the same evidence as the picture, in both languages', async () => {
   const stateOfFirst = (lines, language) =>
     describeScene(sceneOf(lines), 'term', language, { hidden: 'verdicts and roles' }).rows[0][1];
@@ -133,6 +150,6 @@ test('a scene that shows an answer keeps its verdicts, unless its own question i
   assert.equal(hiddenFor([]), 'nothing');
   assert.equal(hiddenFor([future]), 'verdicts');
   assert.equal(hiddenFor([future, { ...present, hides_roles: true }]), 'verdicts and roles');
-  assert.equal(hiddenFor([future], { showsAnswer: true }), 'nothing');
+  assert.equal(hiddenFor([future], { showsAnswer: true }), 'thresholds');
   assert.equal(hiddenFor([future, present], { showsAnswer: true }), 'verdicts');
 });

@@ -18,8 +18,9 @@ const MOVING_SHARE = 0.8;
  * @returns {import('../../views/stage/verdicts.js').Hidden}
  */
 function hiddenIn(room) {
-  if (!room?.hidden.verdicts) return 'nothing';
-  return room.hidden.roles ? 'verdicts and roles' : 'verdicts';
+  if (room?.hidden.verdicts) return room.hidden.roles ? 'verdicts and roles' : 'verdicts';
+  // Both wait for the last question of the part.
+  return room?.hidden.title ? 'thresholds' : 'nothing';
 }
 
 export class RoomStage {

@@ -388,7 +388,7 @@ export class Views {
     if (this.#lecture?.lecture) return translate(this.#lecture.lecture.title);
     const { scenario, vocabulary } = this.#app.session;
     // A title can give away the answer to a question.
-    if (this.#stage.isVisible && this.#stage.hidden !== 'nothing') return vocabulary.title;
+    if (this.#stage.isVisible && this.#stage.hidesVerdicts) return vocabulary.title;
     return translate(scenes && 'title' in scenes ? scenes.title : scenario.title) || vocabulary.title;
   }
 

@@ -1,11 +1,11 @@
 // Plays the stories of a lecture out of sight, and collects what its handout can show of each scene.
 
-import { errorMessage } from '../../core/model/format.js';
+import { errorMessage } from '../../core/model/errors.js';
 import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
 import { hiddenFor } from '../../views/stage/verdicts.js';
 import { Scenes } from '../../views/story/scenes.js';
-import { drawStill, withoutThresholds } from './handout-picture.js';
+import { drawStill } from './handout-picture.js';
 
 /** @import { PollQuestion as Question } from '../../core/model/types.js' */
 /** @import { Language } from '../../core/texts/languages.js' */
@@ -102,12 +102,8 @@ async function describeCurrentScene(part, scenes, epochWord, language) {
 
   const how = { earlier, epochWord, translate: language.translate };
   const picture = drawStill(scene.frames, { ...how, hidden: 'nothing' });
-  let pictureWithoutClues = picture;
-  if (questions.length > 0) {
-    pictureWithoutClues = drawStill(scene.frames, { ...how, hidden: hiddenFor(questions) });
-  } else if (number < part.last_asking_scene) {
-    pictureWithoutClues = drawStill(scene.frames.map(withoutThresholds), { ...how, hidden: 'nothing' });
-  }
+  const hidden = hiddenFor(questions, { asksLater: number < part.last_asking_scene });
+  const pictureWithoutClues = hidden === 'nothing' ? picture : drawStill(scene.frames, { ...how, hidden });
 
   const caption = language.translate(scene.sentence, scene.event);
   return { number, caption, notes: scene.notes, questions, picture, pictureWithoutClues };

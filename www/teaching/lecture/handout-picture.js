@@ -5,7 +5,7 @@ import { keptAnswers } from '../../views/stage/kept-answers.js';
 import { layoutScene } from '../../views/stage/layout.js';
 import { drawPicture } from '../../views/stage/picture.js';
 import { drawMarks, element } from '../../views/stage/to-svg.js';
-import { animationEvidence } from '../../views/stage/verdicts.js';
+import { animationEvidence, hidesVerdicts } from '../../views/stage/verdicts.js';
 
 /** @import { Frame } from '../../views/stage/frame.js' */
 
@@ -27,27 +27,9 @@ const ROOM = { width: 480, height: 310, top: 4, bottom: 4 };
 export function drawStill(frames, { earlier, epochWord, translate, hidden }) {
   const look = { keptAnswers: keptAnswers(frames, earlier) };
   const animation = animationEvidence(animate(frames, look), hidden);
-  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidden !== 'nothing' });
+  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidesVerdicts(hidden) });
   const options = { ...look, epochWord: translate(epochWord), translate, isStill: true };
   const picture = drawPicture(animation, animation.duration, layout, options);
   const attributes = { class: 'stage-marks', viewBox: `0 0 ${ROOM.width} ${ROOM.height}`, 'aria-hidden': 'true' };
   return element('svg', attributes, drawMarks(picture));
-}
-
-/**
- * Leaves out how many votes or copies a server still needs, but no other verdict. It suits the scenes that lead up to a
- * question: on paper they stay in sight, and their captions may well say that an entry is committed.
- *
- * @param {Frame} frame
- * @returns {Frame}
- */
-export function withoutThresholds(frame) {
-  /** @param {import('../../views/stage/frame.js').Count} count */
-  const isOpen = ({ granted, needed = 0 }) => granted.length < needed;
-  const nodes = frame.nodes.map((node) => ({
-    ...node,
-    counts: node.counts.map((count) => (isOpen(count) ? { ...count, needed: undefined } : count)),
-    ...(node.configuration && { configuration: node.configuration.map(({ voters }) => ({ voters })) }),
-  }));
-  return { ...frame, nodes };
 }

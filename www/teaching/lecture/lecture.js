@@ -240,7 +240,8 @@ export class Lecture {
     const unanswered = questions.filter((question) => isOpen(question) || isAhead(question));
 
     const showsAnswer = this.#isRevealing || poll?.graded?.is_now === false;
-    return hiddenFor(unanswered, { showsAnswer });
+    const asksLater = scene.isScripted && number < (this.#part?.last_asking_scene ?? 0);
+    return hiddenFor(unanswered, { showsAnswer, asksLater });
   }
 
   /** A title can give away any question of its part, so it is hidden until the last one has had its answer. */
@@ -251,7 +252,7 @@ export class Lecture {
     const number = this.#scenes.scriptedNumber;
     // From a changed run, the lecture returns to the scene that it has left, and to that scene's question.
     if (this.isInterrupted) return last >= number;
-    return last > number || this.#stage.hidden !== 'nothing';
+    return last > number || this.#stage.hidesVerdicts;
   }
 
   /** The question that the audience can get after this scene. */

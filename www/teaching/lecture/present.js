@@ -85,7 +85,7 @@ class LectureWindow {
     panelNote.className = 'lecture-panel-note';
     panelNote.textContent = lectureTexts(stage.language.tag).panelWaits;
     page.append(this.#card, this.#slide, this.#partTitle, panelNote);
-    stage.subscribe(() => page.toggleAttribute('data-hides-verdicts', stage.hidden !== 'nothing'));
+    stage.subscribe(() => page.toggleAttribute('data-hides-verdicts', stage.hidesVerdicts));
     watchSize(this.#slide, app.signal, () => fitSlide(this.#slide));
     const channel = openChannel(id);
     const lecture = new Lecture(app, stage, channel ?? NO_CHANNEL);

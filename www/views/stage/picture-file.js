@@ -14,7 +14,7 @@ import { plainStyles } from './plain-styles.js';
 import { sentenceShapes } from './sentence.js';
 import { drawPiece } from './smil.js';
 import { drawMarks, element, escapeXml } from './to-svg.js';
-import { animationEvidence } from './verdicts.js';
+import { animationEvidence, hidesVerdicts } from './verdicts.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./picture.js').Picture} Picture */
@@ -90,7 +90,7 @@ ${element('g', { class: 'stage', ...paint() }, sky + content)}`,
  */
 function clipOf({ sentence, frames, look }, epochWord, hidden) {
   const animation = animationEvidence(animate(frames, look), hidden);
-  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidden !== 'nothing' });
+  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidesVerdicts(hidden) });
   return {
     duration: animation.duration,
     isSteady: look?.isSteady,

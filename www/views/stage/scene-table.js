@@ -11,7 +11,7 @@ import { newPairs } from './store-changes.js';
 import { pairText } from './store-shapes.js';
 import { tableTexts } from './texts.js';
 import { shareLeft } from './timers.js';
-import { frameEvidence } from './verdicts.js';
+import { frameEvidence, hidesVerdicts } from './verdicts.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -280,8 +280,8 @@ class Describer {
 }
 
 /**
- * The last frame, with the votes that the picture shows. Without verdicts it has the counts of the picture too, because
- * a frame drops the votes of a winner, and they may be all that shows who has won.
+ * The last frame, with the votes that the picture shows. If anything is hidden, it has the picture's counts too,
+ * because a frame drops the votes of a winner, and they may be all that shows who has won.
  *
  * @param {Frame[]} frames
  * @param {Hidden} hidden
@@ -289,13 +289,15 @@ class Describer {
  */
 function shownAfter(frames, hidden) {
   const last = frames[frames.length - 1];
-  const shownNodes = () => [...animate(frames).nodes.values()].map((track) => track[track.length - 1].value);
-  if (hidden !== 'nothing') return frameEvidence({ ...last, nodes: shownNodes() }, hidden);
-
+  const hasCounts = hidden !== 'nothing';
   // Animating a busy scene is slow, and only an election leaves votes behind.
   const hasElection = frames.some(({ nodes }) => nodes.some(({ mark }) => mark === 'seeking'));
-  const shown = hasElection ? shownNodes() : last.nodes.map(withNamedCounts);
-  return { ...last, nodes: last.nodes.map((node) => ({ ...node, vote: shownVote(node, shown) })) };
+  const shown =
+    hasCounts || hasElection
+      ? [...animate(frames).nodes.values()].map((track) => track[track.length - 1].value)
+      : last.nodes.map(withNamedCounts);
+  const nodes = (hasCounts ? shown : last.nodes).map((node) => ({ ...node, vote: shownVote(node, shown) }));
+  return frameEvidence({ ...last, nodes }, hidden);
 }
 
 /**
@@ -322,7 +324,7 @@ export function describeScene(frames, epochWord, language, { hidden = 'nothing',
   });
 
   const sentences = describer.sentencesOf(start, end, keptAnswers);
-  if (hidden !== 'nothing') sentences.unshift(hidden === 'verdicts' ? words.hidesVerdicts : words.hidesRoles);
+  if (hidesVerdicts(hidden)) sentences.unshift(hidden === 'verdicts' ? words.hidesVerdicts : words.hidesRoles);
   return { words, headings, rows, sentences };
 }
 

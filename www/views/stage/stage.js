@@ -22,7 +22,7 @@ import { pinMessages, sharesOf } from './flight-progress.js';
 import { layoutScene } from './layout.js';
 import { LAYERS, drawPicture } from './picture.js';
 import { listenToPresses, nearestMark } from './press.js';
-import { animationEvidence, evidenceLabel, frameEvidence } from './verdicts.js';
+import { animationEvidence, evidenceLabel, frameEvidence, hidesVerdicts } from './verdicts.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./animation.js').Animation} Animation */
@@ -175,7 +175,7 @@ export class Stage {
    * @param {Parameters<typeof animate>[2]} [how]
    */
   show(frames, epochWord, how) {
-    if (frames !== this.#frames) this.#hasQuestion = this.#hidden !== 'nothing';
+    if (frames !== this.#frames) this.#hasQuestion = hidesVerdicts(this.#hidden);
     this.#frames = frames;
     this.#epochWord = epochWord;
     this.#animation = animate(frames, this.look, how);
@@ -194,7 +194,7 @@ export class Stage {
 
   set hidden(hidden) {
     this.#hidden = hidden;
-    this.#hasQuestion ||= hidden !== 'nothing';
+    this.#hasQuestion ||= hidesVerdicts(hidden);
     this.#drawnAnimation = this.#animation && animationEvidence(this.#animation, hidden);
     this.redraw();
     this.updateNames();

@@ -7,16 +7,23 @@
 //
 // A hidden verdict is a missing field, so whatever draws or words a scene cannot give it away by accident.
 
+import { isFull } from './counts.js';
+
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 
 /**
- * What the stage leaves out. Roles are verdicts only for a question that asks who leads now.
+ * What the stage leaves out. Thresholds are the verdicts that say how many votes or copies a node still needs. They
+ * would answer a question ahead of time, so they also go from the scenes that lead up to one. Roles are verdicts only
+ * for a question that asks who leads now.
  *
- * @typedef {'nothing' | 'verdicts' | 'verdicts and roles'} Hidden
+ * @typedef {'nothing' | 'thresholds' | 'verdicts' | 'verdicts and roles'} Hidden
  */
+
+/** @param {Hidden} hidden */
+export const hidesVerdicts = (hidden) => hidden.startsWith('verdicts');
 
 /**
  * What a scene must hide.
@@ -25,11 +32,12 @@
  * @param {object} [how]
  * @param {boolean} [how.showsAnswer] whether the scene is playing as the answer to the question before it. Its verdicts
  *   explain that answer, so they show unless they would also answer a question about the present.
+ * @param {boolean} [how.asksLater] whether a later scene has a question
  * @returns {Hidden}
  */
-export function hiddenFor(questions, { showsAnswer = false } = {}) {
+export function hiddenFor(questions, { showsAnswer, asksLater } = {}) {
   const atRisk = showsAnswer ? questions.filter(({ is_now: isNow }) => isNow !== false) : questions;
-  if (atRisk.length === 0) return 'nothing';
+  if (atRisk.length === 0) return asksLater || questions.length > 0 ? 'thresholds' : 'nothing';
   return atRisk.some((question) => question.hides_roles) ? 'verdicts and roles' : 'verdicts';
 }
 
@@ -53,8 +61,18 @@ const entryEvidence = (entry) => ({
  * @returns {FrameNode}
  */
 function nodeEvidence(node, hidden, { hasLogs }) {
-  const evidence = {
+  const keepsCompleteCounts = hidden === 'thresholds';
+  const withoutThresholds = {
     ...node,
+    counts: node.counts.map((count) =>
+      keepsCompleteCounts && isFull(count) ? count : { ...count, needed: undefined },
+    ),
+    ...(node.configuration && { configuration: node.configuration.map(({ voters }) => ({ voters })) }),
+  };
+  if (hidden === 'thresholds') return withoutThresholds;
+
+  const evidence = {
+    ...withoutThresholds,
     isDeposed: false,
     isBroken: false,
     commitIndex: undefined,
@@ -62,8 +80,6 @@ function nodeEvidence(node, hidden, { hasLogs }) {
     omittedKeys: undefined,
     vote: undefined,
     repair: undefined,
-    counts: node.counts.map((count) => ({ ...count, needed: undefined })),
-    ...(node.configuration && { configuration: node.configuration.map(({ voters }) => ({ voters })) }),
     entries: node.entries.map(entryEvidence),
   };
   const takesPartInElections = ['plain', 'seeking', 'crown'].includes(node.mark);
@@ -81,6 +97,7 @@ export function frameEvidence(frame, hidden) {
   if (hidden === 'nothing') return frame;
   const hasLogs = frame.nodes.some(({ last }) => last > 0);
   const nodes = frame.nodes.map((node) => nodeEvidence(node, hidden, { hasLogs }));
+  if (hidden === 'thresholds') return { ...frame, nodes };
   // The leader would be the one without an election timer.
   return { ...frame, committed: 0, nodes, timers: hidden === 'verdicts' ? frame.timers : {} };
 }
@@ -101,6 +118,8 @@ export function animationEvidence(animation, hidden) {
     const changes = track.map(({ at, value }) => ({ at, value: nodeEvidence(value, hidden, { hasLogs }) }));
     nodes.set(id, changes);
   }
+  if (hidden === 'thresholds') return { ...animation, nodes };
+
   const entries = animation.entries.map((stored) => ({
     ...stored,
     entry: entryEvidence(stored.entry),

@@ -146,7 +146,7 @@ function sceneTrack(player, total) {
   const { number, current } = player.scenes;
   const showsVerdict = current !== undefined && 'verdict' in current && !player.isMoving;
   const hasOffender = player.frame?.nodes.some((node) => node.isBroken);
-  const isBroken = player.hidden === 'nothing' && (showsVerdict || hasOffender);
+  const isBroken = !player.hidesVerdicts && (showsVerdict || hasOffender);
   const stateOf = (/** @type {number} */ scene) =>
     scene < number ? 'past' : scene > number ? '' : isBroken ? 'now broken' : 'now';
   // The other window of a lecture would not follow.

@@ -2,6 +2,7 @@
 
 import { keptAnswers } from '../stage/kept-answers.js';
 import { ScenePlayer } from '../stage/scene-player.js';
+import { hidesVerdicts } from '../stage/verdicts.js';
 
 /** @typedef {import('./autoplay.js').ShownScene} ShownScene */
 /** @typedef {import('./autoplay.js').Words} Words */
@@ -136,7 +137,7 @@ export class SceneDisplay {
   /** What stands in place of those words while the reader steps by events. */
   get eventSentence() {
     if (!this.tellsEvent) return undefined;
-    return this.motion.hidden === 'nothing' ? this.eventSentences?.main : this.eventSentences?.trigger;
+    return hidesVerdicts(this.motion.hidden) ? this.eventSentences?.trigger : this.eventSentences?.main;
   }
 
   get #sceneLook() {

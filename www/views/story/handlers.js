@@ -53,7 +53,7 @@ export function figureHandlers(player, { chooser, tell, evidenceLabel }) {
     }),
     onMenu: inTurn((thing, at) => {
       if (!isInteractive || thing.kind === 'entry' || chooser()) return;
-      const request = { thing, at, heading: evidenceLabel(thing), hidesFacts: player.hidden !== 'nothing' };
+      const request = { thing, at, heading: evidenceLabel(thing), hidesFacts: player.hidesVerdicts };
       // Once the Lab of a page has loaded, `menu` is its own.
       whileInScene(({ app }) => app.show('stage-menu', request) || app.show('menu', request));
     }),

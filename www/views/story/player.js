@@ -9,6 +9,7 @@
 // - surroundings.js draws the sentence and the buttons.
 
 import { isNumbered } from '../../core/model/scene-ids.js';
+import { hidesVerdicts } from '../stage/verdicts.js';
 import { knownTotal } from './buttons.js';
 import { SceneDisplay } from './display.js';
 import { EventSteps } from './event-steps.js';
@@ -147,7 +148,7 @@ export class StoryPlayer {
       },
       onRest: () => this.#playback.playOn(),
       isFollowed: () => this.#isFollowed,
-      hiddenIn: (scene, number) => this.sequence?.hiddenIn?.(scene, number) ?? questions.hiddenIn(scene),
+      hiddenIn: (scene, number) => this.sequence?.hiddenIn?.(scene, number) ?? questions.hiddenIn(scene, number),
     });
   }
 
@@ -578,6 +579,10 @@ export class StoryPlayer {
   /** What the figure leaves out, because it would answer a question. */
   get hidden() {
     return this.#display.motion.hidden;
+  }
+
+  get hidesVerdicts() {
+    return hidesVerdicts(this.hidden);
   }
 
   /** Call this when `hiddenIn` of the sequence has a new result for the scene on screen. */

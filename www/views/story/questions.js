@@ -45,15 +45,18 @@ export class StoryQuestions {
    * A scene hides its verdicts from its start until its question has been answered, and while that is asked again.
    *
    * @param {ShownScene} scene on screen
+   * @param {number} number its position, from 1
    */
-  hiddenIn(scene) {
+  hiddenIn(scene, number) {
     const { question } = scene;
     const { quiz } = this;
     if (quiz && !quiz.isChecked) return hiddenFor([quiz.question]);
     // Somebody has put the question to an audience.
     if (question && this.#player.answer?.question === 'open') return hiddenFor([question]);
     const isPending = this.isOn && question && !this.#answered.has(keyOf(scene));
-    return hiddenFor(isPending ? [question] : [], { showsAnswer: this.#isFetchingAnswer || quiz !== undefined });
+    const showsAnswer = this.#isFetchingAnswer || quiz !== undefined;
+    const asksLater = this.isOn && this.#player.scenes.asksAfter(number);
+    return hiddenFor(isPending ? [question] : [], { showsAnswer, asksLater });
   }
 
   /** @returns {Promise<boolean>} whether the scene has a question that the reader has not answered */

@@ -116,6 +116,15 @@ export class RecordedScenes {
     return this.#steps?.[tag]?.[step];
   }
 
+  /**
+   * Whether a scene after this one has a question.
+   *
+   * @param {number} number
+   */
+  asksAfter(number) {
+    return this.#scenes.slice(number).some(({ question }) => question);
+  }
+
   question() {
     return this.current.question;
   }

@@ -195,6 +195,17 @@ export class Scenes extends SceneList {
     return undefined;
   }
 
+  /**
+   * Whether the script has a question in a scene after this one.
+   *
+   * @param {number} number
+   */
+  asksAfter(number) {
+    const { scenes, lines } = this.#session.outline;
+    const later = lines.slice(scenes[number]?.line ?? lines.length);
+    return this.isScripted && later.some(({ kind }) => kind === 'ask');
+  }
+
   /** The question after the current scene. If the next scene has its answer, the run goes there and back. */
   async question() {
     const scene = this.current;

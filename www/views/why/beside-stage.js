@@ -47,10 +47,10 @@ export function toggleRules(root, stage) {
     app.show(section);
   };
   // The causes follow the picture, and would answer a question unasked. The reader can still turn to them.
-  let wasHidden = stage.hidden !== 'nothing';
+  let wasHidden = stage.hidesVerdicts;
   let returnsToCauses = false;
   const avoidAnswer = () => {
-    const isHidden = stage.hidden !== 'nothing';
+    const isHidden = stage.hidesVerdicts;
     if (isHidden === wasHidden) return;
     wasHidden = isHidden;
     if (isHidden) returnsToCauses = !causesPage.element.hidden;

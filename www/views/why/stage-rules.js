@@ -64,7 +64,7 @@ export class StageRules {
 
   /** @param {Frame} frame on screen */
   follow(frame) {
-    const { scenes, shownScene, isPaused, hidden } = this.#player;
+    const { scenes, shownScene, isPaused } = this.#player;
     /** @type {{ frames?: Frame[], isIdle?: boolean }} */
     const { frames = [], isIdle } = shownScene ?? {};
     if (frames !== this.#frames) this.#begin(frames);
@@ -74,7 +74,7 @@ export class StageRules {
     const own = isPaused && isWithinScene ? this.#reportOf(frame) : undefined;
     const latest = own ?? this.#steps.filter(({ step }) => step <= frame.step).at(-1)?.report;
     // A rule that has fired, or has not, would answer the question that follows.
-    const isHidden = hidden !== 'nothing';
+    const isHidden = this.#player.hidesVerdicts;
     const isRaft = 'app' in scenes ? scenes.app.session.vocabulary.protocol === 'raft' : scenes.epoch === 'term';
     const report = isHidden || !isRaft ? undefined : (latest ?? this.#earlier);
     // A calm cluster never rests by itself: one round of heartbeats follows the other.
