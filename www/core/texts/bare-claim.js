@@ -1,9 +1,9 @@
 // Prepares a claim for translation, which sees only its kind and its values, and nothing of the cluster.
 
 import { displayName } from '../model/selectors.js';
+import { nameValues } from './by-kind.js';
 import { ENGLISH } from './languages.js';
 import { pageNames } from './names.js';
-import { nameValues } from './phrases.js';
 
 /** @import { AnswerClaim, BareClaim, View } from '../model/types.js' */
 

@@ -2,6 +2,10 @@
 // none, so they are found by a phrase for all sentences that differ only in names and numbers:
 // `'# vote for #.': '# stimmen für #.'`.
 
+import { translateKind } from './by-kind.js';
+
+export { translateKind };
+
 /** @typedef {import('../model/types.js').BareClaim} BareClaim */
 /** @typedef {Record<string, string | number | boolean | string[]>} Values */
 /**
@@ -14,53 +18,6 @@
  *
  * @typedef {{ kind: string, values?: Values, who?: string, nameOf?: (id: string) => string }} Source
  */
-
-/** A value that consists of nodes: `n1`, `n1 n2 | n3`, `n1->n3`. */
-const NODES = /^[nc]\d+(?:[ |>-]+[nc]\d+)*$/;
-/** These are the user's own words, even if they look like a node. */
-const STORED = ['key', 'value', 'found'];
-
-/**
- * Values with names in place of the IDs of nodes and clients.
- *
- * @param {Values} values
- * @param {(id: string) => string} nameOf
- * @returns {Values}
- */
-export function nameValues(values, nameOf) {
-  const rename = (/** @type {string} */ text) => (NODES.test(text) ? text.replace(/[nc]\d+/g, nameOf) : text);
-  const named = { ...values };
-  for (const [name, value] of Object.entries(values)) {
-    if (Array.isArray(value)) named[name] = value.map(rename);
-    else if (typeof value === 'string' && !STORED.includes(name)) named[name] = rename(value);
-  }
-  return named;
-}
-
-/**
- * @param {Source} source
- * @param {Kinds} kinds
- * @param {string} [and] stands before the last node of a set
- * @param {Kinds} [reasons] for `{why}`
- * @returns {string | undefined} undefined if the kind has no translation
- */
-export function translateKind(
-  { kind, values: own, who = '', nameOf = (id) => id },
-  kinds,
-  and = ', ',
-  reasons = kinds,
-) {
-  const values = nameValues({ ...own, who }, nameOf);
-  const write = (/** @type {Values[string]} */ value) =>
-    Array.isArray(value) ? value.join(', ').replace(/, (?=[^,]*$)/, and) : `${value}`;
-  /** @type {(text: Kinds[string] | undefined) => string | undefined} */
-  const fill = (text) =>
-    (typeof text === 'function' ? text(values) : text)?.replace(/\{(\w+)\}/g, (_, name) =>
-      name === 'why' ? (fill(reasons[`${values.why}`]) ?? '') : write(values[name]),
-    );
-  // A sentence can begin with a name such as `acceptor 1`. An ID keeps its small letter.
-  return fill(kinds[kind])?.replace(/^[a-z](?=[a-z]+[ :])(?=.*\.$)/, (letter) => letter.toUpperCase());
-}
 
 /**
  * Faults that differ only in their victims and their times have the same key, and can share a phrase.

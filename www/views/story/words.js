@@ -6,7 +6,7 @@ import { wordViolationText } from '../../core/texts/bare-claim.js';
 import { narration as english } from '../../core/texts/en/narration.js';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';
 import { pageNames } from '../../core/texts/names.js';
-import { translateKind } from '../../core/texts/phrases.js';
+import { translateKind } from '../../core/texts/by-kind.js';
 
 /** @import { Narration, Caption, View } from '../../core/model/types.js' */
 /** @import { SceneFacts } from './scene-facts.js' */

@@ -1,4 +1,4 @@
-// Events and refusals of the simulation in German, by the kinds of docs/kinds.md. See `translateKind` in phrases.js.
+// Events and refusals of the simulation in German, by the kinds of docs/kinds.md. See `translateKind` in by-kind.js.
 
 import { describeLinks } from './experiments.js';
 import { rounded } from './times.js';
