@@ -146,7 +146,7 @@ pub(crate) enum Finding {
     NoEntry(u64),
     // `safe` is the verdict that a headline adds, if there is one.
     NotCommitted { node: NodeId, entry: Slot, safe: Option<bool> },
-    OtherEntry { node: NodeId, nodes: NodeSet, slot: u64, command: String },
+    OtherEntry { node: NodeId, nodes: NodeSet, slot: u64, command: String, term: Option<u64> },
     HeldByMinority { slot: u64, holders: NodeSet, quorum: Quorum, at: Option<Time> },
     HeldByMajority { slot: u64, holders: NodeSet, term: u64 },
     CopiesLost { leader: NodeId, slot: u64, nodes: NodeSet, dropped: bool },

@@ -51,6 +51,8 @@ pub(crate) struct Future {
     pub votes: NodeSet,
     /// The nodes that crash before they have written the entry to their disks.
     pub crashes: NodeSet,
+    /// A node that has to lead first; see `interim_leader.rs`.
+    pub interim: Option<NodeId>,
     pub steps: Vec<Step>,
 }
 
@@ -95,7 +97,7 @@ impl Search<'_> {
         card.slot(self.entry.index).filter(|slot| slot.digest == self.entry.digest)
     }
 
-    fn has_entry(&self, card: &NodeCard) -> bool {
+    pub(super) fn has_entry(&self, card: &NodeCard) -> bool {
         self.entry_in(card).is_some()
     }
 
@@ -123,6 +125,7 @@ impl Search<'_> {
                     epoch: card.epoch_text(),
                     votes: schedule.supporters(),
                     crashes: baseline.lost_in_crash,
+                    interim: None,
                     steps: schedule.steps,
                 });
             }

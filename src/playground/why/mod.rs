@@ -24,7 +24,7 @@
 //! | `run.rs`, `source.rs`, `breach.rs` | what a diagnosis reads of the present, for any protocol |
 //! | `record.rs`, `event.rs`, `summary.rs`, `request_log.rs` | the recent past |
 //! | `lookup.rs`, `causal_past.rs` | finding elections, entries, requests and the causal past of an event in it |
-//! | `futures.rs`, `schedule.rs` | the search for a schedule that overwrites or commits an entry |
+//! | `futures.rs`, `interim_leader.rs`, `schedule.rs` | the search for a schedule that overwrites or commits an entry |
 //! | `questions/`, `subjects/`, `mechanisms/` | the diagnosis: each of these uses the next |
 //! | `quiz.rs`, `votes.rs` | the short reasons for a question to a learner |
 
@@ -37,6 +37,7 @@ mod event;
 mod experiments;
 mod finding;
 mod futures;
+mod interim_leader;
 mod layout;
 mod lookup;
 mod mechanisms;

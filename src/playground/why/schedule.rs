@@ -25,6 +25,10 @@ impl Schedule {
         Schedule { trial, node, steps: Vec::new(), election: None }
     }
 
+    pub(super) fn copy(&self) -> &dyn Trial {
+        &*self.trial
+    }
+
     /// The state of the copy, with the logs shown from this slot on.
     pub(super) fn view(&self, from_slot: u64) -> View {
         self.trial.view(Some(from_slot))
@@ -54,9 +58,14 @@ impl Schedule {
 
     /// Completes all disk writes, and delivers or drops all messages, including those that are sent in response.
     pub(super) fn settle(&mut self, may_arrive: &dyn Fn(MessageId) -> bool) {
+        self.settle_by_state(&|_, message| may_arrive(message));
+    }
+
+    /// Like [`Schedule::settle`], but the fate of each message can depend on the state of the copy by then.
+    pub(super) fn settle_by_state(&mut self, may_arrive: &dyn Fn(&dyn Trial, MessageId) -> bool) {
         for _ in 0..MAX_STEPS {
             match self.trial.next_step() {
-                Some(Step::Deliver(id)) if !may_arrive(id) => self.take(Step::Drop(id)),
+                Some(Step::Deliver(id)) if !may_arrive(&*self.trial, id) => self.take(Step::Drop(id)),
                 Some(step) => self.take(step),
                 None => break,
             };

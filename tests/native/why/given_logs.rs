@@ -100,7 +100,7 @@ fn the_solver_agrees_on_which_entries_are_safe() {
 fn an_entry_that_survives_the_next_election_is_not_safe_yet() {
     // n5 cannot win now. But n1 can, and if it copies only its entry 3 to n2 and n3, their logs fall behind n5's.
     let logs = [vec![1, 2, 2, 5], vec![1, 2, 4], vec![1, 2, 4], vec![1], vec![1, 3]];
-    assert_eq!(confirmed_verdicts(&logs), [Some(true), None, Some(false), Some(false)]);
+    assert_eq!(confirmed_verdicts(&logs), [Some(true), Some(false), Some(false), Some(false)]);
     // Without that entry 3, whatever replaces an entry of term 4 is still later than n5's.
     let logs = [vec![1, 2, 5], vec![1, 2, 4], vec![1, 2, 4], vec![1], vec![1, 3]];
     assert_eq!(confirmed_verdicts(&logs), [Some(true), Some(true), Some(false)]);

@@ -54,6 +54,9 @@ pub(super) fn claims(
         }
         Asked::About(Question::Entry { .. }) => {
             note_search_despite_proof(run, &mut facts);
+            if run.has_votes() && run.lacks_leader() && find!(facts, NotCommitted { .. }).is_some() {
+                facts.add(cite::rule_for(run, Mechanism::Commit));
+            }
             note_lack_of_leader(run, &mut facts);
         }
         Asked::About(Question::Elections) => {

@@ -109,7 +109,9 @@ pub(crate) fn tell_commit_wait(run: &Run<'_>, facts: &Facts, account: &mut Accou
     account.tell(facts.obstacle());
     account.tell(find!(facts, InFlight { .. }, MessageLost { .. }));
     if needs_rule {
-        cite::tell_rule(run, account, &[Mechanism::Commit]);
+        // A majority has the entry, but the next leader will have a later term.
+        let awaits_leader = entry.is_some() && run.lacks_leader();
+        cite::tell_rule(run, account, &[if awaits_leader { Mechanism::OwnEpoch } else { Mechanism::Commit }]);
     }
 }
 

@@ -52,14 +52,23 @@ pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Opt
         Some(false) => ", and it is not safe",
         None => "",
     };
+    let given = run.has_votes() && run.record.is_complete && run.record.proposal_of(entry).is_none();
+    let state = if run.source.decides_slots_separately() {
+        // Acceptors can have chosen a command without any process knowing it.
+        "known to be chosen"
+    } else if given && safe != Some(false) {
+        // Given logs need not tell what was committed before the run began.
+        "known to be committed"
+    } else {
+        "committed"
+    };
     let epoch = &entry.epoch.text;
     claim!(
-        "not-committed"(slot = entry.index, node, command = entry.text, epoch),
+        "not-committed"(slot = entry.index, node, command = entry.text, epoch, given),
         "{node}'s {} {slot}, `{command}`{}, is not {}{}.",
         noun(run),
         if epoch.is_empty() { String::new() } else { format!(" from {} {epoch}", run.words.epoch) },
-        // Acceptors can have chosen a command without any process knowing it.
-        if run.source.decides_slots_separately() { "known to be chosen" } else { "committed" },
+        state,
         verdict
     )
 }
@@ -107,7 +116,9 @@ pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, futur
     let Future { node, ref epoch, votes, crashes, .. } = *future;
     let crash =
         crashes.nonempty().map(|nodes| format!(" if a crash hits {} before it is on disk there", names(run, nodes)));
-    let condition = crash.unwrap_or_default();
+    let interim =
+        future.interim.map(|id| format!(" if {} first leads and sends only part of its log", run.name(id.into())));
+    let condition = crash.or(interim).unwrap_or_default();
     match way_to_lead(run, future) {
         WayToLead::Elected { win, restarted } => claim!(
             "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarted),

@@ -39,7 +39,13 @@ pub(super) fn claim(run: &Run<'_>, finding: &Finding) -> Claim {
         }
         Finding::LeaderWithoutMajority { command: Some(command), .. } => claim.values.add("command", command),
         Finding::NotCommitted { safe: Some(safe), .. } => claim.values.add("safe", safe),
-        Finding::Possible { future, .. } => claim.schedule = future.steps.iter().map(ToString::to_string).collect(),
+        Finding::OtherEntry { term: Some(term), .. } => claim.values.add("term", term),
+        Finding::Possible { future, .. } => {
+            claim.schedule = future.steps.iter().map(ToString::to_string).collect();
+            if let Some(interim) = &future.interim {
+                claim.values.add("interim", interim);
+            }
+        }
         _ => {}
     }
     claim

@@ -439,11 +439,12 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         // Entries that are not.
         NoEntry(slot) => claim!("no-entry"(slot), "No node has {} {slot}.", noun),
         NotCommitted { node, ref entry, safe } => entries::not_committed(run, node, entry, safe),
-        OtherEntry { node, nodes, slot, ref command } => claim!(
+        OtherEntry { node, nodes, slot, ref command, term } => claim!(
             "other-entry"(node, slot, nodes, command),
-            "{nodes} {} another {} {slot}, `{command}`.",
+            "{nodes} {} another {} {slot}, `{command}`{}.",
             nodes.verb("has", "have"),
-            noun
+            noun,
+            term.map(|term| format!(" from term {term}")).unwrap_or_default()
         ),
         HeldByMinority { slot, holders, quorum, at } => {
             entries::held_by_minority(run, slot, holders, quorum, at.is_some())

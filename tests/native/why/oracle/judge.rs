@@ -238,7 +238,9 @@ impl<'a> Judge<'a> {
             "other-entry" => self.nodes("nodes").iter().all(|id| {
                 let entry = slot_of(&self.view.nodes[id.index()], slot);
                 entry.is_some_and(|entry| {
-                    entry.text == self.text("command") && Some(&entry.digest) != own().map(|own| &own.digest)
+                    self.optional("term").is_none_or(|term: u64| term == entry.epoch.number)
+                        && entry.text == self.text("command")
+                        && Some(&entry.digest) != own().map(|own| &own.digest)
                 })
             }),
             "never-committed" => differs() && self.promise(Promise::NeverCommitted(slot, own()?.digest.clone())),
@@ -325,9 +327,11 @@ impl<'a> Judge<'a> {
                 let (node, votes) = (self.get::<NodeId>("node"), self.nodes("votes"));
                 let (leader, holder) = (&after.nodes[node.index()], &after.nodes[holder.index()]);
                 let has_it = |card: &NodeCard| slot_of(card, slot).is_some_and(|own| own.digest == digest);
-                let is_elected = events.iter().any(|event| {
-                    ["elected", "ballot-won"].contains(&event.kind) && event.line.who == Some(node.into())
-                });
+                let was_elected = |id: NodeId| {
+                    let is_win = |kind| ["elected", "ballot-won"].contains(&kind);
+                    events.iter().any(|event| is_win(event.kind) && event.line.who == Some(id.into()))
+                };
+                let is_elected = was_elected(node);
                 let supports = |id: NodeId| {
                     let voter = &after.nodes[id.index()].node;
                     voter.epoch == leader.node.epoch && (voter.vote == Some(node) || voter.role == "acceptor")
@@ -344,6 +348,7 @@ impl<'a> Judge<'a> {
                         !self.view.nodes.iter().any(has_committed_another)
                             && !has_it(holder)
                             && !has_it(leader)
+                            && self.optional("interim").is_none_or(was_elected)
                             && self.nodes("crashes").iter().all(|id| {
                                 self.view.nodes[id.index()].unflushed > 0
                                     && claim.schedule.contains(&format!("crash {id}"))

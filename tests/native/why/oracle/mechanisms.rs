@@ -55,7 +55,11 @@ impl Judge<'_> {
             "two-leaders" => says(&["other-leader"]) && self.history.assumptions_hold(),
             "back-pressure" => is_slow && happened("request-throttled"),
             "commit" => is_slow || is_stalled || says(&["outcome-unknown"]),
-            "own-epoch" => says(&["entry-of-earlier-term", "held-by-majority", "commits-forgotten", "no-own-entry"]),
+            "own-epoch" => {
+                let awaits_leader = self.has_no_leader() && says(&["not-committed", "in-log"]);
+                awaits_leader
+                    || says(&["entry-of-earlier-term", "held-by-majority", "commits-forgotten", "no-own-entry"])
+            }
             "persistence" => {
                 says(&["commit-unknown"]) || (says(&["behind", "commits-forgotten"]) && happened("restarted"))
             }

@@ -361,9 +361,10 @@ export const claims = {
   // Entries.
   committed: ({ replacement }) =>
     replacement ? 'An seiner Stelle ist ein anderer Eintrag {slot} bestätigt.' : 'Eintrag {slot} ist bestätigt.',
-  'not-committed': ({ safe }) => {
+  'not-committed': ({ safe, given }) => {
+    const state = given && safe !== false ? 'nicht als bestätigt bekannt' : 'nicht bestätigt';
     const verdict = safe ? ', aber sicher' : ' und nicht sicher';
-    return `Eintrag {slot} von {node}, \`{command}\`, ist nicht bestätigt${safe === undefined ? '' : verdict}.`;
+    return `Eintrag {slot} von {node}, \`{command}\`, ist ${state}${safe === undefined ? '' : verdict}.`;
   },
   safe: ({ nodes, everywhere }) => {
     const condition = 'solange die Platten ihre Daten behalten';
@@ -380,8 +381,10 @@ export const claims = {
   'kept-while-down': '{node} hat diesen Eintrag noch auf der Platte und behält ihn, solange er nicht läuft.',
   'never-overwritten': 'Eintrag {slot} wird nie überschrieben, solange die Platten ihre Daten behalten.',
   'can-be-overwritten': (values) => {
-    const { votes, crashes, restarts } = values;
-    const condition = count(crashes) > 0 ? ', wenn ein Absturz von {crashes} dem Schreiben zuvorkommt' : '';
+    const { votes, crashes, restarts, interim } = values;
+    let condition = '';
+    if (count(crashes) > 0) condition = ', wenn ein Absturz von {crashes} dem Schreiben zuvorkommt';
+    else if (interim) condition = ', wenn zuerst {interim} Leader wird und nur einen Teil seines Logs sendet';
     // Only a node that does not lead yet and needs no votes has this value.
     if (restarts !== undefined)
       return `Er kann noch verworfen werden${condition}: {node} kann ${afterRestart(values)}ohne ihn weitermachen.`;
@@ -390,8 +393,8 @@ export const claims = {
   },
   'can-be-committed': ({ votes, ...values }) =>
     `{node} kann ihn ${afterRestart(values)}noch bestätigen${count(votes) > 0 ? ', wenn {votes} ihn zum Leader ' + (count(votes) > 1 ? 'wählen' : 'wählt') : ''}${onceVotersRestart(values)}.`,
-  'other-entry': ({ nodes }) =>
-    `{nodes} ${count(nodes) > 1 ? 'haben' : 'hat'} einen anderen Eintrag {slot}: \`{command}\`.`,
+  'other-entry': ({ nodes, term }) =>
+    `{nodes} ${count(nodes) > 1 ? 'haben' : 'hat'} einen anderen Eintrag {slot}: \`{command}\`${term ? ' aus Amtszeit {term}' : ''}.`,
   progress: 'Für {node} speichert {leader} nextIndex {next} und matchIndex {matched}.',
   'nothing-proposed': '{node} ist Leader mit Ballot {ballot} und hat für Slot {slot} nichts vorgeschlagen.',
   'slot-taken':

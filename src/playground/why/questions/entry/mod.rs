@@ -10,6 +10,7 @@ pub(crate) use uncommitted::search_for_overwrite;
 
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::{EntryFate, Search};
+use crate::playground::why::interim_leader;
 use crate::playground::why::mechanisms::{faults, progress};
 use crate::playground::why::subjects::overwrite;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run};
@@ -34,7 +35,11 @@ fn discard_account(run: &Run<'_>, of: Option<&NodeCard>, slot: u64, is_in_doubt:
 
 /// Looks for a schedule in which the entry of `holder` meets this fate.
 fn possible(run: &Run<'_>, holder: NodeId, entry: &Slot, fate: EntryFate) -> Option<Finding> {
-    let future = Search { run: run.source, view: run.view, holder, entry }.find(fate)?;
+    let search = Search { run: run.source, view: run.view, holder, entry };
+    let future = match fate {
+        EntryFate::Overwritten => search.find(fate).or_else(|| interim_leader::find_overwrite(&search)),
+        EntryFate::Committed => search.find(fate),
+    }?;
     Some(Finding::Possible { fate, holder, slot: entry.index, future: Box::new(future) })
 }
 

@@ -107,6 +107,8 @@ fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Sl
             nodes: same_command(run, other),
             slot: entry.index,
             command: other.text.clone(),
+            // In given logs, entries differ in nothing else.
+            term: (run.has_votes() && other.text == entry.text).then_some(other.epoch.number),
         });
     }
 }
