@@ -143,8 +143,7 @@ test('the scene before a question does not say how many votes are needed', async
   await openPage(page, '?view=stage&lecture=ten_minutes');
   await expect(card(page)).toContainText('Raft in ten minutes');
   await page.keyboard.press('g');
-  await page.getByRole('dialog').waitFor();
-  await page.keyboard.press('3');
+  await page.getByText('3. Leader election').click();
   await expect(sentence(page)).toContainText('Five servers have to agree');
   await stepScene(page);
   await expect(page.locator('.stage [data-key="status n1"]')).toContainText('1 of 5 votes');
