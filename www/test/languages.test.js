@@ -138,8 +138,10 @@ test('every claim that the stage can show has a translation, which uses only val
   assert.deepEqual([...translated].sort(), needed.sort());
   // The value `why` of a refusal comes with the event that the claim quotes.
   documented.get('would-refuse').push('why');
-  // Only a leader with a waiting entry has this value.
+  // Only some claims of these kinds have the value, so the manual describes it above the generated list.
   documented.get('leader-without-majority').push('command');
+  documented.get('can-be-overwritten').push('interim');
+  documented.get('other-entry').push('term');
   for (const [kind, text] of Object.entries(claims)) {
     for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
       assert.ok(documented.get(kind).includes(name), `${kind}: ${name}`);

@@ -317,7 +317,10 @@ test('the projector and a phone show a slide, and hide verdicts until the answer
     await expectAccessible(page);
   }
 
-  await press('next next next');
+  await press('next next');
+  for (const page of pages) await expect(page.locator('.stage')).toContainText('1 of 5 votes');
+
+  await press('next');
   await phone.reload();
   await expectScene(pages, /^n1 has its own vote/);
   for (const page of pages) await expect(page.locator('body')).not.toContainText(/needs 3|Leader election|Terms/);
