@@ -222,7 +222,9 @@ impl Report<'_> {
             (1, None) => claim!("no-cause"(tried), "Undoing the only fault or unusual setting revealed no cause."),
             (_, None) => claim!("no-cause"(tried), "No cause was found among {tried} faults and unusual settings."),
         });
-        if is_unexplained {
+        // The answer about an entry has just said why it is safe or not, which this would seem to take back.
+        let has_own_reason = matches!(self.situation, Situation::Uncommitted(_));
+        if is_unexplained && !has_own_reason {
             self.results.verdict.push(claim);
         } else {
             self.results.details.push(claim);
