@@ -111,9 +111,13 @@ fn a_field_option_that_makes_no_sense_is_rejected() {
 
 #[test]
 fn a_pre_vote_under_another_name_is_asked_about() {
-    let pipe = r#"sed -u 's/"poll/"pre_vote/' | python3 "$0" --habit pre_vote | sed -u 's/"pre_vote/"poll/'"#;
+    let pipe = r#"sed -u 's/"poll/"pre_vote/' | python3 "$0" --habit pre_vote "$@" |
+        sed -u 's/"pre_vote/"poll/'"#;
     let (folder, program) = (Folder::new(), ["--", "sh", "-c", pipe, &source("tests/addons/tester/raft.py")]);
-    folder.test(&program).expect(2, &["`poll` and `request_vote` both look like RequestVote"]);
+    let question = "`poll` and `request_vote` both look like RequestVote";
+    folder.test(&program).expect(2, &[question]);
+    // The nodes grant each other's pre-votes, which looks like several votes in a term, before any real RequestVote.
+    folder.test(&[&program[..], &["--habit", "slow_start"]].concat()).expect(2, &[question]);
     folder
         .test(&[&["--only", "calm", "--field", "poll=preVote"], &program[..]].concat())
         .expect(0, &["pre-vote (used"]);

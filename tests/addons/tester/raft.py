@@ -34,6 +34,7 @@ HABITS = [
     "keeps_role",  # A leader is still the leader after a restart.
     "asks_before_saving",  # A candidate sends its requests first, and then saves its term and vote.
     "no_op_guards_vote",  # A winner clears its vote, but its no-op makes it refuse every rival of that term.
+    "slow_start",  # Ignores the first replies to its pre-votes, so that several nodes ask before one campaigns.
 ]
 
 parser = argparse.ArgumentParser()
@@ -61,6 +62,7 @@ class Node:
         self.votes, self.next, self.match, self.clients = [], {}, {}, {}
         self.last_id, self.heard, self.beat = 0, 0.0, 0.0
         self.replied, self.acks, self.own_match = {}, {}, 0
+        self.started = time.monotonic()
         self.load()
         self.reset_timer()
 
@@ -183,6 +185,8 @@ class Node:
         self.reply(message, type="pre_vote_res", term=body["term"] if granted else self.term, vote_granted=granted)
 
     def on_pre_vote_res(self, message, body):
+        if "slow_start" in HABIT and time.monotonic() < self.started + 3 * TIMEOUT:
+            return
         if self.role == "pre-candidate" and body["term"] == self.term + 1 and self.count(message, body):
             self.campaign(is_pre=False)
 

@@ -8,7 +8,7 @@ use super::case::Case;
 use super::result::{TestResult, Verdict};
 use super::setup::{Patience, Setup};
 use super::steps::INIT_TIMEOUT;
-use crate::addons::tester::referee::Rule;
+use crate::addons::tester::referee::{Kind, Rule};
 use crate::host::stop;
 
 /// How often a test may miss its situation before it is inconclusive.
@@ -35,6 +35,9 @@ pub(super) fn run_with_retries(case: Case, setup: &Setup, machine: &Machine) -> 
             let _shared_guard = (!runs_alone).then(|| machine.read());
             attempt(case, setup, setup.names.first(), Patience::Short)
         };
+        if may_be_due_to_pre_vote(&result) {
+            result = rule_out_misreading(result, setup);
+        }
         if result.breaks(Rule::Progress) || may_be_due_to_names(&result, setup) {
             let _exclusive_guard = machine.write();
             attempts += 1;
@@ -48,6 +51,22 @@ pub(super) fn run_with_retries(case: Case, setup: &Setup, machine: &Machine) -> 
             return TestResult { attempts, ..pass_with_other_names(&result, setup).unwrap_or(result) };
         }
     }
+}
+
+/// Whether a finding came before the program's first leader. Until then, a pre-vote with an unknown name may be the
+/// only message that has looked like RequestVote, and a node may grant any number of those in a term.
+fn may_be_due_to_pre_vote(result: &TestResult) -> bool {
+    let rests_on_messages = result.finding().is_some_and(|finding| finding.rule.is_shown_by_messages());
+    result.case.is_calm() && rests_on_messages && !result.observed.kinds.contains(&Kind::Append)
+}
+
+/// Runs a test again without judging its messages, so that it gets far enough to show whether the referee misreads the
+/// program. Returns that run if it does, and otherwise the first.
+fn rule_out_misreading(first: TestResult, setup: &Setup) -> TestResult {
+    let mut lenient = setup.clone();
+    lenient.ignored.extend(Rule::ALL.into_iter().filter(|rule| rule.is_shown_by_messages()));
+    let again = attempt(first.case, &lenient, first.first_number, Patience::Short);
+    if matches!(again.verdict, Verdict::Unusable(_)) { again } else { first }
 }
 
 /// A node that the program can't address never catches up, so wrong names can also make a test miss its situation.
