@@ -1,4 +1,4 @@
-//! The names of the release e15841b, so that its programs keep working. Nothing else in the crate uses them.
+//! The names of release 0.1.0, so that its programs keep working. Nothing else in the crate uses them.
 //! `docs/upgrading/renames.md` lists what has no alias, and `tests/native/released/` checks the rest.
 //!
 //! A struct gets a type alias, because `#[deprecated]` has no effect on `pub use`. Enums and traits are re-exported all

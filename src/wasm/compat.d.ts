@@ -1,4 +1,4 @@
-// The types of the release e15841b; see compat.rs. TypeScript merges these interfaces with those of the same name.
+// The types of release 0.1.0; see compat.rs. TypeScript merges these interfaces with those of the same name.
 
 export interface View {
   /** @deprecated Use `event_count`. */

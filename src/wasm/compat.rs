@@ -1,4 +1,4 @@
-//! The exports of the release e15841b that have other names now.
+//! The exports of release 0.1.0 that have other names now.
 //!
 //! Nothing in this project may use them. `docs/upgrading/renames.md` lists what could not be kept.
 

@@ -1,4 +1,4 @@
-//! Adds the names that the release e15841b had for fields to the results of today.
+//! Adds the names that release 0.1.0 had for fields to the results of today.
 //!
 //! Nothing in this project may read them. `docs/upgrading/renames.md` lists what could not be kept.
 

@@ -28,7 +28,7 @@ figure.addEventListener('cluster-event', ({ detail }) => detail.kind satisfies s
 figure.addEventListener('selected', ({ detail }) => detail.kind);
 figure.removeEventListener('told', ({ detail }) => detail.weight === 'turn');
 
-// What compiled with the types of 57d85ec4.
+// What compiled with the types of 0.1.2.
 document.addEventListener('scene', ({ detail }) => detail satisfies Scene);
 figure.addEventListener('click', ({ clientX }) => clientX);
 figure.addEventListener('ready', (event: Event) => event.type);

@@ -64,7 +64,7 @@ fn bind(wasm: &Path) -> Result<Files, Box<dyn Error>> {
         ("raft_bg.wasm", wasm.clone()),
         ("all_protocols.js", SAME_PACKAGE.into()),
         ("fast.js", SAME_PACKAGE.into()),
-        // The routes of the release ceef027.
+        // The routes of release 0.1.1.
         ("simulation.js", SAME_PACKAGE.into()),
         ("simulation_bg.wasm", wasm),
     ];

@@ -124,7 +124,7 @@ export class ElementView {
   }
 
   /**
-   * Scripts for the release e15841b expect an element without attributes to show a cluster. It does so as soon as a
+   * Scripts for release 0.1.0 expect an element without attributes to show a cluster. It does so as soon as a
    * script asks for it.
    */
   get session() {
