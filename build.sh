@@ -35,7 +35,7 @@ usage: ./build.sh COMMAND
                    fuzz the given targets, or all of them, for 600 seconds each by default. The targets cover the
                    parsers (steps, conditions, scripts, links, histories) and a node's log, snapshot and frame readers.
   bench            benchmark the simulator (native and wasm), the model checker (against Stateright), time travel,
-                   Raft (against TiKV's), the web app, a classroom room and a real cluster (against etcd), and
+                   Raft (against TiKV's), the web app, a live room and a real cluster (against etcd), and
                    measure how time and memory scale with input size
   package [TAG]    build and check the release artifacts without publishing them: the crate, a binary archive for this
                    platform in target/archives/, the npm package and the site. TAG must match the version.

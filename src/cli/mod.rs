@@ -110,13 +110,13 @@ enum Command {
     Test(tester::command::Test),
     /// Generate a Raft exercise, or export a quiz for Moodle or Canvas
     Exercise(exercise::ExerciseCommand),
-    /// Start the classroom server, whose live rooms students join from their phones
+    /// Start the room server, whose live rooms students join from their phones
     #[cfg(feature = "room")]
     Master(master::Master),
-    /// Upload scenarios and lectures to a running classroom server
+    /// Upload scenarios and lectures to a running room server
     #[cfg(feature = "room")]
     Apply(apply::Apply),
-    /// Monitor and control a classroom server's rooms from the terminal
+    /// Monitor and control a room server's rooms from the terminal
     #[cfg(feature = "room")]
     Steer(steer::Steer),
     /// Start a real cluster on this machine and watch it in the web app

@@ -122,7 +122,7 @@ impl FileKind {
             FileKind::MoodleQuiz => "a Moodle XML quiz",
             FileKind::QtiQuiz => "a QTI quiz",
             FileKind::PollResults => "a table of poll results",
-            FileKind::MasterState => "a classroom server's state file",
+            FileKind::MasterState => "a room server's state file",
             FileKind::NodeState => "a real node's data file",
             FileKind::OtherJson => "JSON",
         }

@@ -1,6 +1,6 @@
 package main
 
-// Reads applyCh, as the course's tester does. It reports everything to the CLI, whose referee does all the checking.
+// Reads applyCh, as the course's own tests do. It reports everything to the tester, which does all the checking.
 
 import "reflect"
 

@@ -1,6 +1,6 @@
 package main
 
-// Turns the solution's values into plain data for the referee and for reports.
+// Turns the solution's values into plain data for the tester and for reports.
 
 import (
 	"fmt"

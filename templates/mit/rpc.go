@@ -1,7 +1,7 @@
 package main
 
 // RPCs between peers. As in labrpc, their values travel as gob, so they arrive with the same Go types. The other fields
-// of a body repeat them for the referee.
+// of a body repeat them for the tester.
 
 import (
 	"bytes"
@@ -50,7 +50,7 @@ func callerOf(dest string) console.Call {
 		// A peer has only one service, so its name doesn't matter.
 		method = method[strings.LastIndex(method, ".")+1:]
 		request := pack(method, args)
-		// The referee has to know if a candidate asks for its own vote. No other call to the peer itself concerns it.
+		// The tester has to know if a candidate asks for its own vote. No other call to the peer itself concerns it.
 		if dest == nodeID && !strings.Contains(strings.ToLower(method), "vote") {
 			decode(method, handle(method, request["gob"].([]byte))["gob"].([]byte), result)
 			return true
@@ -172,7 +172,7 @@ func pack(kind string, value interface{}) body {
 		giveUp("the %T of %s cannot be sent (%v): begin its fields with capital letters, leave no nil pointer in a "+
 			"slice, and register each type that is sent in an interface", value, kind, err)
 	}
-	// The referee must see what the receiver will see, although another goroutine may change the original meanwhile.
+	// The tester must see what the receiver will see, although another goroutine may change the original meanwhile.
 	received := reflect.New(reflect.TypeOf(value))
 	decode(kind, encoded.Bytes(), received.Interface())
 	shown := readable(received)

@@ -5,7 +5,7 @@ Test it with: raft-playground test -- python3 raft.py
 Each line of standard input and output is one message, so print everything else to standard error.
 All methods run in one thread, and need no locks.
 
-The messages to write, with the fields by which the referee recognises them:
+The messages to write, with the fields by which the tester recognizes them:
 
     request_vote     term, last_log_index, last_log_term
       its reply      term, vote_granted

@@ -25,8 +25,7 @@ use crate::host::{input, program};
 use crate::sim::Refused;
 use crate::types::excerpt;
 
-const KEY_INPUT: input::Kind =
-    input::Kind { expected: "the classroom server's presenter key", max_megabytes: 1, own: &[] };
+const KEY_INPUT: input::Kind = input::Kind { expected: "the room server's presenter key", max_megabytes: 1, own: &[] };
 
 const KEY_VARIABLE: &str = "RAFT_PLAYGROUND_KEY";
 /// For each stage of connecting, and for sending.
@@ -39,7 +38,7 @@ const MAX_MESSAGE_BYTES: u64 = 64 << 20;
 // No doc comment: clap would use it as the description of each command that has these arguments.
 #[derive(Args, Clone)]
 pub(super) struct MasterArgs {
-    /// URL of a classroom server on another computer
+    /// URL of a room server on another computer
     #[arg(long, value_name = "URL")]
     master: Option<String>,
     /// Copy of that server's presenter.key (or set RAFT_PLAYGROUND_KEY to the key)
@@ -74,7 +73,7 @@ pub(super) enum ConnectionError {
 impl fmt::Display for ConnectionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            ConnectionError::Lost { url } => write!(f, "lost the connection to the classroom server at {url}"),
+            ConnectionError::Lost { url } => write!(f, "lost the connection to the room server at {url}"),
             ConnectionError::Other(Refused(why)) => f.write_str(why),
         }
     }
@@ -106,13 +105,11 @@ impl MasterArgs {
             (.., Some(folder)) => read_key(&folder.join(KEY_FILE))?,
             _ => {
                 let how = format!("pass a copy of its {KEY_FILE} with --key-file, or set {KEY_VARIABLE}");
-                return Err(Refused(format!("the classroom server at {url} requires the presenter key: {how}")).into());
+                return Err(Refused(format!("the room server at {url} requires the presenter key: {how}")).into());
             }
         };
         let wrong_key = || {
-            Refused(format!(
-                "the key in {origin} is wrong for the classroom server at {url}: use the key in its {KEY_FILE}"
-            ))
+            Refused(format!("the key in {origin} is wrong for the room server at {url}: use the key in its {KEY_FILE}"))
         };
         let key = key.trim();
         if !(1..=256).contains(&key.len()) || !key.chars().all(|c| c.is_ascii_alphanumeric()) {
@@ -150,14 +147,14 @@ impl MasterArgs {
                 let state = state.unwrap_or_default();
                 let start = format!("start one with `{} master{state}`", program());
                 Err(Refused(format!(
-                    "no classroom server is running {place}: {start}, or connect to another with --master URL"
+                    "no room server is running {place}: {start}, or connect to another with --master URL"
                 )))
             }
             several => {
                 let choice = |Address { url, folder }: &Address| format!("--state {} ({url})", quoted_path(folder));
                 let choices = several.iter().map(choice).collect::<Vec<_>>().join(" or ");
                 Err(Refused(format!(
-                    "{} classroom servers are running on this computer: choose one with {choices}",
+                    "{} room servers are running on this computer: choose one with {choices}",
                     several.len()
                 )))
             }
@@ -191,12 +188,12 @@ fn site_url(typed: &str) -> Result<String, Refused> {
 }
 
 fn no_master(url: &str, why: &str) -> Refused {
-    Refused(format!("{url} is not a classroom server ({why}): use the URL that `{} master` prints", program()))
+    Refused(format!("{url} is not a room server ({why}): use the URL that `{} master` prints", program()))
 }
 
 fn other_version(url: &str) -> Refused {
     Refused(format!(
-        "the classroom server at {url} runs a different version of Raft Playground: use the same version on both sides"
+        "the room server at {url} runs a different version of Raft Playground: use the same version on both sides"
     ))
 }
 
@@ -205,7 +202,7 @@ impl Connection {
     fn open(url: &str, key: &str) -> Result<Connection, Refused> {
         let unreachable = |error: io::Error| {
             Refused(format!(
-                "cannot connect to {url} ({error}): check the URL, and make sure that the classroom server is running"
+                "cannot connect to {url} ({error}): check the URL, and make sure that the room server is running"
             ))
         };
         let uri: Uri = format!("ws{}api/socket", &url["http".len()..])
@@ -272,14 +269,14 @@ impl Connection {
             match message {
                 Received::Reply(reply) if reply.id == id => {
                     return serde_json::from_value(reply.outcome().map_err(Refused)?)
-                        .map_err(|error| Refused(format!("cannot parse the classroom server's response: {error}")));
+                        .map_err(|error| Refused(format!("cannot parse the room server's response: {error}")));
                 }
                 Received::Bye(bye) => return Err(self.bye(bye)),
                 other => self.waiting.push_back(other),
             }
         }
         Err(Refused(format!(
-            "the classroom server at {} did not respond within {} s: try again",
+            "the room server at {} did not respond within {} s: try again",
             self.url,
             REPLY_TIME.as_secs()
         )))
@@ -306,10 +303,9 @@ impl Connection {
             };
             let problem = match message {
                 Ok(message) => return Ok(Some(message)),
-                Err(why) if why.is_data() => Refused(format!(
-                    "the classroom server at {} sent a message from a different version ({why})",
-                    self.url
-                )),
+                Err(why) if why.is_data() => {
+                    Refused(format!("the room server at {} sent a message from a different version ({why})", self.url))
+                }
                 Err(_) => no_master(&self.url, "it does not send JSON"),
             };
             return Err(problem.into());
@@ -321,7 +317,7 @@ impl Connection {
     }
 
     fn bye(&self, Bye { text, .. }: Bye) -> Refused {
-        Refused(format!("the classroom server at {} closed the connection: {text}", self.url))
+        Refused(format!("the room server at {} closed the connection: {text}", self.url))
     }
 }
 
@@ -332,7 +328,7 @@ mod tests {
     #[test]
     fn only_a_command_that_gives_up_advises_trying_again() {
         let error = ConnectionError::Lost { url: "http://a/".to_string() };
-        let problem = "lost the connection to the classroom server at http://a/";
+        let problem = "lost the connection to the room server at http://a/";
         assert_eq!(error.to_string(), problem);
         assert_eq!(Refused::from(error).0, format!("{problem}: try again when the server is back"));
     }

@@ -96,7 +96,7 @@ fn files_are_checked_before_the_master_is_looked_for() {
         ("missing.toml", "cannot read missing.toml: no such file"),
         ("large.toml", "large.toml is too large: the limit is 1 MB"),
         ("-", "cannot apply standard input"),
-        ("talk.toml", "no classroom server is running on this computer: start one with `raft-playground master`"),
+        ("talk.toml", "no room server is running on this computer: start one with `raft-playground master`"),
     ] {
         assert_refused(&master, &["mine.toml", file], expected);
     }
@@ -109,17 +109,13 @@ fn of_several_masters_one_is_chosen_and_a_killed_one_is_forgotten() {
         format!("export XDG_DATA_HOME='{}' HOME='{}'", first.path("data").display(), first.path("home").display());
     second.launch(&[]);
     let state = second.path("state").display().to_string();
-    assert_refused(
-        &first,
-        &["mine.toml"],
-        "2 classroom servers are running on this computer: choose one with --state ",
-    );
+    assert_refused(&first, &["mine.toml"], "2 room servers are running on this computer: choose one with --state ");
     assert_eq!(apply(&first, &["mine.toml", "--state", &state]), "1 created, 0 updated, 0 unchanged");
     let url = second.address.replace("127.0.0.1", "localhost");
     assert_eq!(apply(&first, &["mine.toml", "--master", &url]), "0 created, 0 updated, 1 unchanged");
 
     second.kill();
-    assert_refused(&first, &["mine.toml", "--state", &state], "no classroom server is running in that directory");
+    assert_refused(&first, &["mine.toml", "--state", &state], "no room server is running in that directory");
     // Anybody may have its port now.
     assert_refused(&first, &["mine.toml", "--master", &url], "requires the presenter key");
     assert_eq!(apply(&first, &["mine.toml"]), "1 created, 0 updated, 0 unchanged");
@@ -136,11 +132,7 @@ fn another_master_needs_its_own_key_and_never_gets_the_local_one() {
 
     let with_key = |file| ["mine.toml", "--master", &other.address, "--key-file", file];
     for file in ["state/presenter.key", "mine.toml"] {
-        assert_refused(
-            &local,
-            &with_key(file),
-            &format!("the key in {file} is wrong for the classroom server at http://"),
-        );
+        assert_refused(&local, &with_key(file), &format!("the key in {file} is wrong for the room server at http://"));
     }
     local.write("copy.key", &format!("\u{feff}{}\r\n", other.key));
     assert_eq!(apply(&local, &with_key("copy.key")), "1 created, 0 updated, 0 unchanged");
@@ -155,11 +147,11 @@ fn a_server_that_is_no_master_is_named() {
     let user = with_files(Master::prepare());
     user.write("key", "abc");
     for (response, expected) in [
-        ("HTTP/1.1 404 Not Found\r\n\r\n", "is not a classroom server (it responded with `404 Not Found`)"),
-        ("HTTP/1.1 302 Found\r\nLocation: /login\r\n\r\n", "is not a classroom server (it responded with `302 Found`)"),
+        ("HTTP/1.1 404 Not Found\r\n\r\n", "is not a room server (it responded with `404 Not Found`)"),
+        ("HTTP/1.1 302 Found\r\nLocation: /login\r\n\r\n", "is not a room server (it responded with `302 Found`)"),
         ("HTTP/1.1 502 Bad Gateway\r\n\r\n", "cannot connect to http://"),
         ("HTTP/1.1 403 Forbidden\r\n\r\nUnknown host.", "rejected the connection: Unknown host."),
-        ("SSH-2.0\r\n", "is not a classroom server (the WebSocket handshake failed)"),
+        ("SSH-2.0\r\n", "is not a room server (the WebSocket handshake failed)"),
     ] {
         let (url, server) = serve_once(move |mut stream| {
             let lines = BufReader::new(&stream).lines().map(Result::unwrap);

@@ -139,7 +139,7 @@ fn without_a_master_or_a_terminal_there_is_one_sentence_but_a_link_needs_no_term
         assert_eq!((status, stdout.as_str(), stderr.lines().count()), (2, "", 1), "{stderr}");
         stderr
     };
-    assert!(refusal(&master).contains("no classroom server is running"));
+    assert!(refusal(&master).contains("no room server is running"));
     master.launch(&[]);
     assert!(refusal(&master).contains("`steer` needs an interactive terminal"));
     let (status, link, _) = master.run(&["steer", "--link"]);

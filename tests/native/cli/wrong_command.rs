@@ -42,7 +42,7 @@ fn every_command_names_the_kind_of_a_foreign_file() {
         ("<?xml version=\"1.0\"?>\n<testsuite>".into(), "a JUnit report", "test --save"),
         (released("node-1/wal"), "a real node's data file", "node --data"),
         (released("node-1/snapshot"), "a real node's data file", "node --data"),
-        (released("state-1/definitions.json"), "a classroom server's state file", "master --state"),
+        (released("state-1/definitions.json"), "a room server's state file", "master --state"),
         (released("57d85ec4/stored/link-paxos.txt"), "a link", "browser"),
         (fs::read("www/teaching/lecture/lectures/ten_minutes.toml").unwrap(), "a lecture", "raft-playground serve "),
     ] {

@@ -127,7 +127,7 @@ export class Detail {
       </p>
       <p>Students join at <strong>${address}</strong></p>
       <p class="warning" ?hidden=${!isLocal(address) || state === 'stopped'}>
-        Only this computer can open that address. For phones, start the master again with <code>--listen</code>; the
+        Only this computer can open that address. For phones, start the room server again with <code>--listen</code>; the
         room will go on.
       </p>
       <p class="row">

@@ -35,7 +35,7 @@ function entranceTemplate() {
   return html`<form class="entrance" @submit=${onSubmit((field) => master.useKey(field.value))}>
     <h2>This page is for the presenter</h2>
     <p>
-      On the computer of the master, run <code>raft-playground steer --link</code>, and open the link that it prints.
+      On the room server’s computer, run <code>raft-playground steer --link</code>, and open the link that it prints.
     </p>
     <p class="row">
       <label for="key">Or enter the presenter’s key</label>

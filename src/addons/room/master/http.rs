@@ -61,7 +61,7 @@ fn typed_code(path: &str) -> Option<String> {
 
 async fn respond(master: Arc<Context>, mut request: Parts, ends: Ends) -> Response {
     if !master.address.knows_host(&request.headers, ends) {
-        return (StatusCode::FORBIDDEN, "Unknown host name. To use it, start the classroom server with --url.\n")
+        return (StatusCode::FORBIDDEN, "Unknown host name. To use it, start the room server with --url.\n")
             .into_response();
     }
     if ![Method::GET, Method::HEAD].contains(&request.method) {

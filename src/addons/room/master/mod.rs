@@ -180,7 +180,10 @@ impl Master {
         let master = Arc::new(Context::new(rooms, key, address, site, guests));
         let signal = signal().map_err(failed)?;
         print_addresses(&master, code.as_deref());
-        println!("The state is in {}. Ctrl-C stops the master; its rooms go on at the next start.", folder.display());
+        println!(
+            "The state is in {}. Ctrl-C stops the room server; its rooms go on at the next start.",
+            folder.display()
+        );
         // Nobody has learned the address. `main` turns the lost line into the status.
         if !output::is_stdout_lost() {
             master.serve(listener, connections, signal).await;
@@ -233,7 +236,7 @@ pub(super) fn print_applied(applied: &Applied) {
 }
 
 fn failed(error: std::io::Error) -> Refused {
-    Refused(format!("cannot start the classroom server: {error}"))
+    Refused(format!("cannot start the room server: {error}"))
 }
 
 fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>) {

@@ -70,7 +70,7 @@ fn exchange(
         }
         let Some(message) = connection.receive(POLL)? else {
             if pinged.is_some_and(|pinged| pinged.elapsed() > PING_TIME) {
-                return Err(Refused(format!("the classroom server at {} is not responding", connection.url)).into());
+                return Err(Refused(format!("the room server at {} is not responding", connection.url)).into());
             } else if pinged.is_none() && heard.elapsed() > SILENCE {
                 connection.send(Request::new(Command::Ping))?;
                 pinged = Some(Instant::now());

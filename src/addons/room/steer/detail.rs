@@ -31,7 +31,7 @@ pub(super) fn detail(app: &App) -> (String, Vec<Paragraph>) {
             match app.history() {
                 Some(Ok(messages)) => text.extend(messages.iter().flat_map(describe_message)),
                 Some(Err(why)) => text.push(why.clone().red()),
-                None => text.push("Asking the master for its messages…".dim()),
+                None => text.push("Asking the room server for its messages…".dim()),
             }
             (format!("Request {number} of {} in {}", owner.client.id, owner.place().join(", ")), text)
         }

@@ -154,7 +154,7 @@ fn the_messages_of_a_request_scroll_and_are_refreshed() {
     assert_eq!(app.sent(), json!([]));
     app.hear(overview(&[room("KQ7M", 7)], &[]));
     assert_eq!(app.shows(&["46–62/63"]).sent(), json!([command]));
-    app.keys(&[Tab, Down]).shows(&["Request 5", "Asking the master"]);
+    app.keys(&[Tab, Down]).shows(&["Request 5", "Asking the room server"]);
 }
 
 #[test]

@@ -116,7 +116,7 @@ export const texts = {
     teachMore: 'Mehr für die Lehre',
     test: 'Dein Raft testen',
     testText:
-      'Ein Schiedsrichter testet dein Raft, in jeder Sprache, und nennt die Regel, die es bricht. Oder öffne eine Historie aus Jepsen oder Porcupine und sieh die Anfragen, die einander widersprechen.',
+      'Der Tester prüft dein Raft, in jeder Sprache, und nennt die Regel, die es bricht. Oder öffne eine Historie aus Jepsen oder Porcupine und sieh die Anfragen, die einander widersprechen.',
     notLinearizable: 'Nicht linearisierbar',
     conflict: (count) =>
       `Keine Reihenfolge dieser ${count} Anfragen erklärt ihre Antworten, was auch immer die übrigen taten.`,

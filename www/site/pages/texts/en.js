@@ -111,7 +111,7 @@ export const texts = {
     teachMore: 'More for teachers',
     test: 'Test your Raft',
     testText:
-      'A referee runs your own Raft, in any language, and names the rule that it breaks. Or drop in a history from Jepsen or Porcupine, and see the requests that contradict each other.',
+      'The tester runs your own Raft, in any language, and names the rule that it breaks. Or drop in a history from Jepsen or Porcupine, and see the requests that contradict each other.',
     notLinearizable: 'Not linearizable',
     conflict: (/** @type {number} */ count) =>
       `No order of these ${count} requests explains their answers, whatever the other requests did.`,

@@ -84,7 +84,7 @@ impl Store {
             ErrorKind::WouldBlock => {
                 let at = Address::in_folder(folder).map(|address| format!(" (at {})", address.url)).unwrap_or_default();
                 format!(
-                    "another classroom server{at} is using {}: stop it, or choose another directory with --state",
+                    "another room server{at} is using {}: stop it, or choose another directory with --state",
                     folder.display()
                 )
             }

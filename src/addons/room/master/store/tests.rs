@@ -54,7 +54,7 @@ fn what_was_saved_is_there_after_a_restart_and_what_was_half_written_is_gone() {
 fn two_masters_cannot_share_a_folder() {
     let folder = TempDir::new().unwrap();
     let first = open(folder.path()).unwrap();
-    assert!(open(folder.path()).err().unwrap().starts_with("another classroom server "));
+    assert!(open(folder.path()).err().unwrap().starts_with("another room server "));
     drop(first);
     assert!(open(folder.path()).is_ok());
 }

@@ -5,7 +5,7 @@ export const texts = {
   joined: 'dabei',
   scan: 'Scanne den Code oder tippe die Adresse ein',
   isClosed: 'Gerade kann niemand neu beitreten.',
-  onlyHere: 'Handys erreichen diese Adresse nicht. Starte den Master mit',
+  onlyHere: 'Handys erreichen diese Adresse nicht. Starte den Raumserver mit',
   homeLater: 'Sobald der Raum beendet ist, kannst du den Lauf mitnehmen.',
   home: 'Den Lauf mitnehmen',
   watches: 'Dieser Bildschirm schaut nur zu. Öffne zum Steuern den Link von:\nraft-playground steer --link',

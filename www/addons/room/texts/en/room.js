@@ -7,7 +7,7 @@ export const texts = {
   lost: 'The connection was lost. Reconnecting…',
   obstacles: {
     unreachable: 'The room is not responding. Check that you are on the classroom network. This page will keep trying.',
-    noMaster: 'There is no classroom server at this URL. Start one with “raft-playground master”.',
+    noMaster: 'There is no room server at this URL. Start one with “raft-playground master”.',
     blocked:
       'The room is reachable, but something is blocking its live connection (WebSocket). Turn off your VPN, or try another browser or network. If nobody can join, tell the lecturer.',
   },

@@ -4,7 +4,7 @@ export const texts = {
   joined: 'joined',
   scan: 'Scan the code, or type the address',
   isClosed: 'Nobody new can join now.',
-  onlyHere: 'Phones cannot reach this address. Start the classroom server with',
+  onlyHere: 'Phones cannot reach this address. Start the room server with',
   homeLater: 'Once the room has ended, you can take the run home.',
   home: 'Take the run home',
   watches: 'This screen is view-only. To control the room, open the link from:\nraft-playground steer --link',
