@@ -31,6 +31,8 @@ pub(super) struct Evidence {
 
 impl Evidence {
     /// Whether the other schedules confirm that the change makes the difference.
+    ///
+    /// Either all schedules end well with it and at least two end badly without it, or all but one do each.
     pub(super) fn is_clear(&self) -> bool {
         match SCHEDULES - self.good {
             0 => self.failing > 1,
