@@ -3,6 +3,10 @@
 //! A snapshot is of use only together with the entries after it. If the leader compacted those during the transfer, the
 //! follower would need the next snapshot, and on a slow link it would never return to replication. The paper leaves
 //! this open.
+//!
+//! So a leader keeps the entries that such a follower needs next, even beyond `snapshot_keep`, until it has caught up.
+//! It discards them, and sends another snapshot instead, if the follower falls silent, or if they would take more than
+//! twice the size of the new snapshot plus twice `window_bytes`.
 
 use crate::raft::config::KEEP_NEEDED_ENTRIES;
 use crate::raft::progress::{Progress, ProgressState};

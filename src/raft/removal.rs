@@ -8,7 +8,11 @@
 //! - That leader may be replaced first. So every node remembers who has left the members, and which other nodes have
 //!   asked for its vote, and tells them when it next becomes the leader.
 //!
-//! This is safe, since these are ordinary AppendEntries, and the answers count for no majority.
+//! A node that misses these messages, or forgets the commit in a restart, disrupts leaders until one of them tells it
+//! again. With `withhold_votes`, it cannot depose a leader that all members hear from. That option is off by default,
+//! since it would also keep scripts from replacing a working leader with a step such as `timeout n2`.
+//!
+//! Sending the log is safe, since these are ordinary AppendEntries, and the answers count for no majority.
 //!
 //! They must not count later either. A node may be added again with an empty disk while answers from its old disk are
 //! still on their way. So the leader starts a new round when it adds the node, and ignores its answers to earlier ones.
