@@ -1,6 +1,17 @@
 //! Gives all spellings of a value of EDN one text: `1N`, `+1` and `0x1` are `1`. The values of JSON are a subset.
 //!
 //! What neither the specification of EDN nor Clojure's reader defines stands for itself.
+//!
+//! | forms | rule |
+//! | --- | --- |
+//! | `1`, `1.0`, `1M` | equal, although Clojure distinguishes them |
+//! | `1/2`, `2/4` | equal to each other, but not to `0.5` |
+//! | `010` | equal only to itself; a file that also has 8 or 10 is rejected |
+//! | `##Inf`, `##-Inf`, `##NaN` | each equals itself |
+//! | `"a"`, `"\u0061"`, `"\141"` | equal |
+//! | `:a`, `:b/a`, `a`, `\a`, `"a"` | all different |
+//! | `#inst`, `#uuid` | equal if they denote the same instant or UUID, and different from strings |
+//! | `#my/tag 1` | equal if both the tag and the element are |
 
 use std::borrow::Cow;
 

@@ -1,4 +1,7 @@
 //! Tests of when an entry may be committed (§5.3, §5.4.2).
+//!
+//! A leader that sends an earlier term's entry only together with one from its own term can't fail `figure-8`,
+//! `figure-8-stored` or `figure-8-five`.
 
 use super::{hold_if, lose_if, settle_three};
 use crate::addons::tester::command::network::{ClientOp, Network};
