@@ -29,7 +29,7 @@ const ADVICE = {
   exam: 'Keep this list in the first lines of the exam in each language, as rules_N with this number, next to the new rules.',
 };
 
-/** Released targets whose result was wrong, each with its corrected meaning. docs/upgrading.md lists them. */
+/** Released targets whose result was wrong, each with its corrected meaning. CHANGELOG.md lists them. */
 const CORRECTED = new Map([
   // The followers were in terms that no majority could be in after the election of term 7.
   ['scene figure_7 0a', '9d4c2b34'],
