@@ -33,7 +33,10 @@ const PAPER = 'https://raft.github.io/raft.pdf';
 /** Parts of a page in which no term becomes a link, all other tags, and the texts between them. */
 const TEXTS = /(<(a|h\d|code|blockquote|form|table|raft-playground)\b.*?<\/\2>|<[^>]*>)|([^<]+)/gs;
 const FIGURE = /<div class="frame">(<raft-playground [^>]*>)<\/raft-playground><\/div>/g;
-/** The first lesson of each part of the course. The texts have the names of the parts. */
+/**
+ * The first lesson of each part of the course. The parts' titles are in `parts` in
+ * www/teaching/course/texts/en/book.js and its translations, in the same order.
+ */
 const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
 
 /** Gives each heading the anchor that the search and the glossary link to. */
