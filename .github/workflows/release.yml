@@ -1,5 +1,22 @@
 # Publishes a version when its tag is pushed. `./build.sh package` does the same without publishing.
-# test.yml deploys the hosted page. What must be set up once is in docs/CONTRIBUTING/releasing.md.
+# test.yml deploys the hosted page. docs/CONTRIBUTING/releasing.md lists the steps of a release.
+#
+# One-time setup:
+#
+# 1. Add `repository` to Cargo.toml, which crates.io and the docs of generated crates link to. Then publish the first
+#    version by hand, because npm and crates.io trust a workflow only for existing packages. With the repository's URL
+#    set ("Links to the source" in docs/hosting/reference.md), run `cargo login`, `./build.sh release crate`,
+#    `npm login` and `./build.sh release npm`.
+# 2. Add release.yml as a trusted publisher of the crate, and push the tag. The workflow skips packages that are already
+#    published, so it uploads only the archives.
+# 3. In the repository settings, choose "GitHub Actions" as the source for Pages.
+# 4. Replace the note at the top of docs/install.md with links to the archives and packages, and show
+#    `--library published` in the help of `new-protocol` and `new-lab`. The embedding recipes can then use a CDN. Its
+#    URL needs the full version, or a browser could mix files from two releases, and the `privacy` plugin of MkDocs
+#    Material must exclude it, because the plugin copies only the first script.
+# 5. Just before you tag the second version, add release.yml as a trusted publisher of the npm package, and allow
+#    `npm publish`. A new trusted publisher expires unless it publishes within two days. If that happens, delete it, add
+#    it again, and rerun the `npm` job.
 name: Release
 on:
   push:

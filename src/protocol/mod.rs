@@ -98,7 +98,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     type Message: Clone + Eq + Hash + Debug + DescribeMessage;
     /// The timers of a node.
     type Timer: TimerName;
-    /// An event that a node reports to observers with [`Effects::note`], such as "won the election".
+    /// An event that a node reports to observers with [`Effects::note`], such as "won the election". Notes never affect
+    /// the run.
     type Note: Clone + Debug + DescribeNote;
     /// What the [invariants](Protocol::invariants) need to know about earlier states, such as the leader of each term.
     type InvariantState: Clone + Default + Debug;
@@ -155,7 +156,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// Starts a node from its disk: at the beginning of a run, with an empty or [initial](Protocol::initial_disk) disk,
     /// and after each crash.
     ///
-    /// No timer is running yet, so the node has to start the ones that it needs.
+    /// No timer is running yet, so the node has to start the ones that it needs. The web app also calls this to display
+    /// a crashed node.
     fn from_disk(id: NodeId, config: &Self::Config, durable: &Self::Durable, out: &mut Effects<Self>) -> Self;
 
     /// Handles one input and appends the resulting effects to `out`, in order. A running node changes only here.
@@ -172,6 +174,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     }
 
     /// The highest slot in the node's log, or 0 if the log is empty.
+    ///
+    /// This method, `committed`, `is_leader` and `epoch` are called often, so keep them cheap.
     fn last_slot(&self) -> u64;
 
     /// The highest slot for which the node has proposed a value as the leader. Metrics measure from here how long a
@@ -242,7 +246,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
         false
     }
 
-    /// The node as the page shows it, with the part of its log that is in `window`.
+    /// The node as the page shows it, with the part of its log that is in `window`. Script conditions read it too. It
+    /// must agree with `last_slot`, `committed`, `is_leader` and `epoch`.
     fn observe(&self, config: &Self::Config, window: Window) -> NodeView;
 
     /// The same, but the store may lack other keys than these.
@@ -427,7 +432,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
 
     // Invariants.
 
-    /// The invariants that are checked after every step, such as "at most one leader in each term".
+    /// The invariants that are checked after every step, such as "at most one leader in each term". A protocol can have
+    /// up to 16.
     fn invariants() -> &'static [Invariant<Self>];
 
     /// An invariant whose check has let something pass that the options do not promise: its name, and a sentence that

@@ -1,4 +1,10 @@
-// Makes parts of the page late on purpose, to expose races. docs/CONTRIBUTING/testing.md has the commands.
+// Makes parts of the page late on purpose, to expose races. Try every new test in these three ways:
+//
+//   SLOW=files playwright test -c tests share --project=chromium
+//   SLOW=frames,messages,simulation playwright test -c tests share --project=chromium
+//   SLOW=user playwright test -c tests share --project=chromium
+//
+// Use an idle computer, because load slows down the test as well and hides the race.
 //
 // One delay can hide another one. For example, a slow user gives the page time to catch up.
 

@@ -1,4 +1,12 @@
-// Reads the terminal sessions that a page of the manual shows. docs/CONTRIBUTING/testing.md explains how to write one.
+// Reads the terminal sessions that a page of the manual shows. They are written in this syntax:
+//
+// - `$ COMMAND` runs a command. The lines below it are its complete output.
+// - `…` matches any text within a line or, on its own line, any number of lines.
+// - `<!-- sample: numbers vary -->` lets the numbers in the next block differ.
+// - `<!-- sample: numbers vary; keeps running -->` starts a server on free ports, which replace `127.0.0.1:PORT` in
+//   later commands.
+// - `<!-- setup: COMMAND -->` runs a hidden command in place of the reader's own work. `$REPOSITORY` is the clone.
+// - A paragraph that ends like "Save this as `a.toml`:" writes the next code block to that file.
 
 import { Marked } from 'marked';
 

@@ -1,8 +1,15 @@
 # shellcheck shell=bash
-# `./build.sh fuzz`: builds and runs the targets in fuzz/. docs/CONTRIBUTING/testing.md says what they check.
+# `./build.sh fuzz`: builds and runs the targets in fuzz/.
+#
+# steps, conditions, scripts      Parsed input survives printing and reparsing (tests/native/common/round_trip.rs).
+# links                           The same, in Node.js with V8's coverage (fuzz/links.js).
+# requests, edn, json, jepsenlog  History parsers pass tests/addons/history/readers.rs, which also has their seeds.
+# log, snapshots, frames          Given valid checksums, a node either rejects the input, or serves and can restart
+#                                 (src/addons/server/tests/fuzz.rs, which also makes their seeds).
+#
+# An input also fails if it causes a panic or an unexpected exception, or takes ten seconds. libFuzzer keeps its corpus
+# in target/fuzz/.
 
-# The four after `links` read histories, with the seeds of tests/addons/history/readers.rs.
-# The last three are in src/addons/server/tests/fuzz.rs, which also makes their seeds.
 readonly FUZZ_TARGETS=(steps conditions scripts links requests edn json jepsenlog log snapshots frames)
 
 # Sets FUZZER. Stable Rust has the coverage counters of libFuzzer. Only the sanitizers need nightly Rust, and safe code needs none.

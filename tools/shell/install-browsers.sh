@@ -1,5 +1,9 @@
 # shellcheck shell=bash
 # Finds and installs the browsers and their drivers. install.sh has their versions.
+#
+# `test` needs Firefox, and `site` needs Chromium. `test all` needs both, plus WebKit and Chromium's headless shell.
+# Ubuntu ships Firefox and Chromium only as snaps, so Firefox ESR and Chrome for Testing are downloaded there.
+# tests/shell/ checks that on a simulated Ubuntu.
 
 # find_command NAME...: prints the path of the first command that exists and is neither a snap nor a script that starts
 # one. A snap has its own /tmp, so it does not see the profile that a driver writes for it.

@@ -1,5 +1,10 @@
 # shellcheck shell=bash
 # `./build.sh test`: chooses the stages, runs them, and reports their progress and results.
+# If CI is set, it prints every log.
+#
+# To add a stage, define it in test-stages.sh, and list it here and in the help text of build.sh. A slow suite runs only
+# by name, so it also needs a quick check in `test all`, usually in tests/smoke/. So do the commands `site`, `package`,
+# `bench` and `fuzz`.
 
 readonly LOGS=target/test-logs
 # Not readonly, because tests shorten it.

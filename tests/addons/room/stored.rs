@@ -1,5 +1,7 @@
 //! Stored states open whole, and their rooms go on: that of each format in `tests/released/state-N/`, and that of each
 //! release in `tests/released/RELEASE/master/`.
+//!
+//! To record a format before its release, run `cargo test --test room write_the_state -- --ignored`.
 
 use std::fs;
 use std::path::{Path, PathBuf};

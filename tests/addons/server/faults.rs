@@ -1,6 +1,8 @@
 //! Clients use five nodes while these are killed, suspended, cut off and replaced, as in Jepsen.
 //!
-//! `FAULTS=1000` asks for more faults. `SEED` repeats the random choices of a run, though not its timing.
+//! `FAULTS=1000` asks for more faults. `SEED` repeats the random choices of a run, though not its timing. It
+//! defaults to the process ID. A failed test prints it, and keeps the history, data directories and node output.
+//! For example: `FAULTS=200 SEED=7 cargo test --test cluster faults -- --nocapture`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;

@@ -1,4 +1,5 @@
-//! Upgrades a cluster of an earlier release one node at a time. See docs/CONTRIBUTING/testing.md for the command.
+//! Upgrades a cluster of an earlier release one node at a time. `./build.sh test upgrade` builds each release that has
+//! real nodes from the Git history, and runs this test with it.
 
 use serde_json::json;
 

@@ -1,5 +1,11 @@
 //! No input makes a built-in protocol panic: random runs with every step, which go on after violations, are shown as in
-//! the web app, and end with "Why?". `RANDOM_RUN_SECONDS` makes the test longer, and `SEED` sets its first seed.
+//! the web app, and end with "Why?". `RANDOM_RUN_SECONDS` makes the test longer, and `SEED` sets its first seed:
+//!
+//! - Ten minutes: `RANDOM_RUN_SECONDS=600 cargo test --test native no_random_run -- --nocapture`
+//! - One seed: `SEED=17 RANDOM_RUN_SECONDS=0 cargo test --test native no_random_run`
+//!
+//! A panic is reported with its seed and a shrunk scenario, which belongs in `regressions.rs`. The short version also
+//! fails unless every step, option and injected bug was accepted at least once, so add any new step to `steps.rs`.
 
 mod case;
 mod coverage;

@@ -1,4 +1,4 @@
-//! Crashes at every operation, and damage at every byte.
+//! Crashes at every operation, and damage at every byte. Omitting any one fsync must lose a write.
 
 use std::fs;
 use std::sync::Arc;

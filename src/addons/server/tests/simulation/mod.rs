@@ -1,5 +1,12 @@
 //! The code that ships, `Replica` and `Storage`, under deterministic simulation. A seed chooses the sizes, the clients,
 //! the operator's plans and the faults. docs/CONTRIBUTING/testing.md says how to run more seeds.
+//!
+//! For `FAULT_TIME`, clients send requests during membership changes and network, machine and disk faults, and
+//! `checker.rs` checks safety after every event. Afterward, the cluster must recover promptly, and the history must be
+//! linearizable. A failure reports its seed but isn't shrunk. Further tests require the seeds to reach every kind of
+//! fault, frame and response, and require a run to fail when any one safeguard is disabled.
+//!
+//! To repeat one seed, run `SEED=17 SIMULATION_SECONDS=0 cargo test --lib many_seeds -- --ignored`.
 
 mod bandwidth;
 mod checker;
