@@ -1,5 +1,5 @@
 //! The names of release 0.1.0, so that its programs keep working. Nothing else in the crate uses them.
-//! `docs/upgrading/renames.md` lists what has no alias, and `tests/native/released/` checks the rest.
+//! `renames.md` in this directory lists what has no alias, and `tests/native/released/` checks the rest.
 //!
 //! A struct gets a type alias, because `#[deprecated]` has no effect on `pub use`. Enums and traits are re-exported all
 //! the same: a trait has no alias, and `use Alias::Variant` does not compile.

@@ -3,6 +3,26 @@
 //! Raft starts with the rules of Figure 2, which beginners learn first, and its extensions are options. The preset
 //! `practice` sets those of production clusters.
 
+// To add an option:
+//
+// `Config` is public, so a new field would break users' struct literals. A new on/off option is stored in a private bit
+// instead, and each protocol has room for 64 of them.
+//
+// 1. Declare an `AddedRule` in this file, with the next free number.
+// 2. In `src/raft/show/options.rs`, add an `added_rule_option!` to `OPTIONS`. The option is on by default.
+// 3. Guard the new behavior with `config.follows(NAME)`. It must work with the existing messages, because a new variant
+//    or field of `Message` needs a major version.
+// 4. In `src/scenario/format.rs`, raise `FORMAT` and add a row to `ADDED_RULES`, which turns the option off for runs
+//    that were saved earlier. Scenario files stay as they are.
+// 5. Let the fuzzer turn the option off, in `SWARM_VARIANTS` in `src/raft/show/options.rs`. If a cluster needs the rule
+//    to stay safe or to recover, give that reason in `EXCEPTIONS` in `tests/native/swarm_reach.rs` instead.
+// 6. Update the `format` lines in `docs/scenarios.md` and `docs/scenarios/reference.md`, and list the option under
+//    "Compatibility options" in `docs/upgrading.md`.
+// 7. Regenerate the options table, and run `cargo test`. If the rule changes runs of built-in scenarios, review and
+//    accept their hashes. The `released::` tests must pass unchanged.
+//
+// docs/CONTRIBUTING/testing.md has the commands that regenerate files.
+
 use crate::kv::Read;
 use crate::protocol::{AddedRule, Bugs, FromSizes};
 use crate::rng::Ratio;

@@ -4,6 +4,21 @@
 //! survives`. Otherwise it is complete: `The network splits: n1 n2 | n3`. Explanations quote these sentences as they
 //! are, after the time of the event.
 
+// To add an event:
+//
+// A new variant or field of `SimEvent` or Raft's `Note` needs a major version. You can add a new kind of event as long
+// as an existing variant carries its data. Events that already occur must keep their kinds, because programs rely on
+// them.
+//
+// 1. Emit the existing variant, such as `SimEvent::EnvironmentChanged` with a new step.
+// 2. Match the new case in this file or `src/raft/show/note_text.rs`, and describe it with a `sentence!`, which
+//    declares the kind and its values. For a `SimEvent`, check that `is_fault` and `landmark` classify it correctly.
+// 3. Regenerate `docs/kinds.md`, and translate the sentence in `www/core/texts/de/kinds.js`.
+// 4. If the fuzzer can't reach the event, give the reason in `EXCEPTIONS` in `tests/native/swarm_reach.rs`.
+// 5. Run `./build.sh test native unit`.
+//
+// docs/CONTRIBUTING/testing.md has the commands that regenerate files.
+
 use crate::kv::{Command, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark};

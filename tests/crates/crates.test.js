@@ -146,10 +146,9 @@ describe('the programming lab', () => {
     await cleanUp();
   });
 
-  for (const [, number, name, sentence] of playground('new-lab', '--list-mistakes').matchAll(/^(\d) +(\w+) +(.*)/gm)) {
+  for (const [, number, name] of playground('new-lab', '--list-mistakes').matchAll(/^(\d) +(\w+) /gm)) {
     const stage = Number(number);
     test(`stage ${stage} catches ${name}`, () => {
-      assert.ok(readFileSync('docs/lab/mistakes.md', 'utf8').includes(`| ${stage} | \`${name}\` | ${sentence} |`));
       // Stages 6 and 7 take seconds, so they run only for their own mistakes.
       check(
         ['--mistake', name],

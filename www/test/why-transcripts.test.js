@@ -1,5 +1,5 @@
-// Compares whole German answers of "Why?" with the transcripts in tests/golden/why/, whose format
-// docs/CONTRIBUTING/testing.md describes. tests/native/why/transcripts.rs owns their English answers.
+// Compares whole German answers of "Why?" with the transcripts in tests/golden/why/.
+// tests/native/why/transcripts.rs describes their format, and owns their English answers.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';

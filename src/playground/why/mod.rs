@@ -28,6 +28,28 @@
 //! | `questions/`, `subjects/`, `mechanisms/` | the diagnosis: each of these uses the next |
 //! | `quiz.rs`, `votes.rs` | the short reasons for a question to a learner |
 
+// To add a sentence:
+//
+// 1. Add a variant to `Finding` in `finding.rs`, with the data that the sentence needs.
+// 2. Produce it where the question is diagnosed: follow the calls from its module in `questions/` into `subjects/` and
+//    `mechanisms/`. `account.tell` adds it to the main part of the answer, as long as that stays within 120 words, and
+//    `facts.add` to the details. If it makes another sentence redundant, say so in `covers` in `overlap.rs`.
+// 3. Give it a kind, values and an English sentence in `wording/sentences.rs`, a section of the paper in
+//    `wording/references.rs` if it needs one, and a German sentence in `www/core/texts/de/`: `accounts.js` for what you
+//    tell, and `claims.js` for a fact.
+// 4. Add a judge in `tests/native/why/oracle/`: a match arm for the kind, in one of the functions that `Judge::verdict`
+//    calls. `words.rs` has the rules for its wording. If random runs don't reach the sentence, add a situation to
+//    `directed.rs`.
+// 5. Add a transcript (see `tests/native/why/transcripts.rs`), and regenerate the transcripts and `docs/kinds.md`.
+//
+// The sentences about causes and repairs have no findings, and are worded in `experiments/*_text.rs`. A sentence that
+// needs a protocol's own state belongs to that protocol, such as `src/raft/show/why/`. The diagnosis asks for it with a
+// `Topic`, and places it by its `Point`; both are in `src/protocol/reason.rs`.
+//
+// Programs match on kinds, so don't take a claim out of an answer. `compat/` keeps those that are no longer shown.
+//
+// docs/CONTRIBUTING/testing.md has the commands that regenerate files.
+
 mod breach;
 mod causal_past;
 mod claim;

@@ -5,8 +5,24 @@
 //! if they rejected them, the bug would have no effect.
 //!
 //! Each bug reports the steps in which it makes a difference, so that a story can show the cause; see `raft::breaches`.
-//!
-//! Add a new bug at the end of the list, because its position is its bit in [`Bugs`](crate::protocol::Bugs).
+
+// To add a bug:
+//
+// 1. Add an entry at the end of the list, because its position is its bit in `Bugs`. Give it a topic in
+//    `FIRST_OF_TOPIC` in `tests/native/docs.rs`.
+// 2. Guard the faulty code with `config.has_bug(RaftBug::NAME)`. Report a `Breach` wherever the bug changes the outcome
+//    (see `src/raft/breaches.rs`), and add its caption to `BREACHES` in `www/core/texts/*/narration.js`, under its kind
+//    without the `bug-` prefix.
+// 3. Check that `cargo run --release -- bugs --find NAME` finds a violation. If it doesn't, use `swarm --bug NAME` to
+//    see what the bug really breaks before you add a better search to `src/bug_search/bug_recipes.rs`.
+// 4. Save the printed scenario, without its `expect violation`, as `src/host/bug_runs/NAME.toml`, where `run bug/NAME`
+//    finds it. Keep its `format` line, so that later rules don't change the run. Edit it so that the bug damages a
+//    write such as `x=1`, unless `www/test/break.test.js` exempts that invariant.
+// 5. In `www/views/break-it/rules.js`, describe the rule that the bug breaks, for the list in Break it.
+// 6. Regenerate `docs/bugs.md`, and run `cargo test bug`. The fuzzer must find the bug within 1,000 seeds
+//    (`tests/native/aimed_faults.rs`).
+//
+// docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 
 mod acks_by_client;
 mod counting;

@@ -1,8 +1,8 @@
 //! The options of Raft, which can also change while a cluster runs. The page, scenario files, links and the command
 //! line get names, values and descriptions from here.
 //!
-//! To add an option, add an element to [`OPTIONS`]. A test writes the table in `docs/scenarios/reference.md`; see
-//! `CONTRIBUTING.md`.
+//! A test writes the table in `docs/scenarios/reference.md` from [`OPTIONS`]. `src/raft/config.rs` says how to add an
+//! option.
 
 use crate::kv::Read;
 use crate::protocol::view::Kind;

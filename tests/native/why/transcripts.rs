@@ -1,5 +1,27 @@
-//! Compares whole answers with the transcripts in `tests/golden/why/`, whose format `docs/CONTRIBUTING/testing.md`
-//! describes. This test owns their English answers, and `www/test/why-transcripts.test.js` the German ones.
+//! Compares whole answers with the transcripts in `tests/golden/why/`. This test owns their English answers, and
+//! `www/test/why-transcripts.test.js` the German ones.
+//!
+//! To add a transcript, write a file like this, and run both tests with `ACCEPT_GOLDEN=1` to fill in the answers:
+//!
+//! ```text
+//! A leader that is paused is called so, and must not be said to have crashed.
+//!
+//! === scenario
+//! num_nodes = 3
+//! script = '''
+//! timeout n1
+//! at 200ms pause n1
+//! '''
+//!
+//! === why leader
+//!
+//! === why node n2 --at 100ms
+//! ```
+//!
+//! The first sentence says what the answers must and must not say, so read it before you accept a change. A question is
+//! about the end of the run unless it has `--at`. To use an existing scenario, name it instead:
+//! `=== scenario tests/scenarios/partition.toml`. For the files in `causes/`, another test also replays and checks
+//! every experiment.
 
 use std::fs;
 use std::path::{Path, PathBuf};

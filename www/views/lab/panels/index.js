@@ -1,5 +1,18 @@
-// The tabs of the Lab and their sections. To add a section, write its panel, declare its name in
-// core/session/panels.js, and add it to `SECTIONS`.
+// The tabs of the Lab and their sections.
+//
+// To add a section:
+//
+// 1. Create `www/views/lab/panels/NAME.js`, a class with `constructor(host, app)` and `render()`. `servers.js` is a
+//    short example.
+// 2. Add its name to `SectionRequests` in `www/core/session/panels.js`, with the argument type of its `focus` method,
+//    or `undefined` if it takes none.
+// 3. Add it to `SECTIONS` below, with that name as its `id`, and choose its tab. The summary shown while it is
+//    collapsed belongs in `www/views/lab/model/summaries.js`.
+// 4. Add the name to "Tabs and sections" in `docs/page/lab.md`. `tests/e2e/lab.spec.js` tests each name.
+// 5. Run `./build.sh test tsc unit`, and then `playwright test -c tests accessibility`, which opens every panel.
+//
+// Reuse the styles in `www/views/lab/styles/panels.css` and `www/core/styles/tables.css`, and pass any text from the
+// simulator through `reword` in `www/core/model/names.js`.
 
 import { thingName } from '../../../core/model/labels.js';
 import { readReport } from '../../why/report.js';
