@@ -9,8 +9,15 @@ import { openWasm } from '../shared/simulation.mjs';
 
 /** @typedef {import('../../www/views/story/recording.js').Recording} Recording */
 
-/** The README's animation, which plays a whole story. Every other picture is a still of one scene. */
-export const ANIMATION = 'docs/election.svg';
+/**
+ * The pictures that move. One without a scene plays its whole story. Every other picture is a still of one scene.
+ *
+ * @type {Record<string, { story: string, scene?: string }>}
+ */
+export const ANIMATIONS = {
+  'docs/election.svg': { story: 'election' },
+  'docs/partition.svg': { story: 'partition', scene: '6' },
+};
 const STILL = /^docs\/pictures\/(\w+)\.([\w-]+)\.svg$/;
 
 /** The steps that the clicks in docs/tutorial.md apply to the front page's cluster, by the name of their picture. */
@@ -50,20 +57,23 @@ async function recordTutorial() {
   return recording;
 }
 
+/** @param {string} path */
+function parseStill(path) {
+  const [, story, scene] = STILL.exec(path) ?? [];
+  if (!story) throw new Error(`${path} must be named STORY.SCENE.svg`);
+  return { story, scene };
+}
+
 /**
  * Draws the picture that a file name describes. The stories must have been recorded by the build.
  *
- * @param {string} path `ANIMATION` or `docs/pictures/STORY.SCENE.svg`, where STORY is a built-in story or `tutorial`
+ * @param {string} path in `ANIMATIONS`, or `docs/pictures/STORY.SCENE.svg` for a built-in story or `tutorial`
  */
 export async function drawManualPicture(path) {
-  const css = await readPictureStyles('www');
-  if (path === ANIMATION) {
-    return pictureFile(await readRecording('www', 'election'), undefined, { css, isAnimated: true });
-  }
-  const [, story, scene] = STILL.exec(path) ?? [];
-  if (!story) throw new Error(`${path} must be named STORY.SCENE.svg`);
+  const isAnimated = path in ANIMATIONS;
+  const { story, scene } = isAnimated ? ANIMATIONS[path] : parseStill(path);
   const recording = story === 'tutorial' ? await recordTutorial() : await readRecording('www', story);
-  const number = findScene(sceneNames(recording), scene);
+  const number = scene === undefined ? undefined : findScene(sceneNames(recording), scene);
   if (number === 0) throw new Error(`cannot draw ${path}: ${story} has no scene ${scene}`);
-  return pictureFile(recording, number, { css });
+  return pictureFile(recording, number, { css: await readPictureStyles('www'), isAnimated });
 }

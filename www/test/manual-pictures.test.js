@@ -10,7 +10,7 @@ import { posix } from 'node:path';
 import { test } from 'node:test';
 import { Marked } from 'marked';
 import { readManual } from '../../tools/manual/manual.mjs';
-import { ANIMATION, drawManualPicture } from '../../tools/manual/pictures.mjs';
+import { ANIMATIONS, drawManualPicture } from '../../tools/manual/pictures.mjs';
 
 const DIRECTORY = 'docs/pictures/';
 const REDRAW = 'ACCEPT_GOLDEN=1 node --test www/test/manual-pictures.test.js';
@@ -28,7 +28,7 @@ function imagesOf({ source, markdown }) {
 const { pages, readme } = await readManual('.');
 const shown = new Set([{ source: 'README.md', markdown: readme }, ...pages].flatMap(imagesOf));
 
-for (const path of [...shown].filter((each) => each === ANIMATION || each.startsWith(DIRECTORY))) {
+for (const path of [...shown].filter((each) => each in ANIMATIONS || each.startsWith(DIRECTORY))) {
   test(`${path} matches its run`, async () => {
     const drawn = await drawManualPicture(path);
     if (process.env.ACCEPT_GOLDEN) writeFileSync(path, drawn);
@@ -39,7 +39,7 @@ for (const path of [...shown].filter((each) => each === ANIMATION || each.starts
 }
 
 test('every picture appears in a page', () => {
-  const files = [ANIMATION, ...readdirSync(DIRECTORY).map((name) => DIRECTORY + name)];
+  const files = [...Object.keys(ANIMATIONS), ...readdirSync(DIRECTORY).map((name) => DIRECTORY + name)];
   assert.deepEqual(
     files.filter((path) => !shown.has(path)),
     [],
