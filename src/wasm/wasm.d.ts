@@ -971,7 +971,7 @@ export interface NodeCard {
 export interface NodeDetails {
   /** A decision needs each of these. During a joint change there are two, the new voters first. */
   quorums: Array<Quorum>;
-  /** Whether it can exchange messages with enough running voters of each quorum. True if it has no quorums. */
+  /** Whether it can exchange messages with enough running voters of each quorum, if any. It always counts itself. */
   reaches_quorum: boolean;
   /** Whether members can change. If so, a node that is neither a voter nor a learner is outside the cluster. */
   lists_members: boolean;

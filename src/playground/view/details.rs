@@ -18,7 +18,7 @@ use crate::types::{ClientId, NodeId, NodeSet, Process};
 pub(crate) struct NodeDetails {
     /// A decision needs each of these. During a joint change there are two, the new voters first.
     pub(crate) quorums: Vec<Quorum>,
-    /// Whether it can exchange messages with enough running voters of each quorum. True if it has no quorums.
+    /// Whether it can exchange messages with enough running voters of each quorum, if any. It always counts itself.
     pub(crate) reaches_quorum: bool,
     /// Whether members can change. If so, a node that is neither a voter nor a learner is outside the cluster.
     pub(crate) lists_members: bool,
