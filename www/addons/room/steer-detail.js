@@ -127,8 +127,8 @@ export class Detail {
       </p>
       <p>Students join at <strong>${address}</strong></p>
       <p class="warning" ?hidden=${!isLocal(address) || state === 'stopped'}>
-        Only this computer can open that address. For phones, start the room server again with <code>--listen</code>; the
-        room will go on.
+        Only this computer can open that address. For phones, start the room server again with <code>--listen</code>;
+        the room will go on.
       </p>
       <p class="row">
         ${state === 'stopped' ? nothing : [button('Back', () => send('back')), button('Next', () => send('next'))]}
