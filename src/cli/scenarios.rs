@@ -57,12 +57,17 @@ impl List {
             println!("{:#}", Value::from_iter(rows));
             return ExitCode::SUCCESS;
         }
+
+        // The web app starts with the stories. At a terminal, the first thing to run is a plain key-value store.
+        let mut themes = scenario::themes().to_vec();
+        themes.sort_by_key(|(_, names)| !names.contains(&"raft_kv"));
+
         let width = all.iter().map(|(name, _)| name.len()).max().unwrap_or(0);
         let mut separator = "";
-        for (theme, names) in scenario::themes() {
+        for (theme, names) in themes {
             println!("{separator}{theme}");
             separator = "\n";
-            for name in *names {
+            for name in names {
                 println!("  {name:<width$}  {}", title_of(name));
             }
         }

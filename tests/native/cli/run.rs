@@ -219,6 +219,14 @@ fn list_prints_every_shipped_scenario_with_its_title_below_its_theme() {
 }
 
 #[test]
+fn list_starts_with_the_three_key_value_stores() {
+    let printed = output_of(&["list"]);
+    let first_names: Vec<&str> =
+        printed.lines().skip(1).take(3).filter_map(|line| line.split_whitespace().next()).collect();
+    assert_eq!(first_names, ["raft_kv", "multipaxos_kv", "kv_store"]);
+}
+
+#[test]
 fn a_failed_expectation_is_reported_with_the_command_that_repeats_it() {
     let path = empty_folder("failures").join("s.toml");
     let check = |script: &str, sentence: &str| {
