@@ -59,12 +59,12 @@ impl List {
         }
 
         // The web app starts with the stories. At a terminal, the first thing to run is a plain key-value store.
-        let mut themes = scenario::themes().to_vec();
-        themes.sort_by_key(|(_, names)| !names.contains(&"raft_kv"));
+        let (stores, others): (Vec<_>, Vec<_>) =
+            scenario::themes().iter().copied().partition(|(_, names)| names.contains(&"raft_kv"));
 
         let width = all.iter().map(|(name, _)| name.len()).max().unwrap_or(0);
         let mut separator = "";
-        for (theme, names) in themes {
+        for (theme, names) in stores.into_iter().chain(others) {
             println!("{separator}{theme}");
             separator = "\n";
             for name in names {
