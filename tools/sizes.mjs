@@ -105,7 +105,9 @@ function inLanguage(files, tag) {
     .filter((name) => !Object.hasOwn(LECTURES, posix.basename(name, '.json')))
     .map((name) => `room/stories-${tag}/${name}`);
   const longest = stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES);
-  const scripts = [...files].filter((name) => (translationIn(name) ?? tag) === tag && !name.startsWith('room/former-'));
+  const scripts = [...files].filter(
+    (name) => (translationIn(name) ?? tag) === tag && !name.startsWith('room/chunks/former-'),
+  );
   return [...scripts, ...longest];
 }
 
@@ -134,14 +136,11 @@ if (!existsSync(join(folder, 'index.html'))) {
   visit('index.html', atOnce);
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, later);
   const simulation = [...atOnce].filter((name) => !firstPaint.includes(name) && !player.includes(name));
-  // Files of the element have similar names, so the player must name this one.
   /** @type {Set<string>} */
   const loaded = new Set();
-  const named = player.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
-  for (const name of later) if (name.startsWith(`${FIRST_STORY}-`) && named.includes(name)) visit(name, loaded);
+  for (const name of later) if (name.startsWith(`chunks/${FIRST_STORY}-`)) visit(name, loaded);
   const story = [...loaded];
-  if (!page.includes('data-tracks') || !story.some((name) => name.startsWith(FIRST_STORY)))
-    fail('no recording was found, so the count is too small.');
+  if (!page.includes('data-tracks') || story.length === 0) fail('no recording was found, so the count is too small.');
   if (!simulation.some((name) => name.endsWith('.wasm'))) fail('no wasm was found, so the count is too small.');
   const first = printFiles(firstPaint);
   check('until the front page moves', first);
@@ -158,7 +157,7 @@ if (!existsSync(join(folder, 'index.html'))) {
   queue.splice(0, Infinity, 'room/index.html');
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, phone);
   check('until the last scene on a phone', Math.max(...TRANSLATIONS.map((tag) => printFiles(inLanguage(phone, tag)))));
-  if (![...phone].some((name) => name.startsWith('room/team-')))
+  if (![...phone].some((name) => name.startsWith('room/chunks/team-')))
     fail('no teams were found, so the count is too small.');
   const lessons = lessonSizes(folder);
   for (const [lesson, size] of lessons)

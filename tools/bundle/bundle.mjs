@@ -11,6 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
 import { makeBook, practiceScript, prepareBook } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
+import { CHUNK_NAMES, finishChunks } from './chunks.mjs';
 import { withFirstScreen } from './first-screen.mjs';
 import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { frontPage } from '../site/front-page.mjs';
@@ -26,6 +27,7 @@ import { withPreview } from '../shared/preview-tags.mjs';
 import { loadSimulation, openWasm } from '../shared/simulation.mjs';
 import { siteHeader } from '../shared/site-header.mjs';
 import { copySourceFiles } from '../shared/source-files.mjs';
+import { writeScenarioUrls } from './scenario-urls.mjs';
 import { readSlideTexts } from './slide-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
 import { translationImports } from './translation-imports.mjs';
@@ -91,20 +93,35 @@ const ownStyles = {
 };
 
 /**
- * Imports of these scripts stay imports of the built files.
+ * Imports of these sources stay imports of their built files.
  *
- * @param {Record<string, string>} files
+ * @param {Map<string, string>} specifiers by the absolute path of the source
  * @returns {import('esbuild').Plugin}
  */
-const separateFiles = (files) => ({
+const separateFiles = (specifiers) => ({
   name: 'separate-files',
   setup(context) {
-    context.onResolve({ filter: /^\.\// }, ({ path, kind }) => {
-      const file = kind === 'entry-point' ? undefined : files[path.slice(2)];
-      return file === undefined ? undefined : { path: `./${file}`, external: true };
+    context.onResolve({ filter: /^\.\// }, ({ path, kind, resolveDir }) => {
+      const specifier = kind === 'entry-point' ? undefined : specifiers.get(resolve(resolveDir, path));
+      return specifier === undefined ? undefined : { path: specifier, external: true };
     });
   },
 });
+
+/**
+ * Builds scripts as chunks, which the chunks of other builds can then import.
+ *
+ * @param {import('esbuild').BuildOptions} options
+ * @returns {Promise<Map<string, string>>} the specifiers for `separateFiles`
+ */
+async function buildChunks(options) {
+  const { metafile } = await build({ ...options, entryNames: CHUNK_NAMES, metafile: true });
+  const specifiers = new Map();
+  for (const [path, { entryPoint }] of Object.entries(metafile.outputs)) {
+    if (entryPoint) specifiers.set(resolve(entryPoint), `./${basename(path)}`);
+  }
+  return specifiers;
+}
 
 /**
  * A built script or style sheet, without the address of its source map.
@@ -201,15 +218,17 @@ async function withFewChunks(options, main, second) {
  *
  * @param {import('esbuild').Metafile} metafile
  * @param {string[]} scripts
+ * @param {string} folder with the built files
  */
-function preloads({ outputs }, scripts) {
+function preloads({ outputs }, scripts, folder) {
   const outputOf = (/** @type {string} */ entry) =>
     Object.keys(outputs).find((path) => outputs[path].entryPoint?.endsWith(entry)) ?? '';
-  const modules = [...new Set(scripts.flatMap((script) => importsOf(outputs, outputOf(script)))), 'raft.js'];
+  const imported = new Set(scripts.flatMap((script) => importsOf(outputs, outputOf(script))));
+  const modules = [...[...imported].map((path) => relative(folder, path).replaceAll('\\', '/')), 'raft.js'];
   return [
     // It starts at once, since it takes longest, but gives way to the modules, with which the invited click plays.
     '<link rel="preload" as="fetch" crossorigin fetchpriority="low" href="./raft_bg.wasm" />',
-    ...modules.map((path) => `<link rel="modulepreload" href="./${basename(path)}" />`),
+    ...modules.map((name) => `<link rel="modulepreload" href="./${name}" />`),
   ].join('\n    ');
 }
 
@@ -228,7 +247,7 @@ const CLASSIC = { format: 'iife', target: ['es2018', ...TARGET] };
 const sharedOptions = (outdir, options) => ({
   outdir,
   entryNames: '[name]',
-  chunkNames: '[name]-[hash]',
+  chunkNames: CHUNK_NAMES,
   bundle: true,
   format: 'esm',
   target: TARGET,
@@ -242,6 +261,20 @@ const sharedOptions = (outdir, options) => ({
 });
 
 /**
+ * Records the stories and builds their chunks. The web app and the element would otherwise each get a copy of them.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @returns {Promise<import('esbuild').BuildOptions>} for the builds that load them
+ */
+async function bundleRecordings(from, to) {
+  const { recordStories } = await import('./recordings.mjs');
+  const entryPoints = await recordStories(from);
+  const recordings = await buildChunks({ ...sharedOptions(to, {}), entryPoints, splitting: true });
+  return { plugins: [separateFiles(recordings)] };
+}
+
+/**
  * Bundles the element <raft-playground> with all that it loads, and sim.js. The element shares only the simulation with
  * the page, because it must load little until its figure is visible.
  *
@@ -253,21 +286,21 @@ const sharedOptions = (outdir, options) => ({
 async function bundleElement(from, to, wasm, options) {
   const shared = sharedOptions(to, { ...options, plugins: [ownStyles, ...(options.plugins ?? [])] });
   const view = join(from, 'shell/embed/view.js');
-  const hashed = { ...shared, entryNames: '[name]-[hash]' };
-  /** @type {Record<string, string>} */
-  const recordedLanguages = {};
-  for (const file of TRANSLATIONS.map((tag) => `recorded-${tag}.js`)) {
-    const { metafile } = await build({ ...hashed, entryPoints: [join(from, 'pkg', file)], metafile: true });
-    recordedLanguages[file] = basename(Object.keys(metafile.outputs).find((path) => path.endsWith('.js')) ?? '');
-  }
+  const recordedLanguages = await buildChunks({
+    ...shared,
+    entryPoints: TRANSLATIONS.map((tag) => join(from, `pkg/recorded-${tag}.js`)),
+  });
   const plugins = [...(shared.plugins ?? []), separateFiles(recordedLanguages)];
-  const viewOptions = { ...hashed, entryPoints: [view], splitting: true, plugins };
-  const { metafile } = await build({ ...(await withFewChunks(viewOptions, view)), metafile: true });
-  const viewOutput = Object.keys(metafile.outputs).find((path) => metafile.outputs[path].entryPoint === view) ?? '';
-  const unversioned = ['raft-playground.js', 'latest-view.js', 'frame.js'];
-  const entries = { 'view.js': basename(viewOutput), ...Object.fromEntries(unversioned.map((name) => [name, name])) };
-  const entryPoints = unversioned.map((entry) => join(from, 'shell/embed', entry));
+  const viewOptions = { ...shared, entryPoints: [view], splitting: true, plugins };
+  const viewChunks = await buildChunks(await withFewChunks(viewOptions, view));
+
+  const entryPoints = ['raft-playground.js', 'latest-view.js', 'frame.js'].map((name) =>
+    join(from, 'shell/embed', name),
+  );
+  const entries = new Map(entryPoints.map((path) => [resolve(path), `./${basename(path)}`]));
+  entries.set(resolve(view), `./chunks/${basename(viewChunks.get(resolve(view)) ?? '')}`);
   await build({ ...shared, entryPoints, plugins: [...(shared.plugins ?? []), separateFiles(entries)] });
+
   await build({ ...shared, entryPoints: [join(from, 'shell/startup/worker.js')], splitting: true });
   const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));
   await build({ ...shared, entryPoints: [join(from, 'sim.js'), ...scripts] });
@@ -489,6 +522,7 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
   // After an error, no part may still write into the folder when it is removed.
   await Promise.allSettled(parts);
   const [{ metafile }] = await Promise.all(parts);
+  finishChunks(to);
   return metafile;
 }
 
@@ -497,11 +531,11 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
  *
  * @param {string} from
  * @param {string} to
- * @param {{ wasm?: string[], options?: import('esbuild').BuildOptions }} [development] other wasm files than those of
+ * @param {{ wasm: string[], options: import('esbuild').BuildOptions }} [development] other wasm files than those of
  *   `from`, and changed options for esbuild
  */
 export async function bundle(from, to, development) {
-  const { wasm = WASM.map((path) => join(from, path)), options = {} } = development ?? {};
+  const wasm = development?.wasm ?? WASM.map((path) => join(from, path));
   for (const path of wasm) if (!(await exists(path))) throw new Error(`${path} is missing: run ./build.sh build first`);
 
   // This takes longest, so it starts first. `buildParts` reports its error.
@@ -510,7 +544,8 @@ export async function bundle(from, to, development) {
 
   await new OutputDirectory(to, findEarlierBuild).update(async (fresh) => {
     await writeLanguageFiles(from);
-    if (!development) await (await import('./recordings.mjs')).recordStories(from);
+    await writeScenarioUrls(from);
+    const options = development?.options ?? (await bundleRecordings(from, fresh));
     const isDevelopment = development !== undefined;
     const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment, bookIsPrepared });
     let page = await withFirstScreen(await readFile(join(from, 'shell/startup/index.html'), 'utf8'));
@@ -518,7 +553,7 @@ export async function bundle(from, to, development) {
       await copyAllProtocols(fresh);
       const recording = await (await import('./first-picture.mjs')).recordFirstPicture(from);
       page = page
-        .replace('<!-- preload -->', () => preloads(metafile, firstScripts(from)))
+        .replace('<!-- preload -->', () => preloads(metafile, firstScripts(from), fresh))
         .replace('<!-- recording -->', () => recording);
     }
     const sources = { from, scenarios: await listScenarios(from), wasm: await loadSimulation(wasm[wasm.length - 1]) };

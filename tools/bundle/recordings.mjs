@@ -27,6 +27,7 @@ import { listSourceFiles } from '../shared/source-files.mjs';
  * Replaces pkg/recordings/, which holds only generated files.
  *
  * @param {string} from the page's sources
+ * @returns {Promise<string[]>} the module of each story
  */
 export async function recordStories(from) {
   const to = join(from, 'pkg/recordings');
@@ -79,6 +80,7 @@ export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n
     entries.push(`  ${action}: ${packRecording(await recordFrontPage(wasm, action))},\n`);
   }
   await writeFile(join(to, 'front-page.js'), `export const recordings = {\n${entries.join('')}};\n`);
+  return names.map((name) => join(to, `${name}.js`));
 }
 
 /** What the player needs of a scene that no script has told. */

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { figuresOf } from './lesson-files.mjs';
 
 const LINKED = /<(?:link rel="stylesheet" href|script(?: type="module")? src)="(.*?)"/g;
-const IMPORTED = /(?:from|import(\()?) ?"(\.\/.*?\.js)"/g;
+const IMPORTED = /(?:from|import(\()?) ?"(\.\.?\/.*?\.js)"/g;
 
 /**
  * @param {string} folder of the built page
@@ -28,8 +28,8 @@ export function filesOfLesson(folder, page) {
         ([, isLater, file]) =>
           !isLater ||
           later.includes(
-            file
-              .slice(2)
+            posix
+              .basename(file)
               .replace(/-\w+\.js$/, '')
               .replace(`.${tag}`, ''),
           ),

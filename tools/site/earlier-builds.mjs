@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { withUnixLineEndings } from '../shared/output-directory.mjs';
-import { CHUNK, originalOf, planSite } from './file-plan.mjs';
+import { originalOf, planSite } from './file-plan.mjs';
 
 /** What the service workers of those releases did not list. */
 const UNLISTED = /^(room\/|cluster\/|all_protocols)|^s\/.*\.(png|json)$|^(404\.html|service-worker\.js|.*\.zip)$/;
@@ -17,6 +17,8 @@ const ONLY_IN_PACKAGE = [
   /^(raft-playground|react|sim|wasm|wasm\/input)\.d\.ts$/,
   /^bin\/(npx|serve)\.mjs$/,
 ];
+/** Their chunks had no directory of their own. */
+const CHUNK = /^((room|search)\/)?[\w.-]+-[A-Z2-7]{8}\.js$/;
 /** A chunk imports or exports something, unless the bundler has left nothing of its code. */
 const MINIFIED_MODULE = /\b(import|export)[{"]|^(\/\/# sourceMappingURL=.*)?\s*$/;
 /** The lines of their `_headers`. */

@@ -6,9 +6,6 @@ import { pageOf } from '../manual/manual.mjs';
 import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
 import { listSourceFiles } from '../shared/source-files.mjs';
 
-/** The plan leaves these scripts out. Their names end in a hash of their content, so nobody else has such a file. */
-export const CHUNK = /^((room|search)\/)?[\w.-]+-[A-Z2-7]{8}\.js$/;
-
 /**
  * The file that a source map or a compressed copy belongs to. Any other name stays as it is.
  *
@@ -37,7 +34,8 @@ async function listManualFiles() {
 }
 
 /**
- * What the hosted site consists of. This includes all of dist/.
+ * What the hosted site and dist/ consist of. The plan leaves out the chunks: their names end in a hash of their
+ * content, so nobody else has such a file.
  *
  * @returns {Promise<import('../shared/output-directory.mjs').Plan>}
  */
@@ -81,6 +79,7 @@ export async function planSite() {
   const planned = new RegExp(`^${anyOf(patterns).replaceAll('.', '\\.')}$`);
   return {
     folders: [
+      'chunks',
       'cluster',
       'docs',
       'learn',

@@ -5,7 +5,6 @@ import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { listFiles } from '../shared/output-directory.mjs';
 import { TYPES } from '../shared/serve.mjs';
-import { CHUNK } from './file-plan.mjs';
 
 /** @typedef {{ name: string, bytes: Buffer }} SiteFile */
 
@@ -43,19 +42,6 @@ const MAX_PACK_BYTES = 400_000;
 export function readOfflineFiles(folder) {
   const names = listFiles(folder).filter((name) => !ONLINE_ONLY.some((pattern) => pattern.test(name)));
   return Promise.all(names.map(async (name) => ({ name, bytes: await readFile(join(folder, name)) })));
-}
-
-/**
- * esbuild writes a chunk for each `import()`, even if it then removes that import as dead code.
- *
- * @param {SiteFile[]} files
- */
-function withoutUnusedChunks(files) {
-  const sources = files.filter(({ name }) => /\.(js|html)$/.test(name));
-  // Every chunk names its own source map, which doesn't count.
-  const hashesIn = (/** @type {string} */ text) => text.match(/-[A-Z2-7]{8}\.js(?!\.map)/g) ?? [];
-  const imported = new Set(sources.flatMap(({ bytes }) => hashesIn(String(bytes))));
-  return files.filter(({ name }) => !CHUNK.test(name) || hashesIn(name).some((hash) => imported.has(hash)));
 }
 
 /** @param {SiteFile} file */
@@ -105,7 +91,7 @@ function makePack(files) {
  * @returns {Download[]}
  */
 export function planDownloads(files) {
-  const needed = withoutUnusedChunks(files).filter(({ name }) => !STORED_ON_USE.test(name));
+  const needed = files.filter(({ name }) => !STORED_ON_USE.test(name));
   const singles = needed.filter((file) => !canBePacked(file)).map((file) => [file]);
   const groups = [...singles, ...groupBySize(needed.filter(canBePacked))];
   return groups.map((group) => ({

@@ -57,7 +57,7 @@ function isNewer(feature) {
 
 test('built scripts, with their libraries, use no newer interface', () => {
   const scripts = readdirSync('dist', { recursive: true }).filter((name) =>
-    /^(room.|cluster.|docs.)?[\w-]+\.js$/.test(name),
+    /^(room.|cluster.|docs.)?(chunks.)?[\w-]+\.js$/.test(name),
   );
   const text = scripts.map((name) => readFileSync(`dist/${name}`, 'utf8')).join('\n');
   // Each feature as a script writes it. A word counts as old if any interface has had it for long.

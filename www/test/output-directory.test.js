@@ -8,9 +8,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { CHUNK } from '../../tools/bundle/chunks.mjs';
 import { MANIFEST, OutputDirectory, copyBuiltFiles, listFiles } from '../../tools/shared/output-directory.mjs';
 import { findEarlierBuild, integrityOf } from '../../tools/site/earlier-builds.mjs';
-import { CHUNK, originalOf, planSite } from '../../tools/site/file-plan.mjs';
+import { originalOf, planSite } from '../../tools/site/file-plan.mjs';
 
 const OWN = {
   CNAME: 'raft.example',

@@ -1,4 +1,4 @@
-// Fetches the shipped scenarios. They lie next to the bundled scripts.
+// Fetches the shipped scenarios. They lie next to the entry points.
 
 import { errorMessage } from '../model/errors.js';
 import { loadWasm } from './wasm.js';
