@@ -12,11 +12,19 @@ const FOLDER = resolve('target/hosts');
 /** The longest time for one command and for one test, in milliseconds. */
 export const LIMIT = 600_000;
 
-/** Runs a command in this folder. @param {string} cwd @param {string} command @param {string[]} args */
-export async function run(cwd, command, ...args) {
+/** @param {string} cwd @param {string} command @param {string[]} args */
+function execute(cwd, command, args) {
   const env = { ...process.env, NODE_OPTIONS: '' };
-  const { stdout } = await promisify(execFile)(command, args, { cwd, env, maxBuffer: 1e8, timeout: LIMIT });
-  return stdout;
+  return promisify(execFile)(command, args, { cwd, env, maxBuffer: 1e8, timeout: LIMIT });
+}
+
+/** Runs a command in this folder. @param {string} cwd @param {string} command @param {string[]} args */
+export const run = async (cwd, command, ...args) => (await execute(cwd, command, args)).stdout;
+
+/** Like `run`, but also returns stderr. @param {string} cwd @param {string} command @param {string[]} args */
+export async function runLogged(cwd, command, ...args) {
+  const { stdout, stderr } = await execute(cwd, command, args);
+  return stdout + stderr;
 }
 
 /**

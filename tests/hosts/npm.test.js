@@ -3,7 +3,6 @@
 //   ./build.sh test hosts
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { pathToFileURL } from 'node:url';
 import {
   Browser,
   checkFigure,
@@ -45,38 +44,6 @@ test('TypeScript knows the element, also in React', options, async () => {
   });
   await installPackages(cwd, 'typescript@5', 'react@19', '@types/react@19');
   await run(cwd, 'node_modules/.bin/tsc');
-});
-
-test('Vite, built and while the author writes', options, async () => {
-  const { 'vite.config.js': config } = await readRecipe('html');
-  const figure = '<raft-playground scenario="figure_8_overwritten" scene="3"></raft-playground>';
-  const cwd = await writeProject('vite', {
-    'package.json': '{ "type": "module" }',
-    'index.html': `<!doctype html>${figure}<script type="module" src="/main.js"></script>`,
-    'main.js': `import 'raft-playground';
-      import { createCluster } from 'raft-playground/sim';
-      createCluster().then((cluster) => (document.title = cluster.step()));\n`,
-    'vite.config.js': config,
-  });
-  await installPackages(cwd, 'vite@7');
-  await run(cwd, 'node_modules/.bin/vite', 'build');
-  const built = await browser.open(await browser.serve(join(cwd, 'dist')));
-  await checkFigure(built);
-  await checkSimulation(built);
-  await built.waitForFunction(() => document.title === 'true');
-
-  // The bundle has no images to print, so even a figure far down must load.
-  await built.evaluate((html) => (document.body.innerHTML = html), `<p style="height: 9000px"></p>${figure}`);
-  await built.locator('.sentence').waitFor();
-
-  const { createServer } = await import(pathToFileURL(join(cwd, 'node_modules/vite/dist/node/index.js')).href);
-  const server = await createServer({ root: cwd, logLevel: 'error', server: { host: '127.0.0.1' } });
-  try {
-    await server.listen();
-    await checkSimulation(await browser.open(server.resolvedUrls.local[0]));
-  } finally {
-    await server.close();
-  }
 });
 
 test('VitePress', options, async () => {

@@ -306,7 +306,8 @@ stage_smoke() {
   need_command curl curl ca-certificates
   need_musl
   need_browsers chromium firefox
-  need_page published
+  need_npm all
+  need_npm_package
   need_program
   browser_tests 700 --test-concurrency=2 tests/smoke/*.test.js
 }

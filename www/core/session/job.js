@@ -8,7 +8,8 @@ import { errorMessage } from '../model/errors.js';
 
 /** @returns {JobWorker} */
 function createWorker() {
-  const { origin, href } = new URL('./worker.js', import.meta.url);
+  // After bundling, the inner URL can be relative.
+  const { origin, href } = new URL(new URL('./worker.js', import.meta.url), document.baseURI);
   // Bundlers look for exactly this expression.
   if (origin === location.origin) return new Worker(new URL('./worker.js', import.meta.url), { type: 'module' });
   // A browser refuses to start a worker from another server, but a worker may import from there.

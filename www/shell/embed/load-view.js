@@ -3,6 +3,8 @@
 // Most built files have a checksum in their name. After a redeploy, a cached raft-playground.js therefore asks for
 // files that no longer exist, and a reload doesn't help because browsers revalidate only the page itself.
 
+import { besideScript } from './script-url.js';
+
 /** @typedef {typeof import('./view.js').ElementView} ViewClass */
 
 /** The files whose names are the same in every build. */
@@ -25,7 +27,7 @@ let latest;
  * @param {string} name
  */
 async function revalidate(name) {
-  const response = await fetch(new URL(name, import.meta.url), { cache: 'no-cache' });
+  const response = await fetch(besideScript(name), { cache: 'no-cache' });
   await response.body?.cancel();
 }
 

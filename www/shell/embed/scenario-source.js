@@ -1,10 +1,22 @@
 // Gets the scenario of a live figure: a built-in one, a file, or the text between the element's tags.
 
 import { errorMessage, isRefusal } from '../../core/model/errors.js';
+import { scenarioUrls } from '../../pkg/scenario-urls.js';
 import { fetchText } from './fetch-text.js';
 import { intactText } from './inline-damage.js';
 import { findInlineScenario } from './inline-scenario.js';
 import { texts } from './texts/en/source.js';
+
+/**
+ * A site may have added its own files to the built-in ones.
+ *
+ * @param {string} name
+ */
+function urlOfScenario(name) {
+  // After bundling, this URL can be relative.
+  const wasm = new URL(new URL('./raft_bg.wasm', import.meta.url), document.baseURI);
+  return scenarioUrls.get(name) ?? new URL(`scenarios/${encodeURIComponent(name)}.toml`, wasm);
+}
 
 /**
  * @template T
@@ -14,7 +26,7 @@ import { texts } from './texts/en/source.js';
  */
 export async function withScenarioText(element, name, open) {
   if (name) {
-    const url = new URL(`./scenarios/${encodeURIComponent(name)}.toml`, import.meta.url);
+    const url = urlOfScenario(name);
     return open(await fetchText(url, texts.checkName(name)));
   }
   const src = element.getAttribute('src');

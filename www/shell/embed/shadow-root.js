@@ -2,6 +2,7 @@
 // such as a fallback image.
 
 import { languageTag } from './host-language.js';
+import { besideScript, scriptUrl } from './script-url.js';
 
 export const LOAD_ERROR = 'This figure could not be loaded. Reload the page.';
 
@@ -58,7 +59,7 @@ export function preparePrintedImage(root) {
   const scene = host.getAttribute('scene') ?? '1';
   const isBuiltInScene = host.matches('[scenario]:not([moment], [panels], [view="lab"])') && /^\d/.test(scene);
   // A bundler renames this script, and doesn't copy the images.
-  const hasImages = /^http.*\/raft-playground\.js/.test(import.meta.url);
+  const hasImages = /^http.*\/raft-playground\.js/.test(scriptUrl());
   if (!hasImages || !isBuiltInScene || languageTag(host) !== 'en') return false;
 
   const name = `${host.getAttribute('scenario')}-${scene}.svg`;
@@ -66,7 +67,7 @@ export function preparePrintedImage(root) {
   // A browser loads hidden lazy images only to print them.
   image.loading = 'lazy';
   image.addEventListener('error', () => image.remove());
-  image.src = new URL('./pictures/', import.meta.url).href + encodeURIComponent(name);
+  image.src = besideScript(`pictures/${encodeURIComponent(name)}`).href;
   placeholderOf(root).prepend(image);
   return true;
 }
