@@ -76,6 +76,11 @@ export class WebKit {
     await this.waitFor(() => !('left' in document.documentElement.dataset));
   }
 
+  /** Reloads as the browser's button does. */
+  async reload() {
+    await this.#send('refresh', {});
+  }
+
   /** Runs a function in the page. @template T @param {() => T} run @returns {Promise<T>} */
   run(run) {
     return this.#send('execute/sync', { script: `return (${run})()`, args: [] });

@@ -51,7 +51,7 @@ async function writeReloadOffer(folder) {
 }
 
 /**
- * Lets the web app start the service worker, and the pages offer a reload when it rejects a file.
+ * Lets the web app start the service worker, and the pages switch to a new version.
  *
  * @param {string} folder
  */
@@ -68,9 +68,8 @@ export async function registerServiceWorker(folder) {
  * Writes the service worker, with the checksums of all files, and the packs that it downloads.
  *
  * @param {string} folder
- * @param {{ answer: number, files: number }} [patience] see the worker; tests must not depend on their speed
  */
-export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
+export async function addServiceWorker(folder) {
   const files = (await readOfflineFiles(folder)).filter(({ name }) => !UNCACHED.test(name));
   const downloads = planDownloads(files);
   const packs = downloads.flatMap(({ pack }) => pack ?? []);
@@ -81,7 +80,6 @@ export async function addServiceWorker(folder, patience = { answer: 3000, files:
     // earlier-builds.mjs expects this list first.
     `self.files = ${JSON.stringify(Object.fromEntries(checksums), undefined, 1)};`,
     `self.downloads = ${JSON.stringify(downloads.map(({ names, pack }) => ({ names, pack: pack?.name })))};`,
-    `self.patience = ${JSON.stringify(patience)};`,
     '',
     await readFile(join(SOURCES, 'service-worker.js'), 'utf8'),
   ];

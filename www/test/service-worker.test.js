@@ -16,8 +16,8 @@ const PICTURE = 'pictures/election-1.svg';
 const LESSONS = Array.from({ length: 40 }, (_, number) => [`learn/de/${number}.html`, `Ü${number}`.padEnd(40_000)]);
 const NEEDED = {
   'index.html': 'The app',
-  'main.js': 'import("./lab-AAAAAAAA.js")',
-  'lab-AAAAAAAA.js': 'The Lab',
+  'main.js': 'import("./chunks/lab-AAAAAAAA.js")',
+  'chunks/lab-AAAAAAAA.js': 'The Lab',
   'raft_bg.wasm': Buffer.from([0, 255]),
   'docs/pictures/election.3.svg': 'A part of the manual',
   ...Object.fromEntries(LESSONS),
@@ -26,7 +26,6 @@ const OTHERS = {
   [PICTURE]: 'A picture',
   's/election.html': 'A preview',
   's/election-3.html': 'The preview of a scene',
-  'unused-BBBBBBBB.js': '//# sourceMappingURL=unused-BBBBBBBB.js.map',
 };
 
 class Host {
@@ -74,7 +73,7 @@ class FakeCache {
 }
 
 /** Installs and activates the host's current worker. `messages` collects what it tells the page. */
-async function startWorker(host, cache, { messages = [], active = null } = {}) {
+async function startWorker(host, cache, { messages = [], active = null, waiting = null, openPages = 1 } = {}) {
   const listeners = {};
   let claimCount = 0;
   const pages = { open: { url: SCOPE, postMessage: (message) => messages.push(message) } };
@@ -83,11 +82,12 @@ async function startWorker(host, cache, { messages = [], active = null } = {}) {
     fetch: (...args) => host.fetch(...args),
     caches: { open: async () => cache },
     self: {
-      registration: { scope: SCOPE, active },
+      registration: { scope: SCOPE, active, waiting },
       clients: {
         claim: () => (claimCount += 1),
         get: async (id) => pages[id],
-        matchAll: async ({ includeUncontrolled }) => (includeUncontrolled ? [pages.open] : []),
+        matchAll: async ({ includeUncontrolled } = {}) =>
+          includeUncontrolled || claimCount > 0 ? Array(openPages).fill(pages.open) : [],
       },
       addEventListener: (type, listener) => (listeners[type] = listener),
     },
@@ -97,12 +97,13 @@ async function startWorker(host, cache, { messages = [], active = null } = {}) {
     const request = { method: 'GET', url: SCOPE + path, mode };
     return new Promise((respondWith) => listeners.fetch({ request, clientId: 'open', respondWith }));
   };
+  const send = (data) => new Promise((waitUntil) => listeners.message({ data, waitUntil }));
   const takesControl = async () => {
     const before = claimCount;
-    await new Promise((waitUntil) => listeners.message({ data: 'claim', waitUntil }));
+    await send('claim');
     return claimCount > before;
   };
-  return { get, messages, takesControl, read: async (path, mode) => (await get(path, mode)).text() };
+  return { get, send, messages, takesControl, read: async (path, mode) => (await get(path, mode)).text() };
 }
 
 async function setUp(t) {
@@ -190,8 +191,8 @@ test('a late file that has changed or is gone is rejected, and the page is told'
   // Any other page of the same origin can do this.
   cache.entries.clear();
   await host.publish({ [PICTURE]: 'A new picture', 'main.js': 'A new script' });
-  fs.rmSync(join(host.folder, 'lab-AAAAAAAA.js'));
-  for (const name of [PICTURE, 'main.js', 'lab-AAAAAAAA.js']) {
+  fs.rmSync(join(host.folder, 'chunks/lab-AAAAAAAA.js'));
+  for (const name of [PICTURE, 'main.js', 'chunks/lab-AAAAAAAA.js']) {
     assert.equal((await get(name)).type, 'error', name);
     assert.deepEqual(messages.splice(0), ['outdated']);
   }
@@ -235,4 +236,15 @@ test('after a hard reload, the worker takes control only if the host is known to
 
   host.requestsLeft = 0;
   assert.equal(await worker.takesControl(), false);
+});
+
+test('a reloaded page gets the waiting version only if no other page is open', async (t) => {
+  const { host, cache } = await setUp(t);
+  for (const openPages of [1, 2]) {
+    const told = [];
+    const waiting = { postMessage: (message) => told.push(message) };
+    const { send } = await startWorker(host, cache, { waiting, openPages });
+    await send('hand-over');
+    assert.deepEqual(told, openPages === 1 ? ['activate'] : []);
+  }
 });

@@ -1,4 +1,5 @@
-// Offers a reload when the service worker finds that the host has another version of the site than this page.
+// Leads a page of the hosted site to the host's current version. After a reload it fetches that version, and it offers
+// a reload when the service worker finds that the page is outdated.
 
 /**
  * By language. tools/site/service-worker.mjs inserts them.
@@ -9,6 +10,8 @@ const offerTexts = /** @type {any} */ (self).offerTexts;
 const scriptUrl = /** @type {HTMLScriptElement} */ (document.currentScript).src;
 /** A lesson can miss many pictures, and a reader who has closed the offer doesn't want it back for each. */
 let hasOffered = false;
+/** Once the reader has clicked or typed, the page must not reload by itself. */
+let isInUse = false;
 
 /**
  * @param {string} tag
@@ -37,24 +40,48 @@ function offerReload() {
 }
 
 /**
- * A hard reload bypasses the worker, which then can't check the files that the page loads later.
+ * The worker answers a reload from its cache, and in WebKit it cannot even tell a reload from a link. So the page asks
+ * for a new version, and loads once more if there is one.
  *
  * @param {ServiceWorkerContainer} workers
+ * @param {ServiceWorkerRegistration} registration
  */
-async function askForControl(workers) {
-  const registration = await workers.getRegistration();
-  const active = registration?.active;
-  // Before the first visit to the app, this can be the worker of another site on the same host.
-  const isOurs = active?.scriptURL === new URL('service-worker.js', scriptUrl).href;
-  if (isOurs) active.postMessage('claim');
+async function update(workers, registration) {
+  if (!registration.waiting) await registration.update();
+  const { installing } = registration;
+  if (installing) await new Promise((done) => installing.addEventListener('statechange', done));
+  if (!registration.waiting) return;
+
+  if (isInUse) {
+    offerReload();
+    return;
+  }
+  workers.addEventListener('controllerchange', () => location.reload());
+  workers.controller?.postMessage('hand-over');
 }
+
+/** @param {ServiceWorkerContainer} workers */
+async function connect(workers) {
+  const registration = await workers.getRegistration();
+  // Before the first visit to the app, this can be the worker of another site on the same host.
+  const isOurs = registration?.active?.scriptURL === new URL('service-worker.js', scriptUrl).href;
+  if (!isOurs) return;
+
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  // A hard reload bypasses the worker, which then can't check the files that the page loads later.
+  if (!workers.controller) registration.active?.postMessage('claim');
+  else if (navigation?.type === 'reload') await update(workers, registration);
+}
+
+for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => (isInUse = true), { capture: true });
 
 try {
   const workers = navigator.serviceWorker;
   workers.addEventListener('message', ({ data }) => {
     if (data === 'outdated') offerReload();
   });
-  if (!workers.controller) askForControl(workers).catch(() => {});
+  // Without a network, the page keeps its version.
+  connect(workers).catch(() => {});
 } catch {
   // A page on plain http or in a sandbox has no service worker.
 }

@@ -13,14 +13,16 @@ const downloads = worker.downloads;
 const scope = worker.registration.scope;
 /** Pages of other folders have caches of their own. */
 const CACHE = `raft-playground ${scope}`;
-/** How long a reload waits for the host to say that it has a new version, and then for its files, in milliseconds. */
-const PATIENCE = worker.patience;
 /** This leaves connections for the page, and a whole class may be sharing the network. */
 const PARALLEL_DOWNLOADS = 3;
 /** reload-offer.js listens for this message. */
 const OUTDATED = 'outdated';
 /** reload-offer.js sends this message from a page that runs without the worker. */
 const CLAIM = 'claim';
+/** reload-offer.js sends this message from a reloaded page once a new version is ready. */
+const HAND_OVER = 'hand-over';
+/** The previous version sends this message to the next one, so it must never change. */
+const ACTIVATE = 'activate';
 const PREVIEW_PAGE = /^s\/(?<story>\w+)(-(?<scene>\w+))?\.html$/;
 
 /** @param {string} name */
@@ -124,41 +126,11 @@ async function claimIfCurrent() {
   if ((await compareWithHost()) === 'same') await worker.clients.claim();
 }
 
-/** @param {number} millis */
-const wait = (millis) => new Promise((done) => setTimeout(done, millis));
-
-/**
- * Whether a new version is ready, after asking the host for one. On a slow network it goes on loading for a later
- * reload.
- */
-async function hasUpdate() {
-  const { registration } = worker;
-  await Promise.race([registration.update().catch(() => {}), wait(PATIENCE.answer)]);
-  const { installing } = registration;
-  if (installing) {
-    const ended = new Promise((done) => installing.addEventListener('statechange', done));
-    await Promise.race([ended, wait(PATIENCE.files)]);
-  }
-  return Boolean(registration.waiting);
+/** A new version waits until no page is open. A reload of the only page counts as that. */
+async function handOverIfAlone() {
+  const pages = await worker.clients.matchAll();
+  if (pages.length <= 1) worker.registration.waiting?.postMessage(ACTIVATE);
 }
-
-/**
- * A page that hands over to the new version, and then loads again. It keeps asking, or it could stay blank if no change
- * follows.
- */
-const HAND_OVER = `<!doctype html><meta name="color-scheme" content="light dark" /><link rel="icon" href="data:," /><script>
-const workers = navigator.serviceWorker;
-let timer;
-const reload = () => (clearTimeout(timer), location.reload());
-async function ask() {
-  timer = setTimeout(ask, 2000);
-  const { waiting } = await workers.getRegistration();
-  if (waiting) waiting.postMessage('activate');
-  else reload();
-}
-workers.oncontrollerchange = reload;
-ask();
-</script>`;
 
 /** @param {Response} response */
 async function checksumOf(response) {
@@ -215,12 +187,6 @@ async function loadLate({ request, clientId }, name, cache) {
  * @param {string} name
  */
 async function answer(event, name) {
-  const { request } = event;
-  const isReload = request.mode === 'navigate' && ['no-cache', 'reload'].includes(request.cache);
-  // A new version waits until no page is open. A reload of the only page counts as that.
-  if (isReload && (await worker.clients.matchAll()).length <= 1 && (await hasUpdate())) {
-    return new Response(HAND_OVER, { headers: { 'content-type': 'text/html' } });
-  }
   const cache = await caches.open(CACHE);
   return (await cache.match(keyOf(name))) ?? loadLate(event, name, cache);
 }
@@ -228,7 +194,9 @@ async function answer(event, name) {
 worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(install()));
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(activate()));
 worker.addEventListener('message', (/** @type {any} */ event) => {
-  event.waitUntil(event.data === CLAIM ? claimIfCurrent() : worker.skipWaiting());
+  if (event.data === CLAIM) event.waitUntil(claimIfCurrent());
+  if (event.data === HAND_OVER) event.waitUntil(handOverIfAlone());
+  if (event.data === ACTIVATE) event.waitUntil(worker.skipWaiting());
 });
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
   const name = event.request.method === 'GET' ? nameOf(event.request.url) : undefined;
