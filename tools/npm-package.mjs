@@ -121,12 +121,7 @@ const description = {
 
 /** @param {string} folder an empty one */
 async function writePackage(folder) {
-  copyBuiltFiles('dist', folder, (name) => !name.endsWith('.map'));
-  // Bundlers would warn that the source maps are missing.
-  for (const name of (await readdir(folder, { recursive: true })).filter((name) => /\.(js|css)$/.test(name))) {
-    const text = await readFile(join(folder, name), 'utf8');
-    await writeFile(join(folder, name), text.replace(/^\/[/*]# sourceMappingURL=.*\n/m, ''));
-  }
+  copyBuiltFiles('dist', folder);
 
   await cp('tools/shared/npx.mjs', join(folder, 'bin/npx.mjs'));
   const server = { entryPoints: ['tools/shared/serve.mjs'], outfile: join(folder, 'bin/serve.mjs') };

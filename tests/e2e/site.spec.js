@@ -4,9 +4,10 @@ import { unzipSync } from 'fflate';
 import { appendFile, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join, resolve } from 'node:path';
+import { CHUNK } from '../../tools/bundle/chunks.mjs';
 import { listFiles } from '../../tools/shared/output-directory.mjs';
 import { staticServer } from '../../tools/shared/serve.mjs';
-import { CHUNK, originalOf, planSite } from '../../tools/site/file-plan.mjs';
+import { originalOf, planSite } from '../../tools/site/file-plan.mjs';
 import { addServiceWorker, registerServiceWorker } from '../../tools/site/service-worker.mjs';
 import { makeSite } from '../../tools/site/site.mjs';
 import { encodeLink } from '../../www/core/session/share-link.js';
@@ -57,12 +58,28 @@ test('the check for conflicts knows every file of the site', async () => {
   expect(unplanned).toEqual(['.nojekyll', '.raft-playground-files.json']);
 });
 
+test('the site has no source maps, and precompresses only its large files', async () => {
+  const names = listFiles(folder);
+  expect(names.filter((name) => name.endsWith('.map'))).toEqual([]);
+  expect(await readFile(join(folder, 'main.js'), 'utf8')).not.toContain('sourceMappingURL');
+  expect(names).toEqual(expect.arrayContaining(['raft_bg.wasm.br', 'raft_bg.wasm.gz']));
+  expect(names.filter((name) => name.endsWith('.gz')).length).toBeLessThan(10);
+  expect(names.filter((name) => !name.includes('/')).length).toBeLessThan(120);
+});
+
 const checkForUpdate = (page) => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+
+/** The server answers nothing until the returned function is called. */
+function holdRequests() {
+  let release;
+  upload = new Promise((done) => (release = done));
+  return release;
+}
 
 async function writeVersion(title) {
   const index = join(folder, 'index.html');
   await writeFile(index, String(await readFile(index)).replace(/(og:title" content=")[^"]*/, `$1${title}`));
-  await addServiceWorker(folder, { answer: 600_000, files: 600_000 });
+  await addServiceWorker(folder);
 }
 
 test('a link to a story has a preview, and leads to its scene', async ({ page }) => {
@@ -164,12 +181,18 @@ test('a lesson rejects a picture of a newer version and offers a reload, and eac
   await Promise.all([page.waitForEvent('load'), devTools.send('Page.reload', { ignoreCache: true })]);
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await checkForUpdate(page);
-  upload = appendFile(join(folder, picture), '\n').then(() => writeVersion('Raft Playground'));
+  const changeLesson = async () => {
+    await appendFile(join(folder, picture), '\n');
+    const lesson = join(folder, 'learn/de/election.html');
+    await writeFile(lesson, String(await readFile(lesson)).replace('<html ', '<html data-version="second" '));
+    await writeVersion('Raft Playground');
+  };
+  upload = changeLesson();
   expect(await canLoadPicture()).toBe(false);
   await expect(page.locator('.reload-offer')).toContainText('Die Website hat sich geändert');
   await expectAccessible(page, { include: '.reload-offer' });
   await page.getByRole('button', { name: 'Neu laden' }).click();
-  await expect(page.locator('body:not(:has(.reload-offer)) h1')).toBeVisible();
+  await expect(page.locator('html[data-version="second"] h1')).toBeVisible();
   expect(await canLoadPicture()).toBe(true);
 
   isOffline = true;
@@ -240,6 +263,15 @@ test(
     await expect(version()).toHaveAttribute('content', 'Newer');
     await expect(page.locator('html')).toHaveAttribute('data-ready', 'true');
     expect(await readView(page, 'nodes')).toHaveLength(7);
+
+    // A reader who is faster than the download decides when to switch.
+    await publish('Newest');
+    const finishDownload = holdRequests();
+    await page.reload();
+    await page.keyboard.press('Shift');
+    finishDownload();
+    await page.locator('.reload-offer').getByRole('button', { name: 'Reload' }).click();
+    await expect(version()).toHaveAttribute('content', 'Newest');
 
     await stopServer();
     // The Lab needs files that the visits before have not used.

@@ -1,18 +1,20 @@
-// A master behind nginx with TLS and under a path, with the configuration of docs/classroom/administration.md.
+// A master behind nginx with TLS and under a path, with the configuration of docs/classroom/administration.md, and the
+// hosted site with that of docs/hosting.md.
 //
 //   ./build.sh test hosts
 import { chromium } from '@playwright/test';
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { browsers, openPage } from '../../tools/shared/browsers.js';
+import { makeSite } from '../../tools/site/site.mjs';
 import { Master, PROGRAM } from '../addons/room/e2e/master.js';
-import { LIMIT } from './host.js';
+import { LIMIT, writeProject } from './host.js';
 
 const [, RECIPE] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/classroom/administration.md', 'utf8')) ?? [];
 const CERTIFICATE = `req -x509 -newkey rsa:2048 -nodes -days 1 -keyout example.org.key -out example.org.pem -subj /CN=test
@@ -75,3 +77,30 @@ for (const [name, recipe] of [
     await phone.getByText('It has arrived.').first().waitFor();
   });
 }
+
+test(
+  'nginx compresses the hosted site, and lets browsers keep only its chunks',
+  { timeout: LIMIT },
+  async (context) => {
+    const [, location] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/hosting.md', 'utf8'));
+    const folder = await writeProject('nginx', { 'www/index.html': '' });
+    await makeSite('dist', join(folder, 'www/raft'), { stories: ['election'], level: 1 });
+    const port = await freePort();
+    const server = `include /etc/nginx/mime.types; server { listen 127.0.0.1:${port}; root www; ${location} }`;
+    const nginx = await startNginx(folder, server);
+    context.after(() => nginx.kill('SIGKILL'));
+
+    const chunk = `chunks/${readdirSync('dist/chunks').find((name) => /^view-.*js$/.test(name))}`;
+    for (const name of ['', 'main.js', 'lab.css', 'raft_bg.wasm', 'front-en.json', 'pictures/election-1.svg', chunk]) {
+      const response = await fetch(`http://127.0.0.1:${port}/raft/${name}`);
+      const headers = ['content-encoding', 'access-control-allow-origin', 'cache-control'];
+      const cacheControl = name === chunk ? 'max-age=31536000' : 'no-cache';
+      assert.deepEqual(
+        headers.map((header) => response.headers.get(header)),
+        ['gzip', '*', cacheControl],
+        name,
+      );
+      await response.arrayBuffer();
+    }
+  },
+);

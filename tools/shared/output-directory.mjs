@@ -95,16 +95,23 @@ function readManifest(folder) {
 }
 
 /**
- * Copies what a build has written into `from`, without anything that the user has put beside it.
+ * Copies what a build has written into `from`, without anything that the user has put beside it. The source maps stay
+ * behind, because only developers need them.
  *
  * @param {string} from
  * @param {string} to
- * @param {(name: string) => boolean} [isWanted]
  */
-export function copyBuiltFiles(from, to, isWanted = () => true) {
+export function copyBuiltFiles(from, to) {
   const manifest = readManifest(from);
   if (!manifest) throw new Error(`${join(from, MANIFEST)} is missing: run ./build.sh build first`);
-  for (const [name] of manifest) if (isWanted(name)) fs.cpSync(join(from, name), join(to, name));
+  const names = manifest.map(([name]) => name).filter((name) => !name.endsWith('.map'));
+  for (const name of names) fs.cpSync(join(from, name), join(to, name));
+
+  // Browsers and bundlers would warn that the source maps are missing.
+  for (const name of names.filter((name) => /\.(js|css)$/.test(name))) {
+    const path = join(to, name);
+    fs.writeFileSync(path, fs.readFileSync(path, 'utf8').replace(/^\/[/*]# sourceMappingURL=.*\n/m, ''));
+  }
 }
 
 export class OutputDirectory {

@@ -4,6 +4,7 @@
 //
 // With --check, it only checks its arguments and looks for conflicts in the folder, which needs no dist/.
 import { zipSync } from 'fflate';
+import { statSync } from 'node:fs';
 import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -19,8 +20,10 @@ import { addServiceWorker, registerServiceWorker } from './service-worker.mjs';
 import { addStoryPages } from './story-pages.mjs';
 
 const ZIP = 'raft-playground.zip';
-/** Pictures would not become smaller, and only developers load source maps. */
-const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
+/** These would not become smaller. */
+const ALREADY_COMPRESSED = /\.(png|zip)$/;
+/** Hosts compress smaller files quickly as they send them, and two copies of each would triple the files to upload. */
+const MIN_PRECOMPRESSED_BYTES = 500_000;
 
 /** The folders that have pages. */
 const FOLDERS = ['s', 'stories', 'teach', 'learn', 'docs', 'room', 'cluster', 'minimal'];
@@ -89,7 +92,7 @@ function headers(index) {
     // Some hosts leave out `.html`.
     ...{ '/frame.html': frame, '/frame': frame },
     // Their names contain a checksum.
-    '/chunk-*': ['Cache-Control: public, max-age=31536000, immutable'],
+    '/chunks/*': ['Cache-Control: public, max-age=31536000, immutable'],
     '/raft_bg.wasm': ['Content-Type: application/wasm'],
     '/fast_bg.wasm': ['Content-Type: application/wasm'],
     '/all_protocols_bg.wasm': ['Content-Type: application/wasm'],
@@ -100,13 +103,15 @@ function headers(index) {
 }
 
 /**
- * Writes `.br` and `.gz` next to each file, for servers that send them.
+ * Writes `.br` and `.gz` next to each large file, for servers that send them.
  *
  * @param {string} folder
  * @param {number} level
  */
 async function compress(folder, level) {
-  const names = listFiles(folder).filter((name) => !UNCOMPRESSED.test(name));
+  const isLarge = (/** @type {string} */ name) => statSync(join(folder, name)).size >= MIN_PRECOMPRESSED_BYTES;
+  const names = listFiles(folder).filter((name) => isLarge(name) && !ALREADY_COMPRESSED.test(name));
+
   // The best level of gzip is 9, that of brotli 11.
   const params = { [constants.BROTLI_PARAM_QUALITY]: level === 9 ? constants.BROTLI_MAX_QUALITY : level };
   await Promise.all(
