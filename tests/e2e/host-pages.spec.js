@@ -271,8 +271,23 @@ const SITUATIONS = {
     '<br>': [element('', SCENARIO.replaceAll('\n', '<br>')), showsOwn],
     'in a paragraph': [`<p>${own()}</p>`, showsOwn],
     'only settings': [element('', 'num_nodes = 3'), showsServers(3)],
-    'only steps': [element('', 'say "One."\ncrash n1'), showsError('script')],
-    'collapsed whitespace': [element('', SCENARIO.replaceAll('\n', ' ')), showsError(/line breaks.*<pre hidden>/s)],
+    'only steps': [element('', 'say "One."\ncrash n1'), says('Five servers have to agree'), warns('script')],
+    'collapsed whitespace': [element('', SCENARIO.replaceAll('\n', ' ')), showsServers(5), warns('line breaks')],
+    'fallback text like a setting': [
+      element('nodes="3"', '<pre>log = [1, 1, 2]</pre>'),
+      showsServers(3),
+      warns('`log`'),
+    ],
+    'fallback text in the Lab': [
+      element('view="lab" nodes="3"', 'crash n1 to see a new election'),
+      script((figure) => figure.load()),
+      warns('fallback text'),
+    ],
+    'a comment on the first line of a script': [
+      element('', "num_nodes = 3\nscript = ''' timeout n1 # first\n settle '''"),
+      showsServers(3),
+      warns('line breaks'),
+    ],
     'fallback text': [element('', 'x=1 is stored after an election.'), says('Five servers have to agree')],
     'filled in later': [
       element('scene="1"'),

@@ -3,9 +3,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
+import { Playground } from '../../dist/raft.js';
+import { createCluster } from '../../dist/sim.js';
 import { fetchText } from '../shell/embed/fetch-text.js';
 import { findIgnoredAttributes } from '../shell/embed/ignored-attributes.js';
-import { intactText } from '../shell/embed/inline-damage.js';
+import { chooseInlineText } from '../shell/embed/inline-damage.js';
 import { looksLikeScenario } from '../shell/embed/inline-scenario.js';
 
 const FILE = new URL('https://docs.example/guide/failover/ours.toml');
@@ -22,41 +24,78 @@ test('a file that does not load is named with its status, and CORS only if there
   assert.match(await failWith(() => Promise.reject(new TypeError('Failed to fetch'))), /ours\.toml.*CORS/);
 });
 
+// This loads the wasm.
+await createCluster();
+
+function findError(text) {
+  try {
+    Playground.open_text(text, () => {}).free();
+    return undefined;
+  } catch ({ message }) {
+    return message;
+  }
+}
+
 /** An element at the end of its parent. */
 const lastIn = (localName) => ({ parentElement: { localName }, nextSibling: null });
-const read = (text, element = lastIn('div')) => intactText({ text, isBare: true }, element);
+const read = (text, element = lastIn('div')) =>
+  chooseInlineText({ text, isBare: true }, { textContent: text, ...element }, findError);
 
 test('a scenario is cut off if its paragraph ends before or inside its script', () => {
-  for (const text of ["\nscript = '''\ntimeout n1", 'seed = 2\nscript = """', '\ntitle = "Ours"\nnum_nodes = 3']) {
+  const settings = '\ntitle = "Ours"\nnum_nodes = 3';
+  for (const text of ["\nscript = '''\ntimeout n1", 'seed = 2\nscript = """', settings]) {
     assert.throws(() => read(text, lastIn('p')), /incomplete/);
-    assert.equal(read(text, lastIn('pre')), text);
-    assert.equal(read(text, { ...lastIn('p'), nextSibling: {} }), text);
   }
-  for (const text of ['script = "crash n1"', `script = '''\nsay """\n'''`]) assert.equal(read(text, lastIn('p')), text);
+  assert.deepEqual(read(settings, lastIn('pre')), { text: settings });
+  assert.deepEqual(read(settings, { ...lastIn('p'), nextSibling: {} }), { text: settings });
+  for (const text of ['script = "crash n1"', `script = '''\n# """\n'''`]) {
+    assert.deepEqual(read(text, lastIn('p')), { text });
+  }
 });
 
-test('every built-in scenario is recognized, and rejected once its lines are joined', () => {
+test('every built-in scenario is recognized, and does not play once its lines are joined', () => {
   for (const name of readdirSync('www/scenarios').filter((name) => name.endsWith('.toml') && name !== 'list.toml')) {
     const text = readFileSync(`www/scenarios/${name}`, 'utf8').trim();
     const joined = text.replace(/\s+/g, ' ');
     const refilled = joined.replace(/(.{1,72}) /g, '$1\n  ');
     assert.ok([text, joined, refilled].every(looksLikeScenario), name);
-    assert.equal(read(text), text);
+    assert.deepEqual(read(text), { text });
+    assert.equal(read(joined).text, undefined, name);
     // Settings alone are left to the parser, which rejects two on one line.
-    if (/^script/m.test(text)) assert.throws(() => read(joined), /line breaks/, name);
+    if (/^script/m.test(text)) assert.match(read(joined).warning, /line breaks/, name);
   }
 });
 
-test('a comment or a caption cannot swallow the lines that were joined to it', () => {
-  for (const text of [
-    '# Small num_nodes = 3',
-    `script = ''' say "One." say "Two."\ncrash n1 '''`,
-    "script = ''' crash n1 # first crash n2 '''",
-  ]) {
-    assert.throws(() => read(text), /line breaks/, text);
+test('a valid script plays, with a warning if a comment may have swallowed lines', () => {
+  for (const text of ["script = ''' crash n1 # first crash n2 '''", "script = ''' timeout n1 # first\n settle '''"]) {
+    assert.equal(read(text).text, text);
+    assert.match(read(text).warning, /line breaks/);
   }
-  for (const text of ['seed = 2\n# script = "crash n1"', "script = ''' drop n1->n2#7 '''"])
-    assert.equal(read(text), text);
+  for (const text of ['seed = 2\n# script = "crash n1"', "script = ''' drop n1->n2#7 '''"]) {
+    assert.deepEqual(read(text), { text });
+  }
+});
+
+test('unreadable content is fallback text, unless a line starts a script', () => {
+  for (const [text, reason] of [
+    ['crash n1 to see a new election', /need a line script/],
+    ['at 150ms the first timer fires', /need a line script/],
+    ['log = [1, 1, 2]', /`log`/],
+    ['term = 1', /`term`/],
+    ['num_nodes = 30', /out of range/],
+    ['# Small num_nodes = 3', /line breaks/],
+    ['Set script = "crash n1" to try it', /line breaks/],
+  ]) {
+    assert.equal(read(text).text, undefined, text);
+    assert.match(read(text).warning, reason);
+  }
+  assert.equal(read('crash n1 to see a new election', lastIn('p')).text, undefined);
+  assert.throws(() => read('script = "crahs n1"'), /crahs/);
+});
+
+test('a scenario may be spread over several children', () => {
+  const textContent = "script = '''\ncrash n1\n'''";
+  assert.equal(read("script = '''", { ...lastIn('div'), textContent }).text, textContent);
 });
 
 test('settings or steps alone are meant as a scenario, and a caption is not', () => {

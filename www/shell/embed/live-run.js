@@ -10,12 +10,14 @@ import { loadWasm } from '../../core/session/wasm.js';
 import { sendTold } from '../../core/session/compat.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
-import { withScenarioText } from './scenario-source.js';
+import { fetchScenario } from './scenario-source.js';
 import { keepUsedKeys } from './used-keys.js';
 
 /**
+ * Without any scenario, the settings in the attributes start a cluster.
+ *
  * @typedef {object} RunSource
- * @property {string} [text] a scenario to open instead of the element's
+ * @property {string} [text] a scenario to open instead of the one that the attributes name
  * @property {string | null} [name] of the element's built-in scenario, if it has one
  * @property {import('../../core/model/moment.js').Moment} [moment] where it opens
  * @property {Session} [session] a cluster that has started already
@@ -82,17 +84,9 @@ export class LiveRun {
    * @param {readonly string[]} [panelNames]
    * @throws {Error} if the run cannot be opened
    */
-  static open(context, source, panelNames = []) {
-    const start = (/** @type {string | undefined} */ text) => LiveRun.#start(context, { ...source, text }, panelNames);
-    return source.text === undefined ? withScenarioText(context.element, source.name, start) : start(source.text);
-  }
-
-  /**
-   * @param {ElementContext} context
-   * @param {RunSource} source without a text, the settings in the attributes start a cluster
-   * @param {readonly string[]} panelNames
-   */
-  static async #start(context, { text, moment, session: started }, panelNames) {
+  static async open(context, source, panelNames = []) {
+    const { moment, session: started } = source;
+    const text = source.text ?? (await fetchScenario(context.element, source.name));
     const { attributes, signal, root } = context;
     const wasm = await loadWasm();
     const { settings, speed, errors } = attributes.read(wasm, panelNames);

@@ -5,6 +5,8 @@ import { openThingMenu } from '../../core/session/thing-menu.js';
 import { FigureScenes } from './figure-scenes.js';
 import { LiveRun } from './live-run.js';
 
+export { readInlineScenario } from './scenario-source.js';
+
 /**
  * @param {import('./live-run.js').ElementContext} context
  * @param {import('./live-run.js').RunSource} source

@@ -32,14 +32,15 @@ export const isPlaybackOnly = (element) => element.getAttribute('controls') === 
 export const wantsStory = (element) => STORY_ATTRIBUTES.some((name) => element.hasAttribute(name));
 
 /** @param {Element} element */
-const hasSettings = (element) => settingNames.some((name) => element.hasAttribute(name));
+export const hasSettings = (element) => settingNames.some((name) => element.hasAttribute(name));
 
 /**
  * @param {Element} element
+ * @param {boolean} hasInlineScenario
  * @returns {string | null} null for the page's own scenario or cluster
  */
-export function builtInName(element) {
-  const hasOwn = element.getAttribute('src') || findInlineScenario(element) || hasSettings(element);
+export function builtInName(element, hasInlineScenario) {
+  const hasOwn = element.getAttribute('src') || hasInlineScenario || hasSettings(element);
   return element.getAttribute('scenario') || (hasOwn ? null : FIRST_STORY);
 }
 

@@ -1,10 +1,10 @@
 // Gets the scenario of a live figure: a built-in one, a file, or the text between the element's tags.
 
 import { errorMessage, isRefusal } from '../../core/model/errors.js';
+import { loadWasm } from '../../core/session/wasm.js';
 import { scenarioUrls } from '../../pkg/scenario-urls.js';
 import { fetchText } from './fetch-text.js';
-import { intactText } from './inline-damage.js';
-import { findInlineScenario } from './inline-scenario.js';
+import { chooseInlineText } from './inline-damage.js';
 import { texts } from './texts/en/source.js';
 
 /**
@@ -19,27 +19,31 @@ function urlOfScenario(name) {
 }
 
 /**
- * @template T
  * @param {HTMLElement} element
  * @param {string | null | undefined} name of a built-in scenario
- * @param {(text?: string) => Promise<T>} open gets no text if the attributes describe a cluster
+ * @returns {Promise<string | undefined>} undefined if the attributes name no scenario
  */
-export async function withScenarioText(element, name, open) {
-  if (name) {
-    const url = urlOfScenario(name);
-    return open(await fetchText(url, texts.checkName(name)));
-  }
+export async function fetchScenario(element, name) {
+  if (name) return fetchText(urlOfScenario(name), texts.checkName(name));
   const src = element.getAttribute('src');
-  if (src) return open(await fetchText(new URL(src, document.baseURI), texts.checkPath(document.baseURI)));
+  return src ? fetchText(new URL(src, document.baseURI), texts.checkPath(document.baseURI)) : undefined;
+}
 
-  const inline = findInlineScenario(element);
-  if (!inline) return open();
-  const text = intactText(inline, element);
-  try {
-    return await open(text);
-  } catch (error) {
-    // The author's file may be right, and only its formatted version wrong.
-    if (!inline.isBare || !isRefusal(error)) throw error;
-    throw new Error(`${errorMessage(error)}\n\n${texts.protectLines}`, { cause: error });
-  }
+/**
+ * Like `chooseInlineText`, with the simulator's parser.
+ *
+ * @param {import('./inline-scenario.js').InlineScenario} scenario
+ * @param {HTMLElement} element
+ */
+export async function readInlineScenario(scenario, element) {
+  const { Playground } = await loadWasm();
+  return chooseInlineText(scenario, element, (text) => {
+    try {
+      Playground.open_text(text, () => {}).free();
+      return undefined;
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+      return /** @type {{ pageMessage?: string }} */ (error).pageMessage ?? errorMessage(error);
+    }
+  });
 }

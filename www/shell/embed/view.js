@@ -17,6 +17,7 @@ import {
   builtInName,
   describeContent,
   findWrongChoices,
+  hasSettings,
   isOn,
   isPlaybackOnly,
   showsLab,
@@ -191,12 +192,27 @@ export class ElementView {
   /** @param {string[]} changed names of attributes */
   async #checkAttributes(changed) {
     for (const error of findWrongChoices(this.#element, changed)) this.#refuse(error);
-    const hasInline = findInlineScenario(this.#element) !== undefined;
+    let hasInline = findInlineScenario(this.#element) !== undefined;
+    // Settings do apply if that turns out to be fallback text. `#open` reports any error.
+    if (hasInline && hasSettings(this.#element)) hasInline = await this.#readInline().then(Boolean, () => true);
     const warnings = await findIgnoredAttributes(this.#element.getAttributeNames(), hasInline).catch(() => []);
-    for (const warning of warnings) {
-      if (!this.#warnings.has(warning)) console.warn(`<raft-playground>: ${warning}`, this.#element);
-      this.#warnings.add(warning);
-    }
+    for (const warning of warnings) this.#warn(warning);
+  }
+
+  /** @param {string} warning */
+  #warn(warning) {
+    if (!this.#warnings.has(warning)) console.warn(`<raft-playground>: ${warning}`, this.#element);
+    this.#warnings.add(warning);
+  }
+
+  /** The scenario between the tags, unless that is only fallback text, or an attribute names another one. */
+  async #readInline() {
+    const scenario = findInlineScenario(this.#element);
+    if (!scenario || this.#get('scenario') || this.#get('src')) return undefined;
+    const { readInlineScenario } = await import('./live.js');
+    const { text, warning } = await readInlineScenario(scenario, this.#element);
+    if (warning) this.#warn(warning);
+    return text;
   }
 
   /**
@@ -277,8 +293,10 @@ export class ElementView {
     this.#opening = opening;
     this.#spareSession = opening.session;
     try {
+      const inline = opening.text === undefined ? await this.#readInline() : undefined;
+      if (opening !== this.#opening) return;
       const isLab = showsLab(this.#element) || opening.session;
-      const content = await (isLab ? this.#openLab(opening) : this.#openStory(opening));
+      const content = await (isLab ? this.#openLab(opening, inline) : this.#openStory(opening, inline));
       const { story, page } = content;
       const attribute = this.#get('scene');
       const { hasNewScene } = opening;
@@ -379,14 +397,15 @@ export class ElementView {
 
   /**
    * @param {Opening} opening
+   * @param {string | undefined} inline the scenario between the tags
    * @returns {Promise<Content>}
    */
-  async #openLab(opening) {
+  async #openLab(opening, inline) {
     const { text, session } = opening;
     const content = this.#createContent('lab');
     const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
     const moment = text === undefined ? await this.#readMoment() : undefined;
-    const lab = await LabElement.open(context, { text, name: this.#get('scenario'), moment, session });
+    const lab = await LabElement.open(context, { text: text ?? inline, name: this.#get('scenario'), moment, session });
     content.story = lab;
     content.run = lab.run;
     content.isAtMoment = text !== undefined || moment !== undefined;
@@ -395,11 +414,12 @@ export class ElementView {
 
   /**
    * @param {Opening} opening
+   * @param {string | undefined} inline the scenario between the tags
    * @returns {Promise<Content>}
    */
-  async #openStory(opening) {
+  async #openStory(opening, inline) {
     const { text, isLive } = opening;
-    const name = builtInName(this.#element);
+    const name = builtInName(this.#element, inline !== undefined);
     const moment = text === undefined ? await this.#readMoment() : undefined;
     // Other shipped scenarios have no scenes of their own, and run live.
     const recording = name && isRecorded(name) && text === undefined && !isLive ? await loadRecording(name) : undefined;
@@ -416,7 +436,7 @@ export class ElementView {
     let isInteractive = false;
     if (!scenes) {
       const [{ openLive }, context] = await Promise.all([import('./live.js'), this.#createContext(content)]);
-      const live = await openLive(context, { text, name, moment }, language);
+      const live = await openLive(context, { text: text ?? inline, name, moment }, language);
       content.liveScenes = live.scenes;
       content.run = live.run;
       scenes = live.scenes;

@@ -10,8 +10,9 @@ export const texts = {
   checkName: (/** @type {string} */ name) =>
     `Check the name “${name}”: “raft-playground list” shows all scenarios. For a file, use src.`,
   checkPath: (/** @type {string} */ page) => `Check the path in src: a relative one starts from this page, ${page}`,
+  ignoredContent: 'The content between the tags is treated as fallback text, because it is not a valid scenario.',
   cutOff: 'The scenario between the tags is incomplete, probably because Markdown ended it at a blank line.',
-  lostLineBreaks: 'The scenario between the tags has lost its line breaks.',
+  lostLineBreaks: 'The scenario between the tags has probably lost its line breaks.',
   protectLines:
     'To keep formatters and Markdown from changing an inline scenario, write <div><raft-playground><pre hidden>…' +
     '</pre></raft-playground></div> without blank lines. Or move it to a file, and use src.',
