@@ -168,6 +168,12 @@ async function crashesByMenuAndUndoesByKey({ figure }) {
   await expect(server).not.toHaveAccessibleName(/crashed/);
 }
 
+/** Like MkDocs Material's router, which loads the page again even if the click's default is prevented. */
+const addRouter = script((figure) =>
+  document.body.addEventListener('click', ({ target }) => target.target || figure.replaceWith(figure.cloneNode())),
+);
+const clickLink = ({ page }) => page.getByRole('link').click();
+
 async function redeployAndReturn({ page, site }) {
   site.redeploy();
   await page.reload();
@@ -176,6 +182,7 @@ async function redeployAndReturn({ page, site }) {
 // ---------------------------------------------------------------------------------------------------- situations
 
 const DARK_ON_TOGGLE = [hasTheme('light'), toggleDark, hasTheme('dark'), toggleDark, hasTheme('light')];
+const LINKED = `<a href="#it" data-scene="3">Then</a>${story('id="it"')}`;
 const FIXED_SIZE = story('style="width: 800px; height: 450px"');
 
 /** Each row has a page and the steps that must succeed in it. A page is its HTML, or an object with more options. */
@@ -362,6 +369,22 @@ const SITUATIONS = {
     ],
     'printing an own figure far down': [farDown(own()), showsOwn, showsServers(3), printsText],
   },
+  'the page’s listeners @firefox': {
+    'a router': [LINKED, addRouter, clickLink, says('The network splits')],
+    'one that stops every click': [
+      LINKED,
+      script(() => document.addEventListener('click', (event) => event.stopPropagation(), { capture: true })),
+      clickLink,
+      says('The network splits'),
+    ],
+    'one that opens another story': [
+      LINKED,
+      script((figure) => document.body.addEventListener('click', () => figure.open('election'))),
+      clickLink,
+      ({ figure }) => expect(figure).toHaveAttribute('scenario', 'election'),
+      ({ figure }) => expect(figure).toHaveAttribute('scene', '3'),
+    ],
+  },
   loading: {
     'a redeploy before the first figure': [
       { html: farDown(story()), isCached: true },
@@ -420,7 +443,7 @@ const SITUATIONS = {
       `<a href="#it" data-scene="1">Again</a>${own('id="it"')}`,
       press('Write a value'),
       ({ figure }) => expect(button(figure, 'Undo')).toBeVisible(),
-      ({ page }) => page.getByRole('link').click(),
+      clickLink,
       showsOwn,
       script((figure) => figure.step()),
       says('Ours ends.'),
@@ -444,7 +467,7 @@ const SITUATIONS = {
     ],
     'a scene link in a web component': [
       `<div><template shadowrootmode="open"><a href="#it" data-scene="3">Then</a>${story('id="it"')}</template></div>`,
-      ({ page }) => page.getByRole('link').click(),
+      clickLink,
       says('The network splits'),
     ],
     'playback only': [own('controls="playback"'), showsOwn, cannotBeChanged, press('Back'), showsOwn],

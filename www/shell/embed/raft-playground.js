@@ -251,7 +251,8 @@ function targetOf(link) {
 }
 
 /**
- * A link can drive a figure: `<a href="#my-figure" data-scene="3">`.
+ * A link can drive a figure: `<a href="#my-figure" data-scene="3">`. This runs before the page's own listeners, and
+ * lets the click go on to them.
  *
  * @param {MouseEvent} event
  */
@@ -261,12 +262,34 @@ function followLink(event) {
   if (!(link instanceof HTMLAnchorElement)) return;
   const figure = targetOf(link);
   if (!(figure instanceof RaftPlayground)) return;
+
+  // A router would load the page again, and so replace the figure. Most leave a prevented click alone, but that of
+  // MkDocs Material only a link with a target.
   event.preventDefault();
-  figure[GO_TO](link.dataset.scene ?? '1', { alsoAfter: true });
-  figure.scrollIntoView({ block: 'nearest' });
+  link.target ||= '_self';
+
+  // The scene changes after the page's listeners, which may open another story first.
+  const follow = () => {
+    stopWaiting();
+    figure[GO_TO](link.dataset.scene ?? '1', { alsoAfter: true });
+    figure.scrollIntoView({ block: 'nearest' });
+  };
+  document.addEventListener('click', follow);
+
+  // If one of them stops the click, the link still works, unless that listener has chosen a scene itself.
+  let hasNewScene = false;
+  const observer = new MutationObserver(() => (hasNewScene = true));
+  observer.observe(figure, { attributes: true, attributeFilter: ['scene'] });
+  const timer = setTimeout(() => (hasNewScene ? stopWaiting() : follow()));
+
+  function stopWaiting() {
+    document.removeEventListener('click', follow);
+    observer.disconnect();
+    clearTimeout(timer);
+  }
 }
 
 if (globalThis.customElements && !customElements.get('raft-playground')) {
   customElements.define('raft-playground', RaftPlayground);
-  document.addEventListener('click', followLink);
+  window.addEventListener('click', followLink, { capture: true });
 }
