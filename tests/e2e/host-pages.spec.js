@@ -172,6 +172,23 @@ async function crashesByMenuAndUndoesByKey({ figure }) {
 const addRouter = script((figure) =>
   document.body.addEventListener('click', ({ target }) => target.target || figure.replaceWith(figure.cloneNode())),
 );
+/** The page has menus of its own, and ignores whether the default is prevented, as JupyterLab does. */
+const opensOnlyOurMenu =
+  (server) =>
+  async ({ page, figure }) => {
+    const seen = await page.evaluateHandle(() => {
+      const phases = [];
+      for (const capture of [true, false]) document.addEventListener('contextmenu', () => phases.push(capture), capture);
+      return phases;
+    });
+    await figure.locator(server).first().click({ button: 'right' });
+    await expect(figure.getByRole('menu')).toBeVisible();
+    await figure.locator('.menu-title').click({ button: 'right' });
+    expect(await seen.jsonValue()).toEqual([]);
+    await page.keyboard.press('Escape');
+    await figure.locator('.bar-time').click({ button: 'right' });
+    expect(await seen.jsonValue()).toEqual([true, false]);
+  };
 const clickLink = ({ page }) => page.getByRole('link').click();
 
 async function redeployAndReturn({ page, site }) {
@@ -384,6 +401,8 @@ const SITUATIONS = {
       ({ figure }) => expect(figure).toHaveAttribute('scenario', 'election'),
       ({ figure }) => expect(figure).toHaveAttribute('scene', '3'),
     ],
+    'a context menu around the stage': [own(), opensOnlyOurMenu('.head')],
+    'a context menu around the Lab': [element('view="lab"'), opensOnlyOurMenu('.ring [aria-label^="n1"]')],
   },
   loading: {
     'a redeploy before the first figure': [

@@ -37,7 +37,7 @@ export class LabElement {
     );
     root.replaceChildren(menus, failures);
     const run = await LiveRun.open(context, source, PANEL_NAMES);
-    run.listenToKeys();
+    run.listenToInput();
     const { app } = run;
     const { panels } = attributes.read(app.session.wasm, PANEL_NAMES);
     const view = new LabView(root, app, { panels, areNamed: panels.length < PANEL_NAMES.length, menuHost: menus });

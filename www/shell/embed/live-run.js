@@ -8,10 +8,12 @@ import { isAccepted } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { sendTold } from '../../core/session/compat.js';
+import { windowOf } from '../../core/widgets/any-window.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { fetchScenario } from './scenario-source.js';
 import { keepUsedKeys } from './used-keys.js';
+import { keepUsedRightClicks } from './used-right-clicks.js';
 
 /**
  * Without any scenario, the settings in the attributes start a cluster.
@@ -138,11 +140,12 @@ export class LiveRun {
     return isOpen;
   }
 
-  /** Turns on the keyboard shortcuts, many of which change the cluster. */
-  listenToKeys() {
-    const { root, signal } = this.#context;
+  /** Turns on the keyboard shortcuts, many of which change the cluster, and keeps used input from the page. */
+  listenToInput() {
+    const { element, root, signal } = this.#context;
     listenToKeys(root, this.app, signal, actionWithKey);
     keepUsedKeys(root, signal);
+    keepUsedRightClicks(root, windowOf(element), signal);
   }
 
   /** After a change of the attributes: other settings start another cluster. */

@@ -442,7 +442,7 @@ export class ElementView {
       scenes = live.scenes;
       // A task can be solved only by changing the cluster.
       isInteractive = !isPlaybackOnly(this.#element) || live.run.app.session.outline.task !== undefined;
-      if (isInteractive) live.run.listenToKeys();
+      if (isInteractive) live.run.listenToInput();
     }
     const player = new StoryPlayer(content.page, {
       language,

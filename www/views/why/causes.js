@@ -54,9 +54,10 @@ async function playUntilInput(future, button) {
     if (key === 'Escape' || key === ' ') event.preventDefault();
     future.stop();
   };
-  for (const type of ['click', 'contextmenu', 'keydown']) {
-    button.ownerDocument.addEventListener(type, stop, { capture: true, signal: listening.signal });
-  }
+  const options = { capture: true, signal: listening.signal };
+  for (const type of ['click', 'contextmenu', 'keydown']) button.ownerDocument.addEventListener(type, stop, options);
+  // An embedded figure keeps its right clicks from the document.
+  button.getRootNode().addEventListener('contextmenu', stop, options);
   await future.play(prefersStillness() ? undefined : (pause) => new Promise((done) => setTimeout(done, pause)));
   listening.abort();
 }
