@@ -191,6 +191,14 @@ const opensOnlyOurMenu =
   };
 const clickLink = ({ page }) => page.getByRole('link').click();
 
+async function staysInert({ page, figure }) {
+  await figure.evaluate((figure) => Promise.all([figure.load(), figure.play(), figure.step(), figure.ask(1)]));
+  await clickLink({ page });
+  await expect(figure).toHaveAttribute('scene', '3');
+  const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  expect(requested.filter((url) => url.endsWith('.js'))).toEqual([expect.stringContaining('raft-playground.js')]);
+}
+
 async function redeployAndReturn({ page, site }) {
   site.redeploy();
   await page.reload();
@@ -434,6 +442,8 @@ const SITUATIONS = {
       script((figure) => figure.load()),
       showsOwn,
     ],
+    'no IntersectionObserver, as in jsdom': [{ html: LINKED, without: 'IntersectionObserver' }, staysInert],
+    'no CSS parts, as in happy-dom': [{ html: LINKED, without: 'Element.prototype.part' }, staysInert],
     'Trusted Types': [
       { html: own(), policy: "require-trusted-types-for 'script'; trusted-types lit-html" },
       crashesByMenuAndUndoesByKey,
@@ -504,11 +514,12 @@ test.use({ viewport: LAPTOP });
 for (const [kind, rows] of Object.entries(SITUATIONS)) {
   for (const [name, [hostPage, ...steps]] of Object.entries(rows)) {
     test(`${kind} › ${name}`, async ({ page, pageErrors }) => {
-      const { html = hostPage, addsScript, isCached, missing, policy } = hostPage;
+      const { html = hostPage, addsScript, isCached, missing, policy, without } = hostPage;
       const host = { page, figure: page.locator('raft-playground'), warnings: [] };
       page.on('console', (message) => message.type() === 'warning' && host.warnings.push(message.text()));
       if (isCached || missing) pageErrors.allow(/Failed to load resource/);
       if (missing) await page.route(missing, (route) => route.fulfill({ status: 404 }));
+      if (without) await page.addInitScript(`delete window.${without}`);
 
       if (isCached) host.site = await openCachingSite(page, html);
       else await openDocument(page, html, policy && { 'content-security-policy': policy });

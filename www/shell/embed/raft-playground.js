@@ -21,6 +21,11 @@ const NEAR = '400px';
 const GO_TO = Symbol();
 /** On a server there are no elements. */
 const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
+/**
+ * Whether this is a browser. The DOMs of unit tests, jsdom and happy-dom, have no layout and lack many of the APIs that
+ * a figure needs, so there the element only keeps its attributes and children. Tests often stub `IntersectionObserver`.
+ */
+const CAN_DRAW = 'IntersectionObserver' in globalThis && 'part' in Base.prototype;
 
 /**
  * Waits until a document has reached one of these states.
@@ -49,7 +54,7 @@ export class RaftPlayground extends Base {
 
   connectedCallback() {
     const { defaultView } = this.ownerDocument;
-    if (!defaultView) return;
+    if (!defaultView || !CAN_DRAW) return;
     this.#runWaitingCalls();
     // A move within the page removes and adds the element at once. Then it keeps its run.
     if (this.#observer) return;
@@ -97,7 +102,7 @@ export class RaftPlayground extends Base {
   }
 
   async #loadView() {
-    if (this.#view) return;
+    if (this.#view || !CAN_DRAW) return;
     const View = await loadView();
     // With an `async` script, the parser may still be in the middle of an inline scenario.
     if (!this.hasAttribute('scenario')) await waitForState(this.ownerDocument, ['interactive', 'complete']);
@@ -130,6 +135,7 @@ export class RaftPlayground extends Base {
    * @returns {Promise<void>}
    */
   #whenLoaded(action) {
+    if (!CAN_DRAW) return Promise.resolve();
     const run = async () => void (await action());
     const isReady = this.#view && !this.#view.pendingLoad();
     if (isReady && this.#waitingCalls.length === 0) return run();
@@ -272,7 +278,7 @@ function followLink(event) {
   const follow = () => {
     stopWaiting();
     figure[GO_TO](link.dataset.scene ?? '1', { alsoAfter: true });
-    figure.scrollIntoView({ block: 'nearest' });
+    if (CAN_DRAW) figure.scrollIntoView({ block: 'nearest' });
   };
   document.addEventListener('click', follow);
 
