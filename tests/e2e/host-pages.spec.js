@@ -168,9 +168,9 @@ async function crashesByMenuAndUndoesByKey({ figure }) {
   await expect(server).not.toHaveAccessibleName(/crashed/);
 }
 
-/** Like MkDocs Material's router, which loads the page again even if the click's default is prevented. */
+/** Like MkDocs Material's router, which discards the page's content even if the click's default is prevented. */
 const addRouter = script((figure) =>
-  document.body.addEventListener('click', ({ target }) => target.target || figure.replaceWith(figure.cloneNode())),
+  document.body.addEventListener('click', ({ target }) => target.target || figure.remove()),
 );
 /** The page has menus of its own, and ignores whether the default is prevented, as JupyterLab does. */
 const opensOnlyOurMenu =
@@ -178,7 +178,8 @@ const opensOnlyOurMenu =
   async ({ page, figure }) => {
     const seen = await page.evaluateHandle(() => {
       const phases = [];
-      for (const capture of [true, false]) document.addEventListener('contextmenu', () => phases.push(capture), capture);
+      for (const capture of [true, false])
+        document.addEventListener('contextmenu', () => phases.push(capture), capture);
       return phases;
     });
     await figure.locator(server).first().click({ button: 'right' });
@@ -434,6 +435,16 @@ const SITUATIONS = {
       crashesByMenuAndUndoesByKey,
     ],
     'a missing recording': [{ html: story('', IMAGE), missing: '**/partition-*.js' }, showsError('Reload'), showsImage],
+    'the script without its directory': [
+      { html: story('', IMAGE), missing: /view[^/]*\.js$/ },
+      showsError('Publish its whole directory'),
+      showsImage,
+    ],
+    'the script inside the page, as pandoc puts it': [
+      { html: `<script></script>${story()}`, missing: /view[^/]*\.js$/ },
+      ({ page }) => page.addScriptTag({ type: 'module', path: 'dist/raft-playground.js' }),
+      showsError('data-external'),
+    ],
     'a missing file': [
       { html: element('src="ours.toml"', IMAGE), missing: '**/ours.toml' },
       showsError('ours.toml'),

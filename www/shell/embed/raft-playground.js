@@ -6,9 +6,9 @@
 // so it is safe on a server. Everything else loads when the reader comes near the element or a script calls it, or
 // right after the page if there is no image to print.
 
-import { loadLatestView, loadView } from './load-view.js';
+import { describeLoadFailure, loadLatestView, loadView } from './load-view.js';
 import { PLAY_AND_ASK } from './private-methods.js';
-import { LOAD_ERROR, createShadowRoot, preparePrintedImage, showPlaceholder } from './shadow-root.js';
+import { createShadowRoot, preparePrintedImage, showPlaceholder } from './shadow-root.js';
 import { addStyles } from './shadow-styles.js';
 import rootStyles from './styles/shadow-root.css?text';
 
@@ -106,7 +106,7 @@ export class RaftPlayground extends Base {
     const View = await loadView();
     // With an `async` script, the parser may still be in the middle of an inline scenario.
     if (!this.hasAttribute('scenario')) await waitForState(this.ownerDocument, ['interactive', 'complete']);
-    if (!View) showPlaceholder(this.#root, LOAD_ERROR);
+    if (!View) showPlaceholder(this.#root, describeLoadFailure());
     else if (this.#observer && !this.#view) this.#startView(View, this.#kept);
   }
 
@@ -169,7 +169,7 @@ export class RaftPlayground extends Base {
     this.#view?.retry();
     return this.#whenLoaded(async () => {
       await this.#view?.sceneChange;
-      const error = this.#view ? this.#view.error : LOAD_ERROR;
+      const error = this.#view ? this.#view.error : describeLoadFailure();
       if (error) throw new Error(error);
     });
   }
