@@ -56,6 +56,21 @@ export function readWasmUrl(options) {
   return optionalText(options.wasmUrl);
 }
 
+/**
+ * In a scenario file, `requests_per_client` turns traffic on. Here it can't, because released programs would get other
+ * runs.
+ *
+ * @param {object} settings valid ones
+ */
+export function warnOfMissingTraffic(settings) {
+  const given = Object.entries(settings).filter(([, value]) => isGiven(value));
+  // The simulator also accepts spellings such as `requestsPerClient`.
+  const names = given.map(([name]) => name.toLowerCase().replace(/[-_\s]/g, ''));
+  if (names.includes('requestsperclient') && !names.includes('traffic')) {
+    warn('createCluster() sends no requests for `requests_per_client` alone: add `traffic: true`');
+  }
+}
+
 /** @param {Record<string, unknown>} fields */
 const toRequest = ({ client, operation, key, value, to, by }) =>
   /** @type {NewRequest} */ ({

@@ -1,7 +1,7 @@
 // `raft-playground/sim`: the simulation for a front end of your own, in browsers and in Node. See docs/sim.md.
 
 import init, { Playground, read_time as readTime } from './pkg/raft/raft.js';
-import { isPositional, readRequest, readWasmUrl, warn, warnOfExtra } from './sim-arguments.js';
+import { isPositional, readRequest, readWasmUrl, warn, warnOfExtra, warnOfMissingTraffic } from './sim-arguments.js';
 
 /** @typedef {import('../tools/npm/sim.js').ClientRequest} ClientRequest */
 /** @typedef {import('../tools/npm/sim.js').Duration} Duration */
@@ -256,6 +256,7 @@ export async function createCluster(settings = {}, options = {}, ...extra) {
   await load(readWasmUrl(options));
   const driver = new Driver(new Playground(settings));
   for (const [name, value] of Object.entries(settings ?? {})) driver.warnOfTypo(`set ${name} ${value}`);
+  warnOfMissingTraffic(settings);
 
   const submit = (/** @type {unknown[]} */ ...args) => {
     const request = driver.submit(readRequest(args));

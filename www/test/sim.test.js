@@ -155,6 +155,7 @@ test('an ignored argument or a likely typo gets one warning', async (context) =>
   const { mock } = context.mock.method(console, 'warn', () => {});
   const cluster = await createCluster();
   for (const value of [undefined, null, '']) cluster.submit('c1', 'get', 'a', value, 'n3');
+  for (const traffic of [true, false]) await createCluster({ requests_per_client: 2, traffic });
   assert.equal(mock.callCount(), 0);
   for (const call of [
     () => cluster.submit('c1', 'get', 'a', 'n3'),
@@ -168,6 +169,7 @@ test('an ignored argument or a likely typo gets one warning', async (context) =>
     () => cluster.apply('delete n1--n2'),
     () => cluster.runUntil('leader', '5m'),
     () => createCluster({ session_timeout: '300m' }),
+    () => createCluster({ requests_per_client: 2 }),
     () => createCluster({}, 7),
     () => createCluster({}, { url: 'other.wasm' }),
     () => createCluster(new Map([['seed', 7]])),
