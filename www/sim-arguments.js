@@ -25,7 +25,7 @@ const isGiven = (value) => value !== undefined && value !== null;
  * @param {unknown} value
  * @returns {value is Record<string, unknown>}
  */
-const isRecord = (value) => Object.prototype.toString.call(value) === '[object Object]';
+export const isRecord = (value) => Object.prototype.toString.call(value) === '[object Object]';
 
 /**
  * The bindings would take a number for a broken text.

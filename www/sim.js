@@ -1,10 +1,20 @@
 // `raft-playground/sim`: the simulation for a front end of your own, in browsers and in Node. See docs/sim.md.
 
+import { isRefusal } from './core/model/errors.js';
 import init, { Playground, read_time as readTime } from './pkg/raft/raft.js';
-import { isPositional, readRequest, readWasmUrl, warn, warnOfExtra, warnOfMissingTraffic } from './sim-arguments.js';
+import {
+  isPositional,
+  isRecord,
+  readRequest,
+  readWasmUrl,
+  warn,
+  warnOfExtra,
+  warnOfMissingTraffic,
+} from './sim-arguments.js';
 
 /** @typedef {import('../tools/npm/sim.js').ClientRequest} ClientRequest */
 /** @typedef {import('../tools/npm/sim.js').Duration} Duration */
+/** @typedef {import('../tools/npm/sim.js').Settings} Settings */
 /** @typedef {import('../tools/npm/sim.js').SimulatedCluster} SimulatedCluster */
 
 /** As long as `when` waits in a scenario. */
@@ -39,6 +49,47 @@ async function load(wasmUrl) {
     const advice = "pass the URL of the package's raft_bg.wasm, as in createCluster(settings, { wasmUrl })";
     throw new Error(`cannot load ${name} (${cause.message}): ${advice}`, { cause });
   });
+}
+
+/**
+ * @param {[string, unknown][]} entries of settings
+ * @returns {string | undefined} why no cluster can start with them
+ */
+function findError(entries) {
+  try {
+    new Playground(/** @type {Settings} */ (Object.fromEntries(entries))).free();
+    return undefined;
+  } catch (error) {
+    return /** @type {Error} */ (error).message;
+  }
+}
+
+/**
+ * The wasm words its errors for a file, where they appear with their line, so some of them name no setting.
+ *
+ * @param {string} message
+ * @param {Settings} settings
+ */
+function nameSettings(message, settings) {
+  // What remains is what the error needs.
+  let causes = Object.entries(settings);
+  for (const entry of [...causes]) {
+    const others = causes.filter((each) => each !== entry);
+    if (findError(others) === message) causes = others;
+  }
+  const isNamed = causes.some(([name]) => message.includes(`\`${name}\``) || message.includes(`\`${name} =`));
+  if (isNamed || causes.length === 0) return message;
+  return `${causes.map(([name]) => `\`${name}\``).join(' with ')}: ${message}`;
+}
+
+/** @param {Settings} settings */
+function startCore(settings) {
+  try {
+    return new Playground(settings);
+  } catch (error) {
+    if (isRefusal(error) && isRecord(settings)) error.message = nameSettings(error.message, settings);
+    throw error;
+  }
 }
 
 /**
@@ -245,7 +296,7 @@ const checked = (signature, call) =>
   );
 
 /**
- * @param {import('../tools/npm/sim.js').Settings} [settings]
+ * @param {Settings} [settings]
  * @param {unknown} [options]
  * @param {unknown[]} extra
  * @returns {Promise<SimulatedCluster>}
@@ -254,7 +305,7 @@ export async function createCluster(settings = {}, options = {}, ...extra) {
   warnOfExtra('createCluster(settings, options)', extra);
   if (Symbol.iterator in Object(settings)) warn('createCluster() reads settings only from a plain object');
   await load(readWasmUrl(options));
-  const driver = new Driver(new Playground(settings));
+  const driver = new Driver(startCore(settings));
   for (const [name, value] of Object.entries(settings ?? {})) driver.warnOfTypo(`set ${name} ${value}`);
   warnOfMissingTraffic(settings);
 

@@ -151,6 +151,25 @@ test('an invalid call says what is wrong, and changes nothing', async () => {
   for (const method of Object.values(methods)) assert.throws(method, /after free\(\)/);
 });
 
+test('the error for an invalid setting names it', async () => {
+  await createCluster();
+  const general = ['protocol', 'seed', 'traffic', 'requests_per_client', 'deletes', 'overwrite', 'preset', 'bug'];
+  const inTables = ['network.latency', 'network.loss', 'disk.all', 'clocks.n1', 'clocks.n9', 'given.n1.log'];
+  for (const { protocol, counts } of protocols()) {
+    const options = new Playground({ protocol }).options();
+    for (const name of [...general, ...inTables, ...[...counts, ...options].map(({ name }) => name)]) {
+      await assert.rejects(createCluster({ protocol, seed: 3, [name]: 'much' }), {
+        message: new RegExp(`\`${name}[\` ]`),
+      });
+    }
+  }
+  await assert.rejects(createCluster({ seed: 3, heartbeat: 50000 }), { message: /^`heartbeat`: .*50000/ });
+  await assert.rejects(createCluster({ 'clocks.n5': '+5%', seed: 3, num_nodes: 3 }), {
+    message: '`clocks.n5` with `num_nodes`: there is no n5: expected n1 to n3',
+  });
+  await assert.rejects(createCluster({ num_nodes: 10 }), { message: /^`num_nodes = 10` is out of range/ });
+});
+
 test('an ignored argument or a likely typo gets one warning', async (context) => {
   const { mock } = context.mock.method(console, 'warn', () => {});
   const cluster = await createCluster();
