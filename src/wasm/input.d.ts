@@ -8,13 +8,13 @@ export type Operation = 'put' | 'get' | 'delete';
 /** The settings of a new cluster. All are optional. */
 export interface Settings {
   /** A name from `protocols()`, such as `raft`. */
-  protocol?: string;
+  protocol?: string | undefined;
   /** The source of all random numbers. A text if it is larger than 2^53. */
-  seed?: number | string;
+  seed?: number | string | undefined;
   /** Whether clients send random requests. */
-  traffic?: boolean;
+  traffic?: boolean | undefined;
   /** Whether a put replaces the value of its key. By default the store refuses a put of a key that it has. */
-  overwrite?: boolean;
+  overwrite?: boolean | undefined;
   /** The sizes, by the names in `ProtocolCard.counts`, and all other settings of a scenario file. */
   [count: string]: string | number | boolean | undefined;
 }

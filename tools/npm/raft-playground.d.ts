@@ -1,7 +1,61 @@
 import type { BranchCard, CheckCard, LoggedEvent, Metrics, View } from '../../src/wasm/wasm.js';
 import type { Operation, SeekTarget, Settings } from '../../src/wasm/input.js';
 
-export type { LoggedEvent, Settings, View };
+export type {
+  AnsweredRequest,
+  BranchCard,
+  Bucket,
+  CarriedSlots,
+  CheckCard,
+  Claim,
+  ClientCard,
+  ClientId,
+  ClusterActivity,
+  Distribution,
+  Epoch,
+  Fact,
+  LabelContent,
+  Landmark,
+  LeaderPeriod,
+  LinkCard,
+  LinkProperties,
+  LogRepair,
+  LoggedEvent,
+  MessageCard,
+  MessageId,
+  Metrics,
+  NodeCard,
+  NodeDetails,
+  NodeId,
+  NodeMetrics,
+  NodeSet,
+  NodeView,
+  Peer,
+  Process,
+  Quorum,
+  RetriedSlot,
+  RoleMark,
+  RunningRequest,
+  Shape,
+  Sign,
+  Slot,
+  SlotKind,
+  SlotRun,
+  SnapshotProgress,
+  SnapshotView,
+  Span,
+  StoreRead,
+  Tally,
+  Time,
+  TimelineStatus,
+  TimerCard,
+  Totals,
+  TotalsOverTime,
+  View,
+  ViolationCard,
+  Weight,
+} from '../../src/wasm/wasm.js';
+export type { Operation, SeekTarget, Settings };
 
 /** A scene of a story. */
 export interface Scene {
@@ -14,35 +68,35 @@ export interface Scene {
 
 /** The attributes. docs/embedding/reference.md describes them. */
 export interface FigureAttributes {
-  scenario?: string;
-  src?: string;
-  scene?: string | number;
-  moment?: string;
-  controls?: 'none' | 'playback' | 'step' | 'full';
-  questions?: boolean | '';
-  rules?: boolean | '';
-  theme?: 'light' | 'dark' | 'auto';
-  lang?: string;
-  view?: 'stage' | 'lab';
-  panels?: string;
-  protocol?: string;
-  nodes?: string | number;
-  clients?: string | number;
-  acceptors?: string | number;
-  leaders?: string | number;
-  replicas?: string | number;
-  servers?: string | number;
-  num_nodes?: string | number;
-  num_clients?: string | number;
-  num_acceptors?: string | number;
-  num_leaders?: string | number;
-  num_replicas?: string | number;
-  num_servers?: string | number;
-  bug?: string;
-  seed?: string | number;
-  traffic?: 'on' | 'off';
-  overwrite?: 'on' | 'off';
-  speed?: string | number;
+  scenario?: string | undefined;
+  src?: string | undefined;
+  scene?: string | number | undefined;
+  moment?: string | undefined;
+  controls?: 'none' | 'playback' | 'step' | 'full' | undefined;
+  questions?: boolean | '' | undefined;
+  rules?: boolean | '' | undefined;
+  theme?: 'light' | 'dark' | 'auto' | undefined;
+  lang?: string | undefined;
+  view?: 'stage' | 'lab' | undefined;
+  panels?: string | undefined;
+  protocol?: string | undefined;
+  nodes?: string | number | undefined;
+  clients?: string | number | undefined;
+  acceptors?: string | number | undefined;
+  leaders?: string | number | undefined;
+  replicas?: string | number | undefined;
+  servers?: string | number | undefined;
+  num_nodes?: string | number | undefined;
+  num_clients?: string | number | undefined;
+  num_acceptors?: string | number | undefined;
+  num_leaders?: string | number | undefined;
+  num_replicas?: string | number | undefined;
+  num_servers?: string | number | undefined;
+  bug?: string | undefined;
+  seed?: string | number | undefined;
+  traffic?: 'on' | 'off' | undefined;
+  overwrite?: 'on' | 'off' | undefined;
+  speed?: string | number | undefined;
 }
 
 /** What the reader can select in the Lab. */
@@ -85,7 +139,13 @@ export interface Session {
   /** Does one step, such as `crash n3`. In the past, this starts a new branch. */
   apply(step: string): ErrorText;
   /** A client, such as `c1`, sends a request. By default it chooses the node. */
-  submit(request: { client: string; operation: Operation; key: string; value?: string; to?: string }): ErrorText;
+  submit(request: {
+    client: string;
+    operation: Operation;
+    key: string;
+    value?: string | undefined;
+    to?: string | undefined;
+  }): ErrorText;
   /** Takes back the last step of the user. */
   undo(): ErrorText;
   redo(): ErrorText;
@@ -105,7 +165,7 @@ export interface Session {
 }
 
 /** With the events of every element, such as `click`. */
-type AllEvents = Omit<HTMLElementEventMap, keyof FigureEventMap> & FigureEventMap;
+export type RaftPlaygroundEventMap = Omit<HTMLElementEventMap, keyof FigureEventMap> & FigureEventMap;
 
 /** The element `<raft-playground>`. */
 export class RaftPlayground extends HTMLElement {
@@ -123,15 +183,15 @@ export class RaftPlayground extends HTMLElement {
   ask(scene: number | string): Promise<void>;
   /** Shows another shipped story. */
   open(scenario: string, scene?: number | string): void;
-  addEventListener<Type extends keyof AllEvents>(
+  addEventListener<Type extends keyof RaftPlaygroundEventMap>(
     type: Type,
-    listener: (this: RaftPlayground, event: AllEvents[Type]) => unknown,
+    listener: (this: RaftPlayground, event: RaftPlaygroundEventMap[Type]) => unknown,
     options?: boolean | AddEventListenerOptions,
   ): void;
   addEventListener(...parameters: Parameters<EventTarget['addEventListener']>): void;
-  removeEventListener<Type extends keyof AllEvents>(
+  removeEventListener<Type extends keyof RaftPlaygroundEventMap>(
     type: Type,
-    listener: (this: RaftPlayground, event: AllEvents[Type]) => unknown,
+    listener: (this: RaftPlayground, event: RaftPlaygroundEventMap[Type]) => unknown,
     options?: boolean | EventListenerOptions,
   ): void;
   removeEventListener(...parameters: Parameters<EventTarget['removeEventListener']>): void;

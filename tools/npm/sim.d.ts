@@ -4,15 +4,53 @@ import type { Operation, Settings } from '../../src/wasm/input.js';
 export type {
   Answer,
   AnswerClaim,
-  Explained,
+  AnswerExperiment,
+  AnswerSubject,
+  AnsweredRequest,
+  CarriedSlots,
+  ChainLink,
+  Claim,
   ClientCard,
+  ClientId,
+  ClusterActivity,
+  Epoch,
+  Explained,
+  Fact,
+  LabelContent,
+  Landmark,
   LinkCard,
+  LinkProperties,
+  LogRepair,
   LoggedEvent,
   MessageCard,
+  MessageId,
   NodeCard,
+  NodeDetails,
+  NodeId,
+  NodeSet,
   NodeView,
+  Peer,
+  Process,
+  Quorum,
+  Reason,
+  RetriedSlot,
+  RoleMark,
+  RunningRequest,
+  Shape,
+  Sign,
   Slot,
+  SlotKind,
+  SlotRun,
+  SnapshotProgress,
+  SnapshotView,
+  StoreRead,
+  Tally,
+  Time,
+  TimelineStatus,
+  TimerCard,
   View,
+  ViolationCard,
+  Weight,
 } from '../../src/wasm/wasm.js';
 export type { Operation, Settings };
 
@@ -31,11 +69,11 @@ export interface NewRequest {
   operation: Operation;
   key: string;
   /** Only for a `put`. */
-  value?: string;
+  value?: string | undefined;
   /** The node that gets the first attempt, such as `n2` or `leader`. By default the client chooses. */
-  to?: string;
+  to?: string | undefined;
   /** How Raft answers a `get`, such as `index`. By default the setting `reads` decides. */
-  by?: string;
+  by?: string | undefined;
 }
 
 /** A submitted request, as plain data. The cluster fills in the result when the client gets its response. */
@@ -100,7 +138,7 @@ export interface SimulatedCluster extends Cluster {
 
 export interface ClusterOptions {
   /** Where `raft_bg.wasm` is, if not next to this module: a text or a `URL`. In Node it can also be a path. */
-  wasmUrl?: string | { readonly href: string };
+  wasmUrl?: string | { readonly href: string } | undefined;
 }
 
 /**
