@@ -130,6 +130,7 @@ export function drawServer(server) {
   const panel = find(`#${id}`);
   setText(find('h2', panel), `${id}: ${roleOf(server)}${isolated ? ', isolated' : ''}`);
   setText(find('.power', panel), up ? `Crash ${id}` : `Restart ${id}`);
+  setText(find('.isolate', panel), isolated ? `Reconnect ${id}` : `Isolate ${id}`);
 
   const entries = node.slots.map(({ index, epoch, text }) =>
     listItem(`${index} · t${epoch.text} · ${text}`, index <= node.committed ? 'committed' : 'uncommitted'),
@@ -151,6 +152,18 @@ export function drawServer(server) {
  */
 export function drawRequest({ answer, submitted, answered }, item) {
   setText(find('b', item), answered === undefined ? 'waiting' : `${answer} (${formatTime(answered - submitted)})`);
+}
+
+/**
+ * Correct Raft violates no invariant, but it can with a setting such as `bug`.
+ *
+ * @param {View} view
+ */
+export function drawViolation({ violation }) {
+  const alert = find('#violation');
+  alert.hidden = !violation;
+  if (violation)
+    setText(alert, `${violation.invariant} was violated at ${formatTime(violation.at)}: ${violation.text}`);
 }
 
 /** @param {LoggedEvent[]} events */

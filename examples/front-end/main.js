@@ -1,7 +1,7 @@
 // Connects the controls to a simulated cluster. docs/sim.md describes the API, and how to run this example.
 
 import { createCluster } from 'raft-playground/sim';
-import { addEvents, drawNetwork, drawRequest, drawServer, find, formatTime } from './draw.js';
+import { addEvents, drawNetwork, drawRequest, drawServer, drawViolation, find, formatTime } from './draw.js';
 
 /** A hidden tab gets no frames, and the cluster shouldn't jump ahead when it is shown again. */
 const MAX_FRAME_MS = 100;
@@ -22,6 +22,7 @@ function draw() {
   const view = cluster.view();
   find('#time').textContent = formatTime(view.now);
   drawNetwork(view);
+  drawViolation(view);
   for (const server of view.nodes) drawServer(server);
   // While playing, details such as heartbeats would crowd out the other events.
   addEvents(cluster.events().filter(({ weight }) => !isPlaying || weight !== 'detail'));
@@ -60,6 +61,19 @@ function submit(operation) {
   waitingRequests.set(request, item);
 }
 
+/** @param {string} id */
+function toggleIsolation(id) {
+  const connected = cluster.view().nodes.filter(({ isolated }) => !isolated);
+  if (connected.some((server) => server.id === id)) {
+    cluster.apply(`isolate ${id}`);
+  } else if (connected.length === 0) {
+    cluster.apply('heal');
+  } else {
+    // Other isolated servers stay isolated.
+    for (const server of connected) cluster.apply(`heal ${id}--${server.id}`);
+  }
+}
+
 /**
  * Each panel is created once and then updated, so that its buttons keep the keyboard focus.
  *
@@ -71,8 +85,7 @@ function addServerPanel(id) {
   const isUp = () => cluster.view().nodes.some((server) => server.id === id && server.up);
   panel.id = id;
   find('.power', panel).onclick = () => act(() => cluster.apply(isUp() ? `crash ${id}` : `restart ${id}`));
-  find('.isolate', panel).onclick = () => act(() => cluster.apply(`isolate ${id}`));
-  find('.isolate', panel).textContent = `Isolate ${id}`;
+  find('.isolate', panel).onclick = () => act(() => toggleIsolation(id));
   find('#servers').append(panel);
 }
 

@@ -32,12 +32,28 @@ test('the minimal front end answers requests through a crash and an isolation', 
   await press('Delete');
   await expect(answer).toContainText('delete x → OK');
   await expect(store).toContainText('x = <i>1');
-  await press('Heal the network');
+  const other = leader === 'n1' ? 'n2' : 'n1';
+  await press(`Isolate ${other}`);
+  await press(`Reconnect ${leader}`);
   await expect(store).toContainText('empty');
+  await expect(page.locator('h2', { hasText: 'isolated' })).toContainText([other]);
+  await press('Heal the network');
+  await expect(page.getByRole('button', { name: 'Isolate' })).toHaveCount(5);
 
   await press('Pause');
   await page.getByLabel('Key').fill('two words');
   await press('Get');
   await expect(page.getByRole('alert')).toContainText('key');
   await expectAccessible(page);
+});
+
+test('the minimal front end shows a violation', async ({ page }) => {
+  await page.route('**/minimal/main.js', async (route) => {
+    const source = await (await route.fetch()).text();
+    // These two logs have the same entry 2 after different entries 1.
+    const settings = "'given.n1.log': '1 3', 'given.n2.log': '2 3'";
+    await route.fulfill({ contentType: 'text/javascript', body: source.replace('overwrite: true', settings) });
+  });
+  await page.goto('minimal/');
+  await expect(page.locator('#violation')).toContainText('log-matching was violated');
 });
