@@ -412,6 +412,7 @@ test('a blank lecture is saved only once it has a part and its question has a co
     await expect(dialog.getByRole('status')).toContainText('Question 1 in part 1 has no correct choice.');
   }
   await dialog.getByRole('checkbox', { name: 'B is right' }).check();
+  await expect(dialog.getByText('Save a file to keep this draft.')).toBeInViewport();
   const [download] = await Promise.all([page.waitForEvent('download'), button('Save as a file').click()]);
   expect(await readFile(await download.path(), 'utf8')).toContain('right = ["B"]');
 });

@@ -283,9 +283,12 @@ class LectureEditor {
     const start = () => this.#runIfComplete(() => this.#start());
     const save = () => this.#runIfComplete(() => saveFile('lecture.toml', this.#text));
     const copyLink = () => this.#runIfComplete(() => this.#copyLink());
+    const storageNote = this.#drafts.hasFailedToStore
+      ? html`<p class="error" role="alert">${words.notStored}</p>`
+      : html`<p class="muted">${words.onlyInBrowser}</p>`;
     // Messages come first, so that no button moves when one appears.
     return html`<div class="lecture-actions">
-      ${this.#drafts.hasFailedToStore ? html`<p class="error" role="alert">${words.notStored}</p>` : nothing}
+      ${storageNote}
       <p role="status">${withCode(this.#result)}</p>
       <div class="row">
         <button type="button" class="primary" @click=${start}>${words.start}</button>

@@ -72,6 +72,8 @@ export const texts = {
   locked:
     'Your last lecture was stored by a newer version of this app and will not be overwritten. Save this one as a file.',
   notStored: 'This browser cannot store your changes. Save the lecture as a file before you close the editor.',
+  onlyInBrowser:
+    'Save a file to keep this draft. Browsers can delete drafts, as Safari does after seven days without a visit.',
   noParts: 'This lecture has no parts yet.',
   needsPart: 'Add a story or a slide first. A lecture needs at least one part.',
   newLecture: 'New lecture',
