@@ -40,7 +40,7 @@ test('plain HTML', options, async () => {
   await checkSimulation(page);
 });
 
-test('Prettier keeps inline scenarios, and bare text that it has refilled gets an error', options, async () => {
+test('Prettier keeps inline scenarios, and bare text that it has refilled gets a warning', options, async () => {
   const start = '<!doctype html><script type="module" src="raft/raft-playground.js"></script>';
   const inScript = `<raft-playground><script type="text/toml">\n${SCENARIO}\n</script></raft-playground>`;
   const cwd = await writeProject('prettier', {
@@ -53,7 +53,10 @@ test('Prettier keeps inline scenarios, and bare text that it has refilled gets a
   await copyBuild(cwd, 'raft');
   const url = await browser.serve(cwd);
   await checkInline(await browser.open(url), 3);
-  await (await browser.open(`${url}bare.html`)).getByText('has lost its line breaks').waitFor();
+  const page = await browser.open('about:blank');
+  const warning = page.waitForEvent('console', (message) => message.text().includes('lost its line breaks'));
+  await Promise.all([warning, page.goto(`${url}bare.html`)]);
+  await waitForSentence(page, 'Five servers have to agree');
 });
 
 test('the npm package also works from a CDN', options, async () => {
@@ -106,6 +109,13 @@ ${recipe['mkdocs.yml']}`,
   await page.getByRole('link', { name: 'the leader crashes' }).click();
   await waitForSentence(page, 'The leader crashes.');
   assert.ok(await document.evaluate((first) => first === globalThis.document));
+
+  // On a page that was opened directly, the theme's router listens before the element does.
+  const direct = await browser.open(`${url}guide/failover/`);
+  await waitForSentence(direct, 'n1 wins the first election.');
+  await direct.waitForLoadState('networkidle');
+  await direct.getByRole('link', { name: 'the leader crashes' }).click();
+  await waitForSentence(direct, 'The leader crashes.');
 });
 
 test('mdBook', options, async () => {

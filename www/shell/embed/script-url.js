@@ -2,9 +2,9 @@
 
 /**
  * Bundlers take `new URL(…, import.meta.url)` for a request to copy a file, and fail or warn unless it names exactly
- * one. They don't recognize the pattern through this function.
+ * one. They don't recognize the pattern through this function. A bundle that is not a module may have no URL at all.
  */
-export const scriptUrl = () => import.meta.url;
+export const scriptUrl = () => import.meta.url ?? '';
 
 /** @param {string} name */
 export const besideScript = (name) => new URL(name, scriptUrl());
