@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../../tests/released/', import.meta.url));
  * The file of this name from each release that has one.
  *
  * @param {string} name
- * @param {'page' | 'js' | 'stored' | 'test-runs' | '.'} [folder]
+ * @param {'page' | 'js' | 'site' | 'stored' | 'test-runs' | '.'} [folder]
  */
 export function releasedFiles(name, folder = 'page') {
   const files = readdirSync(root)

@@ -47,9 +47,12 @@ test('every link opens as the same run, also after it is shared again', async ()
       const session = await open(link);
       const hasHash = (await readPastedText(link)).text?.includes('hash = ');
       assert.equal(session.view.hash, hash, folder + name);
-      assert.match(session.notice ?? '', hasHash ? /^$/ : /^This run was saved by an older version/, folder + name);
+      // Typed logs have no terms, so the page says which ones it has inferred.
+      const notice = name === 'link-typed-logs.txt' ? /^n2, n3, n4 and n5 start in term 5[^.]*\.$/ : /^$/;
+      assert.match(session.notice ?? '', hasHash ? notice : /^This run was saved by an older version/, folder + name);
       const again = await open(await encodeLink(session.script()));
-      assert.deepEqual([again.view.hash, again.notice ?? ''], [hash, ''], folder + name);
+      assert.equal(again.view.hash, hash, folder + name);
+      assert.match(again.notice ?? '', notice, folder + name);
     }
   }
 });

@@ -12,6 +12,8 @@ use crate::common::clusters::{current_format, open_run, play, scenario, start};
 const CORRECTED_BUG: &str = "e15841b/stored/saved-snapshot-bug.toml";
 /// It has neither a format nor a hash, and depends on a rule that has changed.
 const NEEDS_AN_OPTION: &str = "e15841b/stored/shipped-snapshot-extended.toml";
+/// Its given logs have no terms, so the CLI notes which ones it has inferred, as its release did.
+const INFERRED_TERMS: &str = "aa8033db/stored/saved-inferred-terms.toml";
 
 fn released(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(path)
@@ -62,7 +64,14 @@ fn every_stored_file_gives_the_result_of_its_release_without_a_warning() {
                 continue;
             }
             let output = run(&[&row[0], &path_text(&file)]);
-            assert_eq!((output.status.code(), &*stderr(&output)), (row[2].parse().ok(), ""), "{file:?}");
+            let said = stderr(&output);
+            assert_eq!(output.status.code(), row[2].parse().ok(), "{file:?}: {said}");
+            if file.ends_with(INFERRED_TERMS) {
+                assert!(said.starts_with("raft-playground: note: ") && said.contains("start in term 5"), "{said}");
+                assert_eq!(said.lines().count(), 1, "{said}");
+            } else {
+                assert_eq!(said, "", "{file:?}");
+            }
             let Some(expected) = row.get(3) else { continue };
             assert!(stdout(&output).contains(&format!("\nhash {expected} at ")), "{file:?}");
             let stored = scenario(&read(&file));
@@ -89,7 +98,7 @@ fn a_stored_branch_gets_the_rules_of_the_run_that_it_joins() {
         assert_eq!((&hash(&run), run.replay_check()), (expected("branch-shown.toml"), Some(ReplayCheck::Same)));
         let other = read(&folder.join("branch-other.toml")).replace("format = ", "# format = ");
         // Whichever rules the branch seems to have.
-        for format in [1, 2, 3, 4, 5, 6] {
+        for format in 1..=current_format() {
             let mut branch = start(&scenario(&format!("format = {format}\n{other}")));
             let _ = branch.open();
             run.import_run(branch, "other").expect("a branch of this run");

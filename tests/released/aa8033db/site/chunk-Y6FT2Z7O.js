@@ -1,0 +1,2 @@
+var a=()=>Promise.resolve();export{a};
+//# sourceMappingURL=chunk-Y6FT2Z7O.js.map
