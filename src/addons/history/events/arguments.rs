@@ -45,8 +45,12 @@ impl Arguments {
         };
         let is_tuple = tuple.is_some();
         if *self.has_tuples.get_or_insert(is_tuple) != is_tuple {
-            let expected = if is_tuple { "a value without a key" } else { "[key value]" };
-            return Err(format!("invalid value `{}`: expected {expected}, as in the first request", excerpt(value)));
+            let expected = if is_tuple { expected_without_key(name) } else { expected_with_key(name) };
+            let has_key = if is_tuple { "has no key" } else { "has a key" };
+            return Err(format!(
+                "invalid value `{}`: expected {expected}, because the first request's value {has_key}",
+                excerpt(value)
+            ));
         }
         let (key, value) = tuple.unwrap_or((key, value));
         Ok((self.scalar(key, Role::Key)?, value))
@@ -65,8 +69,13 @@ impl Arguments {
             OpName::Append => Action::Append(self.written(value)?),
             OpName::Delete => Action::Delete,
             OpName::Cas => {
-                let (from, to) =
-                    pair(value).ok_or_else(|| format!("invalid cas value `{}`: expected [from to]", excerpt(value)))?;
+                let Some((from, to)) = pair(value) else {
+                    return Err(format!(
+                        "invalid cas value `{}`: expected [from to], or [key [from to]] if all requests have a key in \
+                         their values",
+                        excerpt(value)
+                    ));
+                };
                 Action::CompareAndSet { from: self.scalar(from, Role::Value)?, to: self.written(to)? }
             }
         })
@@ -150,6 +159,20 @@ impl Arguments {
         let value = self.scalar(form, Role::Value)?;
         value.ok_or_else(|| "missing value for this write: expected a number or a string".into())
     }
+}
+
+/// The form of an operation's value in a file whose values begin with a key.
+fn expected_with_key(name: OpName) -> &'static str {
+    match name {
+        OpName::Put | OpName::Write | OpName::Append => "[key value]",
+        OpName::Get | OpName::Read => "[key value] or [key nil]",
+        OpName::Delete => "[key nil]",
+        OpName::Cas => "[key [from to]]",
+    }
+}
+
+fn expected_without_key(name: OpName) -> &'static str {
+    if name == OpName::Cas { "[from to]" } else { "a value without a key" }
 }
 
 fn padding_error(padded: &str, other: &str) -> String {

@@ -240,6 +240,24 @@ fn a_last_line_that_may_be_cut_off_draws_a_warning() {
 }
 
 #[test]
+fn a_wrong_cas_value_gets_the_form_that_its_file_needs() {
+    for pattern in [EDN, JSON, LOG] {
+        for (events, expected) in [
+            ("0 invoke write [7,1]\n1 invoke cas [7,1,2]", "expected [key [from to]], because the first"),
+            ("0 invoke write [7,1]\n1 invoke cas [1,2]", "expected [key [from to]], because the first"),
+            ("0 invoke write [7,1]\n1 invoke cas [7,[1,2,3]]", "expected [key [from to]], because the first"),
+            ("0 invoke cas [7,1,2]", "expected [from to], or [key [from to]] if all requests have a key"),
+            ("0 invoke read nil\n1 invoke cas [7,1,2]", "expected [from to], or [key [from to]] if all requests"),
+            ("0 invoke write 1\n1 invoke cas [7,[1,2]]", "expected [from to], because the first"),
+        ] {
+            let text = written(events, pattern);
+            let why = HistoryFile::parse("h", &text, None).err().unwrap_or_else(|| panic!("accepted: {text}")).0;
+            assert!(why.contains(expected), "{why}\n{text}");
+        }
+    }
+}
+
+#[test]
 fn what_is_not_understood_is_refused_with_its_place_and_cause() {
     let changed = |from: &str, to: &str| written(EVENTS, EDN).replacen(from, to, 1);
     for (text, expected) in [
@@ -248,7 +266,9 @@ fn what_is_not_understood_is_refused_with_its_place_and_cause() {
         (written("0 invoke acquire nil", LOG), "h:1: unsupported operation `:acquire`"),
         (changed(":value 2", ":value #{1 2 3}"), "h:11: `#{1 2 3}` is a collection"),
         (changed(":value 3", ":value [7 3]"), "h:6: invalid value `[7 3]`: expected a value without a key"),
-        (changed(":value 1", ":value [7 1]"), "h:2: invalid value `nil`: expected [key value]"),
+        (changed(":value 1", ":value [7 1]"), "h:2: invalid value `nil`: expected [key value] or [key nil]"),
+        (written("0 invoke read [7,nil]\n1 invoke write 1", EDN), "h:2: invalid value `1`: expected [key value], "),
+        (written("0 invoke read [7,nil]\n1 invoke delete 7", EDN), "h:2: invalid value `7`: expected [key nil]"),
         (
             written("0 invoke read [1 nil]\n0 ok read [2 5]", EDN),
             "h:2: this read completes with the key 2, but was invoked with the key 1",
