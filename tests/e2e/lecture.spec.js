@@ -139,6 +139,26 @@ test('questions are answered at any moment, and one key returns to the lecture',
   await expect.poll(() => readView(page, 'hash')).toBe(hash);
 });
 
+test('a detour does not bring back a question whose answer was shown', async ({ page }) => {
+  const question = (text) => `[[part.question]]\nscene = 1\ntext = "${text}"\nchoices = ["Yes", "No"]\nright = "A"\n`;
+  const body = `[[part]]\nscenario = "election"\n${question('First?')}${question('Second?')}`;
+  await page.route('**/lectures/mine.toml', (route) => route.fulfill({ body }));
+  await openPage(page, '?view=stage&lecture=mine');
+  const press = async (key, expected) => {
+    await page.keyboard.press(key);
+    await expect(sentence(page)).toContainText(expected);
+  };
+  await press('PageDown', 'Five servers');
+  await waitForSceneEnd(page);
+  await press('PageDown', 'First?');
+  await press('PageDown', 'Right answer');
+  await page.evaluate(() => window.raftPlayground.stage.scenes.app.apply('caption', 'crash n5'));
+  await expect(sentence(page)).not.toContainText('Right answer');
+  await press('Escape', 'Five servers');
+  await waitForSceneEnd(page);
+  await press('PageDown', 'Second?');
+});
+
 test('the scene before a question does not say how many votes are needed', async ({ page }) => {
   await openPage(page, '?view=stage&lecture=ten_minutes');
   await expect(card(page)).toContainText('Raft in ten minutes');

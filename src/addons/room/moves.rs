@@ -233,7 +233,16 @@ impl Room {
         if !self.can_return() {
             return Ok(());
         }
-        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), Entrance::Finished)
+        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), Entrance::Finished)?;
+        self.saved.polls.end_detour(self.saved.shown.id);
+        Ok(())
+    }
+
+    /// How many questions have had their answers at the scene of the lecture that is on screen, or that a detour has
+    /// left.
+    fn answered_in_lecture(&self) -> usize {
+        let polls = &self.saved.polls;
+        if self.can_return() { polls.answered_before_detour } else { polls.revealed_after(self.saved.shown.id) }
     }
 
     pub(super) fn can_return(&self) -> bool {
@@ -283,6 +292,7 @@ impl Room {
         if self.class.is_none() {
             self.class = Some(Show::class()?);
         }
+        self.saved.polls.answered_before_detour = self.answered_in_lecture();
         self.saved.is_class = true;
         self.present_scene(Entrance::Finished)
     }
@@ -292,7 +302,9 @@ impl Room {
             return Err(format!("this step is too long ({} bytes): the limit is {MAX_STEP_BYTES} bytes", text.len()));
         }
         let shown = self.saved.shown.to;
+        let answered = self.answered_in_lecture();
         let step = self.show_mut().ok_or(NO_CLUSTER)?.inject(text, shown)?;
+        self.saved.polls.answered_before_detour = answered;
         let steps = &mut self.saved.steps;
         steps.push((steps.last().map_or(1, |(number, _)| number + 1), step));
         steps.drain(..steps.len().saturating_sub(SHOWN_STEPS));

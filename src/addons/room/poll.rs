@@ -43,6 +43,9 @@ pub(super) struct Polls {
     /// The ID of a scene, and how many of its questions have had their answers.
     #[serde(default)]
     finished: (u64, usize),
+    /// The same count for the scene of the lecture to which a detour returns, where that scene gets a new ID.
+    #[serde(default)]
+    pub(super) answered_before_detour: usize,
     #[serde(flatten)]
     results: Results,
 }
@@ -204,6 +207,11 @@ impl Polls {
             self.finished = (scene, self.answered_after(scene) + 1);
         }
         self.dismiss();
+    }
+
+    /// Skips the questions of this scene that had their answers before the detour.
+    pub(super) fn end_detour(&mut self, scene: u64) {
+        self.finished = (scene, self.answered_before_detour);
     }
 
     pub(super) fn phase(&self) -> Option<Phase> {

@@ -36,9 +36,10 @@ import { SharedSteps } from './shared-steps.js';
 /**
  * Opens a place of the lecture, whatever was there before. Part -1 is the title page, and the part after the last one
  * is the end. With `text`, another run opens for a while: an answer to a question, or what the user did in the Lab.
+ * `answered` has the texts of the questions of `scene` whose answers the class has seen.
  *
- * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, start?: number }}
- *   OpenStep
+ * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, start?: number,
+ *   answered?: string[] }} OpenStep
  */
 
 /**
@@ -77,6 +78,8 @@ export class Lecture {
   #questions = [];
   /** How many of them have had their answers. */
   #answered = 0;
+  /** Their texts, for the scene of the lecture. They stay while another run interrupts it. @type {string[]} */
+  #answeredInLecture = [];
   /**
    * The texts of those whose answers the class has seen. Closing an answer lets the lecturer ask again, but must not
    * take the marks of the figure away.
@@ -314,6 +317,17 @@ export class Lecture {
     return this.#place?.text === undefined ? Math.max(1, this.#scenes.scriptedNumber) : this.#place.scene;
   }
 
+  /**
+   * Opens the lecture's present place again, or another run that interrupts it there.
+   *
+   * @param {Pick<OpenStep, 'text' | 'start'>} [otherRun]
+   */
+  async #openHere(otherRun) {
+    if (!this.#place) return;
+    const { lecture, part } = this.#place;
+    await this.#open({ lecture, part, scene: this.#scene, answered: this.#answeredInLecture, ...otherRun });
+  }
+
   /** The forward key finishes what is open, and then goes on. */
   async next() {
     if (this.#isApplying) return;
@@ -374,10 +388,8 @@ export class Lecture {
    * @param {string} text
    * @param {number} start the first scene that is shown
    */
-  async openStory(text, start) {
-    if (!this.#place) return;
-    const { lecture, part } = this.#place;
-    await this.#open({ lecture, part, scene: this.#scene, text, start });
+  openStory(text, start) {
+    return this.#openHere({ text, start });
   }
 
   /**
@@ -398,19 +410,14 @@ export class Lecture {
   }
 
   /** Goes back to where the lecture was before a question. */
-  async returnToLecture() {
-    if (!this.#place) return;
-    const { lecture, part } = this.#place;
-    await this.#open({ lecture, part, scene: this.#scene });
+  returnToLecture() {
+    return this.#openHere();
   }
 
   /** @param {LectureStep} step */
   async #step(step) {
     // The user has changed the run in the Lab, perhaps by letting time pass.
-    if (this.#hash !== this.#lastHash && this.#place) {
-      const { lecture, part } = this.#place;
-      await this.#open({ lecture, part, scene: this.#scene, text: this.#app.session.script() });
-    }
+    if (this.#hash !== this.#lastHash && this.#place) await this.#openHere({ text: this.#app.session.script() });
     await this.#steps.perform(step);
   }
 
@@ -423,6 +430,7 @@ export class Lecture {
     if (step.do === 'change' || step.do === 'resume') this.#playsConsequences = false;
     const question = this.#questions[this.#answered];
     const scene = this.#scenes.current;
+    const wasInterrupted = this.isInterrupted;
     if (step.do === 'open' || step.do === 'next' || step.do === 'back') this.#revealed.clear();
     try {
       if (step.do === 'open') await this.#show(step);
@@ -439,14 +447,28 @@ export class Lecture {
       // A frozen picture stays so through later steps that don't move it, such as an answer.
       const skipsMotion = isReplay && !this.#stage.playhead.isStopped;
       if (skipsMotion || step.do === 'end') this.#stage.finishMotion();
-      if (step.do === 'open' || this.#scenes.current !== scene) this.#answered = 0;
+      if (step.do === 'open') this.#enterScene({ mayReturn: true });
+      else if (this.#scenes.current !== scene) this.#enterScene({ mayReturn: wasInterrupted });
       this.#stage.updateHidden();
       this.#questions = await this.#findQuestions();
+      if (!this.isInterrupted)
+        this.#answeredInLecture = this.#questions.slice(0, this.#answered).map(({ text }) => text);
     } finally {
       this.#isApplying = false;
       this.#lastHash = this.#hash;
       for (const listener of this.#listeners) listener();
     }
+  }
+
+  /**
+   * A scene starts with its first question, unless the lecture is returning to it after an interruption.
+   *
+   * @param {{ mayReturn: boolean }} how
+   */
+  #enterScene({ mayReturn }) {
+    const answered = mayReturn && !this.isInterrupted ? this.#answeredInLecture : [];
+    this.#answered = answered.length;
+    for (const text of answered) this.#revealed.add(text);
   }
 
   /** @param {'undo' | 'redo'} command */
@@ -501,6 +523,7 @@ export class Lecture {
   /** @param {OpenStep} place */
   async #show(place) {
     this.#place = place;
+    this.#answeredInLecture = place.answered ?? [];
     const { scene, text, start = 1 } = place;
     if (this.isPage) {
       // Otherwise Space would pause a motion that nobody sees.

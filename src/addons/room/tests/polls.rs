@@ -64,6 +64,28 @@ fn each_question_comes_once_after_its_scene_and_those_of_the_lecturer_first() {
 }
 
 #[test]
+fn a_detour_does_not_bring_back_a_question_whose_answer_was_shown() {
+    let class = || json!({ "do": "class" });
+    let crash = || json!({ "do": "step", "step": "crash n2" });
+    for detour in [vec![class()], vec![crash()], vec![crash(), class(), crash()]] {
+        // The first press of `next` closes the poll, the second reveals its answer, and the third dismisses it.
+        for (presses, expected) in [(0, "Größe?"), (1, "Größe?"), (2, "Which?"), (3, "Which?")] {
+            let mut room = room();
+            press(&mut room, "ask");
+            for _ in 0..presses {
+                press(&mut room, "next");
+            }
+            for command in &detour {
+                steer(&mut room, command.clone());
+            }
+            let mut room = restarted(json!(room.saved()));
+            press(&mut room, "return");
+            assert_eq!(room.notes()["question"]["text"], expected, "{detour:?} after {presses} presses");
+        }
+    }
+}
+
+#[test]
 fn a_changed_run_has_no_question_and_a_changed_question_is_a_new_revision() {
     let mut room = room();
     inject(&mut room, "crash n2");
