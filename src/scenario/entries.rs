@@ -48,14 +48,14 @@ impl Scenario {
     /// The first error in the order of the entries, or else a contradiction between entries. Without an error,
     /// [`Run::new`](crate::scenario::Run::new) accepts the scenario.
     pub fn from_entries(entries: &[Entry]) -> Result<Scenario, EntryError> {
-        let chosen = Scenario::choose(Scenario::candidates(entries)?);
+        let chosen = Scenario::choose(Scenario::candidates(entries, format::FORMAT)?);
         chosen.map_err(|why| EntryError { entry: None, location: ErrorLocation::Value, why: why.0 })
     }
 
     /// The scenario in each format that the entries can have, the most likely first. There is at least one.
-    pub(crate) fn candidates(entries: &[Entry]) -> Result<Vec<Scenario>, EntryError> {
+    pub(crate) fn candidates(entries: &[Entry], default_format: u64) -> Result<Vec<Scenario>, EntryError> {
         let entries = &*respell_entries(entries)?;
-        let formats = format::possible_formats(entries)?;
+        let formats = format::possible_formats(entries, default_format)?;
 
         // The settings of an unknown protocol would be refused for the wrong reason.
         if let Some(index) = entries.iter().position(|entry| entry.name == "protocol") {

@@ -6,7 +6,7 @@ use std::ops::Range;
 use toml::de::{DeTable, DeValue};
 
 use crate::scenario::entries::script_lines;
-use crate::scenario::format::parse_format;
+use crate::scenario::format::{FORMAT, parse_format};
 use crate::scenario::parts::{find_parts, misspelt_header};
 use crate::scenario::tidy::{plain_line_ends, tidy_toml};
 use crate::scenario::warnings::warnings;
@@ -150,12 +150,24 @@ impl Scenario {
 
     /// The [candidates](Scenario::candidates) of a file, and its warnings.
     pub(crate) fn read_candidates(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {
-        Scenario::try_read(source).map_err(|error| error.report(source))
+        Scenario::read_candidates_as_of(source, FORMAT)
     }
 
-    /// Like [`Scenario::read_candidates`], but leaves the wording of a syntax error to the caller.
-    pub(crate) fn try_read(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ReadError> {
-        let (candidates, warnings) = Scenario::read_tidy(&tidy_toml(source))?;
+    /// Like [`Scenario::read_candidates`], but in the release whose newest format was `default_format`. That makes a
+    /// difference only for a file that names no format.
+    pub(crate) fn read_candidates_as_of(
+        source: &str,
+        default_format: u64,
+    ) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {
+        Scenario::try_read(source, default_format).map_err(|error| error.report(source))
+    }
+
+    /// Like [`Scenario::read_candidates_as_of`], but leaves the wording of a syntax error to the caller.
+    pub(crate) fn try_read(
+        source: &str,
+        default_format: u64,
+    ) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ReadError> {
+        let (candidates, warnings) = Scenario::read_tidy(&tidy_toml(source), default_format)?;
         Ok((candidates, warnings.into_iter().map(|warning| warning.with_line_of(source)).collect()))
     }
 
@@ -166,7 +178,7 @@ impl Scenario {
         Ok(located.into_iter().map(|located| located.entry).collect())
     }
 
-    fn read_tidy(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ReadError> {
+    fn read_tidy(source: &str, default_format: u64) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ReadError> {
         let (entries, spans): (Vec<Entry>, Vec<_>) =
             read_entries(source)?.into_iter().map(|located| (located.entry, (located.name, located.value))).unzip();
         let locate = |error: EntryError| {
@@ -180,7 +192,7 @@ impl Scenario {
             });
             ScenarioError::at(source, span, error.why)
         };
-        let candidates = Scenario::candidates(&entries).map_err(locate)?;
+        let candidates = Scenario::candidates(&entries, default_format).map_err(locate)?;
         let mut warnings: Vec<_> = warnings(&entries, &candidates[0]).into_iter().map(locate).collect();
         warnings.extend(backslash_warnings(source).into_iter().map(|(span, why)| ScenarioError::at(source, span, why)));
         Ok((candidates, warnings))

@@ -39,11 +39,11 @@ pub(super) fn parse_format(text: &str) -> Result<u64, String> {
     }
 }
 
-/// The formats that a file can have, the most likely first.
+/// The formats that a file can have, the most likely first. A handwritten file that names none has `default_format`.
 ///
 /// Two releases stored runs without naming a format, 1 and 2. Only the second wrote `opens_hash`, and the page of both
 /// always wrote the number of steps in `opens_at`.
-pub(super) fn possible_formats(entries: &[Entry]) -> Result<Vec<u64>, EntryError> {
+pub(super) fn possible_formats(entries: &[Entry], default_format: u64) -> Result<Vec<u64>, EntryError> {
     if let Some(index) = entries.iter().position(|entry| entry.name == "format") {
         let format = parse_format(&entries[index].value);
         return format.map(|format| vec![format]).map_err(|why| EntryError::new(index, ErrorLocation::Value, why));
@@ -62,11 +62,11 @@ pub(super) fn possible_formats(entries: &[Entry]) -> Result<Vec<u64>, EntryError
         vec![1, 2]
     } else if has("hash") {
         // A person may also have copied the hash from a run of a later version.
-        [2, 1].into_iter().chain((3..=FORMAT).rev()).collect()
+        [2, 1].into_iter().chain((3..=default_format).rev()).collect()
     } else if is_saved_moment {
         vec![2, 1]
     } else {
-        vec![FORMAT]
+        vec![default_format]
     })
 }
 

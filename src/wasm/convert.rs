@@ -9,7 +9,7 @@ use crate::playground::settings::Settings;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::NodeDetails;
 use crate::protocol::{Refusal, Value, Values};
-use crate::scenario::{Entry, EntryError, ErrorLocation, Scenario};
+use crate::scenario::{Entry, EntryError, ErrorLocation, FORMAT, Scenario};
 use crate::types::Span;
 
 #[wasm_bindgen]
@@ -132,7 +132,7 @@ pub(super) fn scenario(entries: &JsEntries) -> Result<Scenario, JsValue> {
 /// The scenario of the entries under each of the rules with which it can have been stored.
 pub(super) fn candidates(entries: &JsEntries) -> Result<Vec<Scenario>, JsValue> {
     let entries: Vec<Entry> = js_sys::Array::from(entries).iter().map(|each| entry(&each)).collect();
-    let candidates = Scenario::candidates(&entries).map_err(|error| located_error(&entries, error))?;
+    let candidates = Scenario::candidates(&entries, FORMAT).map_err(|error| located_error(&entries, error))?;
     limits::check_scenario(&candidates[0]).map_err(refuse)?;
     Ok(candidates)
 }

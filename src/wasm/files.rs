@@ -26,7 +26,7 @@ impl Playground {
         text: &str,
         #[wasm_bindgen(unchecked_param_type = "(warning: string) => void")] warn: &js_sys::Function,
     ) -> Result<Playground, JsValue> {
-        let (candidates, warnings) = Scenario::try_read(text).map_err(|error| {
+        let (candidates, warnings) = Scenario::try_read(text, scenario::FORMAT).map_err(|error| {
             let thrown = JsValue::from(located(error.report(text)));
             let page_message = error.report_with(text, NOT_A_SCENARIO).in_file(NAME);
             set(&thrown, "pageMessage", &page_message.into());

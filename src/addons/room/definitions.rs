@@ -7,6 +7,9 @@
 //! That form changes with our releases, since it names the newest format and contains the shipped stories. An upgrade
 //! is no change of the user's, so a stored ID doesn't decide whether a file has changed. Instead this version reads the
 //! stored file again, and compares the two readings. A new room also gets that fresh reading.
+//!
+//! An upgrade doesn't change the rules of a stored file either. If it names no format, it is read in the one that was
+//! the newest when it was applied, until the user changes it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,7 +20,7 @@ use toml::de::DeTable;
 
 use super::wire::{self, Applied, DefinitionKind as Kind, File, RoomState, Shipped, Source};
 use crate::playground::settings::TomlString;
-use crate::scenario::{self, Run, Scenario, ScenarioError, ScriptAction};
+use crate::scenario::{self, FORMAT, Run, Scenario, ScenarioError, ScriptAction};
 use crate::sim::{unquote, without_comment};
 use crate::story::lecture::{self, Lecture, LectureQuestion, Remark, Slide, Story, fold_name};
 use crate::types::{did_you_mean, excerpt};
@@ -75,6 +78,10 @@ struct Revision {
     kind: Kind,
     /// As it was applied, with its comments.
     text: String,
+    /// The format of the scenarios in `text` that name none. Read it with [`Revision::default_format`], because
+    /// releases before 0.1.7 did not store it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    default_format: Option<u64>,
     program: Program,
 }
 
@@ -83,15 +90,21 @@ struct Revision {
 pub(crate) struct Definitions(BTreeMap<String, Vec<Arc<Revision>>>);
 
 /// A file that is right, as far as one can tell without the other definitions.
-enum Parsed {
+struct Parsed {
+    content: Content,
+    default_format: u64,
+}
+
+enum Content {
     Scenario(Box<Scenario>),
+    /// Its own scenarios are in their printed form, which names a format.
     Lecture(Lecture),
 }
 
 impl Definitions {
     /// Finds the errors that do not depend on what a master has.
     pub(crate) fn check(files: &[File]) -> Result<(), String> {
-        parse_all(files, &mut Vec::new()).map(drop)
+        Definitions::default().parse_all(files, &mut Vec::new()).map(drop)
     }
 
     /// Returns these definitions with the files added, and a summary for the user. If any file is wrong, none is
@@ -99,9 +112,9 @@ impl Definitions {
     pub(crate) fn apply(&self, files: &[File]) -> Result<(Definitions, Applied), String> {
         let mut next = self.clone();
         let mut applied = Applied::default();
-        let mut parsed_files = parse_all(files, &mut applied.warnings)?;
+        let mut parsed_files = self.parse_all(files, &mut applied.warnings)?;
         // Scenarios go first, so that a lecture can name one that is applied along with it.
-        parsed_files.sort_by_key(|(_, _, parsed)| matches!(parsed, Parsed::Lecture(_)));
+        parsed_files.sort_by_key(|(_, _, parsed)| matches!(parsed.content, Content::Lecture(_)));
 
         // For each name that these files define: the file's name, and the ID of its content.
         let mut given = BTreeMap::new();
@@ -137,7 +150,7 @@ impl Definitions {
                 && let Some(latest) = revisions.last()
                 && latest.is_lecture_with_any(&changed)
             {
-                let revision = next.refreshed_lecture(name, &latest.text, &mut applied.warnings)?;
+                let revision = next.refreshed_lecture(name, latest, &mut applied.warnings)?;
                 if !self.is_unchanged(name, &revision) {
                     next.add(name, revision);
                     let why =
@@ -156,12 +169,51 @@ impl Definitions {
         Ok((next, applied))
     }
 
-    /// Reads the `text` of an existing lecture again, so that it picks up the latest revisions of its scenarios.
-    fn refreshed_lecture(&self, name: &str, text: &str, warnings: &mut Vec<String>) -> Result<Revision, String> {
-        let file = File { name: format!("the lecture `{name}`"), text: text.to_string() };
+    fn parse_all<'a>(
+        &self,
+        files: &'a [File],
+        warnings: &mut Vec<String>,
+    ) -> Result<Vec<(String, &'a File, Parsed)>, String> {
+        check_sizes(files)?;
+        let mut parsed_files = Vec::new();
+        for file in files {
+            let name = name_of(&file.name).ok_or_else(|| {
+                let expected = format!("up to {MAX_NAME} letters, digits, `_`, `-` or spaces before `.toml`");
+                format!("invalid file name `{}`: expected {expected}", excerpt(&file.name))
+            })?;
+            // This comes first, because it refuses a run that is too long for the comparison below.
+            let mut file_warnings = Vec::new();
+            let mut parsed = file.parse(FORMAT, &mut file_warnings)?;
+            if let Some(earlier_format) = self.earlier_format_of(&name, &file.text) {
+                file_warnings.clear();
+                parsed = file.parse(earlier_format, &mut file_warnings)?;
+            }
+            warnings.append(&mut file_warnings);
+            parsed_files.push((name, file, parsed));
+        }
+        Ok(parsed_files)
+    }
+
+    /// The default format of the release that has stored `name`, if that is not today's and `text` is still that file.
+    fn earlier_format_of(&self, name: &str, text: &str) -> Option<u64> {
+        let latest = self.0.get(name)?.last()?;
+        let stored_format = latest.default_format();
+        if stored_format == FORMAT {
+            return None;
+        }
+        let id_of = |text: &str, format: u64| Some(self.read_as_of(name, text, format)?.id);
+        // A `format` line that the user has added or removed may show in only one of the two readings.
+        let is_same_then = id_of(text, stored_format)? == id_of(&latest.text, stored_format)?;
+        let is_same_today = id_of(text, FORMAT) == id_of(&latest.text, FORMAT);
+        (is_same_then && is_same_today).then_some(stored_format)
+    }
+
+    /// Reads an existing lecture again, so that it picks up the latest revisions of its scenarios.
+    fn refreshed_lecture(&self, name: &str, latest: &Revision, warnings: &mut Vec<String>) -> Result<Revision, String> {
+        let file = File { name: format!("the lecture `{name}`"), text: latest.text.clone() };
         // The user saw the warnings about the file itself when it was applied. Only those about its scenes can be new.
-        let mut parsed = file.parse(&mut Vec::new())?;
-        if let Parsed::Lecture(lecture) = &mut parsed {
+        let mut parsed = file.parse_without_playing(latest.default_format())?;
+        if let Content::Lecture(lecture) = &mut parsed.content {
             lecture.warnings.clear();
         }
         self.revision_of(&file, parsed, warnings)
@@ -224,17 +276,22 @@ impl Definitions {
         if has_replaced_its_scenario {
             return None;
         }
-        let file = File { name: name.to_string(), text: latest.text.clone() };
-        self.revision_of(&file, file.parse_without_playing().ok()?, &mut Vec::new()).ok()
+        self.read_as_of(name, &latest.text, latest.default_format())
+    }
+
+    /// The revision that a text would make with this default format. None if it is invalid.
+    fn read_as_of(&self, name: &str, text: &str, default_format: u64) -> Option<Revision> {
+        let file = File { name: name.to_string(), text: text.to_string() };
+        self.revision_of(&file, file.parse_without_playing(default_format).ok()?, &mut Vec::new()).ok()
     }
 
     fn revision_of(&self, file: &File, parsed: Parsed, warnings: &mut Vec<String>) -> Result<Revision, String> {
-        let (kind, program) = match parsed {
-            Parsed::Scenario(scenario) => {
+        let (kind, program) = match parsed.content {
+            Content::Scenario(scenario) => {
                 let part = Part { title: scenario.title.clone(), text: canonical(&scenario), ..Part::default() };
                 (Kind::Scenario, Program { title: scenario.title, parts: vec![part], ..Program::default() })
             }
-            Parsed::Lecture(mut lecture) => {
+            Content::Lecture(mut lecture) => {
                 let parts = self.parts_of(&mut lecture).map_err(|error| file.locate(error))?;
                 warnings.extend(lecture.warnings.into_iter().map(|warning| file.locate(warning)));
                 let Lecture { title, subtitle, end, .. } = lecture;
@@ -248,7 +305,8 @@ impl Definitions {
                 MAX_BYTES / MB
             ));
         }
-        Ok(Revision { id: program.id(kind), kind, text: file.text.clone(), program })
+        let default_format = Some(parsed.default_format);
+        Ok(Revision { id: program.id(kind), kind, text: file.text.clone(), default_format, program })
     }
 
     fn parts_of(&self, lecture: &mut Lecture) -> Result<Vec<Part>, Remark> {
@@ -297,7 +355,8 @@ impl Definitions {
     fn scenario(&self, name: &str) -> Result<(&str, Option<&str>), String> {
         let applied = self.0.iter().filter_map(|(name, revisions)| {
             let last = revisions.last().filter(|last| last.kind == Kind::Scenario)?;
-            Some((name.as_str(), (last.text.as_str(), None)))
+            // Unlike the file as it was applied, its printed form always names the format.
+            Some((name.as_str(), (last.program.parts.first()?.text.as_str(), None)))
         });
         let all = applied.chain(scenario::shipped().iter().map(|(name, text)| (*name, (*text, Some(*name)))));
         all.clone().find(|(known, _)| *known == name).map(|(_, found)| found).ok_or_else(|| {
@@ -311,8 +370,8 @@ impl Definitions {
 
     /// What a new room plays: an applied definition, by default its latest revision, or else a shipped one.
     ///
-    /// The latest revision has the rules and the shipped stories of this version. An earlier one stays as it was
-    /// stored, since the scenarios that it names may have changed.
+    /// The latest revision has the shipped stories of this version. An earlier one stays as it was stored,
+    /// since the scenarios that it names may have changed.
     pub(crate) fn program(&self, name: &str, revision: Option<u64>) -> Result<Program, String> {
         let (source, stored) = self.find(name, revision)?;
         let latest = self.0.get(&source.name).map(|revisions| revisions.len() as u64);
@@ -396,8 +455,8 @@ fn shipped_files<'a>() -> impl Iterator<Item = (&'a str, &'a str)> {
 /// A shipped lecture has the shipped scenarios, whatever was applied.
 fn shipped_revision(name: &str, text: &str) -> Result<Revision, String> {
     let file = File { name: name.to_string(), text: text.to_string() };
-    let parsed = file.parse_without_playing()?;
-    let is_story = matches!(&parsed, Parsed::Scenario(scenario) if has_scenes(scenario));
+    let parsed = file.parse_without_playing(FORMAT)?;
+    let is_story = matches!(&parsed.content, Content::Scenario(scenario) if has_scenes(scenario));
     let mut revision = Definitions::default().revision_of(&file, parsed, &mut Vec::new())?;
     if is_story {
         revision.program.parts[0].story = Some(file.name);
@@ -428,46 +487,48 @@ fn name_of(path: &str) -> Option<String> {
     (name.chars().count() <= MAX_NAME && name.contains(char::is_alphanumeric)).then_some(name)
 }
 
-fn parse_all<'a>(files: &'a [File], warnings: &mut Vec<String>) -> Result<Vec<(String, &'a File, Parsed)>, String> {
+fn check_sizes(files: &[File]) -> Result<(), String> {
     if let Some(file) = files.iter().find(|file| file.text.len() > MAX_BYTES) {
         return Err(format!("{} is too large for a room: the limit is {} MB", excerpt(&file.name), MAX_BYTES / MB));
-    } else if files.iter().map(|file| file.name.len() + file.text.len()).sum::<usize>() > MAX_APPLY_BYTES {
+    }
+    if files.iter().map(|file| file.name.len() + file.text.len()).sum::<usize>() > MAX_APPLY_BYTES {
         return Err(format!(
             "these files exceed the limit of {} MB in total: apply fewer at once",
             MAX_APPLY_BYTES / MB
         ));
     }
-    let parse = |file: &'a File| {
-        let name = name_of(&file.name).ok_or_else(|| {
-            let expected = format!("up to {MAX_NAME} letters, digits, `_`, `-` or spaces before `.toml`");
-            format!("invalid file name `{}`: expected {expected}", excerpt(&file.name))
-        })?;
-        Ok((name, file, file.parse(warnings)?))
-    };
-    files.iter().map(parse).collect()
+    Ok(())
 }
 
 impl File {
-    fn parse(&self, warnings: &mut Vec<String>) -> Result<Parsed, String> {
+    fn parse(&self, default_format: u64, warnings: &mut Vec<String>) -> Result<Parsed, String> {
+        let content = self.content(|name, text| read_scenario(name, text, default_format, warnings))?;
+        Ok(Parsed { content, default_format })
+    }
+
+    /// For a file that is shipped or was applied before, and so needs neither warnings nor a check of its length.
+    fn parse_without_playing(&self, default_format: u64) -> Result<Parsed, String> {
+        let content = self.content(|name, text| {
+            let (candidates, _) =
+                Scenario::read_candidates_as_of(text, default_format).map_err(|error| error.in_file(name))?;
+            Scenario::choose(candidates).map_err(|why| format!("{name}: {why}"))
+        })?;
+        Ok(Parsed { content, default_format })
+    }
+
+    /// `read` gets each scenario in this file, after the name that its errors should have.
+    fn content(&self, mut read: impl FnMut(&str, &str) -> Result<Scenario, String>) -> Result<Content, String> {
         if !Scenario::is_lecture(&self.text) {
-            return Ok(Parsed::Scenario(read_scenario(&self.name, &self.text, warnings)?.into()));
+            return Ok(Content::Scenario(read(&self.name, &self.text)?.into()));
         }
         let mut lecture = Lecture::parse(&self.text).map_err(|error| self.locate(error.into()))?;
         for (part, number) in lecture.parts.iter_mut().zip(1..) {
             if let Story::Text(text) = &mut part.story {
-                let read = read_scenario(&format!("{}, text of part {number}", self.name), text, warnings);
-                *text = read.map_err(|why| why + lecture::advice_for_prose(text))?.to_string();
+                let scenario = read(&format!("{}, text of part {number}", self.name), text);
+                *text = scenario.map_err(|why| why + lecture::advice_for_prose(text))?.to_string();
             }
         }
-        Ok(Parsed::Lecture(lecture))
-    }
-
-    /// For a file that is shipped or was applied before, and so needs neither warnings nor a check of its length.
-    fn parse_without_playing(&self) -> Result<Parsed, String> {
-        if Scenario::is_lecture(&self.text) {
-            return Ok(Parsed::Lecture(Lecture::parse(&self.text).map_err(|error| self.locate(error.into()))?));
-        }
-        Ok(Parsed::Scenario(Scenario::parse(&self.text).map_err(|error| error.in_file(&self.name))?.into()))
+        Ok(Content::Lecture(lecture))
     }
 
     /// A remark about this lecture, with its place.
@@ -495,8 +556,9 @@ pub(crate) fn lecture_warnings(name: &str, text: &str) -> Vec<String> {
 
 /// Reads a scenario as `run` does, and plays it once. A script that fails is valid, and may be what the lecture is
 /// about.
-fn read_scenario(name: &str, text: &str, warnings: &mut Vec<String>) -> Result<Scenario, String> {
-    let (candidates, suspects) = Scenario::read_candidates(text).map_err(|error| error.in_file(name))?;
+fn read_scenario(name: &str, text: &str, default_format: u64, warnings: &mut Vec<String>) -> Result<Scenario, String> {
+    let (candidates, suspects) =
+        Scenario::read_candidates_as_of(text, default_format).map_err(|error| error.in_file(name))?;
     warnings.extend(suspects.iter().map(|warning| warning.in_file(name)));
     let play = |scenario: &Scenario| {
         let mut run = Run::new(scenario).map_err(|why| format!("{name}: {why}"))?;
@@ -573,6 +635,12 @@ impl Program {
 }
 
 impl Revision {
+    fn default_format(&self) -> u64 {
+        // Each release has printed its own newest format in the first line of every part but a slide.
+        let printed_format = |part: &Part| part.text.lines().next()?.strip_prefix("format = ")?.parse().ok();
+        self.default_format.or_else(|| self.program.parts.iter().find_map(printed_format)).unwrap_or(FORMAT)
+    }
+
     /// Whether this is a lecture that has one of the `stories` as a part.
     fn is_lecture_with_any(&self, stories: &[Story]) -> bool {
         if self.kind != Kind::Lecture {

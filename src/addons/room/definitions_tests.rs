@@ -200,7 +200,13 @@ fn the_id_is_the_sha_256_of_the_canonical_form() {
 fn a_revision_that_an_older_version_has_printed_is_unchanged_and_keeps_its_id() {
     let text = "format = 2\nscript = 'crash n1'";
     let program = Program { parts: vec![Part { text: text.into(), ..Part::default() }], ..Program::default() };
-    let old = Revision { id: program.id(Kind::Scenario), kind: Kind::Scenario, text: text.into(), program };
+    let old = Revision {
+        id: program.id(Kind::Scenario),
+        kind: Kind::Scenario,
+        text: text.into(),
+        default_format: None,
+        program,
+    };
     let old_id = old.id.clone();
     let mut definitions = Definitions([("x".to_string(), vec![Arc::new(old)])].into());
     assert_ne!(old_id, id(text));
@@ -216,6 +222,7 @@ fn applied_by_earlier_release(given: &[(&str, &str)]) -> Definitions {
     apply(&mut definitions, given);
     for stored in definitions.0.values_mut().flatten() {
         let stored = Arc::get_mut(stored).unwrap();
+        stored.default_format = None;
         for part in &mut stored.program.parts {
             let (_format, rest) = part.text.split_once('\n').unwrap();
             part.text = format!("format = 3\n{rest}");
@@ -246,18 +253,20 @@ fn after_an_upgrade_only_the_changes_of_the_user_make_revisions() {
     assert_eq!(revisions_after(&untidy(STORY), Some(&untidy(MIXED_TALK))), [1, 1]);
     assert_eq!(revisions_after(STORY, Some(&MIXED_TALK.replace("= 3", "= 4"))), [1, 2]);
     assert_eq!(revisions_after(STORY, Some(&MIXED_TALK.replace("'election'", "'election'\nskip = [2]"))), [1, 2]);
-    for changed in [STORY.replace("One", "Eins"), format!("format = 3\n{STORY}")] {
+    assert_eq!(revisions_after(&format!("format = 3\n{STORY}"), Some(MIXED_TALK)), [1, 1]);
+    for changed in [STORY.replace("One", "Eins"), format!("format = {}\n{STORY}", scenario::FORMAT)] {
         assert_eq!(revisions_after(&changed, Some(MIXED_TALK)), [2, 2]);
         assert_eq!(revisions_after(&changed, None), [2, 2]);
     }
 }
 
 #[test]
-fn after_an_upgrade_a_new_room_gets_the_present_stories_and_rules_under_the_stored_id() {
+fn after_an_upgrade_a_new_room_gets_the_present_stories_and_the_stored_rules_under_the_stored_id() {
     let given = [("mine", STORY), ("talk", MIXED_TALK)];
     let mut upgraded = applied_by_earlier_release(&given);
     let mut fresh = Definitions::default();
-    apply(&mut fresh, &given);
+    let inline_in_format_3 = MIXED_TALK.replace("'num_nodes = 3'", r#""format = 3\nnum_nodes = 3""#);
+    apply(&mut fresh, &[("mine", &format!("format = 3\n{STORY}")), ("talk", &inline_in_format_3)]);
     for name in ["mine", "talk"] {
         let program = upgraded.program(name, None).unwrap();
         assert_eq!(program.parts, fresh.program(name, None).unwrap().parts);
@@ -266,6 +275,29 @@ fn after_an_upgrade_a_new_room_gets_the_present_stories_and_rules_under_the_stor
     }
     apply(&mut upgraded, &[("talk", TALK)]);
     assert!(upgraded.program("talk", Some(1)).unwrap().parts[1].text.contains("Earlier: "));
+}
+
+#[test]
+fn only_a_file_that_the_user_has_changed_gets_the_present_rules() {
+    let has_present_rules = |definitions: &Definitions| -> Vec<bool> {
+        let restarted: Definitions = serde_json::from_value(json!(definitions)).unwrap();
+        let parts = restarted.program("talk", None).unwrap().parts;
+        parts.iter().map(|part| !part.text.contains("patient_probes = false")).collect()
+    };
+    let stored = applied_by_earlier_release(&[("mine", STORY), ("talk", MIXED_TALK)]);
+    let changed_story = STORY.replace("One", "Eins");
+    let changed_talk = format!("title = 'New'\n{MIXED_TALK}");
+    // The parts are the applied scenario, a shipped story, and a text in the lecture.
+    for (given, expected) in [
+        (&[("mine", STORY), ("talk", MIXED_TALK)][..], [false, true, false]),
+        (&[("mine", &changed_story)], [true, true, false]),
+        (&[("mine", &changed_story), ("talk", MIXED_TALK)], [true, true, false]),
+        (&[("talk", &changed_talk)], [false, true, true]),
+    ] {
+        let mut definitions = stored.clone();
+        apply(&mut definitions, given);
+        assert_eq!(has_present_rules(&definitions), expected, "{given:?}");
+    }
 }
 
 #[test]

@@ -144,6 +144,33 @@ fn applying_the_files_of_each_stored_state_again_changes_nothing() {
     }
 }
 
+/// `tests/released/94e6b0bd/master-without-format/README.md` describes the files, whose script fails in format 7.
+#[test]
+fn a_file_without_a_format_line_keeps_the_rules_under_which_it_was_stored() {
+    let mut master = Master::prepare();
+    copy_state(&released().join("94e6b0bd/master-without-format"), &master.path("state"));
+    master.launch(&[]);
+    for name in ["given", "talk"] {
+        let text = master.overview().ok(json!({ "do": "definition", "name": name }));
+        master.write(&format!("{name}.toml"), text.as_str().unwrap());
+    }
+    let (_, printed, warnings) = master.run(&["apply", "given.toml", "talk.toml", "--state", "state"]);
+    assert_eq!(printed, "0 created, 0 updated, 2 unchanged\n");
+    assert!(!warnings.contains("fails when played"), "{warnings}");
+
+    let overview = master.overview().wait_for("overview", |overview| overview["rooms"][0].is_object());
+    let running_room = overview["rooms"][0]["code"].as_str().unwrap().to_string();
+    let rooms = [(running_room, 6), (master.start_room(Some("given")), 3), (master.start_room(Some("talk")), 6)];
+    for (code, scene_count) in rooms {
+        let mut presenter = master.presenter(&code);
+        for _ in 0..scene_count {
+            let room = next(&mut presenter);
+            assert_eq!((&room["place"], room.get("failure")), (&json!("part"), None), "{room}");
+        }
+        assert_eq!(next(&mut presenter)["place"], "end");
+    }
+}
+
 /// Begins the captions that [`backdate`] changes.
 const EARLIER_CAPTION: &str = "Earlier: ";
 
@@ -161,6 +188,9 @@ fn backdate_programs(value: &mut Value) {
         items.iter_mut().for_each(backdate_programs);
     }
     let Value::Object(fields) = value else { return };
+    if let Some(format) = fields.get_mut("default_format") {
+        *format = 5.into();
+    }
     if let Some(Value::String(id)) = fields.get_mut("id") {
         let is_revision_id = id.len() == 64;
         if is_revision_id {
