@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::machine::Room;
 use super::poll::Phase;
+use super::teams::Teams;
 use super::wire::Hidden;
 use crate::story::lecture::last_asking_scene;
 
@@ -11,6 +12,11 @@ impl Room {
     pub(super) fn hidden(&self) -> Hidden {
         if self.is_stopped() {
             return Hidden::default();
+        }
+        // A team's decision is a question about the present. Another node's vote, or the number of copies that the
+        // leader still needs, would answer it.
+        if self.saved.teams.as_ref().is_some_and(Teams::is_open) {
+            return Hidden { title: true, verdicts: true, roles: false };
         }
         let about_figure = self.unanswered_about_figure();
         // The marks of a scene explain the prediction that it answers, and only a question about the present needs them

@@ -2,17 +2,20 @@
 //!
 //! A round takes the time of the whole class, so only a real choice begins one: a [`Difficulty::Contested`] decision
 //! that the class has not had, or the first [`Difficulty::Plain`] one of its kind in a term. The other nodes that get
-//! such a message decide along, which also keeps a question from giving its answer away.
+//! such a message decide along, which also keeps a question from giving its answer away. If one of them has no team, the
+//! round still begins before it answers.
 //!
 //! The decisions of a round are independent: each is of another node, its message is already in flight when the round
 //! begins, and nothing that the node knows changes before the message arrives.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::node_of;
 use crate::addons::room::decisions::{Decided, Difficulty};
 use crate::addons::room::wire::Card;
 use crate::playground::Playground;
+use crate::types::MAX_NODES;
 
 /// The decisions of a round lie within so many steps. Looking further ahead could find more of them, but the room waits
 /// for that replay.
@@ -57,15 +60,22 @@ impl Planner<'_> {
         let at = first_due?;
         let due = &coming[at];
         // The same message may have reached other nodes just before, so the round can begin with one of them.
-        let earlier = (0..at).rev().filter(|start| coming[*start].topic() == due.topic()).take(self.teams.len() - 1);
+        let earlier = (0..at).rev().filter(|start| coming[*start].topic() == due.topic()).take(MAX_NODES.into());
         let rounds = earlier.filter(|start| due.step - coming[*start].step < MAX_ROUND_STEPS).chain([at]);
         let rounds = rounds.filter_map(|start| {
             let held = cluster.copy_at(coming[start].step - 1).ok()?;
             let gathered = self.gather(&held, &coming[start..], due);
             let has_due = gathered.iter().any(|(decided, _)| decided.step == due.step);
-            has_due.then(|| (held.steps(), self.seat(gathered, &held)))
+            if !has_due {
+                return None;
+            }
+            let seated = self.seat(gathered, &held);
+            let giveaways = coming[..start].iter().filter(|shown| gives_away(shown, &seated)).count();
+            Some((giveaways, held.steps(), seated))
         });
-        rounds.max_by_key(|(held, seated)| (seated.len(), *held))
+        let (_, held, seated) =
+            rounds.max_by_key(|(giveaways, held, seated)| (Reverse(*giveaways), seated.len(), *held))?;
+        Some((held, seated))
     }
 
     /// Whether the class has to stop for this decision.
@@ -116,6 +126,13 @@ impl Planner<'_> {
         });
         seated.collect()
     }
+}
+
+/// Whether a decision that the projector would show before a round has the question and the answer of one in it.
+fn gives_away(shown: &Decided, round: &[Seated]) -> bool {
+    let is_same =
+        |Seated { decided, .. }: &Seated| decided.question == shown.question && decided.is_yes == shown.is_yes;
+    shown.difficulty != Difficulty::Idle && round.iter().any(is_same)
 }
 
 /// Whether the node of a team is down, paused or no member. The team would then never be asked.

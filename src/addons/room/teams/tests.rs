@@ -406,6 +406,51 @@ fn few_rounds_ask_only_one_team() {
     assert_eq!(counts(None), [[4, 1, 10], [5, 2, 12]]);
 }
 
+/// The nodes on screen that have already granted the vote that a team's node is about to grant, and whose logs end like
+/// that node's.
+fn voters_with_the_same_log(room: &Room) -> Vec<String> {
+    let cluster = &room.on_screen().expect("a picture").cluster;
+    let teams = room.saved.teams.as_ref().expect("teams");
+    let log_end = |card: &Card| card.log.last().map(|last| (last.index, last.term));
+    let mut voters = Vec::new();
+    let grants = teams.decisions().iter().filter(|it| it.question.kind == wire::DecisionKind::Vote && it.is_yes);
+    for Decision { card, question, .. } in grants {
+        for node in (0..teams.cards.len()).map(node_of).filter(|node| node.to_string() != question.from) {
+            let other = Card::of(cluster, node, 0);
+            let has_voted = other.current_term == question.term && other.voted_for.as_ref() == Some(&question.from);
+            if has_voted && log_end(&other) == log_end(card) {
+                voters.push(node.to_string());
+            }
+        }
+    }
+    voters
+}
+
+#[test]
+fn the_projector_gives_no_decision_away() {
+    let mut shown_voters = Vec::new();
+    let stories = ["election", "leader_crash", "election_restriction", "split_vote", "figure_8_overwritten"];
+    for story in stories.map(Some).into_iter().chain([None]) {
+        for absent in 0..PHONES.len() {
+            let mut room = room(story);
+            PHONES.iter().rev().take(absent).for_each(|phone| room.leave(phone));
+            if story.is_none() {
+                steer(&mut room, json!({ "do": "step", "step": "crash leader" }));
+            }
+            while next_round(&mut room).is_some() {
+                let voters = voters_with_the_same_log(&room);
+                if !voters.is_empty() {
+                    shown_voters.push(format!("{story:?} without {absent} teams: {voters:?}"));
+                }
+                let hidden = room.public()["hidden"].take();
+                assert_eq!(hidden, json!({ "title": true, "verdicts": true, "roles": false }));
+                steer(&mut room, json!({ "do": "next" }));
+            }
+        }
+    }
+    assert_eq!(shown_voters, [""; 0]);
+}
+
 #[test]
 fn an_injected_step_replaces_the_open_round() {
     let mut room = room(None);
