@@ -85,6 +85,13 @@ impl History for Explanations<'_> {
         &self.breaches
     }
 
+    fn latest_of_impossible_terms(&self) -> Option<u64> {
+        if self.breaches != [Finding::ImpossibleStart] {
+            return None;
+        }
+        super::impossible_states::latest_of_impossible_terms(&self.cluster.settings)
+    }
+
     fn claims_after(&self, steps: u64, topic: Topic<'_>) -> Option<Claims> {
         let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
         Some(past.present().explain_source().claims(topic))

@@ -74,7 +74,7 @@ impl Environment {
     }
 }
 
-fn latest_entry_term(states: &[Node]) -> u64 {
+pub(crate) fn latest_entry_term(states: &[Node]) -> u64 {
     states.iter().map(|(_, state)| state.log_end().0).max().unwrap_or(0)
 }
 

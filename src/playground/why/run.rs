@@ -28,6 +28,9 @@ pub(crate) trait History {
     /// See [`breaches`](super::breaches).
     fn breaches(&self) -> &[Finding];
 
+    /// The latest term of any given entry, if the only breach is that such a term can be won a second time.
+    fn latest_of_impossible_terms(&self) -> Option<u64>;
+
     /// The cluster after so many steps, with its logs from a slot on.
     fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>>;
 

@@ -235,6 +235,76 @@ fn an_entry_that_is_called_safe_in_a_random_run_stays() {
     assert!(promises > runs, "{promises}");
 }
 
+fn has_claim(run: &Playground, question: &str, kind: &str) -> bool {
+    run.explanations().unwrap().facts(question).unwrap().claims.iter().any(|claim| claim.kind == kind)
+}
+
+/// In format 6, each node starts in the term of its last entry, even if a term can then be won a second time.
+fn with_default_terms(logs: &[Log], script: &str) -> Playground {
+    let script = script.replace("; ", "\n");
+    play(&scenario(&format!("format = 6\nscript = '''\n{script}\n'''\n{}", given_logs(logs)))).into_cluster()
+}
+
+#[test]
+fn a_run_with_impossible_terms_keeps_the_claims_of_0_1_5_that_are_true() {
+    let logs = [vec![1, 3], vec![1], vec![1]];
+
+    let beyond_the_given_terms = with_default_terms(&logs, "isolate n3; timeout n1; settle; put c1 x 1; settle");
+    for (question, kind) in [
+        ("entry 2", "impossible-start"),
+        ("entry 2", "never-overwritten"),
+        ("entry 3", "rule"),
+        ("node n2", "rule"),
+        ("refusal n2", "rule"),
+    ] {
+        assert!(has_claim(&beyond_the_given_terms, question, kind), "{question}: {kind}");
+    }
+
+    // n2 commits its entry 2 in term 2, but n1 can still win with its entry of term 3.
+    let in_an_earlier_term = with_default_terms(&logs, "isolate n1; timeout n2; settle; expect commit n2 = 2");
+    assert!(has_claim(&in_an_earlier_term, "entry 2", "rule"));
+    assert!(has_claim(&in_an_earlier_term, "entry 2", "can-be-overwritten"));
+    assert!(!has_claim(&in_an_earlier_term, "entry 2", "never-overwritten"));
+    assert!(has_claim(&in_an_earlier_term, "entry 1", "never-overwritten"), "every node has it");
+}
+
+#[test]
+fn an_entry_that_is_never_overwritten_despite_impossible_terms_stays() {
+    let runs = std::env::var("STATES").map_or(60, |text| text.parse().unwrap());
+    let mut promises = 0;
+    for seed in 0..runs {
+        let mut random = Random::new(seed);
+        let count = 3 + random.below(3);
+        let mut run = with_default_terms(&random_logs(&mut random, count, 5), "at 0ms");
+        if !has_claim(&run, "entry 1", "impossible-start") {
+            continue;
+        }
+        // The index and the term of each entry, and the latest term at the time of the promise.
+        let mut promised: Vec<(u64, u64, u64)> = Vec::new();
+        for _ in 0..250 {
+            if run.apply(&random_step(&mut random, &run.view(Some(1)))).is_err() {
+                continue;
+            }
+            let view = run.view(Some(1));
+            let term_of = |card: &NodeCard| card.node.epoch.as_ref().map_or(0, |epoch| epoch.number);
+            for &(index, term, promised_in) in &promised {
+                for card in view.nodes.iter().filter(|card| card.is_leader() && term_of(card) > promised_in) {
+                    assert_eq!(term_at(card, index), Some(term), "seed {seed}: entry {index} of {}", card.id);
+                }
+            }
+
+            let slots = view.nodes.iter().flat_map(|card| &card.node.slots);
+            let Some(last) = slots.filter(|slot| slot.committed).max_by_key(|slot| slot.index) else { continue };
+            let is_new = promised.iter().all(|(index, ..)| *index != last.index);
+            if is_new && has_claim(&run, &format!("entry {}", last.index), "never-overwritten") {
+                promised.push((last.index, last.epoch.number, view.nodes.iter().map(term_of).max().unwrap()));
+            }
+        }
+        promises += promised.len() as u64;
+    }
+    assert!(promises > runs / 10, "{promises}");
+}
+
 #[test]
 fn the_command_line_saves_the_run_that_overwrites_an_entry() {
     let folder = empty_folder("why-save");

@@ -4,6 +4,7 @@
 //! claims come last, from [`Explained::compat_from`](super::Explained::compat_from) on. We never display them, so they
 //! have no translation.
 
+mod given_terms;
 mod persists;
 mod stretch;
 
@@ -66,6 +67,7 @@ pub(super) fn claims(
         Asked::About(Question::Request { .. }) => _ = note_delay(run, &mut facts, &diagnosis.account),
         Asked::About(Question::Refusal(_) | Question::Message(_) | Question::Violation) => {}
     }
+    given_terms::note_true_claims(run, &mut facts, asked);
     facts.add(results.lasting_problem.map(persists::finding));
     note_timing(run, &mut facts);
     let mechanisms: Vec<Mechanism> = shown.iter().chain(&facts.list).filter_map(mechanism_behind).collect();
