@@ -44,9 +44,11 @@ fn no_output_replaces_a_source_file() {
 
 #[test]
 fn a_harmless_design_is_never_accused() {
-    let designs: [(&str, &[&str], i32, &str); 7] = [
+    let designs: [(&str, &[&str], i32, &str); 9] = [
         ("one_append_at_a_time", &["--only", "falling-leader"], 0, "falling-leader"),
         ("cond_install_snapshot", &["--only", "snapshot-late", "--only", "snapshot-restart"], 0, "3 tests passed"),
+        ("roll_back_to_base", &["--only", "snapshot-late", "--only", "snapshot-prefix"], 0, "3 tests passed"),
+        ("one_call_at_a_time", &["--only", "snapshot-late", "--only", "snapshot-prefix"], 0, "1 not judged"),
         ("empty_snapshot", &["--only", "snapshot-install"], 0, "Snapshot saves nothing in the Persister"),
         ("empty_heartbeats", &["--only", "stale-commit"], 0, "2 tests passed"),
         ("ask_for_own_vote", &["--only", "two-candidates", "--repeat", "1"], 0, "2 tests passed"),
@@ -60,7 +62,8 @@ fn a_harmless_design_is_never_accused() {
 
 #[test]
 fn each_mistake_is_found_and_explained() {
-    let mistakes: [(&str, &str, &[&str]); 9] = [
+    const LOST_ENTRIES: &[&str] = &["Broken rule", "InstallSnapshot Data=", "has discarded later entries"];
+    let mistakes: [(&str, &str, &[&str]); 14] = [
         ("match_position_on_reply", "snapshot-commit", &["rule: majority-to-commit", "in the shortened log"]),
         ("forget_vote", "restart-voter", &["one-vote-per-term", "is killed, and started again", "not on disk"]),
         ("commit_stale_tail", "stale-commit", &["rule: same-commands", "not to the end of your own log"]),
@@ -68,6 +71,11 @@ fn each_mistake_is_found_and_explained() {
         ("panic_in_snapshot", "snapshot-install", &["rule: keep-running", "panic: an index is out of range"]),
         ("hide_snapshot", "snapshot-install", &["rule: same-commands", "without sending that snapshot"]),
         ("install_stale_snapshot", "snapshot-late", &["rule: same-commands", "has taken it back"]),
+        ("ignore_snapshot_age", "snapshot-late", LOST_ENTRIES),
+        ("ignore_snapshot_age,never_roll_back", "snapshot-late", LOST_ENTRIES),
+        ("discard_log_at_base,cond_install_snapshot", "snapshot-late", LOST_ENTRIES),
+        ("discard_log", "snapshot-prefix", LOST_ENTRIES),
+        ("discard_log,compare_with_base", "snapshot-prefix", LOST_ENTRIES),
         ("forget_installed_snapshot", "snapshot-restart", &["rule: same-commands", "not in the Persister"]),
         ("erase_snapshot", "snapshot-restart", &["rule: same-commands", "has restored no snapshot"]),
     ];

@@ -10,6 +10,7 @@ mod copy;
 mod go;
 mod hooks;
 mod link;
+mod lost_entries;
 mod source;
 mod surroundings;
 #[cfg(all(test, target_os = "linux"))]

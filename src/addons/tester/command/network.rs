@@ -46,7 +46,7 @@ pub(super) enum ClientOp {
 /// A message on its way to a node.
 #[derive(Clone)]
 pub(super) struct Flight {
-    packet: Packet,
+    pub(super) packet: Packet,
     /// The JSON that the receiver will read.
     line: String,
     /// When a delayed message arrives. `None` for one that is held.

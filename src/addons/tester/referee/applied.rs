@@ -87,6 +87,11 @@ impl Referee {
         self.applied.has_snapshots
     }
 
+    /// Whether two different commands have been applied at one index.
+    pub(crate) fn has_applied_different_commands(&self) -> bool {
+        self.applied.has_mismatch
+    }
+
     pub(super) fn on_apply(&mut self, applied: &Applied) {
         let Some(node) = self.node(&applied.node) else { return };
         // Some solutions also apply the placeholder at the beginning of the log.

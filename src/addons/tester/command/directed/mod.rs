@@ -83,6 +83,6 @@ fn hold_if(condition: bool) -> Delivery {
     if condition { Delivery::Hold } else { Delivery::Pass }
 }
 
-fn lose_if(condition: bool) -> Delivery {
+pub(super) fn lose_if(condition: bool) -> Delivery {
     if condition { Delivery::Lose } else { Delivery::Pass }
 }

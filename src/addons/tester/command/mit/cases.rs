@@ -2,12 +2,13 @@
 
 use std::time::Instant;
 
+use super::lost_entries::{snapshot_late, snapshot_prefix};
 use crate::addons::tester::command::case::{Case, Need};
 use crate::addons::tester::command::network::{ClientOp, Network};
-use crate::addons::tester::command::packet::{Delivery, Packet};
+use crate::addons::tester::command::packet::Delivery;
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::steps::FILLER_KEY;
-use crate::addons::tester::referee::{ClientAnswer, Finding, Happening, Kind, NO_TERM, Rule};
+use crate::addons::tester::referee::{ClientAnswer, Finding, Happening, Kind, Rule};
 
 pub(in crate::addons::tester::command) const CASES: &[Case] = &[
     Case::directed("stale-commit", stale_commit, "a follower with old entries hears of a later commit")
@@ -18,6 +19,9 @@ pub(in crate::addons::tester::command) const CASES: &[Case] = &[
     Case::directed("snapshot-late", snapshot_late, "a snapshot arrives again after newer entries")
         .taking_snapshots()
         .needing(&[Need::Adapter]),
+    Case::directed("snapshot-prefix", snapshot_prefix, "a snapshot covers only a part of a follower's log")
+        .taking_snapshots()
+        .needing(&[Need::Adapter, Need::Entries]),
     Case::directed("snapshot-commit", snapshot_commit, "a leader with a snapshot reaches only a minority")
         .among(5)
         .taking_snapshots()
@@ -27,9 +31,9 @@ pub(in crate::addons::tester::command) const CASES: &[Case] = &[
         .needing(&[Need::Adapter, Need::Crashes]),
 ];
 
-/// The indexes at which the adapter calls `Snapshot`.
+/// The adapter calls `Snapshot` at the indexes 9, 19, 29 and so on.
+const SNAPSHOT_INTERVAL: i64 = 10;
 const FIRST_SNAPSHOT: i64 = 9;
-const SECOND_SNAPSHOT: i64 = 19;
 const THIRD_SNAPSHOT: i64 = 29;
 
 /// A follower with leftover entries learns that their indexes are committed, from messages that don't replace them. It
@@ -64,7 +68,8 @@ fn snapshot_install(network: &mut Network<'_>) -> Result<(), Stop> {
     /// From just after the second snapshot, these reach beyond the third.
     const STALE_ENTRIES: usize = 12;
     let all = network.all();
-    let behind = leave_follower_behind_snapshot(network, SECOND_SNAPSHOT)?;
+    take_first_snapshot(network)?;
+    let behind = leave_follower_behind_snapshot(network, 0)?;
     let_campaign_alone(network, behind)?;
     apply_new_write(network, &all)?;
 
@@ -101,35 +106,6 @@ fn let_campaign_alone(network: &mut Network<'_>, candidate: usize) -> Result<(),
     })?;
     network.pass_all();
     Ok(())
-}
-
-/// A follower gets an InstallSnapshot again: after it has applied later entries, and after it has taken a later
-/// snapshot of its own.
-fn snapshot_late(network: &mut Network<'_>) -> Result<(), Stop> {
-    let all = network.all();
-    leave_follower_behind_snapshot(network, SECOND_SNAPSHOT + 1)?;
-    network.heal()?;
-    apply_new_write(network, &all)?;
-    let late = network.delivered_snapshots.clone();
-    if late.is_empty() {
-        return Err(Stop::NotApplicable("the leader sends entries instead of its snapshot".to_string()));
-    }
-    // A follower rejects a snapshot of an earlier term without looking at it.
-    let latest = network.packets.iter().rfind(|packet| packet.is_request(Kind::Snapshot));
-    let is_outdated =
-        |sent: &Packet| sent.meaning.term != NO_TERM && sent.meaning.term < network.referee.term_of(sent.to);
-    if latest.is_some_and(is_outdated) {
-        return Err(Stop::Missed("a leader to stay in office after it has sent its snapshot".to_string()));
-    }
-    let repeat_snapshots = |network: &mut Network<'_>| {
-        network.deliver_again(&late)?;
-        network.pause(network.timeout / 2)?;
-        apply_new_write(network, &all)
-    };
-    repeat_snapshots(network)?;
-    apply_up_to(network, &all, THIRD_SNAPSHOT + 1)?;
-    repeat_snapshots(network)?;
-    network.await_success(&all, ClientOp::Read)
 }
 
 /// A leader whose log begins after a snapshot gets a write that reaches two of five nodes. Among three nodes, it would
@@ -183,7 +159,8 @@ fn minority_commit_finding(network: &Network<'_>, leader: usize, partner: usize,
 /// All nodes restart: two from snapshots that they have taken, and one from a snapshot that it has installed.
 fn snapshot_restart(network: &mut Network<'_>) -> Result<(), Stop> {
     let all = network.all();
-    leave_follower_behind_snapshot(network, SECOND_SNAPSHOT + 1)?;
+    take_first_snapshot(network)?;
+    leave_follower_behind_snapshot(network, 1)?;
     network.heal()?;
     apply_new_write(network, &all)?;
     // The second time, the nodes start from what they have saved after a restart.
@@ -198,7 +175,7 @@ fn snapshot_restart(network: &mut Network<'_>) -> Result<(), Stop> {
 }
 
 /// Has all nodes take a snapshot, and apply an entry after it.
-fn take_first_snapshot(network: &mut Network<'_>) -> Result<(), Stop> {
+pub(super) fn take_first_snapshot(network: &mut Network<'_>) -> Result<(), Stop> {
     let all = network.all();
     network.start_taking_snapshots();
     apply_up_to(network, &all, FIRST_SNAPSHOT)?;
@@ -216,29 +193,34 @@ fn take_first_snapshot(network: &mut Network<'_>) -> Result<(), Stop> {
     apply_new_write(network, &all)
 }
 
-/// Cuts a follower off, and has the other nodes apply the index `goal`, so that they take a snapshot of entries that
-/// it lacks. Returns that follower.
-fn leave_follower_behind_snapshot(network: &mut Network<'_>, goal: i64) -> Result<usize, Stop> {
-    take_first_snapshot(network)?;
+/// Cuts a follower off, and has the other nodes take their next snapshot and apply `entries_after` more entries.
+/// Returns that follower.
+pub(super) fn leave_follower_behind_snapshot(network: &mut Network<'_>, entries_after: i64) -> Result<usize, Stop> {
     let leader = network.commit(&network.all())?;
     let behind = network.others(leader.node)[0];
     network.cut_off(&[behind])?;
-    apply_up_to(network, &network.others(behind), goal)?;
+    apply_up_to(network, &network.others(behind), next_snapshot_index(network) + entries_after)?;
     Ok(behind)
 }
 
-fn highest_applied(network: &Network<'_>, among: &[usize]) -> i64 {
+/// The lowest index at which the adapter calls `Snapshot` and that no node has applied yet.
+pub(super) fn next_snapshot_index(network: &Network<'_>) -> i64 {
+    let next = highest_applied(network, &network.all()) + 1;
+    next + (FIRST_SNAPSHOT - next).rem_euclid(SNAPSHOT_INTERVAL)
+}
+
+pub(super) fn highest_applied(network: &Network<'_>, among: &[usize]) -> i64 {
     among.iter().map(|node| network.referee.last_applied(*node)).max().unwrap_or(0)
 }
 
 /// Commits a write among these nodes, which must be a connected majority, and waits until all have applied it.
-fn apply_new_write(network: &mut Network<'_>, among: &[usize]) -> Result<(), Stop> {
+pub(super) fn apply_new_write(network: &mut Network<'_>, among: &[usize]) -> Result<(), Stop> {
     network.await_success(among, ClientOp::Write)?;
     await_applied(network, among, highest_applied(network, among))
 }
 
 /// Commits writes among these nodes until all of them have applied the index `goal`.
-fn apply_up_to(network: &mut Network<'_>, among: &[usize], goal: i64) -> Result<(), Stop> {
+pub(super) fn apply_up_to(network: &mut Network<'_>, among: &[usize], goal: i64) -> Result<(), Stop> {
     /// Each write can take a heartbeat interval, so several are sent at once.
     const MAX_EXTRA_WRITES: i64 = 4;
     network.await_success(among, ClientOp::Write)?;

@@ -82,17 +82,35 @@ func (r *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapshot
 	}
 }
 
-// install switches to a snapshot, unless all its entries are committed already.
+// install switches to a snapshot unless that is outdated, and reports whether the service has to switch too.
 func (r *Raft) install(term int, index int, snapshot []byte) bool {
-	if index <= r.commitIndex {
+	if r.isOutdated(index) {
 		return false
 	}
 	if has("forget_installed_snapshot") {
 		snapshot = r.snapshot
 	}
-	r.commitIndex = index
+	if has("discard_log") || (has("discard_log_at_base") && index == r.Base) {
+		r.Log = r.Log[:1]
+	}
 	r.compact(index, term, snapshot)
+	if has("never_roll_back") && index <= r.commitIndex {
+		return false
+	}
+	r.commitIndex = index
 	return true
+}
+
+func (r *Raft) isOutdated(index int) bool {
+	switch {
+	case has("ignore_snapshot_age"):
+		return false
+	case has("roll_back_to_base") || has("discard_log_at_base"):
+		return index < r.Base
+	case has("compare_with_base"):
+		return index <= r.Base
+	}
+	return index <= r.commitIndex
 }
 
 // raftOf2021 switches to a snapshot only when the service asks it to.

@@ -74,7 +74,7 @@ type Raft struct {
 	deadline              time.Time
 	commitIndex           int
 	nextIndex, matchIndex []int
-	// Only the switch one_append_at_a_time uses this.
+	// Only the switches one_append_at_a_time and one_call_at_a_time use this.
 	awaitedPeers sync.Map
 }
 
@@ -156,7 +156,7 @@ func (r *Raft) call(peer int, method string, args, reply interface{}, replyTerm 
 		method = "Pinger.Ping"
 	}
 	isAppend := method == "Raft.AppendEntries"
-	waitsForReply := isAppend && has("one_append_at_a_time")
+	waitsForReply := (isAppend && has("one_append_at_a_time")) || (r.isLeader && has("one_call_at_a_time"))
 	if waitsForReply {
 		if _, isWaiting := r.awaitedPeers.LoadOrStore(peer, true); isWaiting {
 			return
