@@ -54,6 +54,20 @@ fn without_readable_entries_elections_and_clients_are_still_judged() {
 }
 
 #[test]
+fn an_option_is_suggested_only_for_entries_that_it_makes_readable() {
+    let test = |form, options: &[&str]| {
+        Folder::new().test_disguised(&[&["--only", "calm"], options].concat(), form, &["--habit", "one_entry"])
+    };
+    each_at_once(&["flat_entry", "bytes"], |form| {
+        let ended = test(form, &[]);
+        ended.expect(2, &["To judge all of it, change your program to send `entries` as a list"]);
+        assert!(!ended.stdout.contains("--field"), "{}", ended.stdout);
+    });
+    test("single_entry", &[]).expect(2, &["--field NAME=entries"]);
+    test("single_entry", &["--field", "item=entries"]).expect(0, &[]);
+}
+
+#[test]
 fn a_positive_reply_with_an_unusual_flag_raises_only_a_question() {
     let options = ["--only", "deposed-leader", "--repeat", "1"];
     let doubted = Folder::new().test_disguised(&options, "conflict_flag", &[]);

@@ -52,6 +52,27 @@ def show_two_lists(body):
         body["entries"] = [{"term": term, "command": command} for term, command in zip(body["terms"], body["commands"])]
 
 
+def flatten_only_entry(body):
+    """This form and the next need the habit `one_entry`."""
+    for entry in body.pop("entries", []):
+        body.update(entry=entry["command"], entry_term=entry["term"])
+
+
+def restore_flat_entry(body):
+    if body["type"] == "append_entries":
+        body["entries"] = [{"term": body["entry_term"], "command": body["entry"]}] if "entry" in body else []
+
+
+def unwrap_only_entry(body):
+    for entry in body.pop("entries", []):
+        body["item"] = entry
+
+
+def wrap_only_entry(body):
+    if body["type"] == "append_entries":
+        body["entries"] = [body["item"]] if "item" in body else []
+
+
 def hide_in_bytes(body):
     if "entries" in body:
         body["entries"] = base64.b64encode(json.dumps(body["entries"]).encode()).decode()
@@ -116,6 +137,8 @@ FORMS = {
         {"prev_log_index": "pli", "prev_log_term": "plt", "last_log_index": "lli", "last_log_term": "llt", "term": "t"}
     ),
     "two_lists": (hide_in_two_lists, show_two_lists),
+    "flat_entry": (flatten_only_entry, restore_flat_entry),
+    "single_entry": (unwrap_only_entry, wrap_only_entry),
     "bytes": (hide_in_bytes, show_bytes),
     "conflict_flag": (hide_rejection_in_flag, show_rejection_in_flag),
     "omitted_zeros": (omit_zeros_and_add_number, restore_zeros),

@@ -27,6 +27,7 @@ HABITS = [
     "unchecked_heartbeats",  # They are not checked, and their commit index is limited to matchIndex (etcd/raft).
     "commit_shortcut",  # A request below the commit index gets success and that index (etcd/raft).
     "pipelining",  # nextIndex advances when entries are sent (etcd/raft; dissertation, §10.2.2).
+    "one_entry",  # A request carries at most one entry.
     "sticky",  # Ignores candidates while it has a leader (dissertation, §4.2.3).
     "check_quorum",  # A leader steps down when it hears from no majority (dissertation, §6.2).
     "refuses_heartbeats",  # Heartbeats are unchecked, and their replies never say success.
@@ -258,6 +259,8 @@ class Node:
             self.send(peer, type="install_snapshot", term=self.term, data=self.log[: self.commit + 1], **last)
             return
         entries, commit = self.log[prev + 1 :], self.commit
+        if "one_entry" in HABIT:
+            entries = entries[:1]
         if not entries and HAS_BARE_HEARTBEATS:
             prev, commit = 0, commit if MISTAKE == "heartbeat_commits_tail" else 0
         elif not entries and SKIPS_HEARTBEAT_CHECK:
@@ -265,7 +268,7 @@ class Node:
         position = {"prev_log_index": prev, "prev_log_term": self.log[prev]["term"], "leader_commit": commit}
         self.send(peer, type="append_entries", term=self.term, entries=entries, **position)
         if "pipelining" in HABIT:
-            self.next[peer] = len(self.log)
+            self.next[peer] += len(entries)
 
     def follow(self):
         self.become("follower")

@@ -7,7 +7,12 @@ use super::network::Network;
 use super::packet::Packet;
 use super::proof::indented;
 use super::setup::Stop;
-use crate::addons::tester::referee::Kind;
+use crate::addons::tester::referee::{Dialect, Kind, NO_TERM};
+
+/// The advice for entries that no `--field` can describe, such as serialized ones, or a command whose term is just
+/// another field of the request.
+const CHANGE_FORM_OF_ENTRIES: &str = "change your program to send `entries` as a list of objects that each have a \
+    `term`, even if a request carries only one entry";
 
 /// Stops the tests if the program must have sent requests of this kind, `Vote` or `Append`, but the referee has seen
 /// unknown messages instead. Without these requests, a test can't even tell which node leads.
@@ -50,7 +55,11 @@ pub(super) fn find_gaps(network: &Network<'_>) -> Vec<Gap> {
         }
     };
     if !suspects.is_empty() {
-        gaps.push(request_gap(Part::Entries, Kind::Append, suspects));
+        let mut gap = request_gap(Part::Entries, Kind::Append, suspects);
+        if !may_option_reveal_entries(network) {
+            gap.advice = CHANGE_FORM_OF_ENTRIES.to_string();
+        }
+        gaps.push(gap);
     }
     if let Some(unreadable) = recognition.unreadable.get(&Kind::Vote) {
         gaps.push(request_gap(Part::CandidateLog, Kind::Vote, bodies_of(network, [*unreadable])));
@@ -59,6 +68,36 @@ pub(super) fn find_gaps(network: &Network<'_>) -> Vec<Gap> {
         gaps.extend(reply_gap(network, kind));
     }
     gaps
+}
+
+/// Whether some request has entries in a form that the referee can read once their fields are named.
+fn may_option_reveal_entries(network: &Network<'_>) -> bool {
+    let may_be_append = |packet: &&Packet| packet.is_request(Kind::Append) || packet.is_request(Kind::Other);
+    let mut requests = network.packets.iter().filter(may_be_append).filter(|packet| packet.meaning.term != NO_TERM);
+    requests.any(|request| {
+        let body = network.record.body(request.id);
+        body.is_some_and(|body| contains_entries(body, request.meaning.term, &network.record.dialect))
+    })
+}
+
+/// Whether a request's fields include an entry of this term, a list that ends with one, or a list of such terms. A
+/// leader's new entry has the term of the request that first carries it.
+fn contains_entries(fields: &Value, term: i64, dialect: &Dialect) -> bool {
+    /// In a command, these come from the client, and may equal the term by coincidence.
+    const CLIENT_FIELDS: [&str; 3] = ["key", "value", "msg_id"];
+    let is_term = |value: &Value| *value == term || value.as_str() == Some(&term.to_string());
+    let is_entry = |value: &Value| match value {
+        Value::Array(items) => items.iter().any(is_term),
+        Value::Object(entry) => entry.iter().any(|(name, value)| is_term(value) && !CLIENT_FIELDS.contains(&&**name)),
+        _ => false,
+    };
+    let wraps_request = |value: &Value| dialect.meanings(value).iter().any(|field| field.starts_with("prevLog"));
+    // The values of a map from indexes to entries have no name that an option could refer to.
+    let mut named = fields.as_object().into_iter().flatten().filter(|(name, _)| name.parse::<i64>().is_err());
+    named.any(|(_, value)| match value {
+        Value::Array(list) => list.last().is_some_and(is_entry) || (list.iter().all(is_term) && !list.is_empty()),
+        _ => (is_entry(value) && !wraps_request(value)) || contains_entries(value, term, dialect),
+    })
 }
 
 /// The gap for the replies to requests of this kind, if some have been delivered and none has been seen to say yes.
@@ -106,8 +145,8 @@ fn advice_for_request(network: &Network<'_>, kind: Kind, bodies: &[&Value]) -> S
         None if kind == Kind::Vote => {
             "say which of two similar fields counts, as in `--field NAME=nothing`".to_string()
         }
-        None => "send the entries as a list, not serialized, and say where an entry has its term, with `--field \
-                 NAME=term`, or `--field entry3=term` for place 3 of a list, counted from 0"
+        None => "say where an entry has its term, with `--field NAME=term`, or `--field entry3=term` for place 3 of a \
+                 list, counted from 0"
             .to_string(),
     }
 }
@@ -118,4 +157,35 @@ fn bodies_of<'a>(network: &'a Network<'_>, messages: impl IntoIterator<Item = u6
 
 fn texts_of(bodies: &[&Value]) -> Vec<String> {
     bodies.iter().map(ToString::to_string).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_an_entry_that_includes_its_term_can_be_named_with_an_option() {
+        let can_be_named = |fields: &Value| contains_entries(fields, 1, &Dialect::default());
+        for fields in [
+            json!({ "item": { "t": 1, "command": 7 } }),
+            json!({ "items": [{ "t": "1" }] }),
+            json!({ "args": { "term": 1, "prev_log_index": 0, "items": [["write", 5, 7, 1]] } }),
+            json!({ "commands": [7], "epochs": [1] }),
+        ] {
+            assert!(can_be_named(&fields), "{fields}");
+        }
+        for fields in [
+            json!({ "Entry": 1_100_007, "EntryTerm": 1 }),
+            json!({ "Entries": [1_100_007], "EntryTerm": 1 }),
+            json!({ "entry": { "key": 1, "value": 1 }, "entry_term": 1 }),
+            json!({ "args": { "term": 1, "prev_log_index": 0, "command": ["write", 1, 7], "entry_term": 1 } }),
+            json!({ "entries": { "4": { "term": 1 } } }),
+            json!({ "entries": "W3sidGVybSI6IDF9XQ==" }),
+            json!({ "entries": [] }),
+        ] {
+            assert!(!can_be_named(&fields), "{fields}");
+        }
+    }
 }
