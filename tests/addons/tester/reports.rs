@@ -79,7 +79,7 @@ fn a_failure_can_be_skipped_or_passed_by() {
 #[test]
 fn tests_that_a_failure_has_ended_are_counted_apart() {
     let options = ["--only", "late-vote", "--only", "figure-7", "--repeat", "1"];
-    // The no-op shows how entries are numbered before the first write, so the calm test never has to ask about that.
+    // With the no-op, the very first answer is certainly too early, so no history is left to check.
     let ended = Folder::new().test_raft(&options, &["--mistake", "answer_early", "--habit", "no_op"]);
     ended.expect(1, &["0 tests passed, 1 failed, 2 unfinished", "To run the other tests too, add `--keep-going`."]);
     ended.expect(1, &["linearizable (never checked)"]);

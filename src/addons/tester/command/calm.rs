@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::gap::Gap;
 use super::inference::{self, Inference};
-use super::network::{ClientOp, Network};
+use super::network::{ClientOp, Network, Node};
 use super::setup::Stop;
 use super::steps::KEY;
 use super::timeout::{await_first_message, cut_off_until_it_campaigns};
@@ -28,9 +28,13 @@ pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(
     await_first_message(network)?;
     lessons.timeout = Some(network.timeout);
     let all = network.all();
+    // A leader may stay silent until it gets a request, and its messages may not be understood.
+    network.run_while(network.timeout * 2, |network| network.referee.leader().is_none())?;
+    await_quiet(network)?;
     network.await_success(&all, ClientOp::Write)?;
     for node in &all {
         for op in [ClientOp::Read, ClientOp::Write] {
+            await_quiet(network)?;
             let request = network.ask(*node, op, KEY)?;
             network.await_answers(&[request])?;
         }
@@ -56,4 +60,10 @@ pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(
     lessons.gaps = gap_search::find_gaps(network);
     lessons.usual_flags = UsualFlags::of(&network.record, &network.referee, &network.packets);
     Ok(())
+}
+
+/// Gives the nodes a moment to reply to all requests. If a reply crossed a client's write, and the write were confirmed
+/// too early, the report could not tell whether the leader has waited for nothing or has miscounted that reply.
+fn await_quiet(network: &mut Network<'_>) -> Result<(), Stop> {
+    network.run_while(network.timeout / 4, |network| network.nodes.iter().any(Node::has_unanswered_request))
 }

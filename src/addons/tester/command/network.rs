@@ -80,6 +80,12 @@ pub(super) struct Node {
     pub(super) output: Output,
 }
 
+impl Node {
+    pub(super) fn has_unanswered_request(&self) -> bool {
+        self.open_request.is_some() || !self.waiting.is_empty()
+    }
+}
+
 /// Unusual behavior that breaks no rule, but that the report mentions.
 #[derive(Clone, Default)]
 pub(super) struct Oddities {

@@ -160,6 +160,11 @@ impl Referee {
             is_on_majority: self.last_entry_known_on(self.majority(), term).is_some_and(may_hold_write),
             is_justified: self.commits.newest_committable_event > write.sent_at,
         };
+        // Until the first entry is seen, a heartbeat that crosses the write may hide its entry in an unknown form. Then
+        // this answer could only raise a question, whereas the answer to a later write settles it.
+        if !self.numbering.has_seen_entries() && self.may_have_reply_since(&claim, write.request) {
+            return;
+        }
         self.check_commit(&claim);
     }
 

@@ -134,6 +134,10 @@ impl Numbering {
         self.index_before_first.is_some()
     }
 
+    pub(super) fn has_seen_entries(&self) -> bool {
+        self.has_seen_entries
+    }
+
     /// Whether the first RequestVote described a log that is not empty under any convention. A node can only have read
     /// such a log from the files of an earlier run.
     pub(super) fn began_with_entries(&self) -> bool {

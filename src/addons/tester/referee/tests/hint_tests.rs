@@ -32,7 +32,7 @@ fn the_proof_includes_the_late_refusal_that_has_lowered_the_term() {
 }
 
 #[test]
-fn an_early_answer_is_certain_unless_a_request_after_the_write_got_a_reply() {
+fn an_early_answer_is_certain_or_left_to_the_next_write_if_a_heartbeat_has_crossed_the_first() {
     for is_after_write in [false, true] {
         let mut run = Run::elected(0);
         let before = run.append("n2", (0, 0), &[], 0);
@@ -40,8 +40,15 @@ fn an_early_answer_is_certain_unless_a_request_after_the_write_got_a_reply() {
         let after = run.append("n2", (0, 0), &[], 0);
         run.reply(if is_after_write { after } else { before }, json!({ "success": true }));
         run.send("n1", "c1", json!({ "type": "write_ok" }));
+        if is_after_write {
+            assert_eq!(run.rules(), []);
+            run.store((0, 0), &[1], 0);
+            run.send("c2", "n1", json!({ "type": "write", "key": 1, "value": 8 }));
+            run.store((1, 1), &[], 1);
+            run.send("n1", "c2", json!({ "type": "write_ok" }));
+        }
         assert_eq!(run.rules(), [Rule::MajorityToCommit]);
-        assert_eq!(run.record.findings[0].depends_on_numbering, is_after_write);
+        assert!(!run.record.findings[0].depends_on_numbering);
     }
 }
 
