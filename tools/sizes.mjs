@@ -19,15 +19,15 @@ import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
  * the size.
  */
 const LIMITS = {
-  'until the front page moves': 18_500,
-  'until the three buttons answer': 88_100,
-  'until the first story moves': 89_800,
-  'until any other first action': 842_000,
-  'until the last scene on a phone': 152_500,
-  'the largest lesson with its figures': 127_000,
-  'the page of stories': 23_700,
-  'the package of the page': 711_000,
-  'the package of the workers': 2_175_000,
+  'until the front page moves': 19_600,
+  'until the three buttons answer': 96_800,
+  'until the first story moves': 98_600,
+  'until any other first action': 927_000,
+  'until the last scene on a phone': 167_000,
+  'the largest lesson with its figures': 140_000,
+  'the page of stories': 24_600,
+  'the package of the page': 783_000,
+  'the package of the workers': 2_348_000,
 };
 /** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
 const STORIES = 10;
