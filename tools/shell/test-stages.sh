@@ -245,6 +245,7 @@ stage_sizes() {
   node tools/sizes.mjs dist
 }
 stage_tsc() {
+  need_npm all
   need_page published
   tsc -p tsconfig.json
   tsc -p tools/config/tsconfig.tools.json
