@@ -78,29 +78,26 @@ for (const [name, recipe] of [
   });
 }
 
-test(
-  'nginx compresses the hosted site, and lets browsers keep only its chunks',
-  { timeout: LIMIT },
-  async (context) => {
-    const [, location] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/hosting.md', 'utf8'));
-    const folder = await writeProject('nginx', { 'www/index.html': '' });
-    await makeSite('dist', join(folder, 'www/raft'), { stories: ['election'], level: 1 });
-    const port = await freePort();
-    const server = `include /etc/nginx/mime.types; server { listen 127.0.0.1:${port}; root www; ${location} }`;
-    const nginx = await startNginx(folder, server);
-    context.after(() => nginx.kill('SIGKILL'));
+test('nginx compresses the hosted site, and only its chunks are cached', { timeout: LIMIT }, async (context) => {
+  const [, location] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/hosting.md', 'utf8'));
+  const folder = await writeProject('nginx', { 'www/index.html': '' });
+  const site = join(folder, 'www/raft');
+  await makeSite('dist', site, { stories: ['election'], level: 1 });
+  // An earlier release precompressed every file, and an upload may leave those behind.
+  writeFileSync(join(site, 'main.js.gz'), 'outdated');
 
-    const chunk = `chunks/${readdirSync('dist/chunks').find((name) => /^view-.*js$/.test(name))}`;
-    for (const name of ['', 'main.js', 'lab.css', 'raft_bg.wasm', 'front-en.json', 'pictures/election-1.svg', chunk]) {
-      const response = await fetch(`http://127.0.0.1:${port}/raft/${name}`);
-      const headers = ['content-encoding', 'access-control-allow-origin', 'cache-control'];
-      const cacheControl = name === chunk ? 'max-age=31536000' : 'no-cache';
-      assert.deepEqual(
-        headers.map((header) => response.headers.get(header)),
-        ['gzip', '*', cacheControl],
-        name,
-      );
-      await response.arrayBuffer();
-    }
-  },
-);
+  const port = await freePort();
+  const server = `include /etc/nginx/mime.types; server { listen 127.0.0.1:${port}; root www; ${location} }`;
+  const nginx = await startNginx(folder, server);
+  context.after(() => nginx.kill('SIGKILL'));
+
+  const chunk = `chunks/${readdirSync(join(site, 'chunks')).find((name) => name.startsWith('view-'))}`;
+  for (const name of ['', 'main.js', 'lab.css', 'raft_bg.wasm', 'front-en.json', 'pictures/election-1.svg', chunk]) {
+    const response = await fetch(`http://127.0.0.1:${port}/raft/${name}`);
+    assert.equal(response.headers.get('content-encoding'), 'gzip', name);
+    assert.equal(response.headers.get('access-control-allow-origin'), '*', name);
+    assert.equal(response.headers.get('cache-control'), name === chunk ? 'max-age=31536000' : 'no-cache', name);
+    const received = Buffer.from(await response.arrayBuffer());
+    assert.ok(received.equals(readFileSync(join(site, name || 'index.html'))), name);
+  }
+});
