@@ -52,7 +52,8 @@ for (const { release, text } of releasedFiles('storage.json')) {
     assert.deepEqual(new Set(branches.map(({ name }) => name)), new Set(meant.session.branches));
     assert.equal(branches.find(({ current }) => current)?.name, meant.session.current);
     assert.equal(session.view.hash, meant.session.hash);
-    assert.equal(session.notice, undefined);
+    // That session starts from typed logs, so the page says which terms it has inferred.
+    assert.match(session.notice ?? '', release === 'aa8033db' ? /^n2, n3, n4 and n5 start in term 5[^.]*\.$/ : /^$/);
     await session.seekTime(session.view.now + 100_000);
     autosave.save();
     assert.deepEqual(Object.fromEntries(storage.items), content);
