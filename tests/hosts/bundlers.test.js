@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -35,6 +36,24 @@ test('webpack', options, async () => {
   await installPackages(cwd, 'webpack@5', 'webpack-cli@7');
   await buildQuietly(cwd, 'webpack', '--mode=production', '--stats=errors-warnings');
   await checkBundledPage(browser, await browser.serve(join(cwd, 'dist')));
+});
+
+test('esbuild, which leaves URLs as they are', options, async () => {
+  const cwd = await writeProject('esbuild', {
+    'package.json': '{ "type": "module" }',
+    'index.html': `<!doctype html><link rel="icon" href="data:,">${FIGURE}<script type="module" src="out/main.js"></script>`,
+    'main.js': SCRIPT,
+  });
+  await installPackages(cwd, 'esbuild@0');
+  await buildQuietly(
+    cwd,
+    'esbuild',
+    ...'main.js --bundle --format=esm --splitting --outdir=out --log-level=warning'.split(' '),
+  );
+  for (const name of ['raft_bg.wasm', 'scenarios', 'worker.js', 'fast.js', 'fast_bg.wasm']) {
+    await cp(join(cwd, 'node_modules/raft-playground', name), join(cwd, 'out', name), { recursive: true });
+  }
+  await checkBundledPage(browser, await browser.serve(cwd));
 });
 
 test('Vite, built and while the author writes', options, async () => {
@@ -89,14 +108,23 @@ async function checkNext(url) {
   await checkBundledPage(browser, `${url}/all`);
 }
 
+/** Otherwise Next.js warns about the lock file of the repository around the project. */
+const withOwnRoot = (config) => config.replace('{', '{ outputFileTracingRoot: import.meta.dirname,');
+
+const SERVER_PAGE = `import { createCluster } from 'raft-playground/sim';
+export default async function Page() {
+  const cluster = await createCluster();
+  return <p>{'Stepped: ' + cluster.step()}</p>;
+}`;
+
 test('Next.js', { timeout: 2 * LIMIT }, async (t) => {
+  const recipe = await readRecipe('react');
   const cwd = await writeProject('next', {
     'package.json': '{ "type": "module" }',
-    // Otherwise Next.js warns about the lock file of the repository around the project.
-    'next.config.js': 'export default { outputFileTracingRoot: import.meta.dirname };',
     'app/layout.tsx': `export const metadata = { icons: 'data:,' };
       export default ({ children }: { children: React.ReactNode }) => <html lang="en"><body>{children}</body></html>;`,
-    ...(await readRecipe('react')),
+    ...recipe,
+    'next.config.js': withOwnRoot('export default {};'),
     'app/all/page.jsx': `'use client';\n${SCRIPT}\nexport default function Page() { return ${FIGURE}; }`,
   });
   await installPackages(
@@ -116,6 +144,18 @@ test('Next.js', { timeout: 2 * LIMIT }, async (t) => {
     });
     await t.test(`while the author writes, with ${bundler}`, async () => {
       assert.doesNotMatch(await withNext(cwd, ['dev', bundler], checkNext), COMPLAINT);
+    });
+  }
+
+  await writeFile(join(cwd, 'next.config.js'), withOwnRoot(recipe['next.config.js']));
+  await writeFile(join(cwd, 'app/all/page.jsx'), SERVER_PAGE);
+  for (const bundler of ['--turbopack', '--webpack']) {
+    await t.test(`the simulator runs in a server component, with ${bundler}`, async () => {
+      await buildQuietly(cwd, 'next', 'build', bundler);
+      await withNext(cwd, ['start'], async (url) => {
+        assert.match(await (await fetch(`${url}/all`)).text(), /Stepped: true/);
+        await checkFigure(await browser.open(url));
+      });
     });
   }
 });

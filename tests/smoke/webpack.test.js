@@ -28,5 +28,9 @@ test('webpack finds every file that the package loads, without a warning', async
   const scripts = [...stats.compilation.modules]
     .map(({ resource }) => resource)
     .filter((path) => path?.endsWith('.js'));
-  for (const path of scripts) assert.equal(readFileSync(path, 'utf8').match(COMPUTED_URL), null, basename(path));
+  for (const path of scripts) {
+    // Some bundlers leave URLs as they are, so one that starts in chunks/ would lead out of the bundle's directory.
+    const forbidden = path.includes('/chunks/') ? /import\.meta/g : COMPUTED_URL;
+    assert.equal(readFileSync(path, 'utf8').match(forbidden), null, basename(path));
+  }
 });

@@ -290,7 +290,11 @@ async function bundleElement(from, to, wasm, options) {
     ...shared,
     entryPoints: TRANSLATIONS.map((tag) => join(from, `pkg/recorded-${tag}.js`)),
   });
-  const plugins = [...(shared.plugins ?? []), separateFiles(recordedLanguages)];
+  // The chunks leave all URLs of other files to this script, whose header says why.
+  const packageFiles = join(from, 'shell/embed/package-files.js');
+  const withUrls = [packageFiles, join(from, 'core/session/create-worker.js')];
+  const urlModules = new Map(withUrls.map((path) => [resolve(path), '../package-files.js']));
+  const plugins = [...(shared.plugins ?? []), separateFiles(recordedLanguages), separateFiles(urlModules)];
   const viewOptions = { ...shared, entryPoints: [view], splitting: true, plugins };
   const viewChunks = await buildChunks(await withFewChunks(viewOptions, view));
 
@@ -303,7 +307,7 @@ async function bundleElement(from, to, wasm, options) {
 
   await build({ ...shared, entryPoints: [join(from, 'shell/startup/worker.js')], splitting: true });
   const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));
-  await build({ ...shared, entryPoints: [join(from, 'sim.js'), ...scripts] });
+  await build({ ...shared, entryPoints: [packageFiles, join(from, 'sim.js'), ...scripts] });
   await build({ ...shared, entryPoints: [join(from, 'shell/embed/frame-error.js')], ...CLASSIC });
   // The scripts of wasm-bindgen load the wasm from their own folder.
   for (const path of wasm) await cp(path, join(to, basename(path)));

@@ -1,21 +1,11 @@
 // A job in a worker, as the page sees it. The worker starts with the first command.
 
 import { errorMessage } from '../model/errors.js';
+import { createWorker } from './create-worker.js';
 
 /** @typedef {import('./job-runner.js').JobCommand} JobCommand */
 /** @typedef {import('./job-runner.js').JobReport} JobReport */
 /** @typedef {Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>} JobWorker */
-
-/** @returns {JobWorker} */
-function createWorker() {
-  // After bundling, the inner URL can be relative.
-  const { origin, href } = new URL(new URL('./worker.js', import.meta.url), document.baseURI);
-  // Bundlers look for exactly this expression.
-  if (origin === location.origin) return new Worker(new URL('./worker.js', import.meta.url), { type: 'module' });
-  // A browser refuses to start a worker from another server, but a worker may import from there.
-  const script = new Blob([`import ${JSON.stringify(href)};`], { type: 'text/javascript' });
-  return new Worker(URL.createObjectURL(script), { type: 'module' });
-}
 
 /** @param {string | undefined} message there is none if the script of the worker has not loaded */
 function explainError(message) {

@@ -12,6 +12,7 @@ import { LOAD_ERROR } from './shadow-root.js';
 const UNVERSIONED = [
   'raft-playground.js',
   'latest-view.js',
+  'package-files.js',
   'raft.js',
   'raft_bg.wasm',
   'worker.js',

@@ -2,21 +2,10 @@
 
 import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { loadWasm } from '../../core/session/wasm.js';
-import { scenarioUrls } from '../../pkg/scenario-urls.js';
 import { fetchText } from './fetch-text.js';
 import { chooseInlineText } from './inline-damage.js';
+import { urlOfScenario } from './package-files.js';
 import { texts } from './texts/en/source.js';
-
-/**
- * A site may have added its own files to the built-in ones.
- *
- * @param {string} name
- */
-function urlOfScenario(name) {
-  // After bundling, this URL can be relative.
-  const wasm = new URL(new URL('./raft_bg.wasm', import.meta.url), document.baseURI);
-  return scenarioUrls.get(name) ?? new URL(`scenarios/${encodeURIComponent(name)}.toml`, wasm);
-}
 
 /**
  * @param {HTMLElement} element
