@@ -33,7 +33,7 @@ test('TypeScript knows the element, also in React', options, async () => {
   const cwd = await writeProject('types', {
     'package.json': '{ "type": "module" }',
     'tsconfig.json':
-      '{ "compilerOptions": { "strict": true, "noEmit": true, "module": "nodenext", "jsx": "react-jsx" } }',
+      '{ "compilerOptions": { "strict": true, "noEmit": true, "module": "nodenext", "jsx": "react-jsx", "types": [] } }',
     'figure.tsx': `import type {} from 'raft-playground/react';
       import 'raft-playground';
       export const figure = <raft-playground scenario="partition" scene={3} controls="full" />;
