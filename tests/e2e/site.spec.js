@@ -76,10 +76,11 @@ function holdRequests() {
   return release;
 }
 
-async function writeVersion(title) {
+/** `millis` is how long a reload of this version waits for the next one. */
+async function writeVersion(title, millis = 600_000) {
   const index = join(folder, 'index.html');
   await writeFile(index, String(await readFile(index)).replace(/(og:title" content=")[^"]*/, `$1${title}`));
-  await addServiceWorker(folder);
+  await addServiceWorker(folder, { answer: millis, files: millis });
 }
 
 test('a link to a story has a preview, and leads to its scene', async ({ page }) => {
@@ -229,10 +230,10 @@ test(
     await expect.poll(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller))).toBe(true);
 
     const version = () => page.locator('meta[property="og:title"]');
-    const publish = async (title) => {
+    const publish = async (title, millis) => {
       // A check that has already read the old version must end first, or it would answer for the next one.
       await checkForUpdate(page);
-      upload = writeVersion(title);
+      upload = writeVersion(title, millis);
       await upload;
     };
     await publish('New Raft Playground');
@@ -252,7 +253,7 @@ test(
     // The page cannot read this link, and the update will.
     await page.evaluate(() => (location.hash = '#v2.abc'));
     await expect(page.getByRole('dialog')).toContainText('other tabs and reload');
-    await publish('Newer');
+    await publish('Newer', 0);
     await page.evaluate(
       (link) => {
         history.replaceState(history.state, '', link);
@@ -264,7 +265,7 @@ test(
     await expect(page.locator('html')).toHaveAttribute('data-ready', 'true');
     expect(await readView(page, 'nodes')).toHaveLength(7);
 
-    // A reader who is faster than the download decides when to switch.
+    // If the worker stops waiting for the download, a reader who has begun to use the page decides when to switch.
     await publish('Newest');
     const finishDownload = holdRequests();
     await page.reload();

@@ -68,8 +68,9 @@ export async function registerServiceWorker(folder) {
  * Writes the service worker, with the checksums of all files, and the packs that it downloads.
  *
  * @param {string} folder
+ * @param {{ answer: number, files: number }} [patience] see the worker; tests must not depend on their speed
  */
-export async function addServiceWorker(folder) {
+export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
   const files = (await readOfflineFiles(folder)).filter(({ name }) => !UNCACHED.test(name));
   const downloads = planDownloads(files);
   const packs = downloads.flatMap(({ pack }) => pack ?? []);
@@ -80,6 +81,7 @@ export async function addServiceWorker(folder) {
     // earlier-builds.mjs expects this list first.
     `self.files = ${JSON.stringify(Object.fromEntries(checksums), undefined, 1)};`,
     `self.downloads = ${JSON.stringify(downloads.map(({ names, pack }) => ({ names, pack: pack?.name })))};`,
+    `self.patience = ${JSON.stringify(patience)};`,
     '',
     await readFile(join(SOURCES, 'service-worker.js'), 'utf8'),
   ];

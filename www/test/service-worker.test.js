@@ -244,7 +244,7 @@ test('a reloaded page gets the waiting version only if no other page is open', a
     const told = [];
     const waiting = { postMessage: (message) => told.push(message) };
     const { send } = await startWorker(host, cache, { waiting, openPages });
-    await send('hand-over');
+    await send('reloaded');
     assert.deepEqual(told, openPages === 1 ? ['activate'] : []);
   }
 });

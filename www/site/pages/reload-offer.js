@@ -40,8 +40,8 @@ function offerReload() {
 }
 
 /**
- * The worker answers a reload from its cache, and in WebKit it cannot even tell a reload from a link. So the page asks
- * for a new version, and loads once more if there is one.
+ * A reloaded page can still be outdated: in WebKit the worker cannot tell a reload from a link, and on a slow network it
+ * stops waiting for the download. So the page asks for a new version itself, and loads once more if there is one.
  *
  * @param {ServiceWorkerContainer} workers
  * @param {ServiceWorkerRegistration} registration
@@ -57,7 +57,7 @@ async function update(workers, registration) {
     return;
   }
   workers.addEventListener('controllerchange', () => location.reload());
-  workers.controller?.postMessage('hand-over');
+  workers.controller?.postMessage('reloaded');
 }
 
 /** @param {ServiceWorkerContainer} workers */

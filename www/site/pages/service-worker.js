@@ -13,6 +13,8 @@ const downloads = worker.downloads;
 const scope = worker.registration.scope;
 /** Pages of other folders have caches of their own. */
 const CACHE = `raft-playground ${scope}`;
+/** How long a reload waits for the host to say that it has a new version, and then for its files, in milliseconds. */
+const PATIENCE = worker.patience;
 /** This leaves connections for the page, and a whole class may be sharing the network. */
 const PARALLEL_DOWNLOADS = 3;
 /** reload-offer.js listens for this message. */
@@ -20,7 +22,7 @@ const OUTDATED = 'outdated';
 /** reload-offer.js sends this message from a page that runs without the worker. */
 const CLAIM = 'claim';
 /** reload-offer.js sends this message from a reloaded page once a new version is ready. */
-const HAND_OVER = 'hand-over';
+const RELOADED = 'reloaded';
 /** The previous version sends this message to the next one, so it must never change. */
 const ACTIVATE = 'activate';
 const PREVIEW_PAGE = /^s\/(?<story>\w+)(-(?<scene>\w+))?\.html$/;
@@ -126,11 +128,48 @@ async function claimIfCurrent() {
   if ((await compareWithHost()) === 'same') await worker.clients.claim();
 }
 
-/** A new version waits until no page is open. A reload of the only page counts as that. */
-async function handOverIfAlone() {
-  const pages = await worker.clients.matchAll();
-  if (pages.length <= 1) worker.registration.waiting?.postMessage(ACTIVATE);
+/** @param {number} millis */
+const wait = (millis) => new Promise((done) => setTimeout(done, millis));
+
+/**
+ * Whether a new version is ready, after asking the host for one. On a slow network it goes on loading for a later
+ * reload.
+ */
+async function hasUpdate() {
+  const { registration } = worker;
+  await Promise.race([registration.update().catch(() => {}), wait(PATIENCE.answer)]);
+  const { installing } = registration;
+  if (installing) {
+    const ended = new Promise((done) => installing.addEventListener('statechange', done));
+    await Promise.race([ended, wait(PATIENCE.files)]);
+  }
+  return Boolean(registration.waiting);
 }
+
+/** A new version waits until no page is open. A reload of the only page counts as that. */
+const hasOnlyOnePage = async () => (await worker.clients.matchAll()).length <= 1;
+
+async function handOverIfAlone() {
+  if (await hasOnlyOnePage()) worker.registration.waiting?.postMessage(ACTIVATE);
+}
+
+/**
+ * A page that hands over to the new version, and then loads again. It keeps asking, or it could stay blank if no change
+ * follows. A real page is less suitable, because Chromium postpones the handover if a request arrives during it.
+ */
+const HAND_OVER = `<!doctype html><meta name="color-scheme" content="light dark" /><link rel="icon" href="data:," /><script>
+const workers = navigator.serviceWorker;
+let timer;
+const reload = () => (clearTimeout(timer), location.reload());
+async function ask() {
+  timer = setTimeout(ask, 2000);
+  const { waiting } = await workers.getRegistration();
+  if (waiting) waiting.postMessage('${ACTIVATE}');
+  else reload();
+}
+workers.oncontrollerchange = reload;
+ask();
+</script>`;
 
 /** @param {Response} response */
 async function checksumOf(response) {
@@ -187,6 +226,12 @@ async function loadLate({ request, clientId }, name, cache) {
  * @param {string} name
  */
 async function answer(event, name) {
+  const { request } = event;
+  // WebKit never reports these modes, so there reload-offer.js has to notice the reload.
+  const isReload = request.mode === 'navigate' && ['no-cache', 'reload'].includes(request.cache);
+  if (isReload && (await hasOnlyOnePage()) && (await hasUpdate())) {
+    return new Response(HAND_OVER, { headers: { 'content-type': 'text/html' } });
+  }
   const cache = await caches.open(CACHE);
   return (await cache.match(keyOf(name))) ?? loadLate(event, name, cache);
 }
@@ -195,7 +240,7 @@ worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(activate()));
 worker.addEventListener('message', (/** @type {any} */ event) => {
   if (event.data === CLAIM) event.waitUntil(claimIfCurrent());
-  if (event.data === HAND_OVER) event.waitUntil(handOverIfAlone());
+  if (event.data === RELOADED) event.waitUntil(handOverIfAlone());
   if (event.data === ACTIVATE) event.waitUntil(worker.skipWaiting());
 });
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
