@@ -75,6 +75,8 @@ test('Vite, built and while the author writes', options, async () => {
     await checkPackage(await browser.open(server.resolvedUrls.local[0]));
   } finally {
     await server.close();
+    // Vite has set this, and `next build` would refuse it.
+    delete process.env.NODE_ENV;
   }
 });
 
