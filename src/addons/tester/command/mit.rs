@@ -11,6 +11,7 @@ mod go;
 mod hooks;
 mod link;
 mod lost_entries;
+mod snapshot_steps;
 mod source;
 mod surroundings;
 #[cfg(all(test, target_os = "linux"))]

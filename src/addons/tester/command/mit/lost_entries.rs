@@ -4,7 +4,7 @@
 //! loss do harm: only the leader and that follower store a committed write, and then the leader is cut off. If the
 //! follower has dropped the write, the next leader commits another command at its index.
 
-use super::cases::{
+use super::snapshot_steps::{
     apply_new_write, apply_up_to, highest_applied, leave_follower_behind_snapshot, next_snapshot_index,
     take_first_snapshot,
 };
