@@ -47,7 +47,35 @@ import { wordsOf } from './frame-words.js';
  * @typedef {Pick<Count, 'voters' | 'needed'>[]} Configuration
  */
 
-/** @typedef {{ key: string, value: string }} Pair */
+/**
+ * @typedef {object} Pair
+ * @property {string} key
+ * @property {string} value
+ * @property {string} [stamp] the timestamp of its write, in a protocol where the latest one wins
+ */
+
+/**
+ * What a protocol calls the two states of an entry, and the highest index that a node knows to be committed.
+ *
+ * @typedef {{ committed: string, uncommitted: string, index: string }} CommitWords
+ */
+
+/**
+ * What a scene points at.
+ *
+ * - `entries`: the entries from `first` to `last` in the logs of the nodes
+ * - `copies`: the entry `first` of the one node, and the same entry in every other log, with their number
+ * - `servers`, `stores`, `commitIndex`: that part of each node
+ * - `nextIndex`, `matchIndex`: what the one node, a leader, has noted about each of its followers
+ *
+ * @typedef {object} Pointer
+ * @property {'entries' | 'copies' | 'servers' | 'stores' | 'commitIndex' | 'nextIndex' | 'matchIndex'} kind
+ * @property {string[]} nodes
+ * @property {number} [first]
+ * @property {number} [last]
+ */
+
+/** @typedef {Pointer & { indexes?: Record<string, number> }} FramePointer with a leader's indexes, by follower */
 
 /**
  * The picture omits the mark of each optional fact that a node lacks.
@@ -122,6 +150,8 @@ import { wordsOf } from './frame-words.js';
  * @property {Record<string, number>} [matched] each matchIndex, by leader and follower: `n1->n3`. It is not part of the
  *   nodes either, since it can change while they look the same.
  * @property {number} committed the highest index that any node has committed so far
+ * @property {CommitWords} [commitWords] missing if the protocol commits nothing
+ * @property {FramePointer[]} [pointers]
  * @property {FrameNode[]} nodes
  * @property {FrameClient[]} clients
  * @property {FrameMessage[]} messages
@@ -133,11 +163,15 @@ import { wordsOf } from './frame-words.js';
 /** More clients that wait at once are a crowd. */
 const MAX_WAITING = 4;
 
+/** @type {CommitWords} */
+const RAFT_COMMIT_WORDS = { committed: 'committed', uncommitted: 'uncommitted', index: 'commitIndex' };
+
 /**
  * @param {View} view
+ * @param {Pointer[]} [pointers] what its scene points at by now
  * @returns {Frame}
  */
-export function frameOf(view) {
+export function frameOf(view, pointers = []) {
   const waitingClients = view.clients.filter(({ running }) => running).length;
   const showsConfigurations = hasMembershipChanged(view);
   const carried = new Map(view.carried_slots?.map(({ message, runs }) => [message, runs]));
@@ -147,6 +181,7 @@ export function frameOf(view) {
     timers: Object.fromEntries(view.nodes.flatMap(electionTimer)),
     matched: Object.fromEntries(view.nodes.flatMap(matchIndexes)),
     committed: view.committed,
+    commitWords: RAFT_COMMIT_WORDS,
     nodes: markJoiningNodes(view).map((card) => ({
       ...frameNode(card, view),
       ...(showsConfigurations && { configuration: configurationOf(card) }),
@@ -161,7 +196,25 @@ export function frameOf(view) {
     // A field that says nothing is left out, here and below, which keeps recordings small.
     ...(view.rules?.length && { rules: view.rules }),
     ...(waitingClients > MAX_WAITING && { isCrowded: true }),
+    ...(pointers.length > 0 && { pointers: pointers.map((pointer) => withIndexes(pointer, view)) }),
   };
+}
+
+/**
+ * A frame has a leader's indexes only while a scene points at them, because they change with nearly every message.
+ *
+ * @param {Pointer} pointer
+ * @param {View} view
+ * @returns {FramePointer}
+ */
+function withIndexes(pointer, view) {
+  const { kind, nodes } = pointer;
+  if (kind !== 'nextIndex' && kind !== 'matchIndex') return pointer;
+
+  const leader = view.nodes.find(({ id, up }) => id === nodes[0] && up);
+  const peers = leader?.node.peers ?? [];
+  const indexes = peers.map(({ node, next, matched }) => [node, kind === 'nextIndex' ? next : matched]);
+  return { ...pointer, indexes: Object.fromEntries(indexes) };
 }
 
 /**
