@@ -160,7 +160,7 @@ export async function recordFirstPicture(from) {
       });
       return {
         time: i * STEP,
-        picture: { marks: merge(variants.map(draw)).map((mark) => withFixedPath(mark, ways)), ground: '' },
+        picture: { marks: merge(variants.map(draw)).map((mark) => withFixedPath(mark, ways)) },
       };
     });
     const pieces = findPieces(samples);

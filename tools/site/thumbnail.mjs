@@ -16,9 +16,8 @@ import { drawMarks, element } from '../../www/views/stage/to-svg.js';
  * @property {boolean} [isAsked] whether each server that runs has a box to tick
  */
 
-/** The room for the word "committed" lies outside. */
-const ROOM = { width: 400, height: 256, top: 2, bottom: -10 };
-const LEFT_OUT = /\b(role|needs|row-number|label-word|ground-word|word-back)\b/;
+const ROOM = { width: 400, height: 256, top: 2, bottom: 4 };
+const LEFT_OUT = /\b(role|needs|row-number|label-word|bubble)\b/;
 
 /**
  * @param {import('../../www/views/story/recording.js').Recording} recording
@@ -32,14 +31,14 @@ export function sceneOf({ title, scenes }, id) {
 }
 
 /**
- * Colors tell the epochs apart, and stores would be too small to read.
+ * Colors tell the epochs apart, and the key and the rows below the logs would be too small to read.
  *
  * @param {Frame[]} frames
  * @returns {Frame[]}
  */
 const withFewerWords = (frames) =>
   JSON.parse(JSON.stringify(frames), (key, value) => {
-    if (key === 'store') return undefined;
+    if (key === 'store' || key === 'commitWords') return undefined;
     return key === 'epoch' && value ? { ...value, text: '' } : value;
   });
 
@@ -67,7 +66,7 @@ export function thumbnail(recording, { scene, isAsked }, translate) {
   const { nodes } = frames[frames.length - 1];
   const layout = withHighRows(layoutScene(frames, animation, ROOM), Math.max(...nodes.map(({ last }) => last)));
   const asked = isAsked ? nodes.filter(({ isUp }) => isUp) : [];
-  const { marks, ground } = drawPicture(animation, animation.duration, layout, {
+  const { marks } = drawPicture(animation, animation.duration, layout, {
     epochWord: '',
     translate,
     ticks: new Map(asked.map(({ id }) => [id, 'open'])),
@@ -77,5 +76,5 @@ export function thumbnail(recording, { scene, isAsked }, translate) {
     .filter(({ shapes }) => shapes.length > 0)
     .map(({ mark, shapes }) => ({ ...mark, draw: () => shapes }));
   const attributes = { class: 'stage-marks', viewBox: `0 0 ${ROOM.width} ${ROOM.height}`, 'aria-hidden': true };
-  return element('svg', attributes, drawMarks({ marks: plain, ground }));
+  return element('svg', attributes, drawMarks({ marks: plain }));
 }

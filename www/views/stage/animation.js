@@ -17,6 +17,7 @@ import { trackTimer } from './timers.js';
 import {
   APPEND_MS,
   CANYON_OPENING_MS,
+  COMMIT_MS,
   FLIGHT_MS,
   FULL_COUNT_MS,
   HEARTBEAT_MS,
@@ -26,7 +27,6 @@ import {
   LOSS_GAP_MS,
   LOSS_MS,
   PAUSE_MS,
-  RISE_MS,
   ROLE_CHANGE_MS,
   SLIDE_MS,
   STEADY_HEARTBEAT_MS,
@@ -468,7 +468,7 @@ class Scheduler {
       this.#network.push({ at, value: networkOf(after) });
       durations.push(changesCuts ? SLIDE_MS + CANYON_OPENING_MS : SLIDE_MS);
     }
-    if (after.committed > before.committed) durations.push(RISE_MS);
+    if (after.committed > before.committed) durations.push(COMMIT_MS);
     return at + Math.max(0, ...durations);
   }
 
@@ -566,7 +566,7 @@ class Scheduler {
   #endTime() {
     const ends = [this.#restsAt + PAUSE_MS];
     for (const stored of this.#entries) {
-      ends.push(Math.max(stored.committedAt, stored.from + APPEND_MS) + RISE_MS);
+      ends.push(Math.max(stored.committedAt, stored.from + APPEND_MS) + COMMIT_MS);
     }
     for (const { end, isLost } of this.#flights.values()) ends.push(isLost ? end + LOSS_MS : end);
     // Entries that are not committed during the scene have infinite times.

@@ -3,9 +3,9 @@
 import { changeAt } from './animation.js';
 import { findBandOwner } from './counts.js';
 import { clamp, ease, mix } from './curves.js';
-import { columnCenters, scrollRows } from './layout.js';
+import { columnCenters, columnsLeft, scrollRows } from './layout.js';
 import { round } from './text.js';
-import { CANYON_CLOSING_MS, SLIDE_MS } from './timing.js';
+import { CANYON_CLOSING_MS, CANYON_OPENING_MS, SLIDE_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -17,15 +17,38 @@ const PASSING_DISTANCE = 1.2;
 const DUCK_DEPTH = 15.4;
 
 /**
+ * How far the columns have slid to their new places, from 0 to 1.
+ *
+ * @param {Canvas['network']} network
+ */
+function slideShare({ since, now, before }) {
+  const isHealing = now.groups.length < before.groups.length;
+  const delay = isHealing ? CANYON_CLOSING_MS : 0;
+  return ease(clamp((since - delay) / SLIDE_MS));
+}
+
+/**
+ * How visible the walls are, from 0 to 1, while partitions form or heal.
+ *
+ * @param {Canvas['network']} network
+ */
+function wallShare({ since, now, before }) {
+  const isSplit = now.groups.length > 1;
+  const wasSplit = before.groups.length > 1;
+  if (isSplit === wasSplit) return isSplit ? 1 : 0;
+  if (isSplit) return ease(clamp((since - SLIDE_MS) / CANYON_OPENING_MS));
+  return 1 - ease(clamp(since / CANYON_CLOSING_MS));
+}
+
+/**
  * The centers of the heads, which slide to new places after the network has changed.
  *
  * @param {Layout} layout
  * @param {Canvas['network']} network
  */
-function placeHeads(layout, { since, now, before }) {
-  const isHealing = now.groups.length < before.groups.length;
-  const delay = isHealing ? CANYON_CLOSING_MS : 0;
-  const share = ease(clamp((since - delay) / SLIDE_MS));
+function placeHeads(layout, network) {
+  const { now, before } = network;
+  const share = slideShare(network);
   // 0 at both ends of the slide, and close to 1 for most of the way.
   const duckShare = 1 - (2 * share - 1) ** 4;
   const oldCenters = columnCenters(layout, before.groups);
@@ -65,6 +88,8 @@ export class Canvas {
     this.sceneLayout = layout;
     this.layout = scrollRows(layout, animation, time, options.frozenAt);
     this.options = options;
+    /** The last frame whose changes have begun. */
+    this.frame = changeAt(animation.frames, time).value;
     const { minText: min, configurationHeight } = layout;
     /** @type {import('./text.js').Pen} */
     this.pen = { epochWord: options.epochWord, translate: options.translate, min, configurationHeight };
@@ -72,6 +97,9 @@ export class Canvas {
     const isComplete = at <= (options.frozenAt ?? -Infinity);
     /** The last change of the network, and the milliseconds since then. */
     this.network = { since: isComplete ? Infinity : time - at, now, before };
+    this.wallShare = wallShare(this.network);
+    /** The free width on each side of the columns, in pixels. */
+    this.margin = mix(columnsLeft(layout, before.groups), columnsLeft(layout, now.groups), slideShare(this.network));
     /** The centers of the heads, by the ID of the node. */
     this.heads = placeHeads(layout, this.network);
     for (const [id, track] of animation.nodes) {
@@ -107,6 +135,17 @@ export class Canvas {
    */
   units(pixels) {
     return round(pixels / this.layout.u);
+  }
+
+  /**
+   * How far a motion has come, from 0 to 1. One that was under way when the picture froze is complete.
+   *
+   * @param {number} start
+   * @param {number} duration
+   */
+  shareOf(start, duration) {
+    const { frozenAt = -Infinity } = this.options;
+    return start <= frozenAt ? 1 : clamp((this.time - start) / duration);
   }
 
   /** To append to the classes of a mark that may show an entry, which is neither dashed nor solid without verdicts. */

@@ -106,27 +106,3 @@ const coordinates = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** @param {Curve} curve */
 export const curvePath = ([a, b, c, d]) => `M${coordinates(a)}C${coordinates(b)} ${coordinates(c)} ${coordinates(d)}`;
-
-/**
- * A closed path through points. All corners but the first and the last are rounded.
- *
- * @param {Point[]} points
- * @param {number} radius
- */
-export function roundedPath(points, radius) {
-  const parts = points.map((point, i) => {
-    if (i === 0) return `M${coordinates(point)}`;
-    if (i === points.length - 1) return `L${coordinates(point)}`;
-    const before = points[i - 1];
-    const after = points[i + 1];
-    // `|| 1` avoids a division by zero where two points coincide.
-    const toBefore = Math.hypot(before.x - point.x, before.y - point.y) || 1;
-    const toAfter = Math.hypot(after.x - point.x, after.y - point.y) || 1;
-    // A corner may take only half of an edge, since the next corner needs the other half.
-    const r = Math.min(radius, toBefore / 2, toAfter / 2);
-    const cornerStart = between(point, before, r / toBefore);
-    const cornerEnd = between(point, after, r / toAfter);
-    return `L${coordinates(cornerStart)}Q${coordinates(point)} ${coordinates(cornerEnd)}`;
-  });
-  return `${parts.join('')}Z`;
-}

@@ -1,16 +1,24 @@
-// Decides when the picture shows what a single node knows. A healthy cluster at rest shows none of it.
+// What a single node knows or has decided, and when the picture shows it.
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 
+/** @typedef {{ known: number, held: number }} CommitIndex `held` is what `known` will be once the node has all news */
+
 /**
- * Whether a node knows that the entry at an index is committed. Undefined if the frame doesn't say.
+ * A node's commitIndex, and up to which index it holds committed entries without a gap. Undefined if the frame doesn't
+ * say.
  *
  * @param {FrameNode} node
- * @param {number} index
+ * @returns {CommitIndex | undefined}
  */
-export function knowsCommit({ commitIndex }, index) {
+export function commitIndexOf({ commitIndex, first, entries }) {
   if (commitIndex === undefined) return undefined;
-  return index <= commitIndex;
+
+  let held = Math.max(commitIndex, first - 1);
+  for (const { index, isCommitted } of entries) {
+    if (isCommitted && index === held + 1) held = index;
+  }
+  return { known: commitIndex, held };
 }
 
 /**

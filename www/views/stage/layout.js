@@ -1,15 +1,18 @@
 // Where things are on the stage, for a size in pixels.
 //
-// Each node is a column. Its head is in the sky, its log grows from the ground. `u` is the unit of length: about a
-// hundredth of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing
-// jumps; only the rows of long logs scroll. Where the rows that a scene is about would not fit, the heads shrink.
+// Each node is a column. Its head is in the sky, and its log grows upward from the foot (layout-foot.js). `u` is the unit
+// of length: about a hundredth of the height, or less if columns are narrow. The layout is the same for a whole scene,
+// so that nothing jumps; only the rows of long logs scroll. Where the rows that a scene is about would not fit, the
+// heads shrink.
 
 import { configurationHeight, shownConfiguration } from './configurations.js';
 import { findBandOwner } from './counts.js';
 import { progress } from './curves.js';
+import { layoutFoot } from './layout-foot.js';
 import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
-import { stripHeight } from './store-shapes.js';
-import { SMALL_TEXT, smallSize, textWidth } from './text.js';
+import { lowestPointedRow } from './pointers.js';
+import { storeOf } from './store-shapes.js';
+import { SMALL_TEXT, smallSize } from './text.js';
 import { skyForLane, topLane, wiresOf } from './wires.js';
 
 /**
@@ -27,8 +30,7 @@ import { skyForLane, topLane, wiresOf } from './wires.js';
  * @property {number} headY the center of the heads
  * @property {number} rowHeight
  * @property {number} floor the lower edge of the first row
- * @property {number} base the lower edge of all marks, above the buttons
- * @property {{ y: number, height: number, lines: number }} store the strip of each key-value store, below the floor
+ * @property {import('./layout-foot.js').Foot} foot what stands below the floor
  * @property {number} top where the sky begins, below the sentence
  * @property {number} rows how many are shown
  * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of
@@ -36,13 +38,10 @@ import { skyForLane, topLane, wiresOf } from './wires.js';
  * @property {number} canyonWidth
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
  * @property {number} configurationHeight the part of that room for its configuration, in units
- * @property {number} numbersX the middle of the numbers of the rows
+ * @property {number} numbersWidth the room for the numbers of the rows, left of the columns
  * @property {boolean} isBare whether the logs are long or given, and mostly without commands, so that such an entry
  *   shows only its epoch
- * @property {{ size: number, x: number, isBelow: boolean, isOmitted?: boolean }} word where the ground says what it
- *   means: centered beside the logs, or below them and starting at `x`
  * @property {number} minText the size of the smallest text, in units
- * @property {number} minRow the smallest height of a row whose text can be read
  */
 
 // Numbers of rows.
@@ -59,8 +58,6 @@ const MAX_HIGH_ROWS = 4;
 const MAX_ROWS = 12;
 /** A tall stage shows more rows than this only if they all have room for two lines. */
 const MAX_TALL_ROWS = 6;
-/** The heads make room for at most this many overwritten entries. */
-const MAX_OVERWRITTEN_ROWS = 3;
 
 /** No text is smaller, in pixels. The tenth is lost in rounding. */
 const MIN_TEXT_PIXELS = 12.1;
@@ -80,29 +77,27 @@ const MIN_UNIT_PIXELS = 2.2;
 const MAX_HEAD_TEXT = 5;
 
 // Widths as multiples of the size of the smallest text.
-/** A narrower store gets a second line. */
-const NARROW_STORE = 7;
+/** Beside the columns of a wide stage: enough for "commitIndex", and for "uncommitted" after its sample. */
+const SIDE_WORDS = 8.8;
+/** Where columns would be narrower than this, the words beside them move below and leave them their room. */
+const MIN_WIDE_COLUMN = 5.8;
+const MIN_WIDE_COLUMN_WITH_CONFIGURATIONS = 8;
 /** Enough for four pairs in the store below. */
 const USUAL_ENTRY = 9.6;
 /** Enough for `n1 n2 n3 → n3 n4 n5`. */
 const CONFIGURATION_ENTRY = 11.6;
 
-/** The ground must hold both lines of the label beside the stores: this many times the size of its text. */
-const STORE_LABEL = 2.25;
-
 // Heights in units.
 /** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
-const STAGE_HEIGHT = 84;
-const SMALL_STAGE_HEIGHT = 72;
-const TALL_STAGE_HEIGHT = 84;
+const STAGE_HEIGHT = 90;
+const SMALL_STAGE_HEIGHT = 80;
+const TALL_STAGE_HEIGHT = 96;
 /** The sky above the heads: as it should be, as it may be if the logs need the room, and at the very least. */
 const FULL_SKY = 25;
 const LOW_SKY = 19;
 const MIN_SKY = 12;
 /** All that stands above and below the logs. */
-const AROUND_LOGS = 54;
-/** Above and below a store. */
-const STORE_MARGIN = 1;
+const AROUND_LOGS = 60;
 /** A row, if there is room: in a short log, and in a longer one. */
 const HIGH_ROW = 10.6;
 const NORMAL_ROW = 7.6;
@@ -114,20 +109,18 @@ const LONG_LOG_ROW = 4.4;
 // Widths in units.
 /** Where columns would be narrower than this, the unit shrinks instead. */
 const MIN_COLUMN = 16.4;
-/** Where columns would be narrower than this, the word on the ground moves below the logs and leaves them its room. */
-const MIN_COLUMN_BESIDE_WORD = 24;
 const MAX_COLUMN = 40;
 export const HEAD_RADIUS = 7.4;
 /** From a head to the edge of its column. The ring of its timer lies in between. */
 const HEAD_MARGIN = 1.85;
 const SINGLE_CANYON = 16;
 const ONE_OF_SEVERAL_CANYONS = 10.7;
-const ROW_NUMBERS = 9;
+const ROW_NUMBERS = 7;
 /**
  * For the words beside the logs. It is generous, so that the size of their text rarely moves a column: the front page
  * scales one recording to all windows, and the live picture must coincide with that.
  */
-const WORD_MARGIN = 21;
+const WORD_MARGIN = 27;
 /** An entry is wider only if its text needs that. */
 const MAX_BLOCK = 31;
 /** Between the entries of two neighbors, and between their shafts, at least. */
@@ -138,6 +131,16 @@ const SHAFT_GAP = 0.7;
 const MAX_CANYONS_SHARE = 0.11;
 const TALL_ROW_NUMBERS_SHARE = 0.055;
 const MAX_TALL_UNIT_SHARE = 0.012;
+
+/**
+ * What the stage gives up, step by step, until it has room for the rows that a scene needs. At each step the unit may
+ * shrink to `minUnitShare` of its usual size.
+ */
+const COMPROMISES = [
+  { minUnitShare: 0.8, hasNote: true, maxStoreLines: 3 },
+  { minUnitShare: 0.7, hasNote: false, maxStoreLines: 3 },
+  { minUnitShare: 0, hasNote: false, maxStoreLines: 2 },
+];
 
 /** The logs sink by one row in this time. The new entry takes longer to fall into that row. */
 const SCROLL_MS = 250;
@@ -152,37 +155,38 @@ const SCROLL_MS = 250;
  * @typedef {object} Content
  * @property {number} nodes
  * @property {number} lastEntry the highest index in the scene
- * @property {number} [overwritten] how many entries a log loses in the scene: they are shown above it
  * @property {number} [partitions] the highest number of partitions in the scene
  * @property {number} [wireLane] the highest lane of a cut link in the scene
  * @property {boolean} [isBare] as in `Layout`
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
  * @property {import('./configurations.js').Configuration[]} [configurations] those that the nodes show in the scene
  * @property {boolean} [hasCounts] whether a node counts anything in the scene
- * @property {boolean} [hasStores] whether a node has a key-value store
- * @property {boolean} [hasSeveralKeys] whether a store holds more than one key in the scene
+ * @property {boolean} [hasCommits] whether the protocol commits entries
+ * @property {import('./store-shapes.js').Store[]} [stores] all that the scene shows
  * @property {boolean} [hasQuestion] whether the reader must answer a question from this picture
- * @property {number} [firstConflict] the lowest index that has different entries in the scene
+ * @property {number} [lowestSubject] the lowest index that the scene is about
  */
 
 /**
- * The input of the layout, with the defaults filled in. `isTight` asks for as many rows as can be read, and
- * `omitsWords` gives them the line between the logs and the stores as well.
+ * The input of the layout, with the defaults filled in. `isTight` asks for as many rows as can be read.
  *
- * @typedef {Room & Required<Content> & { isTall: boolean, isTight?: boolean, omitsWords?: boolean }} Input
+ * @typedef {Room & Required<Content> & FootContent & { isTall: boolean, isTight?: boolean }} Input
  */
+/** @typedef {import('./layout-foot.js').FootContent} FootContent */
 
 const DEFAULT_CONTENT = {
-  overwritten: 0,
   partitions: 1,
   wireLane: 0,
   isBare: false,
   isJoint: false,
   configurations: [],
-  hasStores: false,
-  hasSeveralKeys: false,
+  hasCommits: false,
+  stores: [],
   hasQuestion: false,
-  firstConflict: Infinity,
+  lowestSubject: Infinity,
+  maxStoreLines: 4,
+  hasNote: true,
+  hasKeyLine: true,
 };
 
 /**
@@ -214,24 +218,24 @@ function legibleSize(room, unit) {
   return Math.max(MIN_TEXT_PIXELS, Math.min(HALL_TEXT_PIXELS, MAX_HEAD_TEXT * unit));
 }
 
+/** @param {Input} input */
+const hasConfigurations = ({ configurations }) => configurations.some(({ length }) => length > 0);
+
 /**
- * Places the word "committed" on the ground: right of the logs if there is room, and otherwise below them.
+ * The room that the labels and the key take on each side of the columns, or 0 if they must stand below them.
  *
  * @param {Input} input
  * @param {number} unit
- * @returns {{ word: Layout['word'], sideMargin: number, bottomMargin: number }} with the room that the logs leave to it
  */
-function placeGroundWord(input, unit) {
-  const { width, nodes, isTall } = input;
-  const size = Math.max(legibleSize(input, unit), (isTall ? 3 : 2.5) * unit);
-  const sideMargin = Math.max(WORD_MARGIN * unit, textWidth('committed', size) + unit);
-  // The columns are centered, so a margin on the right costs as much on the left.
-  const columnWidth = (width - 2 * sideMargin) / nodes;
-  const isBelow = isTall || columnWidth < MIN_COLUMN_BESIDE_WORD * unit;
-  if (!isBelow) return { word: { size, isBelow, x: width - sideMargin / 2 }, sideMargin, bottomMargin: 0 };
+function marginForWords(input, unit) {
+  const { width, nodes, isTall, hasCommits, stores } = input;
+  const hasWords = hasCommits || stores.length > 0;
+  if (isTall || !hasWords) return 0;
 
-  const isOmitted = input.omitsWords;
-  return { word: { size, isBelow, isOmitted, x: size / 2 }, sideMargin: 0, bottomMargin: isOmitted ? 0 : 1.7 * size };
+  const size = legibleSize(input, unit);
+  const margin = Math.max(WORD_MARGIN * unit, SIDE_WORDS * size);
+  const minColumn = hasConfigurations(input) ? MIN_WIDE_COLUMN_WITH_CONFIGURATIONS : MIN_WIDE_COLUMN;
+  return (width - 2 * margin) / nodes >= minColumn * size ? margin : 0;
 }
 
 /**
@@ -239,7 +243,7 @@ function placeGroundWord(input, unit) {
  *
  * @param {Input} input
  * @param {number} unit the preferred one
- * @param {number} wordMargin what the word on the ground needs on each side
+ * @param {number} wordMargin what the labels and the key need on each side
  */
 function layoutColumns(input, unit, wordMargin) {
   const { width, nodes, partitions, lastEntry, isTall } = input;
@@ -253,8 +257,7 @@ function layoutColumns(input, unit, wordMargin) {
   const margin = Math.max(numbersWidth, wordMargin);
 
   // The smallest text stays as long as it is when the unit shrinks.
-  const hasConfigurations = input.configurations.some(({ length }) => length > 0);
-  const longEntry = (hasConfigurations ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleSize(input, unit);
+  const longEntry = (hasConfigurations(input) ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleSize(input, unit);
   const maxColumn = Math.max(MAX_COLUMN * unit, longEntry + 2 * BLOCK_GAP * unit);
   const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, maxColumn);
   const u = Math.min(unit, columnWidth / MIN_COLUMN);
@@ -266,7 +269,7 @@ function layoutColumns(input, unit, wordMargin) {
     blockWidth,
     shaftWidth: Math.min(blockWidth + 2 * u, columnWidth - SHAFT_GAP * u),
     radius: Math.min(HEAD_RADIUS * u, columnWidth / 2 - HEAD_MARGIN * u),
-    numbersX: margin - numbersWidth / 2,
+    numbersWidth,
   };
 }
 
@@ -300,7 +303,7 @@ function layoutRows({ lastEntry, isTall, isBare, isTight, wireLane }, space, u, 
   const preferredRow = Math.max(twoLineRow, (rows <= MAX_HIGH_ROWS ? HIGH_ROW : NORMAL_ROW) * u);
   const rowWithLowSky = Math.min(LOW_ROW * u, roomWithLowSky / rows);
   const affordableRow = Math.max(roomWithFullSky / rows, rowWithLowSky);
-  return { rows, minRow, rowHeight: Math.max(minRow, Math.min(preferredRow, affordableRow)) };
+  return { rows, rowHeight: Math.max(minRow, Math.min(preferredRow, affordableRow)) };
 }
 
 /**
@@ -309,29 +312,24 @@ function layoutRows({ lastEntry, isTall, isBare, isTight, wireLane }, space, u, 
  * @param {Input} input
  * @param {Omit<Layout, 'headY'>} layout
  */
-function headLevel({ top, overwritten }, { floor, rows, rowHeight, statusHeight, radius, u }) {
+function headLevel({ top }, { floor, rows, rowHeight, statusHeight, radius, u }) {
   const justAboveLogs = floor - rows * rowHeight - statusHeight - radius;
-  const belowFullSky = top + FULL_SKY * u + radius;
   const belowMinSky = top + MIN_SKY * u + radius;
-  // Overwritten entries float between a log and its head. The heads rise for all but the first, if the sky has room.
-  const lift = Math.max(0, Math.min(overwritten, MAX_OVERWRITTEN_ROWS) - 1) * rowHeight;
-  const highestAllowed = Math.min(justAboveLogs, belowFullSky);
-  const y = Math.max(justAboveLogs - lift, highestAllowed, belowMinSky);
+  const y = Math.max(justAboveLogs, belowMinSky);
   // Heads that are more than 40 units below the top rise by a tenth of the excess.
   return Math.min(y, top + (y - top) * 0.9 + 4 * u);
 }
 
 /**
  * How many rows a scene needs. A long log of epochs is there to be seen whole, and so is the evidence for a question.
- * Logs that disagree must show the last entry on which they agree, since a repair starts there. Rows that no stage has
- * room for are not needed.
+ * Rows that no stage has room for are not needed.
  *
  * @param {Input} input
  */
 function neededRows(input) {
-  const { lastEntry, firstConflict, isBare, hasQuestion } = input;
+  const { lastEntry, lowestSubject, isBare, hasQuestion } = input;
   if ((isBare || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
-  const rows = lastEntry - Math.max(1, firstConflict - 1) + 1;
+  const rows = lastEntry - Math.max(1, lowestSubject) + 1;
   const minRows = Math.min(lastEntry, isHallStage(input) ? WANTED_HALL_ROWS : WANTED_ROWS);
   return Math.max(minRows, rows <= MAX_ROWS ? rows : 0);
 }
@@ -362,14 +360,17 @@ export function layoutStage(size) {
   const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);
   if (fits(usual)) return usual;
 
-  const tight = { ...input, isTight: true };
-  for (let unit = usual.u; unit > MIN_UNIT_PIXELS; unit *= UNIT_STEP) {
-    const layout = layoutWithUnit(tight, unit);
-    if (fits(layout)) return layout;
+  for (const { minUnitShare, ...compromise } of COMPROMISES) {
+    const minUnit = Math.max(MIN_UNIT_PIXELS, minUnitShare * usual.u);
+    for (let unit = usual.u; unit > minUnit; unit *= UNIT_STEP) {
+      const layout = layoutWithUnit({ ...input, ...compromise, isTight: true }, unit);
+      if (fits(layout)) return layout;
+    }
   }
 
-  // As a last resort, the logs get the room of absent counts, of wires, and of the words above the stores.
-  const tightest = { ...tight, hasCounts: size.hasCounts ?? true, wireLane: 0, omitsWords: input.hasStores };
+  // As a last resort, the logs get the room of absent counts, of wires, of the key and of wrapped stores.
+  const lastResort = { hasCounts: size.hasCounts ?? true, wireLane: 0, hasKeyLine: false, maxStoreLines: 1 };
+  const tightest = { ...input, ...lastResort, hasNote: false, isTight: true };
   return layoutWithUnit(tightest, Math.min(usual.u, MIN_UNIT_PIXELS));
 }
 
@@ -387,22 +388,6 @@ function statusUnits({ isJoint, hasCounts }, pen) {
 }
 
 /**
- * Places the stores at the foot of the columns.
- *
- * @param {Input} input
- * @param {Pick<Layout, 'u' | 'blockWidth'>} columns
- * @param {{ min: number }} pen
- * @returns {Layout['store']}
- */
-function layoutStores({ height, bottom, hasStores, hasSeveralKeys, isTight }, { u, blockWidth }, pen) {
-  if (!hasStores) return { y: height - bottom, height: 0, lines: 0 };
-  const isNarrow = blockWidth < NARROW_STORE * pen.min * u;
-  const lines = isNarrow && hasSeveralKeys && !isTight ? 2 : 1;
-  const strip = stripHeight(lines, pen) * u;
-  return { y: height - bottom - STORE_MARGIN * u - strip, height: strip, lines };
-}
-
-/**
  * Widths come first, since narrow columns shrink the unit in which the heights are measured.
  *
  * @param {Input} input
@@ -411,39 +396,27 @@ function layoutStores({ height, bottom, hasStores, hasSeveralKeys, isTight }, { 
  */
 function layoutWithUnit(input, unit) {
   const { width, height, top, bottom, lastEntry, isTall, isBare } = input;
-  const { word, sideMargin, bottomMargin } = placeGroundWord(input, unit);
+  const sideMargin = marginForWords(input, unit);
   const columns = layoutColumns(input, unit, sideMargin);
 
-  const { u, radius } = columns;
+  const { u, radius, blockWidth } = columns;
   const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : legibleSize(input, u);
   const pen = { min: Math.max(MIN_TEXT_UNITS, minPixels / u) };
-  const store = layoutStores(input, columns, pen);
-  const aboveStores = store.y - Math.max(bottomMargin, input.hasStores ? STORE_MARGIN * u : 0);
-  const labelHeight = input.hasStores && !word.isBelow ? STORE_LABEL * word.size : 0;
-  const floor = Math.min(aboveStores, height - bottom - labelHeight);
+  const foot = layoutFoot(input, { bottom: height - bottom, isWide: sideMargin > 0, u, blockWidth }, pen);
+  const floor = foot.commitIndex.y;
   const configurationUnits = configurationHeight(input.configurations, columns.columnWidth / u, pen.min);
   const statusHeight = (statusUnits(input, pen) + configurationUnits) * u;
   const rowLayout = layoutRows(input, floor - top - 2 * radius - statusHeight, u, pen);
 
   const firstRow = Math.max(1, lastEntry - rowLayout.rows + 1);
-  const outline = {
-    width,
-    height,
-    top,
-    floor,
-    base: height - bottom,
-    store,
-    isTall,
-    isBare,
-    word,
-    configurationHeight: configurationUnits,
-  };
+  const outline = { width, height, top, floor, foot, isTall, isBare, configurationHeight: configurationUnits };
   const layout = { ...outline, ...columns, ...rowLayout, statusHeight, firstRow, minText: pen.min };
   return { ...layout, headY: headLevel(input, layout) };
 }
 
 /**
- * The lowest index at which the logs hold different entries at any time of a scene, or Infinity.
+ * The lowest index at which the logs hold different entries at any time of a scene, or lose one. Infinity if there is
+ * none.
  *
  * @param {import('./log-changes.js').StoredEntry[]} entries
  */
@@ -451,11 +424,11 @@ function findFirstConflict(entries) {
   /** @type {Map<number, string>} */
   const digests = new Map();
   let first = Infinity;
-  for (const { entry, isSnapshot } of entries) {
+  for (const { entry, until, isSnapshot } of entries) {
     if (isSnapshot) continue;
     const { index, digest } = entry;
     if (!digests.has(index)) digests.set(index, digest);
-    else if (digests.get(index) !== digest) first = Math.min(first, index);
+    if (digests.get(index) !== digest || until < Infinity) first = Math.min(first, index);
   }
   return first;
 }
@@ -468,11 +441,6 @@ function findFirstConflict(entries) {
  * @param {Room & Pick<Content, 'hasQuestion'>} room
  */
 export function layoutScene(frames, { entries, network }, room) {
-  /** How many entries each log loses. @type {Record<string, number>} */
-  const overwritten = {};
-  for (const { node, until } of entries) {
-    if (until < Infinity) overwritten[node] = (overwritten[node] ?? 0) + 1;
-  }
   const allNodes = [...new Set(frames.flatMap(({ nodes }) => nodes))];
   const lastEntry = Math.max(...allNodes.map(({ last }) => last));
   const noOps = entries.filter(({ entry }) => entry.text === NO_OP);
@@ -489,14 +457,14 @@ export function layoutScene(frames, { entries, network }, room) {
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
     lastEntry,
-    overwritten: Math.max(0, ...Object.values(overwritten)),
     isBare: noOps.length > entries.length / 2 && (isGiven || lastEntry > MAX_TALL_ROWS),
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
-    hasStores: allNodes.some(({ store }) => store),
-    hasSeveralKeys: allNodes.some(({ store = [] }) => store.length > 1),
+    hasCommits: frames.some(({ commitWords }) => commitWords),
+    stores: allNodes.flatMap((node) => storeOf(node) ?? []),
     configurations,
-    firstConflict: findFirstConflict(entries),
+    // A repair starts at the last entry on which the logs agree.
+    lowestSubject: Math.min(findFirstConflict(entries) - 1, lowestPointedRow(frames)),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
     wireLane: topLane(network.flatMap(({ value }) => wiresOf(value))),
   });
@@ -530,16 +498,26 @@ export function scrollRows(layout, { entries }, time, frozenAt = -Infinity) {
 export const rowY = ({ floor, rowHeight, firstRow }, index) => floor - rowHeight * (index - firstRow + 1);
 
 /**
+ * The left edge of the first column. The columns are centered on the stage.
+ *
+ * @param {Layout} layout
+ * @param {string[][]} groups
+ */
+export function columnsLeft({ width, columnWidth, canyonWidth }, groups) {
+  const total = groups.flat().length * columnWidth + (groups.length - 1) * canyonWidth;
+  return (width - total) / 2;
+}
+
+/**
  * The center of each column. The nodes of a partition stand together, and a canyon separates the partitions.
  *
  * @param {Layout} layout
  * @param {string[][]} groups
  * @returns {Map<string, number>}
  */
-export function columnCenters({ width, columnWidth, canyonWidth }, groups) {
-  const count = groups.flat().length;
-  const total = count * columnWidth + (groups.length - 1) * canyonWidth;
-  let x = (width - total) / 2 + columnWidth / 2;
+export function columnCenters(layout, groups) {
+  const { columnWidth, canyonWidth } = layout;
+  let x = columnsLeft(layout, groups) + columnWidth / 2;
   /** @type {Map<string, number>} */
   const centers = new Map();
   for (const group of groups) {

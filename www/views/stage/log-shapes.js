@@ -1,4 +1,5 @@
-// The marks of a log: entries and snapshots. Their origin is the middle of their upper edge; see shapes.js.
+// The marks of a log: entries and snapshots, whose origin is the middle of their upper edge, and the commitIndex below
+// them. See shapes.js.
 
 import { BASELINE, SMALL_TEXT, epochTexts, fitSize, label, round, say, smallSize, textAt, textWidth } from './text.js';
 
@@ -194,6 +195,49 @@ export function drawEntry(entry, width, height, pen) {
     ['rect', { class: 'entry-back', ...box }],
     ['rect', { class: 'entry-box', ...box }],
     ...drawEntryText(entry, width, height, pen),
+  ];
+}
+
+/**
+ * An entry that has been overwritten, with a line from corner to corner.
+ *
+ * @param {ShownEntry} entry
+ * @param {number} width
+ * @param {number} height of its row
+ * @param {Pen} pen
+ * @param {number} [share] of the line that is drawn so far
+ * @returns {Shape[]}
+ */
+export function drawStruckEntry(entry, width, height, pen, share = 1) {
+  const box = boxOf(width, height);
+  const line = `M${box.x} ${round(box.y + box.height)}l${round(share * box.width)} ${round(-share * box.height)}`;
+  // Beside its replacement it can be so narrow that the start of a command would only puzzle.
+  const shapes = drawEntry(entry, width, height, pen).filter(
+    ([, , text]) => !text?.endsWith('…') || text.includes('='),
+  );
+  return [...shapes, ['path', { class: 'strike', d: line }]];
+}
+
+/**
+ * A node's commitIndex, around its origin: `3`, or `0 of 3` while it holds committed entries that it doesn't know of.
+ *
+ * @param {import('./knowledge.js').CommitIndex} index
+ * @param {number} width
+ * @param {Pen} pen
+ * @returns {Shape[]}
+ */
+export function drawCommitIndex({ known, held }, width, pen) {
+  const size = smallSize(pen);
+  const number = String(known);
+  const rest = say(pen, `${known} of ${held}`).slice(number.length).trim();
+  const restWidth = textWidth(` ${rest}`, size);
+  const total = textWidth(number, size) + restWidth;
+  if (known === held || total > width) return label('commit-index', [number], { size, width }, pen);
+
+  const numberEnd = total / 2 - restWidth;
+  return [
+    textAt('commit-index end', number, numberEnd, BASELINE * size, size),
+    textAt('label-word start', rest, numberEnd + textWidth(' ', size), BASELINE * size, size),
   ];
 }
 

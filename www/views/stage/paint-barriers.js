@@ -2,7 +2,6 @@
 // sharp corners, so that neither looks like the path of a message.
 
 import { wallPlaces } from './barriers.js';
-import { canyonOpenness } from './ground.js';
 import { wallTop } from './routes.js';
 import { round } from './text.js';
 import { cutBox, wiresOf } from './wires.js';
@@ -22,18 +21,18 @@ const CUT = 'M.8 -2.1l-1.6 1.4l1.6 1.4l-1.6 1.4';
 const HALF_GAP = 2.4;
 
 /**
- * Each wall runs from the sky down through the ground.
+ * Each wall runs from the sky down past the stores.
  *
  * @param {Canvas} canvas
  */
 export function paintWalls(canvas) {
   const { layout, network } = canvas;
-  const opacity = round(canyonOpenness(network));
+  const opacity = round(canvas.wallShare);
   if (opacity === 0) return;
   const top = wallTop(canvas);
-  const height = canvas.units(layout.base - top);
+  const height = canvas.units(layout.foot.store.y + layout.foot.store.height - top);
   const steps = Math.max(1, Math.round(height / WALL_STEP));
-  // The wall is as dark as the ground, so it must stay inside even a narrow canyon.
+  // Even in a narrow canyon, the wall must not touch the logs.
   const swing = Math.min(WALL_SWING, canvas.units(layout.canyonWidth / 6));
   const bends = Array.from({ length: steps + 1 }, (_, i) => `${i % 2 ? -swing : swing} ${round((i * height) / steps)}`);
   const d = `M${bends.join('L')}`;
@@ -42,7 +41,7 @@ export function paintWalls(canvas) {
   for (const [i, x] of wallPlaces(canvas, groups).entries()) {
     canvas.add({
       key: `wall ${i + 1}`,
-      layer: 'ground',
+      layer: 'columns',
       opacity,
       transform: canvas.at(x, top),
       content: d,

@@ -40,7 +40,6 @@ export function paintHints(canvas) {
   const { hasLabels, callout } = canvas.options;
   if (hasLabels) {
     labelLog(canvas);
-    bracketCommits(canvas);
     labelTimer(canvas);
     labelHeartbeat(canvas);
   }
@@ -90,20 +89,6 @@ function paintPointer(canvas, name, { x, y }, d) {
 }
 
 /**
- * The word "committed" stands beside the top row of the ground, and could seem to mean only that row.
- *
- * @param {Canvas} canvas
- */
-function bracketCommits(canvas) {
-  const { animation, layout, heads } = canvas;
-  const rows = animation.frames[0].value.committed - layout.firstRow + 1;
-  if (layout.word.isBelow || rows < 2) return;
-  const x = Math.max(...[...heads.values()].map((head) => head.x)) + layout.columnWidth / 2;
-  const height = canvas.units(rows * layout.rowHeight - 2 * layout.u);
-  paintPointer(canvas, 'committed', { x, y: layout.floor - layout.u }, `M-.4 0h.8v${-height}h-.8`);
-}
-
-/**
  * Names the logs above the numbers of the rows, once there is an entry.
  *
  * @param {Canvas} canvas
@@ -112,7 +97,7 @@ function labelLog(canvas) {
   const { layout } = canvas;
   const topRow = Math.ceil(layout.topRow);
   if (topRow < layout.firstRow) return;
-  paintLabel(canvas, 'log', { x: layout.numbersX, y: rowY(layout, topRow) - 1.6 * layout.u });
+  paintLabel(canvas, 'log', { x: canvas.margin - layout.numbersWidth / 2, y: rowY(layout, topRow) - 1.6 * layout.u });
 }
 
 /**

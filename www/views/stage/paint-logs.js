@@ -1,14 +1,12 @@
-// The lower part of the picture: the columns, the ground, and the entries and snapshots of each log.
+// The lower part of the picture: the columns, and the entries and snapshots of each log.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { clamp, ease, mix, progress } from './curves.js';
-import { canyonOpenness, groundLevel, groundOutline } from './ground.js';
-import { knowsCommit } from './knowledge.js';
 import { rowY } from './layout.js';
-import { NO_OP, drawEntry, drawSnapshot } from './log-shapes.js';
-import { paintGroundWord, paintHiddenNote } from './paint-ground-words.js';
-import { epochTexts, label, round, smallSize } from './text.js';
-import { FALL_MS, FUSE_MS } from './timing.js';
+import { ENTRY_CORNER, NO_OP, drawEntry, drawSnapshot, drawStruckEntry } from './log-shapes.js';
+import { pointedIndex } from './pointers.js';
+import { epochTexts, label, round } from './text.js';
+import { COMMIT_MS, FALL_MS, FUSE_MS } from './timing.js';
 
 /** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -20,68 +18,40 @@ import { FALL_MS, FUSE_MS } from './timing.js';
  * @property {number} y
  * @property {FrameNode} node
  * @property {StoredEntry[]} log what the node holds at any time of the scene, from the lowest visible row up
- * @property {number} level of the ground; see `groundLevel`
- * @property {number} group the number of its partition
  */
 
 /** The size of the number of a row, in units, at most. */
 const NUMBER_SIZE = 3.6;
+/** In units. */
+const SHAFT_CORNER = 1.6;
 /** A new entry leaves the head at this scale. */
 const FALL_START_SCALE = 0.5;
 
-// An entry that is overwritten is struck out, waits, and is then lifted above its log.
+// An entry flashes when it is committed: it swells by this share of its size, and a ring spreads this many units.
+const COMMIT_SWELLING = 0.1;
+const FLASH_REACH = 3.5;
+
+// An entry that is overwritten is struck out. If it has a replacement, it then makes room for that in its row.
 const STRIKE_MS = 250;
-const LIFT_DELAY_MS = 450;
-const LIFT_MS = 400;
-/** The line is a little longer than the entry is wide. */
-const STRIKE_LENGTH = 1.04;
-/** A lifted entry is tilted by this many degrees, and has at most this share of the height of a row. */
-const LIFTED_TILT = -5;
-const LIFTED_HEIGHT = 0.8;
+const MAKE_ROOM_MS = 300;
+/** The share of the row that it keeps, at most. */
+const STRUCK_SHARE = 0.4;
+/** The replacement keeps at least this many times the size of the smallest text, which holds a short command. */
+const MIN_REPLACEMENT = 2.7;
+/** The struck entry is at least this wide, and this far from its replacement, in units. */
+const MIN_STRUCK_WIDTH = 2;
+const STRUCK_GAP = 0.7;
 
-/**
- * @param {Canvas} canvas
- * @returns {string} the outline of the ground
- */
+/** @param {Canvas} canvas */
 export function paintLogs(canvas) {
-  const { layout } = canvas;
-  const columns = columnsOf(canvas);
-  for (const column of columns) paintColumn(canvas, column);
-
-  columns.sort((a, b) => a.x - b.x);
-  const highestLevel = Math.max(...columns.map(({ level }) => level));
-  if (!layout.word.isBelow) {
-    // The word needs ground behind it even if the last log lacks what is committed, so it gets a column of its own.
-    const last = columns[columns.length - 1];
-    columns.push({ ...last, x: last.x + layout.columnWidth, level: highestLevel });
-  }
-  const outline = groundOutline(layout, columns, canyonOpenness(canvas.network));
-  canvas.add({
-    key: 'ground',
-    layer: 'ground',
-    content: outline,
-    draw: () => [['path', { class: 'ground', d: outline, 'stroke-width': round(0.6 * layout.u) }]],
-  });
-  paintRowNumbers(canvas, columns[0].level);
-  if (canvas.animation.hidesVerdicts) paintHiddenNote(canvas);
-  else paintGroundWord(canvas, highestLevel);
-  return outline;
-}
-
-/**
- * @param {Canvas} canvas
- * @returns {Column[]} in the order of the nodes
- */
-function columnsOf({ animation, time, layout, network, nodes, heads }) {
-  // While the network heals, the canyons that close are those of the partitions before.
-  const { groups } = network.now.groups.length > 1 ? network.now : network.before;
+  const { animation, layout, nodes, heads } = canvas;
   const lowestRow = Math.floor(layout.firstRow);
-  return [...nodes.values()].map((node) => {
+  for (const node of nodes.values()) {
     const log = animation.entries.filter((stored) => stored.node === node.id && stored.entry.index >= lowestRow);
     const { x = 0, y = 0 } = heads.get(node.id) ?? {};
-    const group = groups.findIndex((ids) => ids.includes(node.id));
-    return { x, y, node, log, group, level: groundLevel(log, lowestRow, time) };
-  });
+    paintColumn(canvas, { x, y, node, log });
+  }
+  paintRowNumbers(canvas);
 }
 
 /**
@@ -92,25 +62,20 @@ function columnsOf({ animation, time, layout, network, nodes, heads }) {
  */
 const rowOpacity = ({ firstRow }, index) => round(clamp(index - firstRow + 1));
 
-/**
- * @param {Canvas} canvas
- * @param {number} level of the ground in the leftmost column, which is the ground behind the numbers
- */
-function paintRowNumbers(canvas, level) {
+/** @param {Canvas} canvas */
+function paintRowNumbers(canvas) {
   const { layout, pen } = canvas;
-  const { rowHeight, firstRow, numbersX, topRow } = layout;
+  const { rowHeight, firstRow, numbersWidth, topRow } = layout;
   const size = Math.min(NUMBER_SIZE, canvas.units(rowHeight * 0.8));
-  const width = canvas.units(2 * numbersX);
+  const width = canvas.units(numbersWidth);
   for (let index = Math.ceil(topRow); index > firstRow - 1; index--) {
-    const isInGround = index <= level + 0.5;
-    const className = isInGround ? 'row-number covered' : 'row-number';
     canvas.add({
       key: `row ${index}`,
-      layer: 'ground',
+      layer: 'statuses',
       opacity: rowOpacity(layout, index),
-      transform: canvas.at(numbersX, rowY(layout, index) + rowHeight / 2),
-      content: `${size} ${width} ${className}`,
-      draw: () => label(className, [String(index), ''], { size, width }, pen),
+      transform: canvas.at(canvas.margin - numbersWidth / 2, rowY(layout, index) + rowHeight / 2),
+      content: `${size} ${width}`,
+      draw: () => label('row-number', [String(index), ''], { size, width }, pen),
     });
   }
 }
@@ -125,14 +90,14 @@ function paintColumn(canvas, column) {
   const { time, layout } = canvas;
   const { x, y, node, log } = column;
   const width = canvas.units(layout.shaftWidth);
-  const height = canvas.units(layout.floor - y);
+  const height = canvas.units(layout.floor + layout.foot.commitIndex.height - y);
   if (!node.isOutside) {
     canvas.add({
       key: `column ${node.id}`,
       layer: 'columns',
       transform: canvas.at(x, y),
       content: `${width} ${height}`,
-      draw: () => [['rect', { class: 'shaft', x: -width / 2, y: 0, width, height, rx: round(Math.min(5, width / 5)) }]],
+      draw: () => [['rect', { class: 'shaft', x: -width / 2, y: 0, width, height, rx: SHAFT_CORNER }]],
     });
   }
   const marksBefore = canvas.marks.length;
@@ -157,12 +122,14 @@ function paintColumn(canvas, column) {
  */
 function paintNextIndex(canvas, { x, node: { id, repair } }) {
   const { layout, nodes } = canvas;
-  if (!repair || repair.next < layout.firstRow) return;
+  const pointed = pointedIndex(canvas.frame, id);
+  const arrow = pointed?.name === 'nextIndex' ? { leader: pointed.leader, next: pointed.index } : repair;
+  if (!arrow || arrow.next < layout.firstRow) return;
   canvas.add({
-    key: `next ${repair.leader} ${id}`,
+    key: `next ${arrow.leader} ${id}`,
     layer: 'paths',
-    classes: epochClass(nodes.get(repair.leader)?.epoch),
-    transform: canvas.at(x - layout.blockWidth / 2, rowY(layout, repair.next) + layout.rowHeight / 2),
+    classes: epochClass(nodes.get(arrow.leader)?.epoch),
+    transform: canvas.at(x - layout.blockWidth / 2, rowY(layout, arrow.next) + layout.rowHeight / 2),
     content: '',
     draw: () => [['path', { class: 'next-index', d: 'M-2.8 -2.6L1.8 0L-2.8 2.6z' }]],
   });
@@ -265,111 +232,114 @@ function paintSnapshot(canvas, { x, node }, stored) {
 }
 
 /**
- * An entry falls out of the head into its row, and loses its dashes when the ground rises around it. It is filled once
- * its node knows of the commit. While the surface passes through it, it has two marks: the dashed one, and over that the
- * committed one, which is clipped to the ground.
+ * How wide a struck entry and its replacement are while they share a row, in pixels.
+ *
+ * @param {Canvas['layout']} layout
+ */
+function sharedRow({ blockWidth, minText, u }) {
+  const room = blockWidth - STRUCK_GAP * u;
+  const spare = Math.max(MIN_STRUCK_WIDTH * u, room - MIN_REPLACEMENT * minText * u);
+  const struck = Math.min(STRUCK_SHARE * room, spare);
+  return { struck, replacement: room - struck };
+}
+
+/**
+ * An entry falls out of the head into its row. It is dashed until it is committed, and solid from then on.
  *
  * @param {Canvas} canvas
  * @param {Column} column
  * @param {StoredEntry} stored
  */
-function paintEntry(canvas, { x, y: headY, node, level }, stored) {
+function paintEntry(canvas, column, stored) {
   const { time, layout } = canvas;
-  const { entry, from, refusedAt } = stored;
-  const { frozenAt = -Infinity } = canvas.options;
-  const fall = from <= frozenAt ? 1 : clamp((time - from) / FALL_MS);
+  const { entry, from, committedAt, refusedAt } = stored;
+  const isReplacement = column.log.some((other) => other.entry.index === entry.index && other.until <= from);
+  const pixels = isReplacement ? sharedRow(layout).replacement : layout.blockWidth;
+  const x = column.x + (layout.blockWidth - pixels) / 2;
+  const fall = canvas.shareOf(from, FALL_MS);
   // The square makes it accelerate, as under gravity.
-  const y = mix(headY, rowY(layout, entry.index), fall * fall);
-  const width = canvas.units(layout.blockWidth);
+  const y = mix(column.y, rowY(layout, entry.index), fall * fall);
+
+  // A copy of an entry that was committed earlier is no news.
+  const flash = committedAt > from ? canvas.shareOf(committedAt, COMMIT_MS) : 0;
+  const isFlashing = flash > 0 && flash < 1;
+  const swelling = isFlashing ? COMMIT_SWELLING * Math.sin(Math.PI * flash) : 0;
+
+  const width = canvas.units(pixels);
   const height = canvas.units(layout.rowHeight);
   const isRefused = refusedAt <= time;
   const bare = bareEntry(canvas, entry);
-  /** @type {(key: string, classes: string) => void} */
-  const addMark = (key, classes) =>
-    canvas.add({
-      key,
-      classes,
-      layer: 'entries',
-      opacity: rowOpacity(layout, entry.index),
-      transform: canvas.at(x, y, mix(FALL_START_SCALE, 1, fall)),
-      content: `${entry.text} ${entry.epoch.text} ${width} ${height} ${isRefused} ${bare?.labels} ${entry.retry?.isSkipped}`,
-      draw: () => drawEntry(bare ?? { ...entry, isRefused }, width, height, canvas.pen),
-      thing: { kind: 'entry', id: node.id, index: entry.index },
-    });
-
-  const key = keyOf(stored);
-  const classes = `${classesOf(node, stored)}${bare ? ' bare' : ''}${canvas.undecidedClass}`;
-  const hasPartAboveGround = level < entry.index;
-  const hasPartInGround = level > entry.index - 1;
-  const isCommitted = stored.committedAt <= time;
-  // The ground stops at a gap in the log, so a committed entry above the gap is solid without it.
-  const isCommittedAboveGap = isCommitted && level < entry.index - 1;
-  const isKnown = knowsCommit(node, entry.index);
-  const committed = `${classes} committed${isKnown === false ? ' unaware' : ''}`;
-  // Only a broken protocol lets a node's commitIndex cover an entry that is not committed.
-  const uncommitted = isKnown && !isCommitted ? `${classes} believed` : classes;
-  if (hasPartAboveGround) addMark(key, isCommittedAboveGap ? committed : uncommitted);
-  if (hasPartInGround) addMark(`${key} committed`, hasPartAboveGround ? `${committed} rising` : committed);
+  canvas.add({
+    key: keyOf(stored),
+    layer: 'entries',
+    classes: `${classesOf(column.node, stored)}${committedAt <= time ? ' committed' : ''}${canvas.undecidedClass}`,
+    opacity: rowOpacity(layout, entry.index),
+    transform: canvas.at(x, y - (swelling * layout.rowHeight) / 2, mix(FALL_START_SCALE, 1, fall) + swelling),
+    content: `${entry.text} ${entry.epoch.text} ${width} ${height} ${isRefused} ${bare?.labels} ${entry.retry?.isSkipped}`,
+    draw: () => drawEntry(bare ?? { ...entry, isRefused }, width, height, canvas.pen),
+    thing: { kind: 'entry', id: column.node.id, index: entry.index },
+  });
+  if (isFlashing) paintFlash(canvas, stored, { x, y, width, height }, flash);
 }
 
 /**
- * Where an overwritten entry comes to rest. Those of one log form a pile between the log and the head.
+ * A ring that spreads from an entry and fades, so that a commit catches the eye from the back of a hall.
  *
  * @param {Canvas} canvas
- * @param {Column} column
  * @param {StoredEntry} stored
- * @returns {{ y: number, height: number, fits: boolean }} its upper edge and its height in pixels, and whether it stays
- *   below the texts under the head
+ * @param {{ x: number, y: number, width: number, height: number }} place of the entry in pixels, and its size in units
+ * @param {number} share of the flash that is over
  */
-function placeInPile({ layout, pen, bandOwner }, { node, log }, stored) {
-  const { u, rowHeight, headY, radius, statusHeight, minRow, firstRow } = layout;
-  const surviving = log.filter(({ until }) => until === Infinity);
-  const pile = log.filter(({ until, isSnapshot }) => until < Infinity && !isSnapshot);
-  const finalIndex = Math.max(firstRow - 1, ...surviving.map(({ entry }) => entry.index));
-  const bottom = rowY(layout, finalIndex) - 1.2 * u;
-  // Without a count, only the role and the configuration stand below the head.
-  const hasCount = node.counts.length > 0 || bandOwner !== undefined;
-  const textHeight = hasCount ? statusHeight : (3.2 + smallSize(pen) + layout.configurationHeight) * u;
-  const room = bottom - headY - radius - textHeight;
-  const height = Math.max(minRow, Math.min(LIFTED_HEIGHT * rowHeight, room / pile.length));
-  const lift = height * (pile.indexOf(stored) + 1);
-  // A pile that fills its room exactly must fit in spite of rounding.
-  return { y: bottom - lift, height, fits: lift <= room + 0.01 };
+function paintFlash(canvas, stored, { x, y, width, height }, share) {
+  const reach = round(FLASH_REACH * Math.sqrt(share));
+  const box = {
+    x: round(-width / 2 - reach),
+    y: -reach,
+    width: round(width + 2 * reach),
+    height: round(height + 2 * reach),
+    rx: round(ENTRY_CORNER + reach),
+  };
+  canvas.add({
+    key: `flash ${keyOf(stored)}`,
+    layer: 'columns',
+    classes: epochClass(stored.entry.epoch),
+    opacity: round((1 - share * share) * rowOpacity(canvas.layout, stored.entry.index)),
+    transform: canvas.at(x, y),
+    content: `${width} ${height} ${reach}`,
+    draw: () => [['rect', { class: 'flash', ...box }]],
+  });
 }
 
 /**
- * Strikes an entry out, then lifts it between the log and the head. It stays in sight until the next scene if there is
- * room, and otherwise fades on its way up.
+ * Strikes an entry out. It stays in its row until the next scene, left of its replacement if there is one.
  *
  * @param {Canvas} canvas
  * @param {Column} column
  * @param {StoredEntry} stored
  */
-function paintOverwritten(canvas, column, stored) {
+function paintOverwritten(canvas, { x, node, log }, stored) {
   const { time, layout, pen } = canvas;
-  const { entry, until } = stored;
-  // Both go from 0 to 1.
-  const struck = clamp((time - until) / STRIKE_MS);
-  const lifted = ease(clamp((time - until - LIFT_DELAY_MS) / LIFT_MS));
-  const target = placeInPile(canvas, column, stored);
-  const opacity = target.fits ? 1 : round(1 - lifted);
-  if (opacity === 0) return;
+  const { entry, until, committedAt } = stored;
+  const successors = log.filter((other) => other.entry.index === entry.index && other.from >= until);
+  // A row has room for only one struck entry, and a snapshot covers the whole row.
+  const hasYielded = successors.some((other) => other.until <= time) || entry.index < node.first;
+  if (hasYielded) return;
 
-  const y = mix(rowY(layout, entry.index), target.y, lifted);
-  const width = canvas.units(layout.blockWidth);
-  const height = canvas.units(lifted > 0 ? target.height : layout.rowHeight);
-  const fullLine = width * STRIKE_LENGTH;
-  const line = round(fullLine * struck);
+  const replacedAt = successors.at(0)?.from ?? Infinity;
+  const madeRoom = ease(canvas.shareOf(Math.max(until, replacedAt - MAKE_ROOM_MS), MAKE_ROOM_MS));
+  const pixels = mix(layout.blockWidth, sharedRow(layout).struck, madeRoom);
+  const width = canvas.units(pixels);
+  const height = canvas.units(layout.rowHeight);
+  const struck = round(canvas.shareOf(until, STRIKE_MS));
+  // Only a broken protocol overwrites a committed entry, which is then all the more worth seeing.
+  const state = committedAt <= time ? ' committed' : canvas.undecidedClass;
   canvas.add({
     key: `${keyOf(stored)} overwritten`,
     layer: 'entries',
-    classes: `entry overwritten ${epochClass(entry.epoch)}${canvas.undecidedClass}`,
-    opacity,
-    transform: `${canvas.at(column.x, y)} rotate(${round(LIFTED_TILT * lifted)})`,
-    content: `${line} ${entry.text} ${width} ${height}`,
-    draw: () => [
-      ...drawEntry(bareEntry(canvas, entry) ?? entry, width, height, pen),
-      ['path', { class: 'strike', d: `M${round(-fullLine / 2)} ${round(height / 2)}h${line}` }],
-    ],
+    classes: `entry overwritten ${epochClass(entry.epoch)}${state}`,
+    opacity: rowOpacity(layout, entry.index),
+    transform: canvas.at(x - (layout.blockWidth - pixels) / 2, rowY(layout, entry.index)),
+    content: `${struck} ${entry.text} ${width} ${height}`,
+    draw: () => drawStruckEntry(bareEntry(canvas, entry) ?? entry, width, height, pen, struck),
   });
 }

@@ -5,6 +5,7 @@ import { changeAt } from './animation.js';
 import { drawConfiguration, shownConfiguration } from './configurations.js';
 import { clamp } from './curves.js';
 import { shownVote } from './knowledge.js';
+import { pointedIndex } from './pointers.js';
 import {
   STATUS_SHARE,
   VOTER_GROUPS,
@@ -120,14 +121,15 @@ function paintStatus(canvas, head, node, counts) {
   const sizes = [width, textWidth, pen.configurationHeight];
   const vote = shownVote(node, [...canvas.nodes.values()]);
   const { role, isUp, isPaused, isDeposed, mark, repair } = node;
+  const noted = pointedIndex(canvas.frame, node.id) ?? (repair && { name: 'nextIndex', index: repair.next });
   canvas.add({
     key: `status ${node.id}`,
     layer: 'statuses',
     classes: 'status',
     transform: canvas.at(head.x, head.y + layout.radius),
-    content: JSON.stringify([role, isUp, isPaused, counts, isDeposed, mark, vote, repair, sizes]),
+    content: JSON.stringify([role, isUp, isPaused, counts, isDeposed, mark, vote, noted, sizes]),
     draw: () => [
-      ...drawRole({ ...node, vote }, canvas.units(layout.columnWidth), pen),
+      ...drawRole({ ...node, vote, noted }, canvas.units(layout.columnWidth), pen),
       ...drawCounts(counts, width, pen, textWidth),
     ],
   });
@@ -162,14 +164,15 @@ function paintConfiguration(canvas, head, node) {
  * @param {Point} head
  * @param {FrameNode} node
  */
-function countTextWidth({ animation, heads, nodes, layout: { columnWidth, width } }, { x }, { id }) {
+function countTextWidth({ frame, heads, nodes, layout: { columnWidth, blockWidth, width } }, { x }, { id }) {
+  // The text must not cross the frame around its own column, nor that around a neighbor.
+  if (frame.pointers?.some(({ kind }) => kind === 'servers')) return blockWidth;
+
   const limits = [WIDE_COUNT_SHARE * columnWidth, 2 * x, 2 * (width - x)];
   for (const other of nodes.values()) {
     if (other.id === id) continue;
-    // Overwritten entries float below the role of their node.
-    const hasPile = animation.entries.some(({ node, until }) => node === other.id && until < Infinity);
     const distance = Math.abs((heads.get(other.id)?.x ?? 0) - x);
-    if (hasPile || other.counts.length > 0) limits.push(distance * STATUS_SHARE);
+    if (other.counts.length > 0) limits.push(distance * STATUS_SHARE);
   }
   // Columns that slide past each other come closer than a column is wide.
   return Math.max(columnWidth * STATUS_SHARE, Math.min(...limits));

@@ -1,17 +1,16 @@
-// The foot of the picture: the key-value store of each node, and the reads that it has answered.
+// The key-value store of each node, and the reads that it has answered.
 
 import { changeAt } from './animation.js';
 import { hasOldAnswer } from './paint-clients.js';
-import { paintStoreWord } from './paint-ground-words.js';
 import { changedKeys, recentKeys } from './store-changes.js';
-import { drawStore, drawStrip, pairText } from './store-shapes.js';
+import { drawStore, drawStrip, pairText, storeOf } from './store-shapes.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 
 /** @param {Canvas} canvas */
 export function paintStores(canvas) {
   const { animation, time, layout, pen } = canvas;
-  const { y, height, lines } = layout.store;
+  const { y, height, lines } = layout.foot.store;
   const hasStores = [...canvas.nodes.values()].some(({ store }) => store);
   if (!hasStores) return;
 
@@ -20,12 +19,14 @@ export function paintStores(canvas) {
   const reads = shownReads(canvas);
   const recent = recentKeys(animation, time);
 
-  for (const { id, store, omittedKeys = 0, isUp, isOutside } of canvas.nodes.values()) {
+  for (const node of canvas.nodes.values()) {
+    const { id, isUp, isOutside } = node;
+    const store = storeOf(node);
     if (!store) continue;
     const transform = canvas.at(canvas.heads.get(id)?.x ?? 0, y);
-    for (const { client } of reads.filter(({ node }) => node === id)) {
+    for (const { client } of reads.filter((read) => read.node === id)) {
       const draw = () => [drawStrip('store-read', strip)];
-      canvas.add({ key: `read ${client}`, layer: 'ground', transform, content: stripKey, draw });
+      canvas.add({ key: `read ${client}`, layer: 'pointers', transform, content: stripKey, draw });
     }
 
     const changed = changedKeys(animation.nodes.get(id) ?? [], time);
@@ -33,16 +34,14 @@ export function paintStores(canvas) {
     const important = [...reads.map(({ key }) => key), ...recentChanges, ...changed, ...recent];
     canvas.add({
       key: `store ${id}`,
-      layer: 'ground',
+      layer: 'statuses',
       classes: isUp && !isOutside ? 'store' : 'store faded',
       standsFor: `node ${id}`,
       transform,
-      content: `${stripKey} ${store.map(pairText)} ${omittedKeys} ${important} ${changed}`,
-      draw: () => drawStore({ pairs: store, size: store.length + omittedKeys }, { important, changed }, strip, pen),
+      content: `${stripKey} ${store.pairs.map(pairText)} ${store.size} ${important} ${changed}`,
+      draw: () => drawStore(store, { important, changed }, strip, pen),
     });
   }
-
-  paintStoreWord(canvas);
 }
 
 /**

@@ -95,8 +95,8 @@ function clipOf({ sentence, frames, look }, epochWord, hidden) {
     duration: animation.duration,
     isSteady: look?.isSteady,
     draw(time, { isStill = false } = {}) {
-      const { marks, ground } = drawPicture(animation, time, layout, { ...look, epochWord, isStill });
-      return { marks: [...marks, sentenceMark(sentence)], ground };
+      const { marks } = drawPicture(animation, time, layout, { ...look, epochWord, isStill });
+      return { marks: [...marks, sentenceMark(sentence)] };
     },
   };
 }
@@ -119,9 +119,8 @@ const sentenceMark = (sentence) => ({
  * Scenes one after the other, again and again, as the content of an SVG element.
  *
  * @param {Clip[]} clips
- * @param {string} [id] of the ground, if a page has several pictures
  */
-export function drawMotion(clips, id = 'ground') {
+export function drawMotion(clips) {
   /** @type {import('./keyframes.js').Sample[]} */
   const samples = [];
   let start = 0;
@@ -137,12 +136,6 @@ export function drawMotion(clips, id = 'ground') {
   });
   const total = start;
   const pieces = findPieces(samples);
-  const layers = LAYERS.map((layer) => {
-    const content = pieces
-      .filter(({ mark }) => mark.layer === layer)
-      .map((piece) => drawPiece(piece, total, `in-${id}`));
-    return element('g', { id: layer === 'ground' ? id : undefined }, content.join(''));
-  });
-  // The ground layer doubles as the mask of entries that it rises around.
-  return `<mask id="in-${id}" mask-type="alpha" maskUnits="userSpaceOnUse"><use href="#${id}"/></mask>${layers.join('')}`;
+  const backToFront = LAYERS.flatMap((layer) => pieces.filter(({ mark }) => mark.layer === layer));
+  return backToFront.map((piece) => drawPiece(piece, total)).join('');
 }

@@ -3,8 +3,10 @@
 
 import { clockAt } from './animation.js';
 import { Canvas } from './canvas.js';
+import { paintCommitIndexes, paintFootWords } from './paint-foot.js';
 import { paintLogs } from './paint-logs.js';
 import { paintNodes } from './paint-nodes.js';
+import { paintPointers } from './paint-pointers.js';
 import { paintSky } from './paint-sky.js';
 import { paintStores } from './paint-stores.js';
 
@@ -30,12 +32,21 @@ import { paintStores } from './paint-stores.js';
 /**
  * From back to front. A new entry falls past the role and the counts of its node, and must hide them meanwhile.
  *
- * @typedef {'columns' | 'ground' | 'statuses' | 'entries' | 'paths' | 'heads' | 'clients' | 'messages' | 'hints'} Layer
+ * @typedef {(typeof LAYERS)[number]} Layer
  */
-/** @type {readonly Layer[]} */
-export const LAYERS = ['columns', 'ground', 'statuses', 'entries', 'paths', 'heads', 'clients', 'messages', 'hints'];
+export const LAYERS = /** @type {const} */ ([
+  'columns',
+  'statuses',
+  'entries',
+  'pointers',
+  'paths',
+  'heads',
+  'clients',
+  'messages',
+  'hints',
+]);
 
-/** @typedef {{ marks: Mark[], ground: string }} Picture `ground` is the path that committed entries are clipped to */
+/** @typedef {{ marks: Mark[] }} Picture */
 
 /**
  * @typedef {object} Drawing
@@ -61,10 +72,13 @@ export const LAYERS = ['columns', 'ground', 'statuses', 'entries', 'paths', 'hea
  */
 export function drawPicture(animation, time, layout, options) {
   const canvas = new Canvas(animation, clockAt(animation, time), layout, options);
-  const ground = paintLogs(canvas);
+  paintLogs(canvas);
+  paintCommitIndexes(canvas);
   paintStores(canvas);
   paintNodes(canvas);
+  const hasTagBelow = paintPointers(canvas);
+  paintFootWords(canvas, { hasNote: !hasTagBelow });
   paintSky(canvas);
   options.paintMore?.(canvas);
-  return { marks: canvas.marks, ground };
+  return { marks: canvas.marks };
 }

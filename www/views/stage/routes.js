@@ -1,7 +1,6 @@
 // Places in the sky: where clients stand, and which way a message takes.
 
 import { between, mix, overpass } from './curves.js';
-import { canyonOpenness } from './ground.js';
 import { twoLineHeight } from './log-shapes.js';
 import { smallSize } from './text.js';
 
@@ -149,7 +148,7 @@ function routeFromClient(canvas, client, head) {
   const aboveEnd = { x: end.x + towardClient * 2 * u, y: start.y + 0.2 * (end.y - start.y) };
   // While there are walls, it stays high for longer.
   const [, corner] = overpass(start, end);
-  const lift = canyonOpenness(canvas.network);
+  const lift = canvas.wallShare;
   return [start, between(halfway, corner, lift), between(aboveEnd, corner, lift), end];
 }
 

@@ -6,7 +6,8 @@ import { html, render } from 'lit-html';
 import { findPartitions } from '../../core/model/partitions.js';
 import { animate } from './animation.js';
 import { withNamedCounts } from './counts.js';
-import { knowsCommit, shownVote } from './knowledge.js';
+import { commitIndexOf, shownVote } from './knowledge.js';
+import { findCopies, hasPointer } from './pointers.js';
 import { newPairs } from './store-changes.js';
 import { pairText } from './store-shapes.js';
 import { tableTexts } from './texts.js';
@@ -27,13 +28,16 @@ const MAX_PAIRS = 12;
 class Describer {
   #epochWord;
   #translate;
+  #commitWords;
   words;
 
   /**
    * @param {string} epochWord `term` in Raft
+   * @param {Frame['commitWords']} commitWords
    * @param {Language} language
    */
-  constructor(epochWord, { tag, translate }) {
+  constructor(epochWord, commitWords, { tag, translate }) {
+    this.#commitWords = commitWords;
     this.#epochWord = translate(epochWord);
     this.#translate = translate;
     this.words = tableTexts(tag);
@@ -76,18 +80,74 @@ class Describer {
    * `1: x=7, term 1, committed`
    *
    * @param {Entry} entry
-   * @param {boolean | undefined} isKnown whether its node takes it to be committed
    */
-  entryText({ index, text, epoch, isCommitted, isRefused, retry }, isKnown) {
+  entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
     const { words } = this;
     const parts = [`${index}: ${text}`];
     if (epoch.text) parts.push(`${this.#epochWord} ${epoch.text}`);
+    if (isCommitted !== undefined) parts.push(this.#commitWord(isCommitted ? 'committed' : 'uncommitted'));
     if (isRefused) parts.push(words.refused);
-    else if (isCommitted !== undefined) parts.push(isCommitted ? words.committed : words.notCommitted);
-    if (isCommitted && isKnown === false) parts.push(words.unaware);
-    if (!isCommitted && isKnown) parts.push(words.believed);
     if (retry) parts.push(this.#describeRetry(retry));
-    return parts.join(', ');
+    return parts.filter(Boolean).join(', ');
+  }
+
+  /**
+   * Empty if the protocol commits nothing.
+   *
+   * @param {keyof import('./frame.js').CommitWords} name
+   */
+  #commitWord(name) {
+    return this.#commitWords ? this.#translate(this.#commitWords[name]) : '';
+  }
+
+  /** The heading of the column for `commitIndexText`. */
+  get commitHeading() {
+    return this.#commitWord('index');
+  }
+
+  /**
+   * `3`, or `0, although its entries up to 3 are committed`
+   *
+   * @param {FrameNode} node
+   */
+  commitIndexText(node) {
+    const index = commitIndexOf(node);
+    if (!index) return this.words.none;
+    const { known, held } = index;
+    return known < held ? this.words.behind(known, held, this.#commitWord('committed')) : String(known);
+  }
+
+  /**
+   * What the scene points at when it ends, with one sentence for each pointer.
+   *
+   * @param {Frame} end
+   * @param {Frame[]} frames of the scene
+   */
+  describePointers({ pointers = [], nodes }, frames) {
+    const { pointing } = this.words;
+    const namesOf = (/** @type {string[]} */ ids) =>
+      ids.map((id) => nodes.find((node) => node.id === id)?.name ?? id).join(', ');
+    return pointers.map((pointer) => {
+      const { kind, first = 0, last = first, indexes = {} } = pointer;
+      const names = namesOf(pointer.nodes);
+      switch (kind) {
+        case 'entries':
+          return pointing.entries(first, last, names);
+        case 'copies': {
+          const origin = frames.find((frame) => hasPointer(frame, pointer)) ?? frames[0];
+          const { holders, total } = findCopies(pointer, origin, nodes);
+          return pointing.copies(first, holders.length, total, namesOf(holders));
+        }
+        case 'servers':
+          return pointing.servers(names);
+        case 'stores':
+          return pointing.stores(names);
+        case 'commitIndex':
+          return pointing.commitIndex(this.commitHeading, names);
+        default:
+          return pointing.indexes(kind, names, Object.entries(indexes));
+      }
+    });
   }
 
   /** @param {NonNullable<Entry['retry']>} retry */
@@ -110,7 +170,7 @@ class Describer {
     // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
     const lastOmitted = entries.length > 0 ? entries[0].index - 1 : last;
     if (lastOmitted >= first) parts.push(words.earlier(lastOmitted));
-    for (const entry of entries) parts.push(this.entryText(entry, knowsCommit(node, entry.index)));
+    for (const entry of entries) parts.push(this.entryText(entry));
     if (incoming) parts.push(words.incoming(incoming.percent));
     return parts.join('; ') || words.empty;
   }
@@ -122,7 +182,7 @@ class Describer {
    */
   storeOf({ store, omittedKeys, entries }) {
     const { words } = this;
-    if (!store) return words.noStore;
+    if (!store) return words.none;
     const keys = entries.map(({ key }) => key);
     const newestFirst = [...store].sort((a, b) => keys.lastIndexOf(b.key) - keys.lastIndexOf(a.key));
     return this.#listPairs(store.length > MAX_PAIRS ? newestFirst : store, omittedKeys) || words.empty;
@@ -258,7 +318,8 @@ class Describer {
     for (const entry of after.entries) {
       const old = oldEntries.get(keyOf(entry));
       if (!old) changes.push(words.added(entry.index, entry.text));
-      else if (entry.isCommitted && !old.isCommitted) changes.push(words.nowCommitted(entry.index, entry.text));
+      else if (entry.isCommitted && !old.isCommitted)
+        changes.push(words.nowCommitted(entry.index, entry.text, this.#commitWord('committed')));
     }
     if (after.isUp && before.store && after.store) changes.push(...this.#storeChanges(before.store, after.store));
     return changes.join('; ') || words.nothing;
@@ -309,21 +370,25 @@ function shownAfter(frames, hidden) {
  * @param {{ hidden?: Hidden, keptAnswers?: string[] }} [how]
  */
 export function describeScene(frames, epochWord, language, { hidden = 'nothing', keptAnswers = [] } = {}) {
-  const describer = new Describer(epochWord, language);
+  const describer = new Describer(epochWord, frames[frames.length - 1].commitWords, language);
   const start = shownAfter(frames.slice(0, 1), hidden);
   const end = shownAfter(frames, hidden);
 
   const { words } = describer;
   const hasStores = end.nodes.some(({ store }) => store);
+  const hasCommitIndexes = end.commitWords && end.nodes.some(({ commitIndex }) => commitIndex !== undefined);
   const headings = [words.node, words.state, words.log, words.changes];
+  if (hasCommitIndexes) headings.push(describer.commitHeading);
   if (hasStores) headings.push(words.store);
   const rows = end.nodes.map((node) => {
     const before = start.nodes.find(({ id }) => id === node.id);
     const cells = [node.name, describer.stateOf(node), describer.logOf(node), describer.changesOf(before, node)];
-    return hasStores ? [...cells, describer.storeOf(node)] : cells;
+    if (hasCommitIndexes) cells.push(describer.commitIndexText(node));
+    if (hasStores) cells.push(describer.storeOf(node));
+    return cells;
   });
 
-  const sentences = describer.sentencesOf(start, end, keptAnswers);
+  const sentences = [...describer.describePointers(end, frames), ...describer.sentencesOf(start, end, keptAnswers)];
   if (hidesVerdicts(hidden)) sentences.unshift(hidden === 'verdicts' ? words.hidesVerdicts : words.hidesRoles);
   return { words, headings, rows, sentences };
 }

@@ -174,14 +174,17 @@ export function drawTick(tick) {
   ];
 }
 
+/** @typedef {{ name: string, index: number }} NotedIndex a leader's nextIndex or matchIndex for a node */
+
 /**
  * What says more about a follower than its role does, from long to short. None if there is no such news.
  *
- * @param {Pick<FrameNode, 'vote' | 'repair'>} node
+ * @param {{ vote?: string, noted?: NotedIndex }} news
  * @param {Pen} pen
  */
-function newsTexts({ vote, repair }, pen) {
-  if (repair) return [`nextIndex ${repair.next}`, `next ${repair.next}`, `▸${repair.next}`];
+function newsTexts({ vote, noted }, pen) {
+  if (noted?.name === 'nextIndex') return [`nextIndex ${noted.index}`, `next ${noted.index}`, `▸${noted.index}`];
+  if (noted) return [`matchIndex ${noted.index}`, `match ${noted.index}`, `=${noted.index}`];
   if (vote) return [say(pen, `voted ${vote}`), say(pen, `for ${vote}`), `✓${vote}`];
   return [];
 }
@@ -189,14 +192,14 @@ function newsTexts({ vote, repair }, pen) {
 /**
  * The role of a node, from the rim of its head downwards.
  *
- * @param {FrameNode} node with a vote only if that is to be shown
+ * @param {FrameNode & { noted?: NotedIndex }} node with a vote only if that is to be shown
  * @param {number} width of the column
  * @param {Pen} pen
  */
-export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, repair }, width, pen) {
+export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, noted }, width, pen) {
   const place = { y: 2 + smallSize(pen) / 2, width };
   const isUsual = isUp && !isPaused && mark === 'plain';
-  const news = isUsual ? newsTexts({ vote, repair }, pen) : [];
+  const news = isUsual ? newsTexts({ vote, noted }, pen) : [];
   if (news.length > 0) return label('role news', [...news, ''], place, pen);
 
   let state = role;

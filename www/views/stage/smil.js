@@ -57,10 +57,9 @@ function visibility({ spans }, total) {
  *
  * @param {Piece} piece
  * @param {number} total milliseconds until everything repeats
- * @param {string} mask the ID of the mask in the shape of the ground
  * @returns {string}
  */
-export function drawPiece(piece, total, mask) {
+export function drawPiece(piece, total) {
   const { mark, shapes, tracks } = piece;
   const trackOf = (/** @type {string} */ name) => tracks.get(name) ?? [];
   const moves = (/** @type {string} */ name) => trackOf(name).length > 1;
@@ -93,7 +92,5 @@ export function drawPiece(piece, total, mask) {
     transform: transforms.map((name) => `${name}(${firstValue(name)})`).join(' '),
     opacity: firstValue('opacity') === '1' ? undefined : firstValue('opacity'),
   };
-  const drawn = element('g', attributes, content.join(''));
-  // Only the part of a rising entry that is in the ground is visible.
-  return mark.classes.includes('rising') ? `<g mask="url(#${mask})">${drawn}</g>` : drawn;
+  return element('g', attributes, content.join(''));
 }

@@ -49,7 +49,7 @@ import { animationEvidence, evidenceLabel, frameEvidence, hidesVerdicts } from '
 /** A figure that is hidden has no size, but the next scene still asks where its messages are. */
 const DEFAULT_ROOM = { width: 800, height: 450, top: 0, bottom: 0 };
 
-/** Makes the IDs of the clip paths unique in a page with several stages. */
+/** Makes the IDs of the layers unique in a page with several stages. */
 let stageCount = 0;
 
 /**
@@ -69,9 +69,6 @@ export class Stage {
   #svg;
   /** @type {SvgRenderer<Mark>} */
   #renderer;
-  #clipId = `stage-ground-${(stageCount += 1)}`;
-  /** The outline of the ground, inside the clip path. */
-  #ground = createSvg('path', {});
   #epochWord = '';
   /** @type {Frame[]} */
   #frames = [];
@@ -117,7 +114,7 @@ export class Stage {
       layers: LAYERS,
       classPrefix: 'stage-',
       readLayers: handlers.labelOf && ['heads', 'clients', 'messages', 'entries'],
-      definition: createSvg('clipPath', { id: this.#clipId }, this.#ground),
+      definition: createSvg('g', { id: `stage-${(stageCount += 1)}` }),
       onCreate: (element, mark) => this.#setUp(element, mark),
       onChange: (element, mark) => this.#setName(element, mark),
     });
@@ -236,7 +233,6 @@ export class Stage {
     }
     const picture = drawPicture(animation, time, layout, this.#pictureOptions());
     const focused = this.#focusedMark();
-    updateAttribute(this.#ground, 'd', picture.ground);
     this.#renderer.render(picture.marks, this.#size);
     if (!this.#handlers.labelOf) return;
     this.#updateTabStops();
@@ -351,19 +347,13 @@ export class Stage {
    * @param {SVGElement} element
    * @param {Mark} mark
    */
-  #setUp(element, { thing, classes, layer }) {
+  #setUp(element, { thing }) {
     if (thing && this.#handlers.labelOf) {
       element.setAttribute('role', 'button');
       // The Tab key goes from node to node; see also `#updateTabStops`. The up and down keys reach everything.
       element.setAttribute('tabindex', thing.kind === 'node' ? '0' : '-1');
     } else {
       element.setAttribute('aria-hidden', 'true');
-    }
-    // Only a part of a rising entry is in the ground. The clip path has the coordinates of the whole picture, so it
-    // goes on a wrapper that the entry's transform does not move.
-    if (classes.includes('rising')) {
-      const wrapper = createSvg('g', { 'clip-path': `url(#${this.#clipId})` }, element);
-      this.#renderer.layers[layer].append(wrapper);
     }
   }
 

@@ -1,4 +1,4 @@
-// The mark of a key-value store: a strip with as many pairs as fit. Its origin is the middle of its upper edge.
+// The mark of a key-value store: a strip whose pairs wrap before any is left out. Its origin is the middle of its upper edge.
 
 import { ENTRY_CORNER } from './log-shapes.js';
 import { BASELINE, fit, label, round, say, sayWord, smallSize, textAt, textWidth } from './text.js';
@@ -8,7 +8,7 @@ import { BASELINE, fit, label, round, say, sayWord, smallSize, textAt, textWidth
 /** @typedef {import('./text.js').Pen} Pen */
 /** @typedef {{ pairs: Pair[], size: number }} Store the pairs that are known, and the number of all */
 /** @typedef {{ width: number, height: number, lines: number }} Strip its size in units, and its lines of text */
-/** @typedef {{ text: string, key?: string }} Word a pair, or the number of those that are left out */
+/** @typedef {{ text: string, key?: string }} Word a pair with its key, a timestamp, or a note */
 
 // Lengths as multiples of the size of the text.
 const LINE_HEIGHT = 1.25;
@@ -25,7 +25,13 @@ const HIGHLIGHT_GAP = 0.4;
 export const stripHeight = (lines, pen) => (lines * LINE_HEIGHT + PADDING) * smallSize(pen);
 
 /** @param {Pair} pair */
-export const pairText = ({ key, value }) => `${key}=${value}`;
+export const pairText = ({ key, value, stamp }) => (stamp ? `${key}=${value} @${stamp}` : `${key}=${value}`);
+
+/**
+ * @param {import('./frame.js').FrameNode} node
+ * @returns {Store | undefined}
+ */
+export const storeOf = ({ store, omittedKeys = 0 }) => store && { pairs: store, size: store.length + omittedKeys };
 
 /**
  * @param {string} className
@@ -44,82 +50,102 @@ export const drawStrip = (className, { width, height }) => [
 const lineWidth = (words, size) => words.reduce((sum, { text }) => sum + textWidth(text, size) + WORD_GAP * size, 0);
 
 /**
- * Breaks words into the lines of a strip.
+ * The key gives way first, because it is the values that tell two stores apart.
  *
- * @param {Word[]} words
- * @param {Strip} strip
+ * @param {Pair} pair
+ * @param {number} width
+ * @param {number} size
+ * @returns {string | undefined} undefined if it would end before the equals sign
+ */
+function fitPair({ key, value }, width, size) {
+  const whole = `${key}=${value}`;
+  if (textWidth(whole, size) <= width) return whole;
+
+  const keyWidth = Math.max(width - textWidth(`=${value}`, size), width / 3);
+  const start = `${fit([key], size, keyWidth, { min: size }).text || '…'}=`;
+  const { text } = fit([start + value], size, width, { min: size });
+  return text.startsWith(start) ? text : undefined;
+}
+
+/**
+ * Breaks pairs into lines. A pair with a timestamp starts a line, so that it is clear whose timestamp that is.
+ *
+ * @param {Pair[]} pairs
+ * @param {Omit<Strip, 'height'>} strip
  * @param {number} size
  * @returns {Word[][] | undefined} undefined if they don't fit
  */
-function wrap(words, strip, size) {
+function wrap(pairs, { width, lines: maxLines }, size) {
   /** @type {Word[][]} */
   const lines = [];
-  for (const word of words) {
+  const append = (/** @type {Word} */ word) => {
     const line = lines.at(-1);
-    if (line && lineWidth([...line, word], size) <= strip.width) line.push(word);
-    else if (lines.length < strip.lines && lineWidth([word], size) <= strip.width) lines.push([word]);
-    else return undefined;
+    if (line && lineWidth([...line, word], size) <= width) line.push(word);
+    else lines.push([word]);
+  };
+  const wordWidth = width - WORD_GAP * size;
+  for (const pair of pairs) {
+    const text = fitPair(pair, wordWidth, size);
+    if (!text) return undefined;
+    if (pair.stamp) {
+      lines.push([{ text, key: pair.key }]);
+      append({ text: fit([`@${pair.stamp}`], size, wordWidth, { min: size }).text });
+    } else {
+      append({ text, key: pair.key });
+    }
+    if (lines.length > maxLines) return undefined;
   }
   return lines;
 }
 
 /**
- * The words for some pairs of a store. They keep the store's order, so that equal stores look alike.
+ * How many lines a store needs to show all its pairs, up to a limit.
  *
  * @param {Store} store
- * @param {Pair[]} shown
- * @returns {Word[]}
- */
-function wordsOf({ pairs, size }, shown) {
-  const words = pairs.filter((pair) => shown.includes(pair)).map((pair) => ({ key: pair.key, text: pairText(pair) }));
-  const omitted = size - shown.length;
-  return omitted > 0 ? [...words, { text: `+${omitted}` }] : words;
-}
-
-/**
- * The key gives way first, because it is the values that tell two stores apart.
- *
- * @param {Pair} pair
  * @param {number} width
- * @param {Pen} pen
- * @returns {string | undefined} undefined if it would end before the equals sign
+ * @param {number} maxLines
+ * @param {{ min: number }} pen
  */
-function shortenPair({ key, value }, width, pen) {
-  const size = pen.min ?? 0;
-  const keyWidth = Math.max(width - textWidth(`=${value}`, size), width / 3);
-  const start = `${fit([key], size, keyWidth, pen).text || '…'}=`;
-  const { text } = fit([start + value], size, width, pen);
-  return text.startsWith(start) ? text : undefined;
+export function linesForStore({ pairs, size }, width, maxLines, { min }) {
+  const lines = pairs.length === size ? wrap(pairs, { width, lines: maxLines }, min) : undefined;
+  return lines ? Math.max(1, lines.length) : maxLines;
 }
 
 /**
- * Fills a strip with the most important pairs.
+ * Fills a strip with all pairs, or else with the most important ones, and a line that counts the others. The pairs keep
+ * the store's order, so that equal stores look alike.
  *
  * @param {Store} store
  * @param {string[]} importantKeys the most important one first
  * @param {Strip} strip
  * @param {Pen} pen
- * @returns {Word[][] | undefined} lines of the smallest text; undefined if not even one key fits
+ * @returns {Word[][] | undefined} lines of the smallest text; undefined if not even one pair fits
  */
 function chooseLines(store, importantKeys, strip, pen) {
+  const { pairs } = store;
   const size = pen.min ?? 0;
-  const important = importantKeys.flatMap((key) => store.pairs.find((pair) => pair.key === key) ?? []);
-  const ranked = [...new Set([...important, ...store.pairs])];
-  if (ranked.length === 0) return undefined;
+  const whole = pairs.length === store.size ? wrap(pairs, strip, size) : undefined;
+  if (whole) return whole;
 
+  const important = importantKeys.flatMap((key) => pairs.find((pair) => pair.key === key) ?? []);
+  const ranked = [...new Set([...important, ...pairs])];
+  const aboveNote = { ...strip, lines: strip.lines - 1 };
   let best;
   for (let count = 1; count <= ranked.length; count++) {
-    const lines = wrap(wordsOf(store, ranked.slice(0, count)), strip, size);
+    const chosen = ranked.slice(0, count);
+    const lines = wrap(
+      pairs.filter((pair) => chosen.includes(pair)),
+      aboveNote,
+      size,
+    );
     if (!lines) break;
-    best = lines;
+    best = { lines, omitted: store.size - count };
   }
-  if (best) return best;
+  if (!best) return undefined;
 
-  // Even a single pair is too long.
-  const [first, ...rest] = wordsOf(store, [ranked[0]]);
-  const taken = WORD_GAP * size + (strip.lines > 1 ? 0 : lineWidth(rest, size));
-  const text = shortenPair(ranked[0], strip.width - taken, pen);
-  return text ? wrap([{ ...first, text }, ...rest], strip, size) : undefined;
+  const { lines, omitted } = best;
+  const notes = [say(pen, omitted === 1 ? '1 more key' : `${omitted} more keys`), say(pen, `${omitted} more`), '…'];
+  return [...lines, [{ text: fit(notes, size, strip.width - WORD_GAP * size, pen).text }]];
 }
 
 /**
@@ -145,7 +171,8 @@ function drawLine(words, { y, size }, changedKeys) {
       };
       shapes.push(['rect', { class: 'store-change', ...box }]);
     }
-    const className = isChanged ? 'store-text changed' : 'store-text';
+    const pairClass = isChanged ? 'store-text changed' : 'store-text';
+    const className = word.key === undefined ? 'store-note' : pairClass;
     shapes.push(textAt(className, word.text, left + width / 2, y + BASELINE * size, size));
     left += width;
   }
@@ -169,7 +196,7 @@ export function drawStore(store, keys, strip, pen) {
   if (store.size === 0) return withNote([sayWord(pen, 'empty')]);
 
   const lines = chooseLines(store, keys.important, strip, pen);
-  if (!lines) return withNote([say(pen, store.size === 1 ? '1 key' : `${store.size} keys`), `+${store.size}`]);
+  if (!lines) return withNote([say(pen, store.size === 1 ? '1 key' : `${store.size} keys`), '…']);
 
   const size = Math.min(smallSize(pen), ...lines.map((words) => width / lineWidth(words, 1)));
   const texts = lines.flatMap((words, at) => {

@@ -99,7 +99,7 @@ function shorten(text, size, width) {
  * @param {string[]} texts from long to short; an empty one at the end makes the text optional
  * @param {number} size the wanted one
  * @param {number} width
- * @param {Pen} pen
+ * @param {Pick<Pen, 'min'>} pen
  */
 export function fit(texts, size, width, { min = 0 }) {
   const firstThatFits = (/** @type {number} */ fontSize) => texts.find((text) => textWidth(text, fontSize) <= width);
@@ -120,6 +120,24 @@ export function fit(texts, size, width, { min = 0 }) {
 export function label(className, texts, { x = 0, y = 0, size = SMALL_TEXT, width }, pen) {
   const found = fit(texts, size, width, pen);
   return found.text ? [textAt(className, found.text, x, y + BASELINE * found.size, found.size)] : [];
+}
+
+/**
+ * Breaks a text into lines at its spaces. A word that is too long for a line is cut.
+ *
+ * @param {string} text
+ * @param {number} size
+ * @param {number} width
+ */
+export function wrapText(text, size, width) {
+  /** @type {string[]} */
+  const lines = [];
+  for (const word of text.split(' ')) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    else lines.push(fit([word], size, width, { min: size }).text);
+  }
+  return lines;
 }
 
 /**

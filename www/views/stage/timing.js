@@ -32,16 +32,18 @@ export const FULL_COUNT_MS = 600;
 export const FALL_MS = 300;
 /** From the start of that fall until anything may follow from it. */
 export const APPEND_MS = 430;
-/** The ground rises around an entry that is committed. */
-export const RISE_MS = 700;
+/** The copies of an entry flash when it is committed. */
+export const COMMIT_MS = 700;
 /** From striking out an overwritten entry until its replacement appears. */
 export const OVERWRITE_MS = 750;
+/** The frame of a pointer fades in. A scene rests at least this long after its last step. */
+export const POINTER_MS = PAUSE_MS;
 /** Entries fuse into a snapshot. */
 export const FUSE_MS = 700;
 
 /** Columns slide to their new places, when the partitions change or a node is added. */
 export const SLIDE_MS = 900;
-/** A canyon opens between partitions and its wall appears, after the columns have slid apart. */
+/** A wall appears in the canyon between partitions, after the columns have slid apart. */
 export const CANYON_OPENING_MS = 800;
-/** A canyon closes, before the columns slide together. */
+/** A wall fades, before the columns slide together. */
 export const CANYON_CLOSING_MS = 700;

@@ -3,7 +3,8 @@
 // A verdict states what follows from the rules: that an entry is committed or not, how many votes are enough, that a
 // leader has lost its majority, that a guarantee is broken. Evidence is what the rules are applied to: logs, epochs,
 // roles, messages, the answers that a node or a client has received, cut links and crashes. What a single node
-// has concluded counts as a verdict, too: its commitIndex, its store, its vote, and a leader's nextIndex.
+// has concluded counts as a verdict, too: its commitIndex, its store, its vote, and a leader's nextIndex. So does
+// what a scene points at, since an author points at the reason for the answer.
 //
 // A hidden verdict is a missing field, so whatever draws or words a scene cannot give it away by accident.
 
@@ -99,7 +100,7 @@ export function frameEvidence(frame, hidden) {
   const nodes = frame.nodes.map((node) => nodeEvidence(node, hidden, { hasLogs }));
   if (hidden === 'thresholds') return { ...frame, nodes };
   // The leader would be the one without an election timer.
-  return { ...frame, committed: 0, nodes, timers: hidden === 'verdicts' ? frame.timers : {} };
+  return { ...frame, committed: 0, pointers: undefined, nodes, timers: hidden === 'verdicts' ? frame.timers : {} };
 }
 
 /**
@@ -127,7 +128,8 @@ export function animationEvidence(animation, hidden) {
     refusedAt: Infinity,
   }));
   const timers = hidden === 'verdicts' ? animation.timers : new Map();
-  return { ...animation, nodes, entries, timers, hidesVerdicts: true };
+  const frames = animation.frames.map(({ at, value }) => ({ at, value: { ...value, pointers: undefined } }));
+  return { ...animation, frames, nodes, entries, timers, hidesVerdicts: true };
 }
 
 /**

@@ -8,7 +8,7 @@ export const texts = {
   log: 'Log',
   changes: 'Neu in dieser Szene',
   store: 'Key-Value-Speicher',
-  noStore: 'keiner',
+  none: 'keiner',
   more: (count) => `und ${count} mehr`,
   applied: (pairs) => `sein Speicher enthält jetzt ${pairs}`,
   deleted: (pairs) => `sein Speicher enthält ${pairs} nicht mehr`,
@@ -23,11 +23,8 @@ export const texts = {
   hidesVerdicts:
     'Bis die Frage beantwortet ist, verrät die Abbildung nicht, was bestätigt ist und wer eine Mehrheit hat.',
   hidesRoles: 'Bis die Frage beantwortet ist, verrät die Abbildung nicht, wer führt und was bestätigt ist.',
-  committed: 'bestätigt',
-  notCommitted: 'nicht bestätigt',
-  unaware: 'was dieser Server nicht weiß',
-  believed: 'obwohl dieser Server ihn für bestätigt hält',
-  refused: 'bestätigt, aber vom Speicher abgelehnt',
+  behind: (known, held, committed) => `${known}, obwohl sein Log bis Eintrag ${held} ${committed} ist`,
+  refused: 'aber vom Speicher abgelehnt',
   retry: (first) => `eine Wiederholung der Anfrage in Eintrag ${first}`,
   skipped: (first) => `eine Wiederholung der Anfrage in Eintrag ${first}, die nur einmal wirkt`,
   repeated: (first) => `eine Wiederholung der Anfrage in Eintrag ${first}, die ohne Sitzung erneut ausgeführt wird`,
@@ -43,7 +40,7 @@ export const texts = {
   was: (state) => `vorher: ${state}`,
   added: (index, text) => `Eintrag ${index}, ${text}, ist neu`,
   removed: (index, text) => `Eintrag ${index}, ${text}, ist weg`,
-  nowCommitted: (index, text) => `Eintrag ${index}, ${text}, ist bestätigt`,
+  nowCommitted: (index, text, committed) => `Eintrag ${index}, ${text}, ist ${committed}`,
   split: (groups) => `Das Netz ist getrennt: ${groups.map((ids) => ids.join(', ')).join(' | ')}.`,
   waits: (client, request) => `Client ${client} wartet auf eine Antwort auf ${request}.`,
   reads: (client, key) => `Client ${client} wartet auf den Wert von ${key}.`,
@@ -54,4 +51,15 @@ export const texts = {
     return `Von den ${isOld ? 'alten' : 'neuen'} Wählern (${voters.join(' ')}) hat ${name} ${granted.length}${needs}.`;
   },
   timers: (list) => `So viel ist von den Wahl-Timern übrig: ${list}.`,
+  pointing: {
+    entries: (first, last, names) =>
+      `Die Szene zeigt auf ${first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`} bei ${names}.`,
+    copies: (index, count, total, names) =>
+      `Die Szene zeigt auf die Kopien von Eintrag ${index}, auf ${count} von ${total} Servern${names && `: ${names}`}.`,
+    servers: (names) => `Die Szene zeigt auf ${names}.`,
+    stores: (names) => `Die Szene zeigt auf den Speicher von ${names}.`,
+    commitIndex: (word, names) => `Die Szene zeigt auf den Wert „${word}“ von ${names}.`,
+    indexes: (word, leader, indexes) =>
+      `Die Szene zeigt auf den ${word} bei ${leader}: ${indexes.map(([id, index]) => `${index} für ${id}`).join(', ')}.`,
+  },
 };

@@ -7,7 +7,7 @@ export const texts = {
   log: 'Log',
   changes: 'New in this scene',
   store: 'Key-value store',
-  noStore: 'none',
+  none: 'none',
   more: (/** @type {number} */ count) => `and ${count} more`,
   applied: (/** @type {string} */ pairs) => `its store now has ${pairs}`,
   deleted: (/** @type {string} */ pairs) => `its store no longer has ${pairs}`,
@@ -22,11 +22,9 @@ export const texts = {
   copiesOf: (/** @type {number} */ granted, /** @type {number} */ voters) => `knows of ${granted} of ${voters} copies`,
   hidesVerdicts: 'Until the question is answered, the figure does not say what is committed or who has a majority.',
   hidesRoles: 'Until the question is answered, the figure does not say who leads or what is committed.',
-  committed: 'committed',
-  notCommitted: 'not committed',
-  unaware: 'which this server does not know',
-  believed: 'although this server believes it is',
-  refused: 'committed, but the store refused it',
+  /** @type {(known: number, held: number, committed: string) => string} */
+  behind: (known, held, committed) => `${known}, although its log is ${committed} up to entry ${held}`,
+  refused: 'but the store refused it',
   retry: (/** @type {number} */ first) => `a retry of the request in entry ${first}`,
   skipped: (/** @type {number} */ first) => `a retry of the request in entry ${first}, which takes effect only once`,
   repeated: (/** @type {number} */ first) =>
@@ -44,7 +42,8 @@ export const texts = {
   was: (/** @type {string} */ state) => `before: ${state}`,
   added: (/** @type {number} */ index, /** @type {string} */ text) => `entry ${index}, ${text}, is new`,
   removed: (/** @type {number} */ index, /** @type {string} */ text) => `entry ${index}, ${text}, is gone`,
-  nowCommitted: (/** @type {number} */ index, /** @type {string} */ text) => `entry ${index}, ${text}, is committed`,
+  /** @type {(index: number, text: string, committed: string) => string} */
+  nowCommitted: (index, text, committed) => `entry ${index}, ${text}, is ${committed}`,
   split: (/** @type {string[][]} */ groups) =>
     `The network is split: ${groups.map((ids) => ids.join(', ')).join(' | ')}.`,
   waits: (/** @type {string} */ client, /** @type {string} */ request) =>
@@ -60,4 +59,19 @@ export const texts = {
     return `Of the ${isOld ? 'old' : 'new'} voters (${voters.join(' ')}), ${name} has ${granted.length}${needs}.`;
   },
   timers: (/** @type {string} */ list) => `Time left on the election timers: ${list}.`,
+  pointing: {
+    /** @type {(first: number, last: number, names: string) => string} */
+    entries: (first, last, names) =>
+      `The scene points at ${first === last ? `entry ${first}` : `entries ${first} to ${last}`} on ${names}.`,
+    /** @type {(index: number, count: number, total: number, names: string) => string} */
+    copies: (index, count, total, names) =>
+      `The scene points at the copies of entry ${index}, on ${count} of ${total} servers${names && `: ${names}`}.`,
+    servers: (/** @type {string} */ names) => `The scene points at ${names}.`,
+    stores: (/** @type {string} */ names) => `The scene points at the store of ${names}.`,
+    /** @type {(word: string, names: string) => string} */
+    commitIndex: (word, names) => `The scene points at the ${word} of ${names}.`,
+    /** @type {(word: string, leader: string, indexes: [string, number][]) => string} */
+    indexes: (word, leader, indexes) =>
+      `The scene points at ${leader}’s ${word}: ${indexes.map(([id, index]) => `${index} for ${id}`).join(', ')}.`,
+  },
 };

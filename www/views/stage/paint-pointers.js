@@ -1,0 +1,214 @@
+// Frames what a scene points at. Dimming the rest would not do, because a faded log means a crashed node.
+
+import { middleOf } from './layout-foot.js';
+import { rowY } from './layout.js';
+import { drawPointerFrame, drawTag, tagSize } from './pointer-shapes.js';
+import { findCopies, hasPointer } from './pointers.js';
+import { SMALL_TEXT, round, say, smallSize } from './text.js';
+import { POINTER_MS } from './timing.js';
+
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./frame.js').FramePointer} FramePointer */
+/** @typedef {{ top: number, bottom: number }} Span in pixels */
+/** @typedef {Span & { left: number, right: number }} Area */
+
+// Lengths in units.
+/** From an entry or a store to its frame. */
+const PADDING = 0.6;
+/** From the rim of a head to its frame: above a crown, above a timer, and the room below it for the role. */
+const ABOVE_CROWN = 9.6;
+const ABOVE_TIMER = 2.6;
+const AROUND_ROLE = 3.2;
+
+/** Columns closer than this many column widths have no wall between them, and can share a frame. */
+const NEIGHBOR_DISTANCE = 1.01;
+
+/**
+ * @param {Canvas} canvas
+ * @returns {boolean} whether a tag has taken the line below the columns
+ */
+export function paintPointers(canvas) {
+  let hasTag = false;
+  let hasTagBelow = false;
+  for (const [number, pointer] of (canvas.frame.pointers ?? []).entries()) {
+    const origin = canvas.animation.frames.find(({ value }) => hasPointer(value, pointer));
+    if (!origin) continue;
+    const opacity = round(canvas.shareOf(origin.at, POINTER_MS));
+    const copies =
+      pointer.kind === 'copies' ? findCopies(pointer, origin.value, [...canvas.nodes.values()]) : undefined;
+    const ids = copies?.holders ?? (pointer.indexes ? Object.keys(pointer.indexes) : pointer.nodes);
+    const areas = joinNeighbors(canvas, ids, (node) => spanOf(canvas, pointer, node));
+    for (const [at, area] of areas.entries()) paintFrame(canvas, `frame ${number} ${at}`, area, opacity);
+
+    if (!copies || areas.length === 0 || hasTag) continue;
+    hasTag = true;
+    const tally = { text: `on ${copies.holders.length} of ${copies.total} servers`, opacity };
+    hasTagBelow = !paintTagAbove(canvas, areas, tally) && paintTagBelow(canvas, pointer, tally);
+  }
+  return hasTagBelow;
+}
+
+/**
+ * The lower edge of the texts below a head.
+ *
+ * @param {Canvas} canvas
+ * @param {FrameNode} node
+ */
+function statusBottom({ layout, pen, bandOwner }, { counts }) {
+  const { headY, radius, statusHeight, configurationHeight, u } = layout;
+  const hasCount = counts.length > 0 || bandOwner !== undefined;
+  return headY + radius + (hasCount ? statusHeight : (AROUND_ROLE + smallSize(pen) + configurationHeight) * u);
+}
+
+/**
+ * The part of a column that a pointer means. Undefined if there is nothing to see.
+ *
+ * @param {Canvas} canvas
+ * @param {FramePointer} pointer
+ * @param {FrameNode} node
+ * @returns {Span | undefined}
+ */
+function spanOf(canvas, { kind, first = 0, last = first, indexes = {} }, node) {
+  const { foot, headY, radius, u } = canvas.layout;
+  switch (kind) {
+    case 'servers': {
+      const hasCrown = node.isUp && ['crown', 'seeking'].includes(node.mark);
+      return { top: headY - radius - (hasCrown ? ABOVE_CROWN : ABOVE_TIMER) * u, bottom: statusBottom(canvas, node) };
+    }
+    case 'stores':
+      return node.store && { top: foot.store.y, bottom: foot.store.y + foot.store.height };
+    case 'commitIndex':
+      if (node.commitIndex === undefined) return undefined;
+      return { top: foot.commitIndex.y, bottom: foot.commitIndex.y + foot.commitIndex.height };
+    case 'nextIndex':
+      return spanOfRows(canvas, node, indexes[node.id], indexes[node.id]);
+    case 'matchIndex':
+      return spanOfRows(canvas, node, 1, indexes[node.id]);
+    default:
+      return spanOfRows(canvas, node, first, last);
+  }
+}
+
+/**
+ * Those of some rows that are in sight.
+ *
+ * @param {Canvas} canvas
+ * @param {FrameNode} node
+ * @param {number} first
+ * @param {number} last
+ * @returns {Span | undefined}
+ */
+function spanOfRows(canvas, node, first, last) {
+  const { layout } = canvas;
+  if (last < layout.firstRow) return undefined;
+  // A nextIndex can be above all logs, where the row may be cut short by the role.
+  const top = Math.max(rowY(layout, last), statusBottom(canvas, node));
+  const bottom = Math.min(rowY(layout, first - 1), layout.floor);
+  return bottom > top ? { top, bottom } : undefined;
+}
+
+/**
+ * One area for each run of neighboring columns that have the same span.
+ *
+ * @param {Canvas} canvas
+ * @param {string[]} ids
+ * @param {(node: FrameNode) => Span | undefined} spanOfNode
+ * @returns {Area[]}
+ */
+function joinNeighbors({ layout, heads, nodes }, ids, spanOfNode) {
+  const halfWidth = layout.blockWidth / 2 + PADDING * layout.u;
+  const columns = [...heads].filter(([id]) => ids.includes(id)).sort(([, a], [, b]) => a.x - b.x);
+  /** @type {Area[]} */
+  const areas = [];
+  for (const [id, { x }] of columns) {
+    const node = nodes.get(id);
+    const span = node && spanOfNode(node);
+    if (!span) continue;
+    const before = areas.at(-1);
+    const isNeighbor = before && x + halfWidth - before.right <= NEIGHBOR_DISTANCE * layout.columnWidth;
+    if (isNeighbor && before.top === span.top && before.bottom === span.bottom) before.right = x + halfWidth;
+    else areas.push({ ...span, left: x - halfWidth, right: x + halfWidth });
+  }
+  return areas;
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Area} area
+ * @param {number} opacity
+ */
+function paintFrame(canvas, key, { left, right, top, bottom }, opacity) {
+  // Like text, the line must not get too thin where a unit is small.
+  const scale = smallSize(canvas.pen) / SMALL_TEXT;
+  const box = { x: 0, y: 0, width: canvas.units((right - left) / scale), height: canvas.units((bottom - top) / scale) };
+  canvas.add({
+    key,
+    layer: 'pointers',
+    opacity,
+    transform: canvas.at(left, top, scale),
+    content: `${box.width} ${box.height}`,
+    draw: () => drawPointerFrame(box),
+  });
+}
+
+/** @typedef {{ text: string, opacity: number }} Tally its text is in English */
+
+/**
+ * Puts the tag on top of a frame, where it covers no entry and no count.
+ *
+ * @param {Canvas} canvas
+ * @param {Area[]} areas
+ * @param {Tally} tally
+ * @returns {boolean} whether there was such a place
+ */
+function paintTagAbove(canvas, areas, tally) {
+  const { layout, pen, heads, nodes, animation } = canvas;
+  const text = say(pen, tally.text);
+  const { width, height } = tagSize(text, smallSize(pen) * layout.u);
+  const [{ top }] = areas;
+
+  // Entries that arrive later in the scene count, too, so that the tag need not make way for them.
+  const reachesAbove = (/** @type {FrameNode} */ node) =>
+    animation.entries.some((stored) => stored.node === node.id && rowY(layout, stored.entry.index) < top - 1);
+  const blocked = [...nodes.values()].filter((node) => reachesAbove(node) || statusBottom(canvas, node) > top - height);
+  const isFree = (/** @type {number} */ x) =>
+    x - width / 2 >= canvas.margin &&
+    x + width / 2 <= layout.width &&
+    blocked.every(({ id }) => Math.abs((heads.get(id)?.x ?? 0) - x) >= (width + layout.blockWidth) / 2);
+
+  const places = areas.flatMap(({ left, right }) => [(left + right) / 2, left + width / 2, right - width / 2]);
+  const x = places.find(isFree);
+  if (x !== undefined) paintTag(canvas, text, { x, y: top - height / 2 }, tally.opacity);
+  return x !== undefined;
+}
+
+/**
+ * Puts the tag below the columns. So far from its frame, it has to name the entry.
+ *
+ * @param {Canvas} canvas
+ * @param {FramePointer} pointer
+ * @param {Tally} tally
+ * @returns {boolean} whether the stage has a line there
+ */
+function paintTagBelow(canvas, { first }, tally) {
+  const { layout, pen } = canvas;
+  const { note } = layout.foot;
+  if (note.height === 0) return false;
+  const text = say(pen, `entry ${first} is ${tally.text}`);
+  paintTag(canvas, text, { x: layout.width / 2, y: middleOf(note) }, tally.opacity, pen.min);
+  return true;
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {string} text
+ * @param {import('./curves.js').Point} middle
+ * @param {number} opacity
+ * @param {number} [size] of the text
+ */
+function paintTag(canvas, text, { x, y }, opacity, size = smallSize(canvas.pen)) {
+  const draw = () => drawTag(text, size);
+  canvas.add({ key: 'tag', layer: 'pointers', opacity, transform: canvas.at(x, y), content: `${text} ${size}`, draw });
+}
