@@ -6,9 +6,17 @@
 import { epochClass } from '../core/model/epoch-colors.js';
 import { cardOf, inFlight, leads, peerOf } from './picture-history.js';
 import { colorOf, epochIn, has, isAt, shapesOf, spells, textOf, textsOf } from './picture-reader.js';
+import { overlaps } from './stage-boxes.js';
+
+const COMMIT_WORDS = new Proxy({}, { get: () => ({ solid: 'committed', row: 'commitIndex' }) });
+const HAS_COMMIT_INDEX = new Proxy({}, { get: () => () => true });
+/** A roomy picture omits no key of a store with fewer letters. */
+const SHORT_STORE = 20;
 
 const colorFor = (epoch) => (epoch?.number ? epochClass(epoch) : undefined);
 const isFollower = ({ up, paused, node }) => up && !paused && node.mark === 'plain';
+/** A small figure gives the row of the commitIndex to logs that it could not show otherwise. */
+const mayLackRow = ({ nodes }, isRoomy) => !isRoomy && nodes.some(({ node }) => node.last_slot > 3);
 const statusOf = (picture, id) => picture.inColumn('status', id)[0];
 
 /** Every way to write a command of the simulator, such as `put x 1`. */
@@ -22,7 +30,7 @@ function wordingsOf(command) {
   const names = command.replace('members ', '').replace('->', '→');
   const [voters, learners] = names.split(/,? \(?learners? /);
   const whole = learners ? `${voters}, ${learners.includes(' ') ? 'learners' : 'learner'} ${learners}` : voters;
-  return names.includes('→') ? [whole, 'joint'] : [whole, 'config', 'cfg'];
+  return names.includes('→') ? [whole, whole.replace(' → ', '→'), 'joint'] : [whole, 'config', 'cfg'];
 }
 
 /** Splits the texts in the box of an entry into its epoch and its command, without the remarks on either. */
@@ -73,24 +81,84 @@ function checkLog(moment, card) {
   if (looksEmpty) holds('entry', `${id}'s log looks empty, but ends at ${node.last_slot}`, node.last_slot === 0);
 }
 
-function checkEntry({ isRoomy, same, holds }, { id, up, node }, slot, mark) {
+function checkEntry({ picture, protocol, isRoomy, same, holds }, { id, up, node }, slot, mark) {
   const name = `${id}'s entry ${slot.index}`;
   const texts = textsOf(mark);
   const { epoch, command } = readEntry(texts);
   same('entry', `the color of ${name}`, colorOf(mark), colorFor(slot.epoch));
-  // A remark or a long command takes the place of the epoch.
-  const needsEpoch = isRoomy && texts.length === 1 && /^\w=\w$/.test(texts[0]);
+  // A remark, a long command or a struck entry takes the place of the epoch.
+  const isReplacement = !isAt(mark.x, picture.find('node', id).x);
+  const needsEpoch = isRoomy && !isReplacement && texts.length === 1 && /^\w=\w$/.test(texts[0]);
   if (epoch || needsEpoch) same('entry', `the term of ${name}`, epoch ?? '', slot.epoch.text);
   const isBare = slot.kind === 'empty' && command === '';
   const isSpelled = wordingsOf(slot.text).some((whole) => spells(command, whole));
   holds('entry', `${name} reads “${texts}” for “${slot.text}”`, isBare || isSpelled);
 
-  same('commit', name, has(mark, 'committed'), slot.committed);
-  if (!up) same('commit', `whether crashed ${name} is faded`, has(mark, 'faded'), true);
-  const isKnown = slot.index <= node.committed;
-  const isFilled = has(mark, 'believed') || (has(mark, 'committed') && !has(mark, 'unaware'));
-  const kind = isKnown === slot.committed ? 'commit' : "server's own commitIndex";
-  same(kind, `whether ${name} is filled`, isFilled, isKnown);
+  same(`commit in ${protocol}`, name, has(mark, 'committed'), slot.committed);
+  if (!up) same('entry', `whether crashed ${name} is faded`, has(mark, 'faded'), true);
+}
+
+/** The entries that a node has lost since the scene began must be struck out, each in its own row, and no others. */
+function checkOverwritten({ picture, views, isRoomy, same, holds }, { id, node }) {
+  const lost = new Map();
+  for (const [at, view] of views.slice(1).entries()) {
+    const before = cardOf(views[at], id)?.node.slots ?? [];
+    const { slots, first_slot: first, last_slot: last } = cardOf(view, id)?.node ?? { slots: [] };
+    for (const old of before.filter(({ index }) => index >= first)) {
+      const now = slots.find(({ index }) => index === old.index);
+      if (old.index > last || (now && now.digest !== old.digest)) lost.set(old.index, old);
+    }
+  }
+  const inSight = [...lost.keys()].filter((index) => index >= Math.max(picture.lowestRow, node.first_slot));
+  const marks = picture.inColumn('entry', id).filter((mark) => has(mark, 'overwritten'));
+  if (marks.length + inSight.length === 0) return;
+
+  const boxOf = (mark) => shapesOf(mark, 'entry-box')[0];
+  const rows = marks.map((mark) => picture.rowOf(boxOf(mark)));
+  // In the narrowest columns, a struck entry leaves before its replacement arrives.
+  const isDue = (index) => isRoomy || rows.includes(index) || index > node.last_slot;
+  same('overwritten entry', `${id}'s struck rows`, rows.toSorted(), inSight.filter(isDue).toSorted());
+  for (const [at, mark] of marks.entries()) {
+    const name = `${id}'s struck entry ${rows[at]}`;
+    same('overwritten entry', `the color of ${name}`, colorOf(mark), colorFor(lost.get(rows[at])?.epoch));
+    holds('overwritten entry', `${name} has no line`, shapesOf(mark, 'strike').length === 1);
+    const others = picture.inColumn('entry', id).filter((other) => other !== mark && boxOf(other));
+    holds('overwritten entry', `${name} is covered`, !others.some((other) => overlaps(boxOf(other), boxOf(mark))));
+  }
+}
+
+function checkCommitIndex({ picture, view, protocol, isRoomy, same }, { id, node }) {
+  const [cell] = picture.inColumn('commitIndex', id);
+  const kind = `commitIndex in ${protocol}`;
+  if (picture.all('commitIndex').length === 0 && mayLackRow(view, isRoomy)) return;
+  const hasCell = HAS_COMMIT_INDEX[protocol](node);
+  same(kind, `whether ${id} has a commitIndex`, cell !== undefined, hasCell);
+  if (!cell || !hasCell) return;
+
+  const [known, rest] = textsOf(cell);
+  same(kind, id, Number(known), node.committed);
+  let held = Math.max(node.committed, node.first_slot - 1);
+  while (node.slots.some(({ index, committed }) => index === held + 1 && committed)) held += 1;
+  const lag = held > node.committed ? `of ${held}` : undefined;
+  if (rest || (lag && isRoomy)) same('commitIndex that lags', id, rest, lag);
+}
+
+/** The key, the labels of the rows, and the sentence about stores that are behind. */
+function checkWords({ picture, view, protocol, isRoomy, isGerman, same, holds }) {
+  const words = COMMIT_WORDS[protocol];
+  const textIn = (kind, id) => picture.find(kind, id) && textsOf(picture.find(kind, id)).join(' ');
+  const hasEntries = picture.all('entry').length > 0;
+  const [solid, label] = [textIn('key', 'solid'), textIn('label', 'commitIndex')?.replace('↑ ', '')];
+  if (!words) same('key', 'the words for commits', [solid, label], [undefined, undefined]);
+  if (words && !isGerman) {
+    if (solid || (isRoomy && hasEntries)) same('key', 'the word for a solid entry', solid, words.solid);
+    if (label || !mayLackRow(view, isRoomy)) same('key', 'the label of the row', label, words.row);
+  }
+
+  if (!picture.find('why', 'behind')) return;
+  const isBehind = ({ up, node }) =>
+    up && node.slots.some(({ index, committed }) => committed && index > node.committed);
+  holds('sentence about a store', 'no server is behind', view.nodes.some(isBehind));
 }
 
 function checkStore({ picture, isRoomy, same, holds }, { id, up, node }) {
@@ -101,13 +169,16 @@ function checkStore({ picture, isRoomy, same, holds }, { id, up, node }) {
   const pairs = node.store.map(([key, value]) => `${key}=${value}`);
   const texts = textsOf(strips[0]);
   const shown = texts.filter((text) => text.includes('='));
-  const note = texts.filter((text) => !shown.includes(text)).join();
-  const omitted = /^(\+\d+|\d+ keys?)$/.test(note) ? parseInt(note) : 0;
+  const note = texts.filter((text) => !shown.includes(text) && !text.startsWith('@')).join();
+  const counted = /^\d+( more)?( keys?)?$/.test(note) ? parseInt(note) : 0;
+  // The narrowest columns have no room for a number in words.
+  const omitted = note === '…' ? Math.max(1, pairs.length - shown.length) : counted;
   const problem = `${id}'s store reads “${texts}” for “${pairs}”`;
   const areTrue = shown.every((text) => pairs.some((pair) => spells(text, pair)));
   holds(omitted ? 'shortened store' : 'store', problem, areTrue && new Set(shown).size + omitted === pairs.length);
   if (note && !omitted) holds('store', problem, note === 'empty' && pairs.length === 0);
   if (isRoomy) holds('store', problem, pairs.length > 0 ? shown.length > 0 : note === 'empty');
+  if (isRoomy && pairs.join(' ').length < SHORT_STORE) holds('store', problem, omitted === 0);
   if (!up) holds('store', `crashed ${id}'s store isn't faded`, has(strips[0], 'faded'));
 }
 
@@ -267,10 +338,19 @@ export function checkServers(moment) {
   const { picture, view, same } = moment;
   const idsOf = (things) => things.map(({ id }) => id).sort();
   same('role', 'the heads', idsOf(picture.all('node')), idsOf(view.nodes));
-  for (const check of [checkHead, checkLog, checkStore, checkVote, checkNextIndex]) {
+  for (const check of [
+    checkHead,
+    checkLog,
+    checkOverwritten,
+    checkCommitIndex,
+    checkStore,
+    checkVote,
+    checkNextIndex,
+  ]) {
     for (const card of view.nodes) check(moment, card);
   }
   checkCounts(moment);
+  checkWords(moment);
   for (const client of view.clients) checkRead(moment, client);
 }
 

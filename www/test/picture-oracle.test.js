@@ -16,6 +16,7 @@ import { drawPicture } from '../views/stage/picture.js';
 import { openText } from './packages.js';
 import { checkNetwork, checkServers } from './picture-checks.js';
 import { History, inFlight, leads } from './picture-history.js';
+import { POINTER_KINDS, checkPointer, randomPointer } from './picture-pointers.js';
 import { PictureReader } from './picture-reader.js';
 import { seededPicker } from './seeded-picker.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -30,14 +31,19 @@ const MAX_STEPS = 160;
 /** Each kind of comparison must have run this often. */
 const MIN_COMPARISONS = 10;
 
+const PROTOCOLS = ['eventual', 'multi_paxos', 'raft', 'single_server', 'two_phase_commit', 'viewstamped'];
 const KINDS = [
-  ...['term', 'role', 'entry', 'snapshot', 'commit', "server's own commitIndex", 'vote', 'nextIndex'],
+  ...['term', 'role', 'entry', 'overwritten entry', 'snapshot', 'vote', 'nextIndex'],
+  ...PROTOCOLS.filter((name) => name !== 'eventual').map((name) => `commit in ${name}`),
+  ...PROTOCOLS.map((name) => `commitIndex in ${name}`),
+  ...['commitIndex that lags', 'key', 'sentence about a store'],
+  ...POINTER_KINDS.map((kind) => `pointer at ${kind}`),
+  'tag',
   ...['store', 'shortened store', 'read'],
   ...['count', 'band', 'count label', 'shortened count label', 'German count label', 'shortened German count label'],
   ...['message', 'address', 'flying entry', 'flying entry of an earlier term', 'batch of several terms'],
   ...['wall', 'message at a wall', 'paused message at a wall'],
 ];
-const PROTOCOLS = ['eventual', 'multi_paxos', 'raft', 'single_server', 'two_phase_commit', 'viewstamped'];
 const EPOCH_WORDS = { multi_paxos: 'ballot', viewstamped: 'view' };
 const RANDOM_CLUSTERS = [
   'num_nodes = 3',
@@ -148,10 +154,15 @@ function checkPicture(scene, animation, history, screen) {
 
   const { picture, shares } = drawAtRest(scene, animation, screen);
   const isRoomy = room === 'laptop' && view.nodes.length <= 5;
-  const circumstances = { start: scene.start, isPaused, isGerman, isRoomy };
-  const moment = { picture: new PictureReader(picture), view, history, ...circumstances, holds, same };
-  checkServers(moment);
-  checkNetwork(moment);
+  const circumstances = { start: scene.views[0], protocol: scene.protocol, isPaused, isGerman, isRoomy };
+  const views = scene.views.filter(({ steps }) => steps <= view.steps);
+  const moment = { picture: new PictureReader(picture), view, views, history, ...circumstances, holds, same };
+  if (scene.pointer) {
+    checkPointer(moment, scene.pointer);
+  } else {
+    checkServers(moment);
+    checkNetwork(moment);
+  }
   return shares;
 }
 
@@ -167,7 +178,7 @@ const isRepairing = ({ view, rejections }) =>
  */
 function checkScene(run, histories, carried, pick) {
   const frames = histories.map(({ view }) => frameOf(view));
-  const scene = { ...run, frames, start: histories[0].view };
+  const scene = { ...run, frames, views: histories.map(({ view }) => view) };
   const whole = animate(frames, {}, { carried });
   // Repairs are rare, and mostly over when their scene ends.
   const repairs = whole.events.filter((at) => isRepairing(histories[at]));
@@ -176,6 +187,13 @@ function checkScene(run, histories, carried, pick) {
     const paused = animate(frames, {}, { carried, part: { from: at, to: at, shares: {} } });
     checkPicture(scene, paused, histories[at], { ...pick(SCREENS), isPaused: true });
   }
+
+  const { view } = histories.at(-1);
+  const pointer = randomPointer(view, pick);
+  if (pointer) {
+    const still = [frameOf(view, [pointer])];
+    checkPicture({ ...scene, frames: still, pointer }, animate(still), histories.at(-1), pick(SCREENS));
+  }
   return checkPicture(scene, whole, histories.at(-1), pick(SCREENS));
 }
 
@@ -183,7 +201,8 @@ function checkScene(run, histories, carried, pick) {
 function checkRun(name, text, play, pick) {
   const core = openText(text);
   const ends = [...play(core, pick)];
-  const run = { name, epochWord: EPOCH_WORDS[protocolOf(text)] ?? 'term' };
+  const protocol = protocolOf(text);
+  const run = { name, protocol, epochWord: EPOCH_WORDS[protocol] ?? 'term' };
   seek(core, 'steps', 0);
   let history = new History(core);
   let shares;

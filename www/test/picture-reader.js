@@ -14,7 +14,10 @@ const FROM_GERMAN = [
   [/\bKopie(n)?\b/, (_, plural) => (plural ? 'copies' : 'copy')],
   [/^(wählte|für)/, 'voted'],
   [/^leer$/, 'empty'],
+  [/^noch (\d+)/, '$1 more'],
   [/Schlüssel$/, 'keys'],
+  [/^auf (.*) Servern$/, 'on $1 servers'],
+  [/^Eintrag (\d+) liegt auf (.*) Servern$/, 'entry $1 is on $2 servers'],
   [/Einträge/, 'entries'],
   [/abgelehnt/, 'refused'],
   [/^erneut.*/, 'retry'],
@@ -48,13 +51,14 @@ function readShape(shape, place) {
   const [tag, attributes, text] = shape;
   const { left, right, top, bottom } = boxOf(shape, place);
   const classes = attributes.class?.split(' ') ?? [];
-  return { tag, classes, text: text && inEnglish(text), left, right, x: (left + right) / 2, y: (top + bottom) / 2 };
+  const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
+  return { tag, classes, text: text && inEnglish(text), left, right, top, bottom, ...middle };
 }
 
 function readMark({ key, classes, transform, draw }) {
   const [x = 0, y = 0, scale = 1] = transform.match(/-?[\d.]+/g)?.map(Number) ?? [];
   const shapes = draw().map((shape) => readShape(shape, [x, y, scale]));
-  return { id: key.split(' ')[1], classes: classes.split(' '), x, y, shapes };
+  return { key, id: key.split(' ')[1], classes: classes.split(' '), x, y, shapes };
 }
 
 export class PictureReader {

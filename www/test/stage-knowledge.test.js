@@ -39,7 +39,8 @@ test('the picture and the table have the same facts, and a pending question hide
   const election = lastSceneOf('timeout n1\ndeliver n1->n2');
   const read = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nsettle\nget c1 x to n1\nsettle`);
   for (const [frames, inPicture, inTable] of [
-    [repair, /unaware/, /committed, which this server does not know/],
+    [repair, /commitIndex n2: +0,of 3/, /\| 0, although its log is committed up to entry 3 \|/],
+    [repair, /why behind/, /although/],
     [repair, /store n1: store w=6,x=1,y=4/, /\| w=6, x=1, y=4$/m],
     [repair, /nextIndex 2/, /n1’s nextIndex for it is 2/],
     [repair, /^next n1 n3/m, /nextIndex/],
@@ -66,15 +67,15 @@ test('without logs, each store appears once, and stays during a question', () =>
   }
 });
 
-test('a healthy cluster at rest adds only its stores, and frames without the facts add nothing', () => {
+test('a healthy cluster at rest adds only its two rows, and frames without the facts add nothing', () => {
   const frames = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nat 300ms\nsay "Rest."`);
   const { picture, highlightsOf } = endOf(frames);
-  assert.doesNotMatch(picture, /unaware|believed|voted|next|read/);
+  assert.doesNotMatch(picture, /behind| of |voted|next|read/);
   assert.deepEqual(highlightsOf('store n2'), []);
 
   const withoutFacts = (node) => ({ ...node, commitIndex: undefined, store: undefined });
   const bare = frames.map((frame) => ({ ...frame, nodes: frame.nodes.map(withoutFacts) }));
-  assert.doesNotMatch(endOf(bare).picture, /unaware|store/);
+  assert.doesNotMatch(endOf(bare).picture, /commitIndex|store/);
 });
 
 test('a pre-vote does not bring back the votes of the last election', () => {
@@ -84,14 +85,17 @@ test('a pre-vote does not bring back the votes of the last election', () => {
   assert.deepEqual(textsOf('status n3'), ['follower']);
 });
 
-test('a long store shows the newest keys and the one that is read, and highlights its last change', () => {
-  const writes = [...'abcdefghijkl'].map((key) => `put c1 ${key} 1 to n1\nsettle`).join('\n');
-  const written = endOf(lastSceneOf(`${ELECTED}\n${writes}`));
-  assert.deepEqual(written.textsOf('store n1'), ['i=1', 'j=1', 'k=1', 'l=1', '+8']);
-  assert.deepEqual(written.highlightsOf('store n1'), ['l=1']);
+test('a store wraps before it omits a key, and then shows the newest keys and the one that is read', () => {
+  const writes = (keys) => [...keys].map((key) => `put c1 ${key} 1 to n1\nsettle`).join('\n');
+  const wrapped = endOf(lastSceneOf(`${ELECTED}\n${writes('xyzabcde')}`));
+  assert.equal(wrapped.textsOf('store n1').join(' '), 'a=1 b=1 c=1 d=1 e=1 x=1 y=1 z=1');
+  assert.deepEqual(wrapped.highlightsOf('store n1'), ['e=1']);
 
-  const read = endOf(lastSceneOf(`${ELECTED}\n${writes}\nsay "Read."\nget c1 c to n1\nsettle`));
-  assert.deepEqual(read.textsOf('store n1'), ['c=1', 'k=1', 'l=1', '+9']);
+  const many = `${ELECTED}\n${writes('abcdefghijklnopqrst')}`;
+  const written = endOf(lastSceneOf(`${many}\nsay "Look."`));
+  assert.equal(written.textsOf('store n1').join(' '), 'l=1 n=1 o=1 p=1 q=1 r=1 s=1 t=1 11 more keys');
+  const read = endOf(lastSceneOf(`${many}\nsay "Read."\nget c1 c to n1\nsettle`));
+  assert.match(read.textsOf('store n1').join(' '), /^c=1 .* t=1 \d+ more keys$/);
 });
 
 test('a long key is shortened before its value, in the store and in the answer to a read', () => {
@@ -119,7 +123,7 @@ test('a pause while the columns slide apart shows the wall', () => {
 test('the part of a store that a room leaves out is counted', () => {
   const frame = lastSceneOf(`${ELECTED}\nput c1 x 1 to n1\nsettle`).at(-1);
   const { textsOf, table } = endOf([{ ...frame, nodes: frame.nodes.map((node) => ({ ...node, omittedKeys: 30 })) }]);
-  assert.deepEqual(textsOf('store n1'), ['x=1', '+30']);
+  assert.deepEqual(textsOf('store n1'), ['x=1', '30 more keys']);
   assert.deepEqual(textsOf('store n2'), ['30 keys']);
   assert.match(table, /x=1, and 30 more/);
 });

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { animate } from '../views/stage/animation.js';
-import { groundLevel } from '../views/stage/ground.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { paintHints } from '../views/stage/paint-hints.js';
 import { drawPicture } from '../views/stage/picture.js';
@@ -59,21 +58,21 @@ test('after a crash, the ring that runs out is that of the first candidate', () 
 
 const BEHIND = 'crash n3\nput c1 x 1\nput c2 y 2\nsettle';
 
-test('entries fuse into a snapshot, and the ground stays', () => {
-  const { animation, times, textsOf, rows } = play(`${BEHIND}\nsay "Compact."\ntell n1 compact`);
-  const log = animation.entries.filter(({ node }) => node === 'n1');
-  assert.deepEqual(new Set(times.map((time) => groundLevel(log, 1, time))), new Set([2]));
+test('entries fuse into a snapshot', () => {
+  const { textsOf, rows } = play(`${BEHIND}\nsay "Compact."\ntell n1 compact`);
   assert.deepEqual(textsOf('entry n1', 0), ['x=1', 'term 1', 'y=2', 'term 1']);
   assert.deepEqual(textsOf('entry n1'), ['snapshot', '1–2', 'term 1']);
   assert.equal(rows[0][2], 'snapshot of entries 1–2, term 1');
 });
 
-test('a snapshot flies to a node that is behind, and then fills its pit', () => {
+test('a snapshot flies to a node that is behind, and then stands for its log', () => {
   const { animation, textsOf } = play(`${BEHIND}\ntell n1 compact\nsay "Send it."\nrestart n3\nat 140ms`);
   const { start, end, message } = animation.flights.find(({ message }) => message.kind === 'snapshot');
   assert.deepEqual(textsOf(`message ${message.id}`, (start + end) / 2 / animation.pace), ['snapshot', '1–2']);
-  const log = animation.entries.filter(({ node }) => node === 'n3');
-  assert.deepEqual([groundLevel(log, 1, end), groundLevel(log, 1, animation.duration * animation.pace)], [0, 2]);
+  assert.deepEqual(
+    [textsOf('entry n3', end / animation.pace), textsOf('entry n3')],
+    [[], ['snapshot', '1–2', 'term 1']],
+  );
 });
 
 // A leader changes the members only after it has committed an entry of its term.
@@ -97,7 +96,7 @@ function firstCommitAt({ entries, frames }) {
   return Math.min(...times);
 }
 
-test('both bands are solid before the ground rises', () => {
+test('both bands are solid before the entry is', () => {
   const { animation, times, shapesOf } = play(JOINT.replace(/isolate n.\n/g, '').replace(/settle$/, 'at 200ms'));
   const solid = times.find(
     (time) => shapesOf('band', time).filter(([, each]) => each.class === 'band settled').length === 2,
@@ -212,7 +211,7 @@ const TWICE = `${WRITTEN}\nsay "Again."\nput c1 x 8\nsettle`;
 
 test('a put of a key that exists is committed and refused', () => {
   const { textsOf, rows, sentences } = play(TWICE);
-  assert.deepEqual(textsOf('entry n1'), ['x=7', 'term 1', 'x=8', 'refused, t1']);
+  assert.deepEqual(textsOf('entry n1'), ['x=7', 'term 1', 'x=8 refused', 'term 1']);
   assert.deepEqual(textsOf('note c1'), ['x=8 refused: key exists']);
   assert.match(rows[0][2], /1: x=7, term 1, committed; 2: x=8, term 1, committed, but the store refused it/);
   assert.deepEqual(sentences, ['Client 1 has its answer: x=8 refused.']);
@@ -244,12 +243,10 @@ test('on a phone, the logs of Figure 7 are whole, and each entry shows its term'
   assert.equal(texts.join(' '), 't1 t1 t1 t2 t2 t2 t3 t3 t3 t3 t3');
 });
 
-test('the ground says "committed" once it holds an entry, in every protocol that commits', () => {
-  assert.deepEqual(play('say "Empty."').textsOf('ground word'), []);
+test('the key appears with the first entry', () => {
+  assert.deepEqual(play('say "Empty."').textsOf('key'), []);
   const { textsOf } = play('say "Write."\nput c1 x 1\nsettle');
-  assert.deepEqual([textsOf('ground word', 0), textsOf('ground word')], [[], ['committed']]);
-  const hasWord = (name) => endOf(name).marks.some(({ key }) => key === 'ground word');
-  assert.deepEqual(['paxos_round', 'diverge_and_converge'].map(hasWord), [true, false]);
+  assert.deepEqual([textsOf('key', 0), textsOf('key')], [[], ['committed', 'uncommitted']]);
 });
 
 /** The picture at the end of a scene of a shipped story, on a laptop. */
@@ -281,11 +278,11 @@ test('a retry is marked, and takes effect once only with a session; another requ
   );
   const twice = play(script, 'overwrite = true\nsessions = false');
   assert.deepEqual(twice.textsOf('entry n2 2'), ['x=1', 'retry, runs again']);
-  assert.deepEqual(play(script, 'sessions = false').textsOf('entry n2 2'), ['x=1', 'refused, retry']);
+  assert.deepEqual(play(script, 'sessions = false').textsOf('entry n2 2'), ['x=1 refused', 'retry']);
 });
 
 test('a joint entry names its members', () => {
-  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3 → n3 n4 n5');
+  assert.equal(endOf('joint_consensus').textsOf('entry n3 3')[0], 'n1 n2 n3→n3 n4 n5');
 });
 
 test('once the members have changed, each server shows its own configuration and what it needs', () => {

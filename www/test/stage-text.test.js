@@ -37,12 +37,16 @@ function findFaults({ marks }, { width, height, top, bottom, minSize = 12 }) {
     const place = mark.transform.match(/-?[\d.]+/g).map(Number);
     const shapes = mark.draw().filter(([tag, { class: name }]) => tag !== 'path' && !/timer|broken/.test(name));
     const isBoxed = /^(node|entry|message|note|store|incoming|callout)/.test(mark.key);
-    const needsText = /^(node|entry|client|row)/.test(mark.key);
+    // In a narrow column, a struck entry leaves its room to the text of its replacement.
+    const isSliver = mark.key.endsWith('overwritten') && shapes[0][1].width < 3;
+    const needsText = /^(node|entry|client|row)/.test(mark.key) && !isSliver;
     if (needsText && !shapes.some(([tag]) => tag === 'text')) faults.push(`${mark.key} has no text`);
     for (const shape of shapes) {
       const [tag, attributes, text] = shape;
       const box = boxOf(shape, place);
-      const hit = texts.find((other) => overlaps(other.box, box));
+      // Of a frame, only the line can cover a text.
+      const isFrame = /pointer-frame|store-read/.test(attributes.class);
+      const hit = texts.find((other) => overlaps(other.box, box) && !(isFrame && contains(box, other.box)));
       if (hit) faults.push(`${text ?? tag} of ${mark.key} covers ${hit.text}`);
       if (tag !== 'text') continue;
       const name = `${text} of ${mark.key}`;
@@ -57,14 +61,11 @@ function findFaults({ marks }, { width, height, top, bottom, minSize = 12 }) {
   return faults;
 }
 
-/**
- * The marks that are where they are in a picture that stands still. While the ground rises, an entry is drawn twice.
- */
+/** The marks that are where they are in a picture that stands still. */
 function restingMarks({ marks }, stills) {
   const places = new Set(stills.flatMap((still) => still.marks.map(({ key, transform }) => key + transform)));
   return marks.filter(
-    ({ key, transform, opacity, classes }) =>
-      places.has(key + transform) && opacity === 1 && !/message|rising/.test(classes),
+    ({ key, transform, opacity, classes }) => places.has(key + transform) && opacity === 1 && !/message/.test(classes),
   );
 }
 
@@ -145,5 +146,5 @@ test('in every shipped scenario, scenes last at most five seconds and all their 
       }
     }
   }
-  assert.deepEqual(faults, []);
+  assert.equal(faults.length, 0, faults.join('\n'));
 });

@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { animate } from '../views/stage/animation.js';
 import { groupsAfterDrop } from '../views/stage/drag.js';
-import { groundLevel } from '../views/stage/ground.js';
 import { columnCenters, layoutStage } from '../views/stage/layout.js';
 import { drawPicture } from '../views/stage/picture.js';
+import { COMMIT_MS } from '../views/stage/timing.js';
 import { record } from './stage-runs.js';
 
 /** @typedef {import('../views/stage/frame.js').Frame} Frame */
@@ -29,7 +29,7 @@ put c1 x 7
 settle
 '''`;
 
-test('a write flies to the followers, is stored, and then the ground rises', () => {
+test('a write flies to the followers, is stored, and is then committed', () => {
   const [, frames] = record(WRITE);
   const { duration, flights, entries } = animate(frames);
   const copies = flights.filter(({ message }) => message.kind === 'entry');
@@ -45,11 +45,23 @@ test('a write flies to the followers, is stored, and then the ground rises', () 
   assert.ok(entries.every(({ committedAt }) => committedAt > Math.min(...answers)));
 });
 
-test('the ground carries only what the cluster has committed', () => {
-  const [, frames] = record(WRITE);
-  const { duration, entries } = animate(frames);
-  const own = entries.filter(({ node }) => node === 'n2');
-  assert.deepEqual([groundLevel(own, 1, 0), groundLevel(own, 1, duration)], [0, 1]);
+test('all copies of an entry turn solid together, and flash, but not one that arrives committed', () => {
+  const frames = record(WRITE)[1];
+  const marksAt = (frames, time) =>
+    drawPicture(animate(frames), time / animate(frames).pace, layoutOf(frames), { epochWord: 'term' }).marks;
+  const count = (marks, pattern) => marks.filter(({ key, classes }) => pattern.test(`${key} ${classes}`)).length;
+  const [{ committedAt }] = animate(frames).entries;
+  const solidAndFlashing = (time) => [/^entry.*committed/, /^flash/].map((each) => count(marksAt(frames, time), each));
+  assert.deepEqual(solidAndFlashing(committedAt - 1), [0, 0]);
+  assert.deepEqual(solidAndFlashing(committedAt + 1), [3, 3]);
+  assert.deepEqual(solidAndFlashing(committedAt + COMMIT_MS), [3, 0]);
+
+  const late = record(
+    WRITE.replace('put c1 x 7', 'crash n3\nput c1 x 7\nsettle\nsay "Back."\nrestart n3\nat 200ms'),
+  ).at(-1);
+  const { from } = animate(late).entries.find(({ node }) => node === 'n3');
+  const arriving = marksAt(late, from + 100);
+  assert.deepEqual([count(arriving, /^entry n3.*committed/), count(arriving, /^flash/)], [1, 0]);
 });
 
 test('a picture depends only on its time', () => {

@@ -62,7 +62,7 @@ test('committed and uncommitted entries look alike, and nothing moves when the v
     assert.deepEqual(placesIn(hidden), placesIn(shown), prefix);
   }
   assert.deepEqual(textsOf(withKey(hidden, 'status n1')), ['leader', '2 of 5 copies']);
-  assert.deepEqual(textsOf(withKey(hidden, 'hidden note')).join(' '), 'commits hidden');
+  assert.deepEqual(textsOf(withKey(hidden, 'key hidden')).join(' '), 'commits hidden');
 });
 
 test('a partition stays visible while verdicts are hidden', () => {

@@ -49,9 +49,9 @@ import { skyForLane, topLane, wiresOf } from './wires.js';
 const INITIAL_ROWS = 3;
 /** Even the flattest stage shows this many rows. */
 const MIN_ROWS = 2;
-/** The heads shrink to show this many: usually, and on a stage that may be projected. */
+/** The heads shrink to show this many: on any stage, and on one that may be projected, while its text stays large. */
 const WANTED_ROWS = 4;
-const WANTED_HALL_ROWS = 5;
+const WANTED_HALL_ROWS = 6;
 /** Up to this many rows can have the height `HIGH_ROW`. */
 const MAX_HIGH_ROWS = 4;
 /** Of a longer log, only the newest entries are shown. */
@@ -78,9 +78,9 @@ const MAX_HEAD_TEXT = 5;
 
 // Widths as multiples of the size of the smallest text.
 /** Beside the columns of a wide stage: enough for "commitIndex", and for "uncommitted" after its sample. */
-const SIDE_WORDS = 8.8;
+const SIDE_WORDS = 9;
 /** Where columns would be narrower than this, the words beside them move below and leave them their room. */
-const MIN_WIDE_COLUMN = 5.8;
+const MIN_WIDE_COLUMN = 5.7;
 const MIN_WIDE_COLUMN_WITH_CONFIGURATIONS = 8;
 /** Enough for four pairs in the store below. */
 const USUAL_ENTRY = 9.6;
@@ -104,12 +104,12 @@ const NORMAL_ROW = 7.6;
 /** Before rows get lower than this, they take room from the sky. A long log of epochs is scaled to such rows. */
 const LOW_ROW = 5.5;
 /** A log that cannot be seen whole anyway has at least such rows, which the back of a hall can read. */
-const LONG_LOG_ROW = 4.4;
+const LONG_LOG_ROW = 4.8;
 
 // Widths in units.
 /** Where columns would be narrower than this, the unit shrinks instead. */
 const MIN_COLUMN = 16.4;
-const MAX_COLUMN = 40;
+const MAX_COLUMN = 43;
 export const HEAD_RADIUS = 7.4;
 /** From a head to the edge of its column. The ring of its timer lies in between. */
 const HEAD_MARGIN = 1.85;
@@ -122,7 +122,7 @@ const ROW_NUMBERS = 7;
  */
 const WORD_MARGIN = 27;
 /** An entry is wider only if its text needs that. */
-const MAX_BLOCK = 31;
+const MAX_BLOCK = 35;
 /** Between the entries of two neighbors, and between their shafts, at least. */
 const BLOCK_GAP = 1.8;
 const SHAFT_GAP = 0.7;
@@ -187,6 +187,7 @@ const DEFAULT_CONTENT = {
   maxStoreLines: 4,
   hasNote: true,
   hasKeyLine: true,
+  hasLabelLine: true,
 };
 
 /**
@@ -330,19 +331,31 @@ function neededRows(input) {
   const { lastEntry, lowestSubject, isBare, hasQuestion } = input;
   if ((isBare || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
   const rows = lastEntry - Math.max(1, lowestSubject) + 1;
-  const minRows = Math.min(lastEntry, isHallStage(input) ? WANTED_HALL_ROWS : WANTED_ROWS);
-  return Math.max(minRows, rows <= MAX_ROWS ? rows : 0);
+  return Math.max(Math.min(lastEntry, WANTED_ROWS), rows <= MAX_ROWS ? rows : 0);
 }
 
 /**
- * In a small figure, the configurations can push the counts into the logs, which never have fewer than `MIN_ROWS`.
+ * Whether a layout has this many rows. In a small figure, the configurations can also push the counts into the logs,
+ * which never have fewer than `MIN_ROWS`.
  *
  * @param {Layout} layout
+ * @param {number} minRows
  */
-function hasRoomForConfigurations(layout) {
+function fits(layout, minRows) {
   const { headY, radius, statusHeight, floor, rows, rowHeight } = layout;
   const overlap = headY + radius + statusHeight - (floor - rows * rowHeight);
-  return layout.configurationHeight === 0 || overlap < 1;
+  return rows >= minRows && (layout.configurationHeight === 0 || overlap < 1);
+}
+
+/**
+ * The units to try, down to exactly the smallest one.
+ *
+ * @param {number} largest
+ * @param {number} smallest
+ */
+function* shrinkingUnits(largest, smallest) {
+  for (let unit = largest; unit > smallest; unit *= UNIT_STEP) yield unit;
+  yield Math.min(largest, smallest);
 }
 
 /**
@@ -355,23 +368,42 @@ export function layoutStage(size) {
   const isTall = size.height > size.width;
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
   const input = { ...DEFAULT_CONTENT, ...size, hasCounts: true, isTall };
+  const isHall = isHallStage(input);
   const needed = neededRows(input);
+  const wanted = isHall ? Math.max(needed, Math.min(input.lastEntry, WANTED_HALL_ROWS)) : needed;
   const usual = layoutWithUnit(input, preferredUnit(input));
-  const fits = (/** @type {Layout} */ layout) => layout.rows >= needed && hasRoomForConfigurations(layout);
-  if (fits(usual)) return usual;
+  if (fits(usual, wanted)) return usual;
 
+  const legibleUnit = Math.min(usual.u, isHall ? HALL_TEXT_PIXELS / MAX_HEAD_TEXT : MIN_UNIT_PIXELS);
   for (const { minUnitShare, ...compromise } of COMPROMISES) {
-    const minUnit = Math.max(MIN_UNIT_PIXELS, minUnitShare * usual.u);
-    for (let unit = usual.u; unit > minUnit; unit *= UNIT_STEP) {
+    for (const unit of shrinkingUnits(usual.u, Math.max(legibleUnit, minUnitShare * usual.u))) {
       const layout = layoutWithUnit({ ...input, ...compromise, isTight: true }, unit);
-      if (fits(layout)) return layout;
+      if (fits(layout, wanted)) return layout;
     }
   }
+  return layoutCramped({ ...input, isTight: true, hasNote: false, maxStoreLines: 2 }, legibleUnit, size.hasCounts);
+}
 
-  // As a last resort, the logs get the room of absent counts, of wires, of the key and of wrapped stores.
-  const lastResort = { hasCounts: size.hasCounts ?? true, wireLane: 0, hasKeyLine: false, maxStoreLines: 1 };
-  const tightest = { ...input, ...lastResort, hasNote: false, isTight: true };
-  return layoutWithUnit(tightest, Math.min(usual.u, MIN_UNIT_PIXELS));
+/**
+ * The layout for a stage that lacks room even after all compromises. It makes do with the rows that the scene needs,
+ * and gives up the size of its text, and then the words and the rows below the logs.
+ *
+ * @param {Input} input
+ * @param {number} legibleUnit
+ * @param {boolean} [hasCounts] whether the room for counts is really used
+ */
+function layoutCramped(input, legibleUnit, hasCounts = true) {
+  const needed = neededRows(input);
+  for (const unit of shrinkingUnits(legibleUnit, MIN_UNIT_PIXELS)) {
+    const layout = layoutWithUnit(input, unit);
+    if (fits(layout, needed)) return layout;
+  }
+
+  const unit = Math.min(legibleUnit, MIN_UNIT_PIXELS);
+  const withoutKey = { ...input, hasCounts, wireLane: 0, hasKeyLine: false };
+  const layout = layoutWithUnit(withoutKey, unit);
+  if (fits(layout, needed)) return layout;
+  return layoutWithUnit({ ...withoutKey, hasCommits: false, hasLabelLine: false, maxStoreLines: 1 }, unit);
 }
 
 /**

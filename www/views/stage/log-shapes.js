@@ -21,6 +21,8 @@ const CAP_HEIGHT = 1.1;
 
 /** The height of a line, as a multiple of the size of its text. */
 export const LINE_HEIGHT = 1.15;
+/** The line through an overwritten entry, as a share of the size of small text. */
+const STRIKE_WIDTH = 0.14;
 /** The size of a single line of text, as a share of the height of its row, at most. */
 const ONE_LINE_SHARE = 0.62;
 
@@ -168,7 +170,7 @@ function textOnOneLine({ text, labels = [text], isRefused, retry }, details, wid
   const commands = isRefused ? [`${labels[0]} ${say(pen, 'refused')}`, ...labels.map((each) => `✗ ${each}`)] : labels;
   // The detail is not worth a poor wording of the command, nor the loss of the word "refused".
   const bestCommands = commands.slice(0, isRefused ? 1 : 2);
-  const both = textSideBySide(bestCommands, details, line, pen);
+  const both = textSideBySide(bestCommands, isRefused && retry ? [say(pen, 'retry')] : details, line, pen);
   if (both) return both;
 
   let texts = commands;
@@ -199,6 +201,18 @@ export function drawEntry(entry, width, height, pen) {
 }
 
 /**
+ * The width of the narrowest box that still says what an entry is.
+ *
+ * @param {ShownEntry} entry
+ * @param {Pen} pen
+ */
+export function minEntryWidth({ text, labels = [text], epoch }, pen) {
+  const wordings = text === NO_OP ? [...labels, ...epochTexts(epoch, pen)] : labels;
+  // The tenth is lost in rounding.
+  return Math.min(...wordings.map((each) => textWidth(each, pen.min ?? 0))) + PADDING + 0.1;
+}
+
+/**
  * An entry that has been overwritten, with a line from corner to corner.
  *
  * @param {ShownEntry} entry
@@ -215,7 +229,7 @@ export function drawStruckEntry(entry, width, height, pen, share = 1) {
   const shapes = drawEntry(entry, width, height, pen).filter(
     ([, , text]) => !text?.endsWith('…') || text.includes('='),
   );
-  return [...shapes, ['path', { class: 'strike', d: line }]];
+  return [...shapes, ['path', { class: 'strike', d: line, 'stroke-width': round(STRIKE_WIDTH * smallSize(pen)) }]];
 }
 
 /**

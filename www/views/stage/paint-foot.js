@@ -9,7 +9,7 @@ import { BASELINE, SMALL_TEXT, fit, label, round, say, sayWord, textAt, textWidt
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').CommitWords} CommitWords */
-/** @typedef {{ text: string, classes?: string }} KeyItem `classes` are those of its sample, if it has one */
+/** @typedef {{ name: string, text: string, classes?: string }} KeyItem `classes` are those of its sample, if any */
 
 // Lengths as multiples of the size of the text.
 const SAMPLE_WIDTH = 1.05;
@@ -17,12 +17,12 @@ const SAMPLE_HEIGHT = 0.8;
 /** From the left edge of a sample to its word. */
 const SAMPLE_INDENT = 1.35;
 /** Between the columns and the words beside them, and between two items of the key. */
-const WORD_GAP = 0.25;
+const WORD_GAP = 0.4;
 
 /** @param {Canvas} canvas */
 export function paintCommitIndexes(canvas) {
   const { layout, pen } = canvas;
-  if (!canvas.frame.commitWords) return;
+  if (layout.foot.commitIndex.height === 0) return;
 
   const width = canvas.units(layout.blockWidth);
   for (const node of canvas.nodes.values()) {
@@ -51,7 +51,7 @@ export function paintFootWords(canvas, { hasNote }) {
   if (nodes.some(({ store }) => store)) paintRowLabel(canvas, 'store', sayWord(pen, 'store'));
   if (!commitWords) return;
 
-  const hasIndexes = nodes.some(({ commitIndex }) => commitIndex !== undefined);
+  const hasIndexes = layout.foot.commitIndex.height > 0 && nodes.some(({ commitIndex }) => commitIndex !== undefined);
   if (hasIndexes) paintRowLabel(canvas, 'commitIndex', say(pen, commitWords.index));
   const hasEntries = canvas.animation.entries.some(({ from }) => from <= canvas.time);
   if (hasEntries) (layout.foot.isWide ? paintKeyBeside : paintKeyBelow)(canvas, keyItems(canvas, commitWords));
@@ -76,11 +76,13 @@ function paintRowLabel(canvas, row, name) {
     return;
   }
 
+  if (foot.labels.height === 0) return;
   const isAbove = row === 'commitIndex';
   const text = isAbove ? `↑ ${name}` : `${name} ↓`;
   const width = round(textWidth(text, size));
   const height = round(LINE_HEIGHT * size);
-  const fromEdge = canvas.margin + (width * u) / 2;
+  // Below few columns, the two labels must still keep apart.
+  const fromEdge = Math.min(canvas.margin + (width * u) / 2, (layout.width - width * u) / 2 - gap);
   canvas.add({
     ...mark,
     transform: canvas.at(isAbove ? fromEdge : layout.width - fromEdge, middleOf(foot.labels)),
@@ -102,10 +104,10 @@ function paintRowLabel(canvas, row, name) {
  * @returns {KeyItem[]} from top to bottom, like the entries of a log
  */
 function keyItems({ animation, pen }, { committed, uncommitted }) {
-  if (animation.hidesVerdicts) return [{ text: say(pen, 'commits hidden') }];
+  if (animation.hidesVerdicts) return [{ name: 'hidden', text: say(pen, 'commits hidden') }];
   return [
-    { text: say(pen, uncommitted), classes: 'sample' },
-    { text: say(pen, committed), classes: 'sample committed' },
+    { name: 'dashed', text: say(pen, uncommitted), classes: 'sample' },
+    { name: 'solid', text: say(pen, committed), classes: 'sample committed' },
   ];
 }
 
@@ -154,7 +156,7 @@ function paintKeyBelow(canvas, items) {
  * @param {string[]} lines of its text
  * @param {import('./curves.js').Point} corner the upper left one
  */
-function paintKeyItem(canvas, { classes }, lines, { x, y }) {
+function paintKeyItem(canvas, { name, classes }, lines, { x, y }) {
   // The whole mark is scaled to the size of the text, so that the dashes of a sample are visible on a small stage.
   const size = SMALL_TEXT;
   const indent = classes ? SAMPLE_INDENT * size : 0;
@@ -167,7 +169,7 @@ function paintKeyItem(canvas, { classes }, lines, { x, y }) {
   };
   const baselineOf = (/** @type {number} */ line) => ((line + 0.5) * LINE_HEIGHT + BASELINE) * size;
   canvas.add({
-    key: `key ${classes ?? 'hidden'}`,
+    key: `key ${name}`,
     layer: 'statuses',
     classes,
     transform: canvas.at(x, y, canvas.layout.minText / size),

@@ -3,7 +3,7 @@
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { clamp, ease, mix, progress } from './curves.js';
 import { rowY } from './layout.js';
-import { ENTRY_CORNER, NO_OP, drawEntry, drawSnapshot, drawStruckEntry } from './log-shapes.js';
+import { ENTRY_CORNER, NO_OP, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
 import { pointedIndex } from './pointers.js';
 import { epochTexts, label, round } from './text.js';
 import { COMMIT_MS, FALL_MS, FUSE_MS } from './timing.js';
@@ -34,13 +34,13 @@ const FLASH_REACH = 3.5;
 // An entry that is overwritten is struck out. If it has a replacement, it then makes room for that in its row.
 const STRIKE_MS = 250;
 const MAKE_ROOM_MS = 300;
-/** The share of the row that it keeps, at most. */
+/** The share of the row that it keeps, unless its text needs more. */
 const STRUCK_SHARE = 0.4;
-/** The replacement keeps at least this many times the size of the smallest text, which holds a short command. */
-const MIN_REPLACEMENT = 2.7;
-/** The struck entry is at least this wide, and this far from its replacement, in units. */
-const MIN_STRUCK_WIDTH = 2;
+/** In units: its width if its text has no room, and its distance from the replacement. */
+const SLIVER_WIDTH = 2.4;
 const STRUCK_GAP = 0.7;
+/** Enough for the key of a command and the start of its value, as a multiple of the size of the smallest text. */
+const SHORT_COMMAND = 6;
 
 /** @param {Canvas} canvas */
 export function paintLogs(canvas) {
@@ -232,15 +232,22 @@ function paintSnapshot(canvas, { x, node }, stored) {
 }
 
 /**
- * How wide a struck entry and its replacement are while they share a row, in pixels.
+ * The width that a struck entry keeps beside its replacement, in pixels. If only one of the two can be read, that is
+ * the replacement. In the narrowest columns the struck entry has to leave.
  *
- * @param {Canvas['layout']} layout
+ * @param {Canvas} canvas
+ * @param {StoredEntry} struck
+ * @param {StoredEntry} replacement
  */
-function sharedRow({ blockWidth, minText, u }) {
-  const room = blockWidth - STRUCK_GAP * u;
-  const spare = Math.max(MIN_STRUCK_WIDTH * u, room - MIN_REPLACEMENT * minText * u);
-  const struck = Math.min(STRUCK_SHARE * room, spare);
-  return { struck, replacement: room - struck };
+function widthBeside({ layout: { blockWidth, u }, pen }, struck, replacement) {
+  const room = blockWidth / u - STRUCK_GAP;
+  const spare = room - minEntryWidth(replacement.entry, pen);
+  const legible = minEntryWidth(struck.entry, pen);
+  if (spare >= legible) return Math.min(spare, Math.max(STRUCK_SHARE * room, legible)) * u;
+
+  // A long command is shortened anyway.
+  const isRoomy = room - SLIVER_WIDTH > SHORT_COMMAND * (pen.min ?? 0);
+  return spare >= SLIVER_WIDTH || isRoomy ? SLIVER_WIDTH * u : 0;
 }
 
 /**
@@ -253,8 +260,9 @@ function sharedRow({ blockWidth, minText, u }) {
 function paintEntry(canvas, column, stored) {
   const { time, layout } = canvas;
   const { entry, from, committedAt, refusedAt } = stored;
-  const isReplacement = column.log.some((other) => other.entry.index === entry.index && other.until <= from);
-  const pixels = isReplacement ? sharedRow(layout).replacement : layout.blockWidth;
+  const replaced = column.log.findLast((other) => other.entry.index === entry.index && other.until <= from);
+  const struckWidth = replaced ? widthBeside(canvas, replaced, stored) : 0;
+  const pixels = layout.blockWidth - (struckWidth > 0 ? struckWidth + STRUCK_GAP * layout.u : 0);
   const x = column.x + (layout.blockWidth - pixels) / 2;
   const fall = canvas.shareOf(from, FALL_MS);
   // The square makes it accelerate, as under gravity.
@@ -325,9 +333,14 @@ function paintOverwritten(canvas, { x, node, log }, stored) {
   const hasYielded = successors.some((other) => other.until <= time) || entry.index < node.first;
   if (hasYielded) return;
 
-  const replacedAt = successors.at(0)?.from ?? Infinity;
-  const madeRoom = ease(canvas.shareOf(Math.max(until, replacedAt - MAKE_ROOM_MS), MAKE_ROOM_MS));
-  const pixels = mix(layout.blockWidth, sharedRow(layout).struck, madeRoom);
+  const [replacement] = successors;
+  let pixels = layout.blockWidth;
+  if (replacement) {
+    const madeRoom = ease(canvas.shareOf(Math.max(until, replacement.from - MAKE_ROOM_MS), MAKE_ROOM_MS));
+    pixels = mix(pixels, widthBeside(canvas, stored, replacement), madeRoom);
+  }
+  if (pixels === 0) return;
+
   const width = canvas.units(pixels);
   const height = canvas.units(layout.rowHeight);
   const struck = round(canvas.shareOf(until, STRIKE_MS));

@@ -79,7 +79,7 @@ function spanOf(canvas, { kind, first = 0, last = first, indexes = {} }, node) {
     case 'stores':
       return node.store && { top: foot.store.y, bottom: foot.store.y + foot.store.height };
     case 'commitIndex':
-      if (node.commitIndex === undefined) return undefined;
+      if (node.commitIndex === undefined || foot.commitIndex.height === 0) return undefined;
       return { top: foot.commitIndex.y, bottom: foot.commitIndex.y + foot.commitIndex.height };
     case 'nextIndex':
       return spanOfRows(canvas, node, indexes[node.id], indexes[node.id]);
@@ -210,5 +210,12 @@ function paintTagBelow(canvas, { first }, tally) {
  */
 function paintTag(canvas, text, { x, y }, opacity, size = smallSize(canvas.pen)) {
   const draw = () => drawTag(text, size);
-  canvas.add({ key: 'tag', layer: 'pointers', opacity, transform: canvas.at(x, y), content: `${text} ${size}`, draw });
+  canvas.add({
+    key: 'tag copies',
+    layer: 'pointers',
+    opacity,
+    transform: canvas.at(x, y),
+    content: `${text} ${size}`,
+    draw,
+  });
 }

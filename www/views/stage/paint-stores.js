@@ -11,8 +11,7 @@ import { drawStore, drawStrip, pairText, storeOf } from './store-shapes.js';
 export function paintStores(canvas) {
   const { animation, time, layout, pen } = canvas;
   const { y, height, lines } = layout.foot.store;
-  const hasStores = [...canvas.nodes.values()].some(({ store }) => store);
-  if (!hasStores) return;
+  if (height === 0) return;
 
   const strip = { width: canvas.units(layout.blockWidth), height: canvas.units(height), lines };
   const stripKey = JSON.stringify(strip);
