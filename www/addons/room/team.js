@@ -27,16 +27,14 @@ export function teamTemplate(master, language) {
   const team = master.you?.team;
   if (!team) return nothing;
   const texts = teamTexts(language.tag);
-  const { card, question, decidesFor: node = team.node } = team;
+  const { question, decidesFor: node = team.node } = team;
   const { round } = master.room ?? {};
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
-  // As on the stage, the committed entries lie below the ground line, and the others stand above it.
   return html`<section class="team stage-marks ${question ? '' : 'is-alone'}">
     ${headingTemplate(team, node, texts)}
     <div class="team-sky">${question && messageTemplate(question, texts)} ${nodeTemplate(team, node, texts)}</div>
-    <div class="team-ground">
-      <div>${texts.committed}<br />commitIndex ${card.commitIndex}</div>
-      <div class="team-log">${logRows(card, { isCommitted: true }, texts)}</div>
+    <div class="team-key team-quiet">
+      <span class="committed">${texts.committed}</span> <span>${texts.notKnownToBeCommitted}</span>
     </div>
     ${
       question &&
@@ -63,7 +61,7 @@ function headingTemplate({ node: ownNode, card, question }, node, texts) {
 }
 
 /**
- * The state of the node, down to its uncommitted entries.
+ * The state of the node, with its log above its commitIndex as on the stage.
  *
  * @param {Team} team
  * @param {string} node
@@ -79,29 +77,27 @@ function nodeTemplate({ card, question }, node, texts) {
     <div class="team-quiet">${texts.roles[card.role] ?? card.role}</div>
     ${showsVote ? html`<div>${texts.voted(card.votedFor, card.currentTerm)}</div>` : nothing}
     ${hasMatchIndex ? card.voters.map((_, group) => matchIndexTemplate(card, group, question, texts)) : nothing}
-    <div class="team-log">${card.log.length > 0 ? logRows(card, { isCommitted: false }, texts) : emptyLog}</div>
+    <div class="team-log">${card.log.length > 0 ? logRows(card, texts) : emptyLog}</div>
+    <div>commitIndex <b>${card.commitIndex}</b></div>
   </div>`;
 }
 
 /**
- * The committed or the uncommitted part of the log, with the newest entry on top. A card has only some of the entries,
- * and a gap stands for those that it leaves out.
+ * The log, with the newest entry on top. A card has only some of the entries, and a gap stands for those that it leaves
+ * out. A team must decide by what its node knows, so unlike on the stage, no entry above its commitIndex is solid.
  *
  * @param {Card} card
- * @param {{ isCommitted: boolean }} part
  * @param {TeamTexts} texts
  */
-function logRows({ log, commitIndex }, { isCommitted }, texts) {
-  const isInPart = (/** @type {number} */ index) => (isCommitted ? index <= commitIndex : index > commitIndex);
+function logRows({ log, commitIndex }, texts) {
   const rows = [];
   let previousIndex = 0;
   for (const entry of log) {
     // A snapshot already stands for everything before it.
     const followsGap = entry.text !== 'snapshot' && entry.index > previousIndex + 1;
-    if (followsGap && isInPart(entry.index - 1)) rows.push(html`<div class="team-gap">⋯</div>`);
-    if (isInPart(entry.index)) {
-      rows.push(html`<div class="team-row"><b>${entry.index}</b>${entryTemplate(entry, texts)}</div>`);
-    }
+    if (followsGap) rows.push(html`<div class="team-gap">⋯</div>`);
+    const box = entryTemplate({ ...entry, isCommitted: entry.index <= commitIndex }, texts);
+    rows.push(html`<div class="team-row"><b>${entry.index}</b>${box}</div>`);
     previousIndex = entry.index;
   }
   return rows.reverse();
@@ -116,11 +112,11 @@ const disc = (node, term, texts) =>
   html`<div class="team-disc ${epochClass({ number: term })}"><b>${node}</b> ${texts.term(term)}</div>`;
 
 /**
- * @param {Omit<LogEntry, 'index'>} entry
+ * @param {Omit<LogEntry, 'index'> & { isCommitted?: boolean }} entry
  * @param {TeamTexts} texts
  */
-const entryTemplate = ({ term, text }, texts) =>
-  html`<div class="team-entry ${epochClass({ number: term })}">
+const entryTemplate = ({ term, text, isCommitted }, texts) =>
+  html`<div class="team-entry ${isCommitted ? 'committed' : ''} ${epochClass({ number: term })}">
     <b>${text === 'noop' ? 'no-op' : commandText(text)}</b> <span>${texts.term(term)}</span>
   </div>`;
 

@@ -10,17 +10,17 @@ import { Playground } from '../../../../www/test/packages.js';
 
 await useTranslation('de');
 
+function markupOf(part) {
+  if (Array.isArray(part)) return part.map(markupOf).join('');
+  if (part?.strings) return part.strings.map((text, at) => text + markupOf(part.values[at])).join('');
+  return typeof part === 'string' || typeof part === 'number' ? part : '';
+}
+
 /** The text of a template, without its markup. */
-function textOf(template) {
-  const flat = (part) => {
-    if (Array.isArray(part)) return part.map(flat).join('');
-    if (part?.strings) return part.strings.map((text, at) => text + flat(part.values[at])).join('');
-    return typeof part === 'string' || typeof part === 'number' ? part : '';
-  };
-  return flat(template)
+const textOf = (template) =>
+  markupOf(template)
     .replace(/<[^>]*>/g, ' ')
     .replace(/\s+/g, ' ');
-}
 
 /** The report of the last step. */
 function rulesAfter(settings, steps) {
@@ -93,4 +93,18 @@ test('what a bug or an option does is not called Raft', () => {
       assert.doesNotMatch(text, /Raft/);
     }
   }
+});
+
+test('a phone shows one log, whose entries are solid as far as its server knows them to be committed', () => {
+  const master = room({});
+  const log = [1, 2, 5].map((index) => ({ index, term: 1, text: `put x ${index}` }));
+  Object.assign(master.you.team.card, { log, commitIndex: 2 });
+  const phone = teamTemplate(master, { tag: 'en' });
+  assert.match(textOf(phone), /5 x=5 term 1 ⋯ 2 x=2 term 1 1 x=1 term 1 commitIndex 2 /);
+  assert.match(textOf(phone), / committed not known to be committed /);
+  const solid = [...markupOf(phone).matchAll(/class="team-entry committed[^>]*>\s*<b>(.*?)</g)];
+  assert.deepEqual(
+    solid.map(([, text]) => text),
+    ['x=2', 'x=1'],
+  );
 });

@@ -29,6 +29,7 @@ export const texts = {
   more: (count) => `und noch ${count}`,
   voters: ['neue Wähler', 'alte Wähler'],
   committed: 'bestätigt',
+  notKnownToBeCommitted: 'nicht als bestätigt bekannt',
   choices: { vote: ['Ablehnen', 'Zustimmen'], append: ['Ablehnen', 'Annehmen'], commit: ['Warten', 'Bestätigen'] },
   does: { vote: ['lehnt ab', 'stimmt zu'], append: ['lehnt ab', 'nimmt an'], commit: ['wartet', 'bestätigt'] },
   asks: { vote: 'Zustimmen oder ablehnen?', append: 'Annehmen oder ablehnen?', commit: 'Bestätigen oder warten?' },

@@ -30,6 +30,7 @@ export const texts = {
   more: (/** @type {number} */ count) => `and ${count} more`,
   voters: ['new voters', 'old voters'],
   committed: 'committed',
+  notKnownToBeCommitted: 'not known to be committed',
   /** @type {Record<string, string[]>} */
   choices: { vote: ['Refuse', 'Grant'], append: ['Reject', 'Accept'], commit: ['Wait', 'Commit'] },
   /** @type {Record<string, string[]>} */
