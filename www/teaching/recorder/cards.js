@@ -13,7 +13,7 @@ const HEIGHT = 76;
 /** The lower edge of the first row. */
 const FLOOR = HEIGHT - 5;
 const ROW_HEIGHT = 9;
-const CANYON_WIDTH = 12;
+const WALL_GAP = 12;
 /** Only the newest entries are shown. */
 const ROWS = 4;
 
@@ -34,23 +34,17 @@ function drawHead({ isUp, isDeposed, mark, epoch }, x) {
 }
 
 /**
- * One node: the ground up to its last committed entry, its head, and its entries.
+ * One node: its head, and its entries, which are solid if they are committed and dashed otherwise.
  *
  * @param {FrameNode} node
- * @param {{ left: number, width: number, firstRow: number, committed: number }} column `firstRow` is the lowest index
- *   that is shown, and `committed` the highest that the cluster has committed
+ * @param {{ left: number, width: number, firstRow: number }} column `firstRow` is the lowest index that is shown
  */
-function drawColumn(node, { left, width, firstRow, committed }) {
-  const topOfRow = (/** @type {number} */ index) => FLOOR - ROW_HEIGHT * Math.max(0, index - firstRow + 1);
-  const lastCommitted = node.entries.filter(({ isCommitted, index }) => isCommitted && index <= committed).at(-1);
-  const groundY = topOfRow(lastCommitted?.index ?? 0) - 1;
+function drawColumn(node, { left, width, firstRow }) {
+  const topOfRow = (/** @type {number} */ index) => FLOOR - ROW_HEIGHT * (index - firstRow + 1);
   const drawEntry = (/** @type {import('../../views/stage/frame.js').Entry} */ { index, epoch, isCommitted }) =>
-    svg`<rect class="${epochClass(epoch)} ${isCommitted ? 'settled' : 'claimed'}"
+    svg`<rect class="${epochClass(epoch)} ${isCommitted ? '' : 'claimed'}"
       x=${left + 4} y=${topOfRow(index) + 1} width=${width - 8} height=${ROW_HEIGHT - 2} rx="2" />`;
-  // The ground is a little wider than its column, so that no seam shows between neighbors.
-  return svg`<rect class="land" x=${left - 0.3} y=${groundY} width=${width + 0.6} height=${HEIGHT - groundY} />
-    ${drawHead(node, left + width / 2)}
-    ${node.entries.filter(({ index }) => index >= firstRow).map(drawEntry)}`;
+  return [drawHead(node, left + width / 2), node.entries.filter(({ index }) => index >= firstRow).map(drawEntry)];
 }
 
 /**
@@ -58,21 +52,21 @@ function drawColumn(node, { left, width, firstRow, committed }) {
  *
  * @param {import('../../views/stage/frame.js').Frame} frame
  */
-function thumbnail({ nodes, cuts, committed }) {
+function thumbnail({ nodes, cuts }) {
   const ids = nodes.map(({ id }) => id);
   const partitions = findPartitions(ids, new Set(cuts));
   const groups = partitions.length > 1 ? partitions : [ids];
-  const width = (WIDTH - (groups.length - 1) * CANYON_WIDTH) / nodes.length;
+  const width = (WIDTH - (groups.length - 1) * WALL_GAP) / nodes.length;
   const lastIndex = Math.max(...nodes.map(({ last }) => last));
   const firstRow = Math.max(1, lastIndex - ROWS + 1);
   const columns = nodes.map((node) => {
     const columnsBefore = groups.flat().indexOf(node.id);
-    const canyonsBefore = groups.findIndex((group) => group.includes(node.id));
-    const left = columnsBefore * width + canyonsBefore * CANYON_WIDTH;
-    return drawColumn(node, { left, width, firstRow, committed });
+    const wallsBefore = groups.findIndex((group) => group.includes(node.id));
+    const left = columnsBefore * width + wallsBefore * WALL_GAP;
+    return drawColumn(node, { left, width, firstRow });
   });
   const walls = groups.slice(1).map(([first], i) => {
-    const x = groups.flat().indexOf(first) * width + (i + 0.5) * CANYON_WIDTH;
+    const x = groups.flat().indexOf(first) * width + (i + 0.5) * WALL_GAP;
     return svg`<path class="wall" d="M${x - 2} 4${'l4 9l-4 9'.repeat(4)}" />`;
   });
   return html`<svg class="thumbnail" viewBox="0 0 ${WIDTH} ${HEIGHT}" aria-hidden="true">${columns}${walls}</svg>`;

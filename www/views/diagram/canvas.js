@@ -33,8 +33,8 @@ export const TEXT = 12;
 export const BASELINE = 4;
 /** The room for notes above the lanes. */
 export const TOP = 18;
-/** The height of the ground. */
-export const GROUND = 46;
+/** The height of the footer. */
+export const FOOTER = 46;
 export const MIN_LANE = 22;
 const MAX_LANE = 84;
 const MIN_GUTTER = 40;
@@ -70,8 +70,8 @@ export class Canvas {
     this.options = options;
 
     const ids = [...options.clients, ...graph.lanes.keys()];
-    /** The upper edge of the ground. */
-    this.floor = options.height - GROUND;
+    /** The upper edge of the footer. */
+    this.floor = options.height - FOOTER;
     this.laneHeight = Math.min(MAX_LANE, (this.floor - TOP) / ids.length);
     const top = (TOP + this.floor - ids.length * this.laneHeight) / 2;
     // A lane lies a little below the middle of its room, since its notes stand above it.

@@ -10,7 +10,7 @@ import { watchSize } from '../../core/widgets/resize.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 import { SvgRenderer, createSvg, updateAttribute } from '../../core/widgets/svg.js';
 import { Camera } from './camera.js';
-import { GROUND, MIN_LANE, TEXT, TOP } from './canvas.js';
+import { FOOTER, MIN_LANE, TEXT, TOP } from './canvas.js';
 import { describeStep, formatTime } from './describe.js';
 import { LAYERS, drawDiagram } from './picture.js';
 
@@ -141,7 +141,7 @@ export class Diagram {
     // The span of the camera depends on the gutter, which is known only now.
     if (this.#picture.gutter !== before?.gutter) this.update();
     this.#renderer.render(this.#picture.marks, this.#size);
-    const minHeight = `${(TOP + GROUND + MIN_LANE * (this.#clients.size + graph.lanes.size)) / TEXT}em`;
+    const minHeight = `${(TOP + FOOTER + MIN_LANE * (this.#clients.size + graph.lanes.size)) / TEXT}em`;
     if (this.#figure.style.minHeight !== minHeight) this.#figure.style.minHeight = minHeight;
     const sentence = causes ? this.#describe(step) : '';
     // A screen reader would never finish while time runs.

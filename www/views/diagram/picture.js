@@ -1,15 +1,15 @@
-// Computes the marks of the space-time diagram: a lane for each node, arrows for messages, and the ground with what is
+// Computes the marks of the space-time diagram: a lane for each node, arrows for messages, and a footer with what is
 // committed. The files paint-*.js draw these parts on one canvas.js.
 
 import { Canvas, TOP } from './canvas.js';
 import { lastUpTo } from './step-graph.js';
 import { paintArrows } from './paint-arrows.js';
-import { paintGround } from './paint-ground.js';
+import { paintFooter } from './paint-footer.js';
 import { paintClientLane, paintNodeLane } from './paint-lanes.js';
 import { paintStep } from './paint-steps.js';
 
 /** From back to front. */
-export const LAYERS = ['lanes', 'arrows', 'notes', 'cover', 'heads', 'ground', 'playhead'];
+export const LAYERS = ['lanes', 'arrows', 'notes', 'cover', 'heads', 'footer', 'playhead'];
 
 /** Steps are painted from this share of the width before the left edge on. */
 const LEFT_OVERSCAN = 0.25;
@@ -30,7 +30,7 @@ export function drawDiagram(graph, camera, options) {
   for (const periods of graph.lanes.values()) paintNodeLane(canvas, periods);
   for (const step of steps) paintStep(canvas, step);
   paintArrows(canvas);
-  paintGround(canvas, steps);
+  paintFooter(canvas, steps);
   paintPlayhead(canvas);
   const { marks, targets, gutter, scale } = canvas;
   return { marks, targets, gutter, scale };

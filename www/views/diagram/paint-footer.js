@@ -1,21 +1,21 @@
-// The ground below the lanes of the diagram: a chip for each commit, and under those the times.
+// The footer below the lanes of the diagram: a solid chip for each commit, and under those the times.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { truncate } from '../../core/model/format.js';
 import { frameEntry } from '../stage/frame.js';
 import { round, textAt, textWidth } from '../stage/text.js';
-import { GROUND, TEXT } from './canvas.js';
+import { FOOTER, TEXT } from './canvas.js';
 import { formatTime } from './describe.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./step-graph.js').Step} Step */
 
 const CHIP_HEIGHT = 18;
-/** From the surface of the ground down to a chip. */
+/** From the top of the footer down to a chip. */
 const CHIP_TOP = 4;
 const MAX_CHIP_LETTERS = 16;
-/** From the surface of the ground down to the baseline of the times. */
-const TIMES_BASELINE = GROUND - 6;
+/** From the top of the footer down to the baseline of the times. */
+const TIMES_BASELINE = FOOTER - 6;
 /** Steps that share one time get a bracket if they span this many pixels, and a longer text from this many on. */
 const MIN_BRACKET = 24;
 const WIDE_BRACKET = 110;
@@ -26,19 +26,19 @@ const MIN_TIME_SPACING = 60;
  * @param {Canvas} canvas
  * @param {Step[]} steps those in view
  */
-export function paintGround(canvas, steps) {
+export function paintFooter(canvas, steps) {
   const { graph, camera, floor, gutter } = canvas;
   const { width, words } = canvas.options;
-  // These two hide whatever reaches into the gutter or into the ground.
+  // These two hide whatever reaches into the gutter or into the footer.
   canvas.add({ layer: 'cover', key: 'gutter' }, [['rect', { class: 'sky', width: gutter, height: floor }]]);
-  canvas.add({ layer: 'cover', key: 'ground', y: floor }, [['rect', { class: 'soil', width, height: GROUND }]]);
+  canvas.add({ layer: 'cover', key: 'footer', y: floor }, [['rect', { class: 'footer-back', width, height: FOOTER }]]);
 
   const commits = graph.commits.filter(({ step }) => step.x >= camera.left && step.x <= camera.left + camera.span);
   for (const commit of commits) paintCommit(canvas, commit);
   const hasRoomForWord = commits.length === 0 || canvas.x(commits[0].step.x) > textWidth(words.committed, TEXT) + 10;
   if (hasRoomForWord && graph.commits.length > 0) {
-    const word = textAt('on-soil start', words.committed, 0, 17, TEXT);
-    canvas.add({ layer: 'ground', key: 'committed', x: 6, y: floor }, [word]);
+    const word = textAt('footer-text start', words.committed, 0, 17, TEXT);
+    canvas.add({ layer: 'footer', key: 'committed', x: 6, y: floor }, [word]);
   }
 
   const bracketedTimes = paintBrackets(canvas, steps);
@@ -56,7 +56,7 @@ function commitText({ first, last, slot }) {
 }
 
 /**
- * A chip in the ground, with a line up to the node that committed. Without room for its text, the chip is a tick.
+ * A chip in the footer, with a line up to the node that committed. Without room for its text, the chip is a tick.
  *
  * @param {Canvas} canvas
  * @param {import('./step-graph.js').Commit} commit
@@ -80,7 +80,7 @@ function paintCommit(canvas, commit) {
     : [['rect', { class: 'chip', y: CHIP_HEIGHT + 1, width: 2, height: 4 }]];
   const isInFuture = step.x > canvas.camera.now;
   const classes = `${epochClass(slot?.epoch)} ${isInFuture ? 'pale' : ''}`;
-  canvas.add({ layer: 'ground', key: `commit ${last}`, classes, x, y: floor + CHIP_TOP }, shapes);
+  canvas.add({ layer: 'footer', key: `commit ${last}`, classes, x, y: floor + CHIP_TOP }, shapes);
 
   const [node] = step.who;
   const y = canvas.y(node);
@@ -104,7 +104,7 @@ function paintTime(canvas, key, text, x) {
   const width = textWidth(text, TEXT) + 12;
   const middle = Math.max(x, canvas.gutter + width / 2);
   const hasRoom = canvas.claim(middle - width / 2, y, width);
-  if (hasRoom) canvas.add({ layer: 'ground', key, x: middle, y }, [textAt('on-soil', text, 0, 0, TEXT)]);
+  if (hasRoom) canvas.add({ layer: 'footer', key, x: middle, y }, [textAt('footer-text', text, 0, 0, TEXT)]);
 }
 
 /**
@@ -128,7 +128,7 @@ function paintBrackets(canvas, steps) {
     if (right - left < MIN_BRACKET) continue;
     const key = `instant ${time}`;
     const d = `M0 -3v3h${round(right - left)}v-3`;
-    canvas.add({ layer: 'ground', key, x: left, y }, [['path', { class: 'bracket', d }]]);
+    canvas.add({ layer: 'footer', key, x: left, y }, [['path', { class: 'bracket', d }]]);
     bracketedTimes.add(time);
     const text = right - left > WIDE_BRACKET ? words.allAt(formatTime(time)) : formatTime(time);
     paintTime(canvas, `${key} text`, text, (left + right) / 2);
