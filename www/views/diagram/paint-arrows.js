@@ -199,7 +199,8 @@ function paintLabel(canvas, { message }, { step, x1, y1, x2, y2 }) {
     const y = senderY + Math.sign(y2 - y1) * lanes * laneHeight;
     const x = x1 + ((x2 - x1) * (y - y1)) / (y2 - y1);
     if (!canvas.claim(x - width / 2 - 1, y, width + 2, height)) continue;
-    canvas.add({ layer: 'notes', key: `label ${message.id}`, classes: epochClass(message.epoch), x, y, scale }, shapes);
+    const classes = `${epochClass(message.epoch)} ${frameMessage(message).kind === 'entry' ? 'copy' : ''}`;
+    canvas.add({ layer: 'notes', key: `label ${message.id}`, classes, x, y, scale }, shapes);
     canvas.targets.push({ step, x1: x - width / 3, y1: y, x2: x + width / 3, y2: y });
     return true;
   }
