@@ -46,7 +46,7 @@ test(
     const resume = page.getByRole('link', { name: 'Resume your last run' });
     await expect(resume).toBeHidden();
     await page.getByRole('button', { name: 'Light or dark' }).click();
-    await expect(cards.locator('.ground').first()).toHaveCSS('fill', 'rgb(57, 66, 79)');
+    await expect(cards.locator('.shaft').first()).toHaveCSS('fill', 'rgb(26, 31, 39)');
     await page.locator('.themes summary').first().click();
     await expectAccessible(page);
 

@@ -78,7 +78,7 @@ const MAX_HEAD_TEXT = 5;
 
 // Widths as multiples of the size of the smallest text.
 /** Beside the columns of a wide stage: enough for "commitIndex", and for "uncommitted" after its sample. */
-const SIDE_WORDS = 9;
+const SIDE_WORDS = 8.65;
 /** Where columns would be narrower than this, the words beside them move below and leave them their room. */
 const MIN_WIDE_COLUMN = 5.7;
 const MIN_WIDE_COLUMN_WITH_CONFIGURATIONS = 8;

@@ -206,10 +206,9 @@ export function drawEntry(entry, width, height, pen) {
  * @param {ShownEntry} entry
  * @param {Pen} pen
  */
-export function minEntryWidth({ text, labels = [text], epoch }, pen) {
-  const wordings = text === NO_OP ? [...labels, ...epochTexts(epoch, pen)] : labels;
+export function minEntryWidth({ text, labels = [text] }, pen) {
   // The tenth is lost in rounding.
-  return Math.min(...wordings.map((each) => textWidth(each, pen.min ?? 0))) + PADDING + 0.1;
+  return Math.min(...labels.map((each) => textWidth(each, pen.min ?? 0))) + PADDING + 0.1;
 }
 
 /**

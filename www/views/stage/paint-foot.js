@@ -12,12 +12,12 @@ import { BASELINE, SMALL_TEXT, fit, label, round, say, sayWord, textAt, textWidt
 /** @typedef {{ name: string, text: string, classes?: string }} KeyItem `classes` are those of its sample, if any */
 
 // Lengths as multiples of the size of the text.
-const SAMPLE_WIDTH = 1.05;
+const SAMPLE_WIDTH = 0.95;
 const SAMPLE_HEIGHT = 0.8;
 /** From the left edge of a sample to its word. */
-const SAMPLE_INDENT = 1.35;
+const SAMPLE_INDENT = 1.15;
 /** Between the columns and the words beside them, and between two items of the key. */
-const WORD_GAP = 0.4;
+const WORD_GAP = 0.3;
 
 /** @param {Canvas} canvas */
 export function paintCommitIndexes(canvas) {

@@ -239,10 +239,13 @@ function paintSnapshot(canvas, { x, node }, stored) {
  * @param {StoredEntry} struck
  * @param {StoredEntry} replacement
  */
-function widthBeside({ layout: { blockWidth, u }, pen }, struck, replacement) {
+function widthBeside(canvas, struck, replacement) {
+  const { pen } = canvas;
+  const { blockWidth, u } = canvas.layout;
+  const minWidth = (/** @type {StoredEntry} */ { entry }) => minEntryWidth(bareEntry(canvas, entry) ?? entry, pen);
   const room = blockWidth / u - STRUCK_GAP;
-  const spare = room - minEntryWidth(replacement.entry, pen);
-  const legible = minEntryWidth(struck.entry, pen);
+  const spare = room - minWidth(replacement);
+  const legible = minWidth(struck);
   if (spare >= legible) return Math.min(spare, Math.max(STRUCK_SHARE * room, legible)) * u;
 
   // A long command is shortened anyway.
@@ -260,7 +263,7 @@ function widthBeside({ layout: { blockWidth, u }, pen }, struck, replacement) {
 function paintEntry(canvas, column, stored) {
   const { time, layout } = canvas;
   const { entry, from, committedAt, refusedAt } = stored;
-  const replaced = column.log.findLast((other) => other.entry.index === entry.index && other.until <= from);
+  const replaced = column.log.filter((other) => other.entry.index === entry.index && other.until <= from).at(-1);
   const struckWidth = replaced ? widthBeside(canvas, replaced, stored) : 0;
   const pixels = layout.blockWidth - (struckWidth > 0 ? struckWidth + STRUCK_GAP * layout.u : 0);
   const x = column.x + (layout.blockWidth - pixels) / 2;

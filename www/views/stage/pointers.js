@@ -46,7 +46,7 @@ export function findCopies({ nodes: [owner], first: index = 0 }, origin, nodes) 
  * @param {string} id of the follower
  */
 export function pointedIndex({ pointers = [] }, id) {
-  const pointer = pointers.findLast(({ indexes }) => indexes?.[id] !== undefined);
+  const pointer = pointers.find(({ indexes }) => indexes?.[id] !== undefined);
   if (!pointer?.indexes) return undefined;
   return { name: pointer.kind, leader: pointer.nodes[0], index: pointer.indexes[id] };
 }

@@ -59,8 +59,8 @@ export const labels = {
   'on # of # servers': 'auf # von # Servern',
   'entry # is on # of # servers': 'Eintrag # liegt auf # von # Servern',
   'A server applies an entry to its store only after it learns that the entry is …':
-    'Ein Server wendet einen Eintrag erst auf seinen Speicher an, wenn er weiß, dass dieser … ist',
-  'Servers apply only what they know is …': 'Server wenden nur an, was sie als … kennen',
+    'Ein Server führt einen Eintrag erst in seinem Speicher aus, wenn er weiß, dass dieser … ist',
+  'Servers apply only what they know is …': 'Server führen nur aus, was sie als … kennen',
   uncommitted: 'unbestätigt',
   '# entries': '# Einträge',
   'picture: read': 'las',
