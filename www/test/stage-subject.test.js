@@ -33,6 +33,13 @@ test('each scene of Figure 7 shows the logs from index 3, where they all agree, 
   }
 });
 
+test('when a heartbeat is rejected, the scene also shows who accepts it, and no vote that is too late', () => {
+  const { flights } = animate(scenesOf('figure_7')[3]);
+  const sendersOf = (kind) => flights.filter(({ message }) => message.kind === kind).map(({ message }) => message.from);
+  assert.deepEqual(sendersOf('yes'), ['n4', 'n5']);
+  assert.deepEqual(sendersOf('no'), ['n2', 'n3', 'n6', 'n7']);
+});
+
 test('the stores leave room for a log of four entries, even in a square figure on a phone', () => {
   const room = { width: 390, height: 390, top: 50, bottom: 72 };
   assert.deepEqual(rowsOf(scenesOf('log_matching')[2], room), [4, 3, 2, 1]);

@@ -10,7 +10,7 @@
 import { findPartitions } from '../../core/model/partitions.js';
 import { isFull, isNewYes, withNamedCounts, withShownCounts, withYes } from './counts.js';
 import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient } from './frame-changes.js';
-import { findCommitHeartbeats, findShownHeartbeats } from './heartbeats.js';
+import { findCommitHeartbeats, findDisputedHeartbeats, findShownHeartbeats } from './heartbeats.js';
 import { initialLog, recordLogChange } from './log-changes.js';
 import { sameData } from './same-data.js';
 import { trackTimer } from './timers.js';
@@ -160,7 +160,7 @@ export function clockAt({ origin, pace }, time) {
  * @returns {Animation}
  */
 export function animate(frames, look = {}, how = {}) {
-  const usual = findShownHeartbeats(frames, look);
+  const usual = new Set([...findShownHeartbeats(frames, look), ...findDisputedHeartbeats(frames)]);
   const all = new Set([...usual, ...findCommitHeartbeats(frames)]);
   if (how.part || all.size === usual.size) return schedule(frames, look, all, how);
 
@@ -236,6 +236,8 @@ class Scheduler {
   #lastArrivals = new Map();
   #lastLossAt = -Infinity;
   #shownHeartbeats;
+  /** Those whose replies are shown, too. */
+  #disputedHeartbeats;
   /** The earliest time for the next round of heartbeats. */
   #nextHeartbeatAt = 0;
   /** When everything so far is over. */
@@ -263,6 +265,7 @@ class Scheduler {
     this.#network = startTrack(networkOf(first));
     this.#entries = first.nodes.flatMap(initialLog);
     this.#shownHeartbeats = heartbeats;
+    this.#disputedHeartbeats = findDisputedHeartbeats(frames);
     for (const message of first.messages) {
       if (!message.isLost) this.#resume(message, frames[frames.length - 1], carried);
     }
@@ -504,7 +507,8 @@ class Scheduler {
    * @param {FrameMessage | undefined} cause the message whose arrival made the sender send it
    */
   #send(message, { sentAt, start }, cause) {
-    const hasQuietCause = cause !== undefined && (cause.kind === 'ping' || this.#hidden.has(cause.id));
+    const answersRoutine = cause?.kind === 'ping' && !this.#disputedHeartbeats.has(cause.id);
+    const hasQuietCause = answersRoutine || (cause !== undefined && this.#hidden.has(cause.id));
     const isHiddenReply = message.kind === 'yes' && hasQuietCause && !this.#look.showsAll;
     if (isHiddenReply || this.#isHiddenHeartbeat(message)) {
       this.#hidden.add(message.id);
@@ -532,6 +536,14 @@ class Scheduler {
    */
   #resume(message, lastFrame, carried) {
     const { id, kind, to } = message;
+    const waitsThroughout = lastFrame.messages.some((other) => other.id === id && !other.isLost);
+    // A vote for a node that leads already would pass for its follower's answer to something else.
+    const isLateVote = message.isVote && this.#shownNode(to)?.mark === 'crown';
+    if (isLateVote && waitsThroughout && !this.#look.showsAll) {
+      this.#hidden.add(id);
+      return;
+    }
+
     const share = carried?.[id];
     // If it waits on, it has the time until `end` to move to the place where it rests.
     /** @type {Flight} */
@@ -551,7 +563,6 @@ class Scheduler {
       this.#hidden.add(id);
       return;
     }
-    const waitsThroughout = lastFrame.messages.some((other) => other.id === id && !other.isLost);
     // It appears when something happens to it.
     if (wasHidden && !waitsThroughout) Object.assign(flight, { sentAt: Infinity, from: Infinity });
     this.#flights.set(id, flight);

@@ -66,6 +66,23 @@ export function findShownHeartbeats(frames, { isSteady, showsAll }) {
 }
 
 /**
+ * The rounds of heartbeats of which some are rejected. The scene shows them whole and with all replies, or it would
+ * seem that every follower has refused.
+ *
+ * @param {Frame[]} frames
+ * @returns {Set<string>} the IDs of their heartbeats
+ */
+export function findDisputedHeartbeats(frames) {
+  const steps = frames.slice(1).map((after, i) => compareMessages(frames[i], after));
+  const refusals = steps.filter(({ sent }) => sent.some(({ kind }) => kind === 'no'));
+  const rejected = new Set(refusals.flatMap(({ arrivals }) => arrivals.map(({ id }) => id)));
+  const inFlightAtStart = frames[0].messages.filter(({ isLost }) => !isLost);
+  const rounds = [inFlightAtStart, ...steps.map(({ sent }) => sent)].map((messages) => messages.filter(isHeartbeat));
+  const disputed = rounds.filter((round) => round.some(({ id }) => rejected.has(id)));
+  return new Set(disputed.flat().map(({ id }) => id));
+}
+
+/**
  * The heartbeats from which a node learns of a commit. Without them, its log and its store would change for no visible
  * reason.
  *

@@ -55,10 +55,19 @@ export function paintPointers(canvas) {
  * @param {Canvas} canvas
  * @param {FrameNode} node
  */
-function statusBottom({ layout, pen, bandOwner }, { counts }) {
-  const { headY, radius, statusHeight, configurationHeight, u } = layout;
-  const hasCount = counts.length > 0 || bandOwner !== undefined;
-  return headY + radius + (hasCount ? statusHeight : (AROUND_ROLE + smallSize(pen) + configurationHeight) * u);
+function statusBottom(canvas, { counts }) {
+  const { headY, radius, statusHeight } = canvas.layout;
+  const hasCount = counts.length > 0 || canvas.bandOwner !== undefined;
+  return hasCount ? headY + radius + statusHeight : roleBottom(canvas);
+}
+
+/**
+ * The same without the counts.
+ *
+ * @param {Canvas} canvas
+ */
+function roleBottom({ layout: { headY, radius, configurationHeight, u }, pen }) {
+  return headY + radius + (AROUND_ROLE + smallSize(pen) + configurationHeight) * u;
 }
 
 /**
@@ -74,7 +83,9 @@ function spanOf(canvas, { kind, first = 0, last = first, indexes = {} }, node) {
   switch (kind) {
     case 'servers': {
       const hasCrown = node.isUp && ['crown', 'seeking'].includes(node.mark);
-      return { top: headY - radius - (hasCrown ? ABOVE_CROWN : ABOVE_TIMER) * u, bottom: statusBottom(canvas, node) };
+      // Bands belong to no single column.
+      const bottom = canvas.bandOwner ? roleBottom(canvas) : statusBottom(canvas, node);
+      return { top: headY - radius - (hasCrown ? ABOVE_CROWN : ABOVE_TIMER) * u, bottom };
     }
     case 'stores':
       return node.store && { top: foot.store.y, bottom: foot.store.y + foot.store.height };
