@@ -151,6 +151,14 @@ impl Protocol for Batching {
         self.inner.observe(&config.inner, window)
     }
 
+    fn last_committed(past: &Past) -> u64 {
+        Inner::last_committed(past)
+    }
+
+    fn has_committed(&self, past: &Past, slot: u64) -> bool {
+        self.inner.has_committed(past, slot)
+    }
+
     fn invariants() -> &'static [Invariant<Self>] {
         Self::INVARIANTS
     }

@@ -90,6 +90,10 @@ export interface View {
   overtaken?: Array<string>;
   /** The clients whose links to all nodes lose every message. */
   disconnected_clients?: Array<string>;
+  /** The words of the stage for what is committed. Raft's apply if they are missing. */
+  commit_words?: { committed: string; uncommitted: string; index: string };
+  /** The epochs that do not have their usual color, for the page. */
+  epoch_colors?: Array<{ rank: number; color: number }>;
 }
 ";
 

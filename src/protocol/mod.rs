@@ -80,7 +80,7 @@ use std::hash::Hash;
 
 use crate::kv::{Command, ShownKeys};
 use crate::protocol::view::{
-    DescribeMessage, DescribeNote, NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window,
+    CommitWords, DescribeMessage, DescribeNote, NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window,
 };
 use crate::rng::Ratio;
 use crate::types::{ClientId, NodeId, NodeSet};
@@ -119,6 +119,13 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// Whether each slot is decided separately, as in Multi-Paxos, rather than a whole prefix of the log.
     #[doc(hidden)]
     const DECIDES_SLOTS_SEPARATELY: bool = false;
+
+    /// The words of the stage for what is committed.
+    #[doc(hidden)]
+    const COMMIT_WORDS: CommitWords = match Self::VOCABULARY.committed {
+        index if index.is_empty() => CommitWords::USUAL,
+        index => CommitWords { index, ..CommitWords::USUAL },
+    };
 
     // The cluster.
 
@@ -192,6 +199,24 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
 
     /// The node's current epoch: the number of the epoch in [`Protocol::observe`]. 0 if the protocol has no epochs.
     fn epoch(&self) -> u64;
+
+    /// The leader's number in the current epoch, if epochs with the same number can differ in it, as ballots do. Else 0.
+    #[doc(hidden)]
+    fn epoch_leader(&self) -> u8 {
+        0
+    }
+
+    /// Whether [`Protocol::committed`] means anything for this node. If it does for no node, the protocol has no commits.
+    #[doc(hidden)]
+    fn tracks_commits(&self) -> bool {
+        !Self::VOCABULARY.committed.is_empty() || self.last_slot() > 0
+    }
+
+    /// Each key of the store with the timestamp of its value, if the latest write wins.
+    #[doc(hidden)]
+    fn timestamps(&self) -> Vec<(String, String)> {
+        Vec::new()
+    }
 
     /// The slot in which this node has a client's request, committed or not; the highest one if there are several.
     /// `origin` is the client and the number of its request. None by default.
@@ -278,7 +303,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     }
 
     /// Whether a slot of this node has the content that the cluster has committed there, whether or not the node knows
-    /// it.
+    /// it. By default, only if this node knows it; views then also mark the same content in the other logs.
     fn has_committed(&self, past: &Self::InvariantState, slot: u64) -> bool {
         let _ = past;
         slot <= self.committed()

@@ -134,6 +134,12 @@ impl Node for Eventual {
         Some(self.writes.iter().filter_map(value).collect())
     }
 
+    /// `2.1` is the counter 2 on n1. There are at most nine servers, so these compare like decimal numbers.
+    fn timestamps(&self) -> Vec<(String, String)> {
+        let present = self.writes.iter().filter(|(_, (_, value))| value.is_some());
+        present.map(|(key, ((counter, node), _))| (key.to_string(), format!("{counter}.{}", node.0))).collect()
+    }
+
     fn can_serve(_: NodeId, _: usize, _: usize) -> bool {
         true
     }

@@ -19,8 +19,8 @@ use std::sync::Arc;
 use crate::kv::{Outcome, Request, ShownKeys, Store, schedule_text};
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::protocol::view::{
-    AppliedRequest, DescribeMessage, DescribeNote, Epoch, EventText, Fact, MessageView, MessageWord, NodeView,
-    RoleMark, RoleWord, Shape, Slot, SlotKind, Vocabulary, Weight, Window,
+    AppliedRequest, CommitWords, DescribeMessage, DescribeNote, Epoch, EventText, Fact, MessageView, MessageWord,
+    NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Vocabulary, Weight, Window,
 };
 use crate::protocol::{
     Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, ProcessKind,
@@ -184,6 +184,9 @@ impl Protocol for SingleServer {
         can_add_nodes: false,
         membership_labels: &[],
     };
+
+    const COMMIT_WORDS: CommitWords =
+        CommitWords { committed: "on disk", uncommitted: "not on disk", index: "last on disk" };
 
     fn why_not_linearizable(_: &Config) -> Option<&'static str> {
         Some("a request that is sent again may be carried out twice")

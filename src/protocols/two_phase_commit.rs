@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use crate::kv::Request;
 use crate::node::{Context, Entry, Member, Node};
-use crate::protocol::view::{MessageView, MessageWord, Shape};
+use crate::protocol::view::{CommitWords, MessageView, MessageWord, Shape};
 use crate::protocol::{Claims, ClusterState, Mechanism, Point, StatedRule, Topic, claim};
 use crate::types::{ClientId, NodeId, NodeSet};
 
@@ -99,6 +99,8 @@ impl Node for TwoPhaseCommit {
     const TITLE: &'static str = "Two-phase commit";
     const SENTENCE: &'static str = "Every server must promise each write before it is committed.";
     const ROLES: [&'static str; 2] = ["coordinator", "participant"];
+    const COMMIT_WORDS: CommitWords =
+        CommitWords { committed: "committed", uncommitted: "prepared", index: "last commit" };
     const MESSAGES: &'static [MessageWord] = &[
         MessageWord { name: "Prepare", shape: Shape::Square, reply: false, sentence: "Can you commit this write?" },
         MessageWord { name: "Promise", shape: Shape::Square, reply: true, sentence: "Yes, whatever happens." },

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use crate::kv::Request;
 use crate::node::{Context, Entry, Member, Node};
-use crate::protocol::view::{MessageView, MessageWord, Shape};
+use crate::protocol::view::{CommitWords, MessageView, MessageWord, Shape};
 use crate::protocol::{Claims, ClusterState, Mechanism, Point, StatedRule, Topic, claim};
 use crate::quorum::reached_by_majority;
 use crate::types::{NodeId, NodeSet, SortedMap, Term};
@@ -171,6 +171,7 @@ impl Node for Viewstamped {
     const SENTENCE: &'static str = "The servers lead in turn. A majority must store each entry.";
     const EPOCH: &'static str = "view";
     const ROLES: [&'static str; 2] = ["primary", "backup"];
+    const COMMIT_WORDS: CommitWords = CommitWords { index: "commit-number", ..CommitWords::USUAL };
     const MESSAGES: &'static [MessageWord] = &[
         MessageWord { name: "Prepare", shape: Shape::Square, reply: false, sentence: "New entries, or a heartbeat." },
         MessageWord { name: "PrepareOk", shape: Shape::Square, reply: true, sentence: "A backup has these entries." },

@@ -1,19 +1,29 @@
 //! What must hold after every event, whatever the protocol is.
 
-use std::sync::Arc;
+use std::hash::{Hash, Hasher};
 
 use super::{Entry, Member, Node};
-use crate::kv::Request;
 use crate::protocol::{ANY_CHANGE, CheckResult, Contradiction, Invariant, NodeChange, Protocol};
 use crate::types::{NodeId, SortedMap};
 
 /// What the checks remember of earlier states.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Past {
-    /// The request in each committed place.
-    pub(super) committed: Vec<Arc<Request>>,
+    /// The entry in each committed place.
+    pub(super) committed: Vec<Entry>,
     /// The leader of each epoch.
     leaders: SortedMap<u64, NodeId>,
+}
+
+/// Leaves out the epochs of the entries. No check reads them, so the model checker must not tell states apart by them.
+impl Hash for Past {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.committed.len().hash(state);
+        for entry in &self.committed {
+            entry.request.hash(state);
+        }
+        self.leaders.hash(state);
+    }
 }
 
 /// A full [`Protocol`] that contains a [`Member`], and so keeps its invariants.
@@ -65,12 +75,12 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
             "{id} has committed entry {committed}, but has lost it or never had it: the length of its log is {last}"
         )));
     }
-    let differs = |(entry, known): (&Entry, &Arc<Request>)| entry.request != *known;
+    let differs = |(entry, known): (&Entry, &Entry)| entry.request != known.request;
     let Some(index) = log[..committed].iter().zip(&past.committed).position(differs) else { return Ok(()) };
     let id = change.node;
     let command = &log[index].request.command;
     let slot = index as u64 + 1;
-    let known = &past.committed[index].command;
+    let known = &past.committed[index].request.command;
     let before = if known == command { "another request".to_string() } else { format!("`{known}`") };
     let found =
         Contradiction::new(format_args!("{id} commits `{command}` as entry {slot}, but {before} was committed there"));
@@ -98,7 +108,7 @@ impl Past {
     pub fn remember<P: HasMember>(&mut self, change: &NodeChange<'_, P>) {
         let Some(Member { node, .. }) = change.state().map(P::member) else { return };
         let new = node.log().iter().take(node.committed()).skip(self.committed.len());
-        self.committed.extend(new.map(|entry| entry.request.clone()));
+        self.committed.extend(new.cloned());
         if node.leader() == Some(change.node) {
             self.leaders.add(node.epoch(), change.node);
         }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::{Context, Entry, Envelope, HasMember, Member, Node, Note, Past, Timer, why};
 use crate::kv::{Request, ShownKeys, Store};
 use crate::protocol::explore::{Explorable, TimerKind};
-use crate::protocol::view::{Epoch, Fact, NodeView, RoleMark, Slot, SlotKind, Vocabulary, Window};
+use crate::protocol::view::{CommitWords, Epoch, Fact, NodeView, RoleMark, Slot, SlotKind, Vocabulary, Window};
 use crate::protocol::{
     Answer, Claims, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, Protocol,
     Topic,
@@ -47,6 +47,15 @@ impl<D: Clone + Default + Eq + Hash + Debug> Durable for Saved<D> {
 /// The index of a slot in [`Node::log`].
 fn index_of(slot: u64) -> Option<usize> {
     usize::try_from(slot).ok()?.checked_sub(1)
+}
+
+impl Entry {
+    /// A retry can put the same request in the same place under another leader. That is another entry, and only one of
+    /// the two can be committed.
+    fn digest(&self) -> u64 {
+        let request = self.request.digest();
+        if self.epoch == 0 { request } else { StableHasher::of(&(self.epoch, request)) }
+    }
 }
 
 /// Calls a function of the protocol, which adds its effects to `out`. Also returns what it has saved.
@@ -144,6 +153,7 @@ impl<N: Node> Protocol for Member<N> {
     type InvariantState = Past;
 
     const VOCABULARY: Vocabulary = Self::WORDS;
+    const COMMIT_WORDS: CommitWords = N::COMMIT_WORDS;
 
     fn node_count(cluster: &Cluster) -> u8 {
         cluster.count
@@ -200,6 +210,15 @@ impl<N: Node> Protocol for Member<N> {
         self.node.epoch()
     }
 
+    /// Without a log, a store of the protocol's own does not depend on any commit.
+    fn tracks_commits(&self) -> bool {
+        !self.node.log().is_empty() || self.node.store().is_none()
+    }
+
+    fn timestamps(&self) -> Vec<(String, String)> {
+        self.node.timestamps()
+    }
+
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<u64> {
         let index = self.node.log().iter().rposition(|entry| entry.request.origin == Some(origin))?;
         Some(index as u64 + 1)
@@ -212,7 +231,7 @@ impl<N: Node> Protocol for Member<N> {
             epoch: epoch(entry.epoch),
             kind: SlotKind::Command,
             text: entry.request.command.to_string(),
-            digest: format!("{:016x}", entry.request.digest()),
+            digest: format!("{:016x}", entry.digest()),
             committed: false,
         });
         let (role, mark) = if self.leads() { (N::ROLES[0], RoleMark::Crown) } else { (N::ROLES[1], RoleMark::Plain) };
@@ -237,7 +256,14 @@ impl<N: Node> Protocol for Member<N> {
 
     fn has_committed(&self, past: &Past, slot: u64) -> bool {
         let committed = index_of(slot).and_then(|index| past.committed.get(index));
-        self.entry(slot).is_some_and(|entry| Some(&entry.request) == committed)
+        let Some(entry) = self.entry(slot) else { return false };
+        let is_known = slot <= self.committed();
+        match committed {
+            // A protocol may give a committed request a later epoch, as Paxos does.
+            Some(committed) => entry == committed || (is_known && entry.request == committed.request),
+            // A crashed server can have a decision on its disk that no running server has seen.
+            None => is_known,
+        }
     }
 
     fn explain_uncommitted(state: &ClusterState<'_, Self>, slot: u64, leader: Option<NodeId>) -> Explanation {

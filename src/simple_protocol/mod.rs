@@ -15,7 +15,7 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use crate::kv::{Outcome, Store};
-use crate::protocol::view::{MessageView, MessageWord, NodeView};
+use crate::protocol::view::{CommitWords, MessageView, MessageWord, NodeView};
 use crate::protocol::{Claims, ClusterState, Mechanism, StatedRule, Topic};
 use crate::types::{ClientId, SortedMap};
 
@@ -124,6 +124,12 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
         &[]
     }
 
+    /// Each key of [`Node::store`] with the timestamp of its value, if the latest write wins.
+    #[doc(hidden)]
+    fn timestamps(&self) -> Vec<(String, String)> {
+        Vec::new()
+    }
+
     // What the protocol promises after random faults.
 
     /// Whether clients get answers even if single links stay cut, perhaps in one direction, as long as a server
@@ -148,6 +154,9 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     const EPOCH: &'static str = "epoch";
     /// What the protocol calls the server that leads, and the others.
     const ROLES: [&'static str; 2] = ["leader", "follower"];
+    /// The words of the stage for what is committed.
+    #[doc(hidden)]
+    const COMMIT_WORDS: CommitWords = CommitWords::USUAL;
     /// All kinds of messages between servers, at most 14, with their shapes, for the legend. Each has the name of a
     /// variant of [`Node::Message`]. By default, all messages have the same shape.
     const MESSAGES: &'static [MessageWord] = &[words::MESSAGE];
@@ -173,7 +182,7 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     }
 }
 
-/// A request in a log.
+/// A request in a log. Two logs have the same entry in a place if both the epoch and the request are equal.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Entry {
     /// The epoch in which a leader put it there. 0 if there are no epochs.

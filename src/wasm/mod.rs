@@ -159,6 +159,8 @@ impl Playground {
         add_node_details(&view, &detailed.details)?;
         set(&view, "overtaken", &plain(&detailed.overtaken_leaders())?);
         set(&view, "disconnected_clients", &plain(&detailed.disconnected_clients)?);
+        set(&view, "commit_words", &plain(&detailed.commit_words)?);
+        set(&view, "epoch_colors", &plain(&detailed.epoch_colors)?);
         set(&view, "rules", &plain(self.run.cluster().rules())?);
         set(&view, "refused", &plain(self.run.cluster().refused_slots())?);
         set(&view, "retries", &plain(&self.run.cluster().retries())?);

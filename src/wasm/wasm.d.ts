@@ -979,6 +979,10 @@ export interface NodeDetails {
   has_other_members: boolean;
   /** The snapshot of which it has received only a part. */
   incoming_snapshot?: SnapshotProgress;
+  /** Whether it keeps track of what is committed. If no node does, the protocol has no commits. */
+  tracks_commits: boolean;
+  /** Each key of its store with the timestamp of its value, if the latest write wins. */
+  timestamps?: Array<[string, string]>;
 }
 
 /** A value of a node that differs between two branches. */
@@ -1822,4 +1826,8 @@ export interface View {
   overtaken?: Array<string>;
   /** The clients whose links to all nodes lose every message. */
   disconnected_clients?: Array<string>;
+  /** The words of the stage for what is committed. Raft's apply if they are missing. */
+  commit_words?: { committed: string; uncommitted: string; index: string };
+  /** The epochs that do not have their usual color, for the page. */
+  epoch_colors?: Array<{ rank: number; color: number }>;
 }

@@ -13,7 +13,7 @@ use super::shown_stores::ShownStores;
 use crate::playground::Playground;
 use crate::playground::view::activity::{CarriedSlots, ClusterActivity};
 use crate::playground::view::{ClientCard, DetailedView, LinkCard, MessageCard, NodeCard, NodeDetails, View};
-use crate::protocol::view::{Slot, Weight};
+use crate::protocol::view::{CommitWords, Slot, Weight};
 use crate::sim::Refused;
 use crate::story::{self, MAX_SHOWN_STEPS};
 
@@ -145,13 +145,16 @@ struct ShownNode {
 
 impl Tables {
     fn add(&mut self, view: View, cluster: &Playground, stores: &ShownStores) {
-        let DetailedView { mut view, details, .. } = cluster.with_details(view);
+        let DetailedView { mut view, details, commit_words, epoch_colors, .. } = cluster.with_details(view);
         let mut nodes = Vec::new();
-        for (mut card, details) in view.nodes.into_iter().zip(details) {
+        for (mut card, mut details) in view.nodes.into_iter().zip(details) {
             let log = place_all(&mut self.slots, std::mem::take(&mut card.node.slots));
             // The stage shows no facts.
             card.node.facts.clear();
             let omitted_keys = stores.trim(&mut card.node);
+            if let Some(timestamps) = &mut details.timestamps {
+                timestamps.retain(|(key, _)| card.node.store.iter().flatten().any(|(shown, _)| shown == key));
+            }
             nodes.push(place(&mut self.nodes, (ShownNode { card, details, omitted_keys }, place(&mut self.logs, log))));
         }
         // Those that wait for a paused node come first.
@@ -164,6 +167,8 @@ impl Tables {
             "event_count": view.event_count,
             "traffic": view.traffic,
             "committed": view.committed,
+            "commit_words": (commit_words != CommitWords::USUAL).then_some(commit_words),
+            "epoch_colors": unless_empty(epoch_colors),
             "last_slot": view.last_slot,
             "violation": view.violation,
             "rules": cluster.rules(),

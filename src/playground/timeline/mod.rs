@@ -13,7 +13,9 @@
 //! responsive and can cancel it.
 
 mod branch;
+mod epoch_colors;
 mod event_log;
+mod given_logs;
 mod interruption;
 mod moment;
 mod observed_run;
@@ -24,7 +26,9 @@ mod travel;
 mod tree;
 
 pub(crate) use branch::RoleStep;
+pub(crate) use epoch_colors::EpochColor;
 pub use event_log::LoggedEvent;
+pub(crate) use given_logs::GivenLogs;
 pub(crate) use interruption::Future;
 pub use moment::Moment;
 pub(crate) use reads::StoreRead;

@@ -6,7 +6,9 @@
 use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow, Violation};
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::{Metrics, MetricsCollector};
+use crate::playground::timeline::epoch_colors::EpochColors;
 use crate::playground::timeline::event_log::{EventLine, EventLog, LoggedEvent};
+use crate::playground::timeline::given_logs::GivenLogs;
 use crate::playground::timeline::reads::ReadTracker;
 use crate::playground::timeline::repairs::RepairTracker;
 use crate::protocol::view::{AppliedRequest, DescribeNote, Epoch, Landmark, SlotRun, Window};
@@ -97,13 +99,17 @@ pub struct ObservedRun<P: Protocol> {
     refused: Vec<u64>,
     repairs: RepairTracker,
     reads: ReadTracker,
+    epoch_colors: EpochColors,
+    given_logs: GivenLogs,
 }
 
 impl<P: Protocol> ObservedRun<P> {
     /// A new cluster at the start of its run.
     pub fn new(setup: Setup<P>) -> Self {
+        let checked = CheckedCluster::new(setup);
         let mut run = ObservedRun {
-            checked: CheckedCluster::new(setup),
+            given_logs: GivenLogs::of(&checked.cluster),
+            checked,
             logged: 0,
             event_log: EventLog::default(),
             metrics: MetricsCollector::default(),
@@ -114,6 +120,7 @@ impl<P: Protocol> ObservedRun<P> {
             refused: Vec::new(),
             repairs: RepairTracker::default(),
             reads: ReadTracker::default(),
+            epoch_colors: EpochColors::default(),
         };
         run.checked.check();
         run.record_step();
@@ -133,6 +140,7 @@ impl<P: Protocol> ObservedRun<P> {
         self.metrics.record_step(cluster);
         self.repairs.record_step(cluster);
         self.reads.record_step(cluster);
+        self.epoch_colors.record_step(cluster);
         for event in cluster.events() {
             if let StepEvent::Noted(_, note) = event
                 && let Some(applied) = note.applied_request()
@@ -245,6 +253,14 @@ impl<P: Protocol> ObservedRun<P> {
         &self.reads
     }
 
+    pub(crate) fn epoch_colors(&self) -> &EpochColors {
+        &self.epoch_colors
+    }
+
+    pub(crate) fn given_logs(&self) -> GivenLogs {
+        self.given_logs
+    }
+
     /// The slots in one of the [recently lost](ObservedRun::recently_lost) messages.
     pub(crate) fn lost_slot_runs(&self, id: MessageId) -> Vec<SlotRun> {
         self.event_log.lost_slot_runs(id)
@@ -283,6 +299,8 @@ impl<P: Protocol> RunState for ObservedRun<P> {
             refused: self.refused.clone(),
             repairs: self.repairs.clone(),
             reads: self.reads.clone(),
+            epoch_colors: self.epoch_colors.clone(),
+            given_logs: self.given_logs,
         }
     }
 

@@ -12,7 +12,7 @@ use crate::playground::view::{
     AnsweredRequest, CheckCard, ClientCard, LinkCard, LinkProperties, MessageCard, MessageDetails, NodeCard,
     RunningRequest, TimelineStatus, TimerCard, View, ViolationCard,
 };
-use crate::protocol::view::{DescribeMessage, NodeView, Retry, RoleMark, Window};
+use crate::protocol::view::{DescribeMessage, NodeView, Retry, RoleMark, Slot, Window};
 use crate::protocol::{Invariant, Protocol, TimerName};
 use crate::sim::{Client, ClientState, Cluster, FlightView, LinkRules, LinkTable, Timers};
 use crate::types::{MessageId, NodeId, Process, Time};
@@ -58,6 +58,8 @@ impl View {
             node
         };
         let node = |id| node_card(machine(cluster, id), observe(id), cluster.client_endpoints(), links);
+        let mut nodes: Vec<NodeCard> = ids(cluster).map(node).collect();
+        mark_committed_copies(&mut nodes);
         let mut messages: Vec<MessageCard> = Vec::new();
         if shown_messages == ShownMessages::InFlight {
             messages.extend(run.recently_lost().map(|(at, message)| message_card(message.clone(), Some(*at), false)));
@@ -74,7 +76,7 @@ impl View {
             event_count: run.event_count(),
             hash: format!("{:016x}", cluster.trace_hash()),
             traffic: cluster.traffic(),
-            nodes: ids(cluster).map(node).collect(),
+            nodes,
             messages,
             links: link_cards(links),
             network: link_properties(&links.ordinary),
@@ -88,6 +90,21 @@ impl View {
             violation: run.violation().map(violation_card),
             broken: run.violations().iter().map(|violation| violation.invariant).collect(),
             timeline: TimelineStatus::default(),
+        }
+    }
+}
+
+/// What is committed in one log is committed in every log that has it. A protocol need not know about the others: see
+/// [`Protocol::has_committed`].
+fn mark_committed_copies(nodes: &mut [NodeCard]) {
+    for own in 0..nodes.len() {
+        for position in 0..nodes[own].node.slots.len() {
+            let slot = &nodes[own].node.slots[position];
+            let is_committed_copy =
+                |other: &Slot| other.index == slot.index && other.committed && other.digest == slot.digest;
+            if !slot.committed && nodes.iter().flat_map(|card| &card.node.slots).any(is_committed_copy) {
+                nodes[own].node.slots[position].committed = true;
+            }
         }
     }
 }
@@ -131,7 +148,7 @@ fn ids<P: Protocol>(cluster: &Cluster<P>) -> impl Iterator<Item = NodeId> + use<
 }
 
 /// The state of a node. If it is down, this is the state with which it would restart, unless it would panic.
-fn state<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> Option<Cow<'_, P>> {
+pub(super) fn state<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> Option<Cow<'_, P>> {
     cluster.states()[id.index()].as_ref().map(Cow::Borrowed).or_else(|| cluster.state_after_restart(id).map(Cow::Owned))
 }
 
@@ -291,4 +308,27 @@ fn client_card(client: &Client) -> ClientCard {
     });
     let queued = client.queue.len() as u64;
     ClientCard { id: client.id, leader: client.leader, running, queued, answered: client.answered, last }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::mark_committed_copies;
+    use crate::scenario::{Run, Scenario};
+
+    #[test]
+    fn copies_of_a_committed_slot_are_marked_for_a_protocol_that_marks_only_what_each_node_knows() {
+        let logs = r#"given.n1 = { log = "1 3", commit = 2 }
+                      given.n2 = { log = "1 3 3" }
+                      given.n3 = { log = "1 2" }"#;
+        let scenario = Scenario::parse(&format!("num_nodes = 3\n{logs}")).expect("a scenario");
+        let mut nodes = Run::new(&scenario).expect("valid settings").cluster().view(None).nodes;
+        for slot in nodes[1..].iter_mut().flat_map(|card| &mut card.node.slots) {
+            slot.committed = false;
+        }
+
+        mark_committed_copies(&mut nodes);
+        let marks = |node: usize| nodes[node].node.slots.iter().map(|slot| slot.committed).collect::<Vec<_>>();
+        assert_eq!(marks(1), [true, true, false]);
+        assert_eq!(marks(2), [true, false]);
+    }
 }

@@ -5,8 +5,9 @@ use std::ops::Deref;
 
 use serde::Serialize;
 
-use crate::playground::view::{NodeCard, View};
-use crate::protocol::view::{Quorum, SnapshotProgress};
+use crate::playground::timeline::{EpochColor, GivenLogs, ObservedRun};
+use crate::playground::view::{NodeCard, View, build};
+use crate::protocol::view::{CommitWords, Quorum, Slot, SnapshotProgress};
 use crate::protocol::{NO_BUG, Protocol};
 use crate::rng::Ratio;
 use crate::sim::{Cluster, LinkTable, Payload, StepEvent};
@@ -26,6 +27,10 @@ pub(crate) struct NodeDetails {
     pub(crate) has_other_members: bool,
     /// The snapshot of which it has received only a part.
     pub(crate) incoming_snapshot: Option<SnapshotProgress>,
+    /// Whether it keeps track of what is committed. If no node does, the protocol has no commits.
+    pub(crate) tracks_commits: bool,
+    /// Each key of its store with the timestamp of its value, if the latest write wins.
+    pub(crate) timestamps: Option<Vec<(String, String)>>,
 }
 
 impl NodeDetails {
@@ -33,7 +38,15 @@ impl NodeDetails {
         // A paused node counts itself, since the question is what it will find when it resumes.
         let supporters = view.reached_by(id).with(id);
         let reaches_quorum = quorums.iter().all(|quorum| quorum.is_met_by(supporters));
-        NodeDetails { quorums, reaches_quorum, lists_members: false, has_other_members: false, incoming_snapshot: None }
+        NodeDetails {
+            quorums,
+            reaches_quorum,
+            lists_members: false,
+            has_other_members: false,
+            incoming_snapshot: None,
+            tracks_commits: true,
+            timestamps: None,
+        }
     }
 }
 
@@ -47,9 +60,28 @@ fn node_details<P: Protocol>(cluster: &Cluster<P>, view: &View) -> Vec<NodeDetai
         // A node that has just started knows no voters yet.
         let has_other_voters = quorums.iter().any(|quorum| !quorum.voters.is_empty() && quorum.voters != founders);
         let has_other_members = lists_members && (has_other_voters || !card.node.learners.is_empty());
-        NodeDetails { lists_members, has_other_members, incoming_snapshot, ..NodeDetails::new(view, card.id, quorums) }
+        let state = build::state(cluster, card.id);
+        let tracks_commits = state.as_deref().is_none_or(P::tracks_commits);
+        let timestamps = state.as_deref().map(P::timestamps).filter(|all| !all.is_empty());
+        NodeDetails {
+            lists_members,
+            has_other_members,
+            incoming_snapshot,
+            tracks_commits,
+            timestamps,
+            ..NodeDetails::new(view, card.id, quorums)
+        }
     };
     view.nodes.iter().map(details).collect()
+}
+
+/// A given slot may have been committed before the run began, although no node knows it. A later leader has all such
+/// slots, so the doubt ends when one commits a slot of its own.
+fn commit_words(words: CommitWords, given: GivenLogs, view: &View) -> CommitWords {
+    let mut slots = view.nodes.iter().flat_map(|card| &card.node.slots);
+    let is_new_commit = |slot: &Slot| slot.committed && slot.epoch.number > given.epoch;
+    let is_in_doubt = view.committed < given.last_slot && !slots.any(is_new_commit);
+    if is_in_doubt { CommitWords { uncommitted: "not known to be committed", ..words } } else { words }
 }
 
 /// The clients whose own links to and from all nodes lose every message. No step stops a client's retries, so this is
@@ -82,17 +114,22 @@ pub struct DetailedView {
     pub(crate) disconnected_clients: Vec<ClientId>,
     /// The node that has received a late copy in the last step; see [`Protocol::is_late_copy`].
     pub(crate) late_copy_receiver: Option<NodeId>,
+    pub(crate) commit_words: CommitWords,
+    pub(crate) epoch_colors: Vec<EpochColor>,
     pub(crate) is_raft: bool,
     /// Whether a bug is injected.
     pub(crate) has_bug: bool,
 }
 
 impl DetailedView {
-    pub(crate) fn new<P: Protocol>(cluster: &Cluster<P>, view: View) -> DetailedView {
+    pub(crate) fn new<P: Protocol>(run: &ObservedRun<P>, view: View) -> DetailedView {
+        let cluster = run.cluster();
         DetailedView {
             details: node_details(cluster, &view),
             disconnected_clients: disconnected_clients(&cluster.network().links, &view),
             late_copy_receiver: late_copy_receiver(cluster),
+            commit_words: commit_words(P::COMMIT_WORDS, run.given_logs(), &view),
+            epoch_colors: run.epoch_colors().exceptions(),
             is_raft: P::VOCABULARY.protocol == "raft",
             has_bug: P::bug_option()
                 .is_some_and(|option| cluster.configs().any(|config| (option.get)(config) != NO_BUG)),
@@ -110,10 +147,18 @@ impl DetailedView {
             details: view.nodes.iter().map(details_of).collect(),
             disconnected_clients: Vec::new(),
             late_copy_receiver: None,
+            commit_words: CommitWords::USUAL,
+            epoch_colors: Vec::new(),
             is_raft: false,
             has_bug: false,
             view,
         }
+    }
+
+    /// Whether the protocol commits anything.
+    #[cfg(feature = "cli")]
+    pub(crate) fn has_commits(&self) -> bool {
+        self.details.iter().any(|details| details.tracks_commits)
     }
 
     pub(crate) fn reaches_quorum(&self, id: NodeId) -> bool {

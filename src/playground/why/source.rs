@@ -219,7 +219,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
     }
 
     fn with_details(&self, view: View) -> DetailedView {
-        DetailedView::new(self.cluster(), view)
+        DetailedView::new(self, view)
     }
 
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)> {

@@ -21,6 +21,8 @@ pub use event::{DescribeNote, EventText, Landmark, Weight};
 pub(crate) use message_kind::MessageKind;
 #[doc(hidden)]
 pub use slot_run::SlotRun;
+#[doc(hidden)]
+pub use vocabulary::CommitWords;
 pub use vocabulary::{
     ANY_MESSAGE, AdminCommandWord, CommandTarget, Kind, MessageWord, RoleMark, RoleWord, Shape, Vocabulary,
 };

@@ -53,6 +53,23 @@ impl Vocabulary {
     }
 }
 
+/// What the stage calls the two states of a slot, and the highest slot that a node knows to be committed.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct CommitWords {
+    pub(crate) committed: &'static str,
+    pub(crate) uncommitted: &'static str,
+    /// The label of a row of numbers. It has room for about 13 letters.
+    pub(crate) index: &'static str,
+}
+
+impl CommitWords {
+    /// Raft's words, which the web app also uses for a view that has none.
+    pub(crate) const USUAL: CommitWords =
+        CommitWords { committed: "committed", uncommitted: "uncommitted", index: "commitIndex" };
+}
+
 /// An admin command, as the page offers and explains it.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

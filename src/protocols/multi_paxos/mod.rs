@@ -55,7 +55,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::kv::{Command, Request, ShownKeys};
-use crate::protocol::view::{NodeView, Quorum, Vocabulary, Window};
+use crate::protocol::view::{CommitWords, NodeView, Quorum, Vocabulary, Window};
 use crate::protocol::{
     Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
     TimerName, Topic,
@@ -188,6 +188,16 @@ impl Durable for Disk {
 
 type Out<'a> = &'a mut Effects<MultiPaxos>;
 
+impl MultiPaxos {
+    fn highest_ballot(&self) -> Ballot {
+        match self {
+            MultiPaxos::Acceptor(acceptor) => acceptor.promised,
+            MultiPaxos::Leader(leader) => leader.highest,
+            MultiPaxos::Replica(_) => Ballot::default(),
+        }
+    }
+}
+
 impl Protocol for MultiPaxos {
     type Config = Config;
     type Durable = Disk;
@@ -199,6 +209,7 @@ impl Protocol for MultiPaxos {
     const VOCABULARY: Vocabulary = view::VOCABULARY;
     const CATCH_PANICS: bool = false;
     const DECIDES_SLOTS_SEPARATELY: bool = true;
+    const COMMIT_WORDS: CommitWords = view::COMMIT_WORDS;
 
     fn node_count(config: &Config) -> u8 {
         config.acceptors + config.leaders + config.replicas
@@ -287,11 +298,15 @@ impl Protocol for MultiPaxos {
     }
 
     fn epoch(&self) -> u64 {
-        match self {
-            MultiPaxos::Acceptor(acceptor) => acceptor.promised.round,
-            MultiPaxos::Leader(leader) => leader.highest.round,
-            MultiPaxos::Replica(_) => 0,
-        }
+        self.highest_ballot().round
+    }
+
+    fn epoch_leader(&self) -> u8 {
+        self.highest_ballot().leader
+    }
+
+    fn tracks_commits(&self) -> bool {
+        !matches!(self, MultiPaxos::Acceptor(_))
     }
 
     fn slot_of(&self, origin: (ClientId, u64)) -> Option<u64> {

@@ -2,7 +2,8 @@
 
 use crate::kv::{Command, Request, ShownKeys};
 use crate::protocol::view::{
-    Epoch, Fact, MessageWord, NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Tally, Vocabulary, Window,
+    CommitWords, Epoch, Fact, MessageWord, NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Tally, Vocabulary,
+    Window,
 };
 use crate::protocols::multi_paxos::leader::Phase;
 use crate::protocols::multi_paxos::replica::Learned;
@@ -110,6 +111,11 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
     can_add_nodes: false,
     membership_labels: &[],
 };
+
+/// A view marks a command once a leader has learned that it is chosen. A majority has accepted it a moment earlier, so
+/// "not chosen" could be false. The slots below the last chosen one may still be open.
+pub(super) const COMMIT_WORDS: CommitWords =
+    CommitWords { committed: "chosen", uncommitted: "proposed", index: "last chosen" };
 
 /// The ballot as the page shows it. None at the beginning, before any attempt to lead.
 fn epoch(ballot: Ballot) -> Option<Epoch> {
