@@ -125,7 +125,7 @@ test('epochs repeat the colors, and the time before the first epoch has none', (
   assert.equal(epochClass(undefined), 'epoch-none');
   assert.equal(epochClass({ number: 0 }), 'epoch-none');
   assert.deepEqual(
-    [1, 2, 8, 9].map((number) => epochClass({ number })),
-    ['epoch-1', 'epoch-2', 'epoch-8', 'epoch-1'],
+    [1, 2, 9, 12, 13].map((number) => epochClass({ number })),
+    ['epoch-1', 'epoch-2', 'epoch-9', 'epoch-12', 'epoch-1'],
   );
 });

@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { epochClass } from '../core/model/epoch-colors.js';
 import { lacksMajority } from '../core/model/selectors.js';
+import { loadLanguage } from '../core/texts/languages.js';
 import { frameOf } from '../views/stage/frame.js';
 import { openText } from './packages.js';
 
@@ -44,4 +46,59 @@ test('a client shows its request and its answer in few words', () => {
   assert.equal(answerTo('put c1 x 7', 'delete c1 x'), 'delete x');
   assert.equal(answerTo('get c1 x'), 'x not found');
   assert.equal(answerTo('put c1 x 7"', 'get c1 x'), 'x=7"', 'a quotation mark is part of the value');
+});
+
+const GIVEN_LOGS = 'num_nodes = 3\nnoop = false\ngiven.n1.log = "1 2"\ngiven.n2.log = "1 2"\ngiven.n3.log = "1 1 1 1"';
+
+test('each protocol has its own words for commits, also in German', async () => {
+  const { translate } = await loadLanguage('de');
+  for (const [settings, expected] of [
+    ['protocol = "raft"', ['committed', 'uncommitted', 'commitIndex']],
+    [GIVEN_LOGS, ['committed', 'not known to be committed', 'commitIndex']],
+    ['protocol = "multi_paxos"', ['chosen', 'proposed', 'last chosen']],
+    ['protocol = "viewstamped"', ['committed', 'uncommitted', 'commit-number']],
+    ['protocol = "two_phase_commit"', ['committed', 'prepared', 'last commit']],
+    ['protocol = "single_server"', ['on disk', 'not on disk', 'last on disk']],
+  ]) {
+    const { committed, uncommitted, index } = frameOf(viewAfter(settings, 'crash n1')).commitWords;
+    assert.deepEqual([committed, uncommitted, index], expected);
+    for (const word of expected.filter((each) => each !== 'commitIndex')) assert.notEqual(translate(word), word);
+  }
+});
+
+test('given entries may have been committed earlier, until a leader commits an entry of its own', () => {
+  const wordAfter = (script) => frameOf(viewAfter(GIVEN_LOGS, script)).commitWords.uncommitted;
+  const election = 'isolate n3\ntimeout n1\nsettle';
+  assert.equal(wordAfter(election), 'not known to be committed');
+  assert.equal(wordAfter(`${election}\nput c1 x 1 to n1\nsettle`), 'uncommitted');
+});
+
+test('an acceptor has no commitIndex, and a protocol without commits has no words for them', () => {
+  const paxos = frameOf(viewAfter('protocol = "multi_paxos"', 'crash n1\ncrash n4'));
+  assert.deepEqual(
+    paxos.nodes.map(({ commitIndex }) => commitIndex),
+    [undefined, undefined, undefined, 0, 0, 0],
+  );
+  const eventual = frameOf(viewAfter('protocol = "eventual"\nnum_nodes = 2', 'crash n1\ncrash n2'));
+  assert.equal(eventual.commitWords, undefined);
+  assert.ok(eventual.nodes.every(({ commitIndex }) => commitIndex === undefined));
+});
+
+test('a stamp has the counter and the server number, which breaks a tie', () => {
+  const writes = 'partition n1 | n2 n3\nput c1 x 2 to n1\nsettle\nput c1 x 3 to n2\nsettle\ncrash n3';
+  const { nodes } = frameOf(viewAfter('protocol = "eventual"\nnum_nodes = 3', writes));
+  assert.deepEqual(
+    nodes.map(({ store: [{ value, stamp }] }) => `${value} @${stamp}`),
+    ['2 @1.1', '3 @1.2', '3 @1.2'],
+  );
+});
+
+test('a view without the additions of the simulator gets the words of Raft, and a color for each term', () => {
+  const terms = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => `given.n${n}.term = ${12 * n - 11}`);
+  const view = viewAfter(`num_nodes = 9\n${terms.join('\n')}`, 'crash n1');
+  const nodes = view.nodes.map((card) => ({ ...card, tracks_commits: undefined }));
+  const frame = frameOf({ ...view, nodes, commit_words: undefined, epoch_colors: undefined });
+  assert.deepEqual(frame.commitWords, { committed: 'committed', uncommitted: 'uncommitted', index: 'commitIndex' });
+  assert.equal(new Set(frame.nodes.map(({ epoch }) => epochClass(epoch))).size, 9);
+  assert.equal(epochClass(frame.nodes[0].epoch), 'epoch-1');
 });

@@ -109,7 +109,7 @@ test('bands cover the run, each in the color of its epoch', () => {
   const { bands, end, playhead } = layout();
   assert.deepEqual(
     bands.map(({ colorClass }) => colorClass),
-    ['epoch-none', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-1'],
+    ['epoch-none', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-9'],
   );
   bands.forEach(({ from, to }, i) => assert.ok(from === (i === 0 ? 0 : bands[i - 1].to) && to > from));
   assert.equal(bands.at(-1)?.to, 0.68);

@@ -8,6 +8,13 @@ import { clientName } from './names.js';
 /** @typedef {import('./types.js').NodeCard} NodeCard */
 
 /**
+ * Whether a node has a commitIndex that means anything. Only views from the simulator can deny it.
+ *
+ * @param {NodeCard} card
+ */
+export const tracksCommits = (card) => card.tracks_commits !== false;
+
+/**
  * The running node that leads. If several nodes think they lead, the one in the highest epoch.
  *
  * @param {View} view

@@ -6,6 +6,7 @@
 //
 // The public members are released API, so they return an `ErrorText`. Private methods return a `Result`; see result.js.
 
+import { withEpochColors } from '../model/epoch-colors.js';
 import { isRefusal } from '../model/errors.js';
 import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
@@ -626,7 +627,7 @@ export class Session extends SessionQueries {
     if (result.status === 'refused') return this.#fail(new Error(result.message));
     // After a panic the last view stays on screen.
     const view = result.status === 'done' ? result.value : undefined;
-    if (view) this.view = { ...view, nodes: markJoiningNodes(view) };
+    if (view) this.view = withEpochColors({ ...view, nodes: markJoiningNodes(view) });
     if (hasJumped) {
       this.jumpId += 1;
       this.#events = [];

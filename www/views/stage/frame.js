@@ -3,7 +3,9 @@
 // A recording is a list of frames, one for each step of the simulation. It is plain JSON: a live run produces it, and a
 // file can contain it.
 
+import { withEpochColors } from '../../core/model/epoch-colors.js';
 import { findObserver, hasMembershipChanged, markJoiningNodes, quorumsOf } from '../../core/model/membership.js';
+import { tracksCommits } from '../../core/model/selectors.js';
 import { wordsOf } from './frame-words.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
@@ -12,7 +14,11 @@ import { wordsOf } from './frame-words.js';
 /** @typedef {import('../../core/model/types.js').ClientCard} ClientCard */
 /** @typedef {import('../../core/model/types.js').RoleMark} RoleMark */
 
-/** @typedef {{ number: number, text: string }} Epoch what the vocabulary of the protocol calls an epoch */
+/**
+ * What the vocabulary of the protocol calls an epoch. It has a color only if that is not its usual one.
+ *
+ * @typedef {{ number: number, text: string, color?: number }} Epoch
+ */
 
 /**
  * @typedef {object} Entry
@@ -22,7 +28,8 @@ import { wordsOf } from './frame-words.js';
  * @property {string[]} [labels] what the picture writes in place of `text`, from long to short
  * @property {string[]} [lines] the first label of a configuration, broken into two lines
  * @property {string} [key] that its command writes
- * @property {string} digest entries with the same digest are equal
+ * @property {string} digest two logs have the same entry at an index if these are equal. In Multi-Paxos, their epochs
+ *   can differ all the same.
  * @property {boolean} [isCommitted] missing while verdicts are hidden; see verdicts.js
  * @property {boolean} [isRefused] whether the store refused its command. The entry is committed all the same.
  * @property {{ first: number, isSkipped?: boolean }} [retry] if the entry `first` has the same request, and whether a
@@ -51,7 +58,8 @@ import { wordsOf } from './frame-words.js';
  * @typedef {object} Pair
  * @property {string} key
  * @property {string} value
- * @property {string} [stamp] the timestamp of its write, in a protocol where the latest one wins
+ * @property {string} [stamp] the timestamp of its write, in a protocol where the latest one wins: `2.1` is the
+ *   counter 2 on n1
  */
 
 /**
@@ -99,7 +107,7 @@ import { wordsOf } from './frame-words.js';
  * @property {Entry[]} entries the newest ones
  * @property {Entry} [snapshot] stands for all entries up to its index; its text is its range: `1–6`
  * @property {{ index: number, percent: number }} [incoming] a snapshot of which only parts have arrived
- * @property {number} [commitIndex] the highest index that this node knows to be committed
+ * @property {number} [commitIndex] the highest index that this node knows to be committed, if it keeps track of that
  * @property {Pair[]} [store] its key-value store, sorted by key
  * @property {number} [omittedKeys] how many more keys that store has; a room sends only a part of a large one
  * @property {{ leader: string, next: number }} [repair] that leader's nextIndex, until this log has caught up
@@ -163,15 +171,16 @@ import { wordsOf } from './frame-words.js';
 /** More clients that wait at once are a crowd. */
 const MAX_WAITING = 4;
 
-/** @type {CommitWords} */
+/** For the views that have no words of their own. @type {CommitWords} */
 const RAFT_COMMIT_WORDS = { committed: 'committed', uncommitted: 'uncommitted', index: 'commitIndex' };
 
 /**
- * @param {View} view
+ * @param {View} plainView
  * @param {Pointer[]} [pointers] what its scene points at by now
  * @returns {Frame}
  */
-export function frameOf(view, pointers = []) {
+export function frameOf(plainView, pointers = []) {
+  const view = withEpochColors(plainView);
   const waitingClients = view.clients.filter(({ running }) => running).length;
   const showsConfigurations = hasMembershipChanged(view);
   const carried = new Map(view.carried_slots?.map(({ message, runs }) => [message, runs]));
@@ -181,7 +190,7 @@ export function frameOf(view, pointers = []) {
     timers: Object.fromEntries(view.nodes.flatMap(electionTimer)),
     matched: Object.fromEntries(view.nodes.flatMap(matchIndexes)),
     committed: view.committed,
-    commitWords: RAFT_COMMIT_WORDS,
+    ...(view.nodes.some(tracksCommits) && { commitWords: view.commit_words ?? RAFT_COMMIT_WORDS }),
     nodes: markJoiningNodes(view).map((card) => ({
       ...frameNode(card, view),
       ...(showsConfigurations && { configuration: configurationOf(card) }),
@@ -262,11 +271,20 @@ function frameNode(card, view) {
       ...retryOf(slot, view),
     })),
     ...snapshotsOf(card),
-    commitIndex: node.committed,
-    store: node.store?.map(([key, value]) => ({ key, value })),
+    ...(tracksCommits(card) && { commitIndex: node.committed }),
+    store: storeOf(card),
     omittedKeys: card.omitted_keys,
     ...repairOf(id, view),
   };
+}
+
+/**
+ * @param {NodeCard} card
+ * @returns {Pair[] | undefined}
+ */
+function storeOf({ node, timestamps }) {
+  const stamps = new Map(timestamps);
+  return node.store?.map(([key, value]) => ({ key, value, ...(stamps.has(key) && { stamp: stamps.get(key) }) }));
 }
 
 /** @param {NodeCard} card */
