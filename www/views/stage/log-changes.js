@@ -1,6 +1,6 @@
 // Follows the logs through a scene: when each entry appears, is committed, is overwritten or joins a snapshot.
 
-import { APPEND_MS, FUSE_MS, OVERWRITE_MS } from './timing.js';
+import { APPEND_MS, FALL_MS, FUSE_MS, OVERWRITE_MS } from './timing.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -16,7 +16,7 @@ import { APPEND_MS, FUSE_MS, OVERWRITE_MS } from './timing.js';
  * @property {number} until when it is overwritten
  * @property {number} committedAt
  * @property {number} refusedAt when the store refuses its command
- * @property {number} fusedAt when a snapshot replaces it
+ * @property {number} fusedAt `FUSE_MS` before it vanishes, under a snapshot or under the same entry with another epoch
  * @property {boolean} isSnapshot
  */
 
@@ -48,18 +48,29 @@ export function initialLog(node) {
 }
 
 /**
+ * A user's protocol may give a committed entry a later epoch, and with it another digest.
+ *
+ * @param {StoredEntry} stored
+ * @param {Entry} current at the same index
+ */
+function isSameEntry({ entry, committedAt }, current) {
+  const areCommitted = committedAt < Infinity && current.isCommitted;
+  return entry.digest === current.digest || (areCommitted && entry.text === current.text);
+}
+
+/**
  * Whether a node has removed or replaced an entry that it held.
  *
- * @param {Entry} entry
+ * @param {StoredEntry} stored
  * @param {Entry | undefined} current what the frame has at that index now. A frame has only the newest entries, so a
  *   missing one need not be gone.
  * @param {FrameNode} node as it is now
  */
-function isOverwritten({ index, digest, epoch }, current, node) {
+function isOverwritten(stored, current, node) {
+  const { index } = stored.entry;
   const isCompacted = index < node.first;
   const isTruncated = index > node.last;
-  // In Paxos, an acceptor can accept the same command again in a higher ballot, so the digest alone is not enough.
-  const isReplaced = current !== undefined && (current.digest !== digest || current.epoch.text !== epoch.text);
+  const isReplaced = current !== undefined && !isSameEntry(stored, current);
   return !isCompacted && (isTruncated || isReplaced);
 }
 
@@ -78,13 +89,15 @@ export function recordLogChange(allEntries, old, node, at) {
 
   // First, what becomes of the entries that the node held.
   const keptIndexes = new Set();
+  /** @type {StoredEntry[]} */
+  const renewed = [];
   let hasOverwritten = false;
   for (const stored of allEntries) {
     const wasHeld = stored.node === node.id && stored.until === Infinity && stored.fusedAt === Infinity;
     if (!wasHeld) continue;
     const { index } = stored.entry;
     const current = currentEntries.get(index);
-    if (isOverwritten(stored.entry, current, node)) {
+    if (isOverwritten(stored, current, node)) {
       stored.until = at;
       hasOverwritten = true;
       continue;
@@ -93,7 +106,13 @@ export function recordLogChange(allEntries, old, node, at) {
     if (newSnapshot && index < node.first) stored.fusedAt = at;
     if (current?.isCommitted) stored.committedAt = Math.min(stored.committedAt, at);
     if (current?.isRefused) stored.refusedAt = Math.min(stored.refusedAt, at);
+    // An acceptor can accept the same command again in a higher ballot. The old box goes when the new one lands on it.
+    if (current && current.epoch.text !== stored.entry.epoch.text) {
+      renewed.push({ ...stored, entry: current, from: at });
+      stored.fusedAt = at + FALL_MS - FUSE_MS;
+    }
   }
+  allEntries.push(...renewed);
 
   // Then, what it has gained. New entries wait until the overwritten ones have been struck out.
   if (newSnapshot) allEntries.push(storedEntry(node, newSnapshot, at));
@@ -101,6 +120,6 @@ export function recordLogChange(allEntries, old, node, at) {
   const newEntries = node.entries.filter(({ index }) => !keptIndexes.has(index));
   for (const entry of newEntries) allEntries.push(storedEntry(node, entry, at + delay));
 
-  const entryTime = newEntries.length > 0 || hasOverwritten ? delay + APPEND_MS : 0;
+  const entryTime = newEntries.length + renewed.length > 0 || hasOverwritten ? delay + APPEND_MS : 0;
   return Math.max(entryTime, newSnapshot ? FUSE_MS : 0);
 }
