@@ -64,6 +64,17 @@ function shownCards(all) {
 }
 
 /**
+ * A node reports only the commits that it knows of, but the stage marks every copy of a committed entry.
+ *
+ * @param {import('../../views/stage/frame.js').Entry[]} entries of all nodes
+ */
+function markCommittedCopies(entries) {
+  const keyOf = (/** @type {typeof entries[0]} */ { index, digest }) => `${index} ${digest}`;
+  const committed = new Set(entries.filter(({ isCommitted }) => isCommitted).map(keyOf));
+  for (const entry of entries) entry.isCommitted = committed.has(keyOf(entry));
+}
+
+/**
  * @param {Record<string, Card>} all
  * @param {Flight[]} flights
  * @returns {Frame}
@@ -82,6 +93,7 @@ function frameAt(all, flights) {
   const committed = Math.max(0, ...cards.map(({ node }) => node?.committed ?? 0));
   const frame = frameOf(/** @type {any} */ ({ nodes, committed, links: [], clients: [], messages: [] }));
   const newestLeaderTerm = Math.max(...cards.filter(({ node }) => isLeader(node)).map(({ node }) => termOf(node)));
+  markCommittedCopies(frame.nodes.flatMap(({ entries }) => entries));
   for (const [at, node] of frame.nodes.entries()) {
     // A node that the page cannot reach may still hear its leader. Only a newer leader proves that a majority is lost.
     node.isDeposed = node.isUp && isLeader(cards[at].node) && termOf(cards[at].node) < newestLeaderTerm;

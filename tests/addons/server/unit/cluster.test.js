@@ -195,6 +195,16 @@ test('an entry stays committed when its node restarts', () => {
   assert.equal(frames.at(-1).nodes[1].entries[0].isCommitted, true);
 });
 
+test('a committed entry is marked on a node that has yet to learn of the commit, and its rival is not', () => {
+  const { views, scenes } = watch();
+  Object.assign(views, { n1: view('leader', 2, 2), n2: view('follower', 2, 2, 1), n3: view('follower', 1, 2, 1) });
+  const { nodes } = scenes().at(-1).frames.at(-1);
+  assert.deepEqual(
+    nodes.map(({ entries }) => entries[0].isCommitted),
+    [true, true, false],
+  );
+});
+
 test('a page that is far behind skips ahead, and says so', () => {
   const { poll, scenes } = watch();
   for (let term = 2; term < 50; term++) poll([['n2', 0, view('candidate', term)]]);
