@@ -6,7 +6,7 @@ import { jointTallies } from './membership.js';
 import { messageHeading, messageName, messageState } from './message-words.js';
 import { isDisconnected } from './clients.js';
 import { clientName, routeLabel, reword } from './names.js';
-import { displayName } from './selectors.js';
+import { displayName, tracksCommits } from './selectors.js';
 
 /** @typedef {import('./types.js').View} View */
 /** @typedef {import('./types.js').Vocabulary} Vocabulary */
@@ -208,7 +208,9 @@ function nodeFacts(card, vocabulary) {
     parts.push(`voted for ${node.vote}`);
   }
   if (node.leader && node.leader !== card.id) parts.push(`follows ${node.leader}`);
-  if (node.last_slot > 0) parts.push(`${vocabulary?.committed ?? 'committed'} ${node.committed} of ${node.last_slot}`);
+  if (node.last_slot > 0 && tracksCommits(card)) {
+    parts.push(`${vocabulary?.committed ?? 'committed'} ${node.committed} of ${node.last_slot}`);
+  }
   if (node.store?.length) parts.push(`store ${node.store.map(([key, value]) => `${key}=${value}`).join(' ')}`);
   if (card.unflushed > 0) parts.push(`${formatCount(card.unflushed, 'write')} not on disk yet`);
   if (card.drift) parts.push(`clock ${card.drift}`);

@@ -6,7 +6,7 @@ import { epochClass } from '../../../core/model/epoch-colors.js';
 import { formatCount, formatDuration, formatMoment } from '../../../core/model/format.js';
 import { jointTallies, nextSlotToCommit } from '../../../core/model/membership.js';
 import { clientName, rewordValue } from '../../../core/model/names.js';
-import { displayName, nodeProblem, nodeProblems } from '../../../core/model/selectors.js';
+import { displayName, nodeProblem, nodeProblems, tracksCommits } from '../../../core/model/selectors.js';
 
 /** @typedef {import('../../../core/session/session.js').Session} Session */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -131,8 +131,8 @@ export function describeNode(card, { view, vocabulary }, now) {
   const ownNames = new Set(node.facts.map(({ name }) => name));
   /** @type {[string, unknown][]} */
   const neutral = [
-    [vocabulary.committed, node.committed],
-    [vocabulary.applied, node.applied],
+    [vocabulary.committed, tracksCommits(card) ? node.committed : undefined],
+    [vocabulary.applied, tracksCommits(card) ? node.applied : undefined],
     [`last ${vocabulary.slot}`, node.last_slot],
     ['leader', node.leader && displayName(view, node.leader)],
   ];

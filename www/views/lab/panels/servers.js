@@ -2,7 +2,7 @@
 // marked.
 
 import { html, nothing, render } from 'lit-html';
-import { findOutliers, nodeProblem } from '../../../core/model/selectors.js';
+import { findOutliers, nodeProblem, tracksCommits } from '../../../core/model/selectors.js';
 import { epochBadge } from './inspector-facts.js';
 import { resizeButtons } from './resize-buttons.js';
 
@@ -30,6 +30,7 @@ export class ServersPanel {
     const { view, vocabulary } = session;
     const servers = view.nodes;
     const hasEpochs = servers.some(({ node }) => node.epoch);
+    const hasCommits = servers.some(tracksCommits);
     const outliers = findStoreOutliers(servers);
     const row = (/** @type {NodeCard} */ card) => {
       const { id, name, node } = card;
@@ -40,7 +41,7 @@ export class ServersPanel {
         <th scope="row"><button type="button" aria-pressed=${isSelected}>${name}</button></th>
         <td>${nodeProblem(card) || node.role}</td>
         ${hasEpochs ? html`<td>${epochBadge(node.epoch)}</td>` : nothing}
-        <td>${node.committed}</td>
+        ${hasCommits ? html`<td>${tracksCommits(card) ? node.committed : nothing}</td>` : nothing}
         <td class="store">${storeText(card, outliers)}</td>
       </tr>`;
     };
@@ -52,7 +53,7 @@ export class ServersPanel {
                 <th scope="col"><span class="visually-hidden">server</span></th>
                 <th scope="col">role</th>
                 ${hasEpochs ? html`<th scope="col">${vocabulary.epoch}</th>` : nothing}
-                <th scope="col">${vocabulary.committed || 'committed'}</th>
+                ${hasCommits ? html`<th scope="col">${view.commit_words?.index ?? vocabulary.committed}</th>` : nothing}
                 <th scope="col">store</th>
               </tr>
             </thead>
