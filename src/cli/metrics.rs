@@ -19,7 +19,8 @@ pub(crate) fn text(cluster: &Playground) -> String {
     let metrics = cluster.metrics();
     let attempts = playground::card(&cluster.settings().protocol).map_or("", |card| card.words.lead_attempts);
     let mut text = format!("Metrics of each node after {}\n", metrics.now);
-    let groups = groups(attempts);
+    let has_commits = cluster.with_details(cluster.view_without_messages(None)).has_commits();
+    let groups = groups(attempts, has_commits);
     for line in table(&groups, &metrics) {
         let _ = writeln!(text, "  {line}");
     }
@@ -28,10 +29,14 @@ pub(crate) fn text(cluster: &Playground) -> String {
     }
     text.push_str(
         "  led: how long the node was leader, and the share of the whole time.\n  \
-         messages, bytes: everything that the node sent and received, clients included.\n  \
-         commitIndex: how many slots of the log the node has known to be committed.\n  \
-         commit time: how long a leader needed to commit a new entry; the median and the 99th percentile.\n",
+         messages, bytes: everything that the node sent and received, clients included.\n",
     );
+    if has_commits {
+        text.push_str(
+            "  commitIndex: how many slots of the log the node has known to be committed.\n  \
+             commit time: how long a leader needed to commit a new entry; the median and the 99th percentile.\n",
+        );
+    }
     let answers = &metrics.answer;
     if let Some(median) = answers.median
         && let Some(p99) = answers.p99
@@ -50,7 +55,7 @@ pub(crate) fn text(cluster: &Playground) -> String {
     text
 }
 
-fn groups(attempts: &str) -> Vec<Group> {
+fn groups(attempts: &str, has_commits: bool) -> Vec<Group> {
     let mut groups =
         vec![Group { title: String::new(), columns: vec!["node"], cells: |node, _| vec![node.name.clone()] }];
     if !attempts.is_empty() {
@@ -71,6 +76,9 @@ fn groups(attempts: &str) -> Vec<Group> {
     group("bytes", vec!["sent", "received"], |node, _| {
         vec![with_commas(node.totals.sent_bytes), with_commas(node.totals.received_bytes)]
     });
+    if !has_commits {
+        return groups;
+    }
     group("commitIndex", vec!["highest"], |node, _| vec![with_commas(node.totals.committed)]);
     group("commit time", vec!["50%", "99%"], |node, _| {
         let Distribution { median, p99, .. } = node.commit;

@@ -16,7 +16,7 @@ const MAX_LISTED: usize = 20;
 
 /// The summary for people.
 pub(crate) fn text(cluster: &Playground) -> String {
-    let view = cluster.view_without_messages(None);
+    let view = cluster.with_details(cluster.view_without_messages(None));
     let mut text = "Answers to clients\n".to_string();
     for client in &view.clients {
         let rows: Vec<&RequestRow> = cluster.requests().into_iter().filter(|row| row.client == client.id).collect();
@@ -35,7 +35,7 @@ pub(crate) fn text(cluster: &Playground) -> String {
     text.push_str("Final state of each process\n");
     let epoch = playground::card(&cluster.settings().protocol).map_or("epoch", |card| card.words.epoch);
     for card in &view.nodes {
-        let _ = writeln!(text, "  [{}] {}", card.name, node_state(card, epoch));
+        let _ = writeln!(text, "  [{}] {}", card.name, node_state(card, epoch, view.has_commits()));
     }
     text += &gaps(cluster);
     let _ = write!(text, "hash {} at {}", view.hash, cluster.moment());
@@ -48,11 +48,13 @@ pub(crate) fn gaps(cluster: &Playground) -> String {
 }
 
 /// `leader; term 1; commitIndex 1 of 1; store x = 1`. `epoch` is the protocol's word for it.
-fn node_state(card: &NodeCard, epoch: &str) -> String {
+fn node_state(card: &NodeCard, epoch: &str, has_commits: bool) -> String {
     let node = &card.node;
     let mut parts = vec![if card.up { node.role.to_string() } else { "down".to_string() }];
     parts.extend(node.epoch.as_ref().map(|number| format!("{epoch} {}", number.text)));
-    parts.push(format!("commitIndex {} of {}", node.committed, node.last_slot));
+    if has_commits {
+        parts.push(format!("commitIndex {} of {}", node.committed, node.last_slot));
+    }
     parts.extend(node.snapshot.as_ref().map(|snapshot| format!("snapshot up to {}", snapshot.slot)));
     parts.extend(node.store.as_ref().map(|store| {
         let pairs: Vec<String> = store.iter().map(|(key, value)| format!("{key} = {value}")).collect();

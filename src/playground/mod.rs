@@ -278,7 +278,7 @@ impl Playground {
     }
 
     /// Adds the details to a view of the present moment.
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    #[cfg(any(feature = "cli", target_arch = "wasm32"))]
     pub(crate) fn with_details(&self, view: View) -> view::DetailedView {
         self.present().explain_source().with_details(view)
     }
