@@ -62,7 +62,7 @@ test('without logs, each store appears once, and stays during a question', () =>
   const frames = lastSceneOf('put c1 x 1 to n1\nat 500ms', 'protocol = "eventual"');
   for (const hidden of ['nothing', 'verdicts']) {
     const { picture, textsOf } = endOf(frames, hidden);
-    assert.deepEqual(textsOf('store n2'), ['x=1']);
+    assert.deepEqual(textsOf('store n2'), ['x=1', '@1.1']);
     assert.doesNotMatch(picture, /^entry/m);
   }
 });
@@ -108,7 +108,7 @@ test('a long key is shortened before its value, in the store and in the answer t
 test('the table names a deleted key, and no epoch where there is none', () => {
   const script = 'put c1 x 1\nsettle\nsay "Delete."\ndelete c1 x\nsettle';
   const [, frames] = record(`protocol = "single_server"\nscript = '''\nsay "Write."\n${script}\n'''`);
-  assert.match(endOf(frames).table, /1: x=1, committed.*its store no longer has x=1/);
+  assert.match(endOf(frames).table, /1: x=1, on disk.*its store no longer has x=1/);
 });
 
 test('a pause while the columns slide apart shows the wall', () => {
