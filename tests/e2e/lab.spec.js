@@ -37,7 +37,7 @@ const CONTENTS = {
   find: '.panel-find > *',
   stores: 'table.servers',
   plots: '.plot',
-  legend: '.legend-figures',
+  legend: '.legend-basics',
 };
 
 const visiblePlay = (page, name) => button(page.locator('.action-bar:visible'), name);

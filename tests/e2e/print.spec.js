@@ -78,7 +78,9 @@ test('a lecture prints as a light handout, with answers and notes only on reques
   await page.route('**/lectures/mine.toml', (route) => route.fulfill({ body: LECTURE }));
   await openPage(page, '?view=stage&lecture=mine&theme=dark');
   const handout = page.locator('.handout');
-  const countPages = async () => (await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g).length;
+  // On this paper everything fits on one page, so only a deliberate break starts another.
+  const printPdf = async () => (await page.pdf({ format: 'Legal' })).toString('latin1');
+  const countPages = async () => (await printPdf()).match(/\/Type \/Page\b/g).length;
 
   // This is the browser's own command. The scene after the question starts the second page.
   await expect.poll(countPages).toBe(2);
@@ -93,6 +95,7 @@ test('a lecture prints as a light handout, with answers and notes only on reques
     'A telling title',
   ]);
   await expect(handout.locator('figure svg:visible')).toHaveCount(2);
+  await expect(handout.locator('.handout-legend svg:visible')).toHaveCount(10);
   await expect(handout).not.toContainText(/Right answer|majority|timeline/);
 
   await page.emulateMedia({ media: null });

@@ -84,6 +84,12 @@ test('the words in a picture are translated, and the values in it stay text', as
   assert.doesNotMatch(written.scenes[0].picture, /<b>/);
 });
 
+test('a story brings the legend of its protocol, in the language of the handout', async () => {
+  const [{ legend }] = (await playLecture(ELECTION, await loadLanguage('de'))).stories;
+  assert.equal(legend.length, 10);
+  assert.ok(legend.some(({ name }) => name === 'bestätigt'));
+});
+
 test('a broken story says why, and the next one is still played', async () => {
   const failing = partWith('say "One."\nsay "Two."\nexpect leader n1\nsay "Three."');
   const { stories } = await playLecture(`[[part]]\ntext = "no scenario"\n${failing}${ELECTION}`);

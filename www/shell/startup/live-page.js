@@ -81,7 +81,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
 
   const views = new Views(app, stage, frontPage, () => sharedRuns.hasUnreadLink);
   const { place } = views;
-  const dialogs = new Dialogs(app, place);
+  const dialogs = new Dialogs(app, place, stage.language);
   /** @type {SharedRuns} */
   const sharedRuns = new SharedRuns(app, place);
   const openAddress = async () => {
@@ -156,8 +156,9 @@ class Dialogs {
   /**
    * @param {App} app
    * @param {import('./place.js').Place} place
+   * @param {import('../../core/texts/languages.js').Language} language of the stage
    */
-  constructor(app, place) {
+  constructor(app, place, language) {
     const host = this.#host;
     /**
      * @template {keyof DialogRequests} Name
@@ -188,7 +189,7 @@ class Dialogs {
       (await import('../../addons/history/check-dialog.js')).openCheck(host, request);
       place.addDialog('check', host.querySelector('.check-dialog'));
     });
-    add('help', async () => (await import('./dialogs/help.js')).openHelp(host, app));
+    add('help', async () => (await import('./dialogs/help.js')).openHelp(host, app, language));
   }
 
   /** Loads dialogs that take keys: a slow load would take the user's next keys for shortcuts. */

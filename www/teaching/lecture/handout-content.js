@@ -3,6 +3,7 @@
 import { errorMessage } from '../../core/model/errors.js';
 import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
+import { basicMarks } from '../../views/stage/legend.js';
 import { hiddenFor } from '../../views/stage/verdicts.js';
 import { Scenes } from '../../views/story/scenes.js';
 import { drawStill } from './handout-picture.js';
@@ -24,6 +25,7 @@ import { drawStill } from './handout-picture.js';
 /**
  * @typedef {object} HandoutStory
  * @property {HandoutScene[]} scenes
+ * @property {import('../../views/stage/legend.js').LegendItem[]} [legend] for its protocol, unless it has no scenes
  * @property {string} [error] why further scenes are missing
  * @property {boolean} [isShortened] whether the run has more scenes than a handout shows
  */
@@ -72,17 +74,21 @@ async function playStory(part, { session, scenes, language, awaitTurn }) {
   const count = scenes.total ?? MAX_UNTOLD_SCENES;
   /** @type {HandoutScene[]} */
   const played = [];
+  /** @type {HandoutStory['legend']} */
+  let legend;
   while (played.length < count && error === undefined) {
     await awaitTurn();
     error = await scenes.next();
     // A scene in which the script fails is still shown, whereas any other error leaves the run at the scene before.
     if (scenes.number === played.length) break;
     played.push(await describeCurrentScene(part, scenes, session.vocabulary.epoch, language));
+    const [frame] = scenes.current?.frames ?? [];
+    legend ??= basicMarks(session.vocabulary, frame, language.translate);
     const hasEnded = scenes.isOver || scenes.current?.ending === 'calm';
-    if (hasEnded && !scenes.upcoming) return { scenes: played, error };
+    if (hasEnded && !scenes.upcoming) return { scenes: played, legend, error };
     await yieldIfDue();
   }
-  return { scenes: played, error, isShortened: !isTold && error === undefined };
+  return { scenes: played, legend, error, isShortened: !isTold && error === undefined };
 }
 
 /**

@@ -1,6 +1,7 @@
 // The pages of a handout. styles/handout.css says how they look.
 
 import { html, nothing } from 'lit-html';
+import { legendPicture } from '../../views/stage/legend.js';
 import { takesOneChoice } from '../../views/story/quiz.js';
 import { arrangeRows } from './handout-rows.js';
 import { withInlineCode } from './inline-code.js';
@@ -40,8 +41,27 @@ export function handoutTemplate({ title, subtitle, end, parts }, stories, editio
       <p>${translate(subtitle)}</p>
       ${contents ? label(contents) : nothing} ${isComplete ? nothing : html`<p class="error">${words.incomplete}</p>`}
     </header>
-    ${parts.map(partTemplate)}
+    ${legendTemplate(stories)} ${parts.map(partTemplate)}
     <footer>${translate(end)}</footer>`;
+}
+
+/**
+ * The basic marks. If the stories differ in their protocol, the first one with the most marks lends its words.
+ *
+ * @param {HandoutStory[]} stories
+ */
+function legendTemplate(stories) {
+  const [items] = stories.flatMap(({ legend }) => (legend ? [legend] : [])).sort((a, b) => b.length - a.length);
+  if (!items) return nothing;
+  return html`<dl class="handout-legend">
+    ${items.map(
+      (item) =>
+        html`<div>
+          <dt>${legendPicture(item)}${item.name}</dt>
+          <dd>${item.meaning}</dd>
+        </div>`,
+    )}
+  </dl>`;
 }
 
 /**

@@ -2,10 +2,12 @@
 // refusals, and claims.js the reasons of questions.
 
 import { labels } from './labels.js';
+import { legend } from './legend.js';
 
 /** @type {import('../phrases.js').Phrases} */
 export const phrases = {
   ...labels,
+  ...legend,
   'This is the first scene.': 'Das ist die erste Szene.',
   'This story has no such scene.': 'Diese Szene gibt es in dieser Geschichte nicht.',
   'This story has no such scene, so its last scene is shown.': 'Diese Szene gibt es nicht, daher siehst du die letzte.',

@@ -77,8 +77,9 @@ const keyList = (descriptions) =>
 /**
  * @param {HTMLElement} host
  * @param {import('../../../core/session/app.js').App} app
+ * @param {import('../../../core/texts/languages.js').Language} language of the stage
  */
-export function openHelp(host, app) {
+export function openHelp(host, app, language) {
   const body = openDialog(host, 'Keys and legend', 'help');
   const usesCharacters = readPreference('keys') !== 'off';
   const toggle = (/** @type {Event} */ event) => {
@@ -87,7 +88,7 @@ export function openHelp(host, app) {
   };
   const loadLegend = async () => {
     const [{ drawLegend }] = await Promise.all([import('../../../views/lab/panels/legend.js'), loadLabStyles()]);
-    drawLegend(/** @type {HTMLElement} */ (body.querySelector('.legend-host')), app);
+    drawLegend(/** @type {HTMLElement} */ (body.querySelector('.legend-host')), app, language);
   };
   render(
     html`<p>
@@ -105,8 +106,8 @@ export function openHelp(host, app) {
       )}
       <details @toggle=${() => app.load(loadLegend)}>
         <summary>Legend</summary>
-        <p>The manual explains <a href="./docs/page/stage.html#legend">the marks of the stage</a>.</p>
         <div class="legend-host"></div>
+        <p>The manual explains <a href="./docs/page/stage.html#legend">every mark of the stage</a>.</p>
       </details>
       <label
         ><input type="checkbox" .checked=${usesCharacters} @change=${toggle} /> Use letters, digits and Space as

@@ -1,10 +1,12 @@
-// What the symbols mean. They are drawn as in the ring and on the stage; roles and messages have sentences of the
-// protocol.
+// What the symbols mean: first the marks that a beginner meets, and folded away the others. They are drawn as in the
+// ring and on the stage; roles and messages have sentences of the protocol.
 
 import { html, render } from 'lit-html';
 import { reword } from '../../../core/model/names.js';
-import { frameMessage } from '../../stage/frame.js';
-import { drawEntry, drawSnapshot } from '../../stage/log-shapes.js';
+import { ENGLISH } from '../../../core/texts/languages.js';
+import { frameMessage, frameOf } from '../../stage/frame.js';
+import { basicMarks, legendPicture } from '../../stage/legend.js';
+import { drawSnapshot } from '../../stage/log-shapes.js';
 import { drawClient, drawCount, drawHead, drawTimer } from '../../stage/shapes.js';
 import { createSvg } from '../../../core/widgets/svg.js';
 import { messageMark } from '../ring/figures.js';
@@ -40,21 +42,38 @@ export class LegendPanel {
  *
  * @param {HTMLElement} host
  * @param {App} app
+ * @param {import('../../../core/texts/languages.js').Language} [language] of the basic marks
  */
-export function drawLegend(host, { session: { vocabulary } }) {
+export function drawLegend(host, { session: { vocabulary, view } }, { tag, translate } = ENGLISH) {
+  const basics = basicMarks(vocabulary, frameOf(view), translate);
+  const otherRoles = vocabulary.roles.filter((role) => !basics.some(({ name }) => name === translate(role.name)));
   const entry = (/** @type {unknown} */ term, /** @type {string} */ meaning) =>
     html`<div>
       <dt>${term}</dt>
       <dd>${reword(meaning)}</dd>
     </div>`;
   render(
-    html`<p>${reword(vocabulary.sentence)}</p>
-      <dl class="legend-figures">
-        ${vocabulary.roles.map((role) => entry(html`${headPicture(role.mark)} ${role.name}`, role.sentence))}
-        ${vocabulary.messages.map((kind) => entry(html`${messagePicture(kind)} ${kind.name}`, withDiscs(kind.sentence)))}
-        ${marks(vocabulary).map(([figure, name, meaning]) => entry(html`${figure} ${name}`, meaning))}
+    html`<dl class="legend-basics" lang=${tag}>
+        ${basics.map((item) => entry([legendPicture(item), item.name], item.meaning))}
       </dl>
-      <dl class="definitions">${symbols(vocabulary).map(([symbol, meaning]) => entry(symbol, meaning))}</dl>`,
+      <details>
+        <summary>More roles and marks</summary>
+        <p>${reword(vocabulary.sentence)}</p>
+        <dl class="legend-figures">
+          ${otherRoles.map((role) => entry(html`${headPicture(role.mark)} ${role.name}`, role.sentence))}
+          ${marks(vocabulary).map(([figure, name, meaning]) => entry(html`${figure} ${name}`, meaning))}
+        </dl>
+      </details>
+      <details>
+        <summary>Messages</summary>
+        <dl class="legend-figures">
+          ${vocabulary.messages.map((kind) => entry(html`${messagePicture(kind)} ${kind.name}`, withDiscs(kind.sentence)))}
+        </dl>
+      </details>
+      <details>
+        <summary>Symbols in the Lab</summary>
+        <dl class="definitions">${symbols(vocabulary).map(([symbol, meaning]) => entry(symbol, meaning))}</dl>
+      </details>`,
     host,
   );
 }
@@ -70,7 +89,6 @@ function symbols({ epoch, committed, next, matched, ...vocabulary }) {
   const hasMembership = vocabulary.membership_labels.length > 0;
   /** @type {[isUsed: boolean, symbol: string, meaning: string][]} */
   const all = [
-    [hasEpochs, 'color', `the ${epoch}, in the ring and everywhere else`],
     [hasEpochs, '✓ with a name', `the server that this server voted for in this ${epoch}`],
     [
       hasMembership,
@@ -107,15 +125,13 @@ const PEN = { epochWord: '' };
 const VOTES = { voters: ['a', 'b', 'c'], granted: ['a'], refused: ['c'], needed: 2 };
 
 /**
- * The marks of the stage that are neither roles nor messages.
+ * The marks of the stage that are neither basic ones, nor roles, nor messages.
  *
  * @param {Vocabulary} vocabulary
  * @returns {[figure: SVGElement, name: string, meaning: string][]}
  */
-function marks({ main_timer: timer, roles, admin_commands: commands, slots }) {
+function marks({ main_timer: timer, roles, admin_commands: commands }) {
   const has = (/** @type {string} */ mark) => roles.some((role) => role.mark === mark);
-  const block = (/** @type {string} */ classes, /** @type {ElementSpec[]} */ shapes) => picture(classes, shapes, 14, 4);
-  const entry = drawEntry({ text: '' }, 12, 8, PEN);
   /** @type {[isUsed: unknown, ...ReturnType<typeof marks>[number]][]} */
   const all = [
     [
@@ -124,7 +140,6 @@ function marks({ main_timer: timer, roles, admin_commands: commands, slots }) {
       'no',
       'A reply that refuses. One with a check mark agrees.',
     ],
-    [true, headPicture('plain', 'crashed', { isUp: false }), 'crashed', 'Only its disk is left.'],
     [true, headPicture('plain', 'plain', { isPaused: true }), 'paused', 'It does nothing, and loses nothing.'],
     [
       has('crown'),
@@ -140,11 +155,9 @@ function marks({ main_timer: timer, roles, admin_commands: commands, slots }) {
       'Filled is yes, hollow is no answer yet, dashed is no.',
     ],
     [true, picture('', drawClient([''], 0, PEN), 9), 'client', 'Its box is dashed while it waits for an answer.'],
-    [slots, block('', entry), 'dashed entry', 'It is not committed.'],
-    [slots, block('committed', entry), 'solid entry', 'It is committed.'],
     [
       commands.some(({ verb }) => verb === 'compact'),
-      block('', drawSnapshot([], 12, 8, PEN)),
+      picture('', drawSnapshot([], 12, 8, PEN), 14, 4),
       'snapshot',
       'It has replaced the first entries.',
     ],
