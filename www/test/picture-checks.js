@@ -8,15 +8,21 @@ import { cardOf, inFlight, leads, peerOf } from './picture-history.js';
 import { colorOf, epochIn, has, isAt, shapesOf, spells, textOf, textsOf } from './picture-reader.js';
 import { overlaps } from './stage-boxes.js';
 
-const COMMIT_WORDS = new Proxy({}, { get: () => ({ solid: 'committed', row: 'commitIndex' }) });
-const HAS_COMMIT_INDEX = new Proxy({}, { get: () => () => true });
+const COMMIT_WORDS = {
+  raft: { solid: 'committed', row: 'commitIndex' },
+  multi_paxos: { solid: 'chosen', row: 'last chosen' },
+  viewstamped: { solid: 'committed', row: 'commit-number' },
+  two_phase_commit: { solid: 'committed', row: 'last commit' },
+  single_server: { solid: 'on disk', row: 'last on disk' },
+};
 /** A roomy picture omits no key of a store with fewer letters. */
 const SHORT_STORE = 20;
 
 const colorFor = (epoch) => (epoch?.number ? epochClass(epoch) : undefined);
 const isFollower = ({ up, paused, node }) => up && !paused && node.mark === 'plain';
-/** A small figure gives the row of the commitIndex to logs that it could not show otherwise. */
-const mayLackRow = ({ nodes }, isRoomy) => !isRoomy && nodes.some(({ node }) => node.last_slot > 3);
+/** A small figure gives the row of the commitIndex to long logs and to configurations, if it must. */
+const mayLackRow = ({ nodes }, isRoomy) =>
+  !isRoomy && nodes.some((card) => card.node.last_slot > 3 || card.has_other_members);
 const statusOf = (picture, id) => picture.inColumn('status', id)[0];
 
 /** Every way to write a command of the simulator, such as `put x 1`. */
@@ -131,7 +137,7 @@ function checkCommitIndex({ picture, view, protocol, isRoomy, same }, { id, node
   const [cell] = picture.inColumn('commitIndex', id);
   const kind = `commitIndex in ${protocol}`;
   if (picture.all('commitIndex').length === 0 && mayLackRow(view, isRoomy)) return;
-  const hasCell = HAS_COMMIT_INDEX[protocol](node);
+  const hasCell = protocol in COMMIT_WORDS && node.role !== 'acceptor';
   same(kind, `whether ${id} has a commitIndex`, cell !== undefined, hasCell);
   if (!cell || !hasCell) return;
 
@@ -444,7 +450,7 @@ const MAX_MESSAGES = 16;
 const MAX_WAITING = 4;
 
 export function checkNetwork(moment) {
-  const { picture, view, history, isPaused, isRoomy, same, holds } = moment;
+  const { picture, start, view, history, isPaused, isRoomy, same, holds } = moment;
   const borders = checkWalls(moment);
   const sideOf = ({ x }) => borders.filter((border) => border < x).length;
   const messages = inFlight(view);
@@ -463,7 +469,10 @@ export function checkNetwork(moment) {
   }
 
   if (messages.length > MAX_MESSAGES || view.clients.filter(({ running }) => running).length > MAX_WAITING) return;
-  for (const { id, kind, shape, reply, sign } of messages) {
+  for (const { id, to, kind, shape, reply, sign } of messages) {
+    // A vote that has come too late for the election is left out of later scenes.
+    const wasLate = kind === 'RequestVoteReply' && leads(cardOf(start, to) ?? cardOf(view, to));
+    if (wasLate && start.messages.some((message) => message.id === id)) continue;
     // The stage leaves out most heartbeats, and the replies to them.
     const isYes = reply && shape !== 'tag' && sign !== 'minus';
     const isRoutine = isYes ? !history.acknowledgments.has(id) : shape === 'dot';

@@ -131,6 +131,7 @@ import { wordsOf } from './frame-words.js';
  * @property {string[]} [labels] as for an entry
  * @property {Epoch} [epoch] of its sender; missing in a message with entries, whose own epochs can be older
  * @property {Run[]} [runs] its entries, if their epochs are known
+ * @property {boolean} [isVote] whether it answers a Raft candidate
  * @property {boolean} isLost
  * @property {boolean} isHeld whether it waits for a paused node
  */
@@ -469,6 +470,7 @@ export function frameMessage(message, carried) {
     kind,
     epoch: kind === 'entry' ? undefined : epoch,
     runs: carried?.map((run) => ({ epoch: run.epoch, count: run.count, ...wordsOf(run.text, run.content) })),
+    ...(message.kind === 'RequestVoteReply' && { isVote: true }),
     isLost: lost !== undefined,
     isHeld: held,
     ...wordsOf(label, content),

@@ -69,8 +69,9 @@ function paintRowLabel(canvas, row, name) {
   const gap = WORD_GAP * size * u;
   const mark = { key: `label ${row}`, layer: /** @type {const} */ ('statuses') };
   if (foot.isWide) {
-    const { text } = fit([name], size, canvas.units(canvas.margin - gap), pen);
-    const transform = canvas.at(canvas.margin - gap, middleOf(foot[row]));
+    const { text } = fit([name], size, canvas.margin / u, pen);
+    // A long name gives up its distance from the columns.
+    const transform = canvas.at(Math.max(canvas.margin - gap, textWidth(text, size * u)), middleOf(foot[row]));
     const draw = () => [textAt('label-word end', text, 0, BASELINE * size, size)];
     canvas.add({ ...mark, transform, content: `${text} beside`, draw });
     return;

@@ -7,14 +7,14 @@ import { sameData } from './same-data.js';
 /** @typedef {import('./frame.js').Pair} Pair */
 
 /**
- * The pairs that a store has gained, or whose value has changed.
+ * The pairs that a store has gained, or whose value or timestamp has changed.
  *
  * @param {Pair[]} before
  * @param {Pair[]} after
  */
 export function newPairs(before, after) {
-  const oldValues = new Map(before.map(({ key, value }) => [key, value]));
-  return after.filter(({ key, value }) => oldValues.get(key) !== value);
+  const oldPairs = new Map(before.map((pair) => [pair.key, pair]));
+  return after.filter((pair) => !sameData(oldPairs.get(pair.key), pair));
 }
 
 /**
