@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use crate::playground::Playground;
 use crate::playground::view::ViolationCard;
-use crate::scenario::{self, Failure, Scenario};
+use crate::scenario::{self, Failure, Line, Scenario};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 use clap::Args;
@@ -101,12 +101,21 @@ impl Run {
         let (sender, refusals) = std::sync::mpsc::channel();
         run.on_refusal = Some(Box::new(move |_, text| drop(sender.send(text))));
         // The outer error means that a limit stopped the run, and the inner one that the run failed.
-        let result = limits::play(&mut run, |cluster| {
+        let mut result = limits::play(&mut run, |cluster| {
             printer.print_lines(cluster, &scenario.script, &refusals);
             printer.print_events(cluster);
             step_logs.record_step(cluster)
         });
-        let next_line = run.next_line_index();
+        let mut next_line = run.next_line_index();
+        // With another seed, or after the steps of a visitor, a story need not have what its author has pointed at.
+        let is_authors_run = self.seed.is_none() && scenario.opens_hash.is_none();
+        if is_authors_run
+            && matches!(result, Ok(Ok(())))
+            && let Some(missing) = run.pointers_since(0).missing
+        {
+            next_line = missing.line;
+            result = Ok(Err(missing.failure));
+        }
         let cluster = run.into_cluster();
         // The script may have lines after its last step.
         printer.print_lines(&cluster, &scenario.script, &refusals);
@@ -131,7 +140,8 @@ impl Run {
         // The advice plays the file as it is, so it would say nothing about a run with another seed or length.
         let is_file_unchanged = self.seed.is_none() && self.span.is_none();
         let is_script_failure = !matches!(failure, Failure::Broken { .. });
-        if is_script_failure && is_file_unchanged {
+        let is_missing_target = scenario.script.get(next_line).is_some_and(Line::is_point);
+        if is_script_failure && is_file_unchanged && !is_missing_target {
             advise_earlier_rules(&self.file, &scenario);
         }
         Ok(ExitCode::from(1))

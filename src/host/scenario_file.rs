@@ -67,7 +67,7 @@ pub(crate) fn parse_file(file: &str) -> Result<Scenario, Refused> {
     parse(file, &text)
 }
 
-/// The number in the file of the line that has failed. `index` is the first line of the script that was not played.
+/// The number in the file of the line that has failed. `index` is its place in the script, if it is a line.
 pub(crate) fn failed_line(file: &str, scenario: &Scenario, index: usize, failure: &Failure) -> Option<usize> {
     let (Failure::Refused { line, .. } | Failure::Unexpected { line, .. }) = failure else { return None };
     let next = scenario.script.get(index)?;

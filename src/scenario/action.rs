@@ -10,6 +10,7 @@ use crate::protocol::FullBuild;
 use crate::protocol::view::ANY_MESSAGE;
 use crate::scenario::goal_line::quoted;
 use crate::scenario::keywords::SCRIPT_WORDS;
+use crate::scenario::point::PointLine;
 use crate::scenario::roles::read_with_roles;
 use crate::scenario::{Ask, Condition, GoalLine};
 use crate::sim::{Links, MessageOp, Roles, Step};
@@ -50,7 +51,8 @@ pub enum ScriptAction {
         /// The sentence.
         text: String,
     },
-    /// A note for the presenter of the scene.
+    /// A note for the presenter of the scene, or a `point` line, whose text starts with a line break. Changes nothing
+    /// in the cluster.
     Note(String),
     /// Asks the learner a question. Changes nothing in the cluster.
     Ask(Ask),
@@ -92,6 +94,7 @@ impl ScriptAction {
             }
             ["say", text @ ..] => Ok(ScriptAction::Say { name: None, text: quoted(text, "say")? }),
             ["note", text @ ..] => Ok(ScriptAction::Note(quoted(text, "note")?)),
+            ["point", rest @ ..] => PointLine::parse(rest).map(PointLine::into_action),
             ["ask", rest @ ..] => Ask::parse(rest).map(ScriptAction::Ask),
             ["goal" | "limit" | "hint" | "solution", ..] => {
                 GoalLine::parse(words).map(|line| ScriptAction::Goal(line, FullBuild))
@@ -191,7 +194,10 @@ impl fmt::Display for ScriptAction {
             ScriptAction::ByRole(text) => f.write_str(text),
             ScriptAction::Say { name: Some(name), text } => write!(f, "say {name} \"{text}\""),
             ScriptAction::Say { name: None, text } => write!(f, "say \"{text}\""),
-            ScriptAction::Note(text) => write!(f, "note \"{text}\""),
+            ScriptAction::Note(text) => match self.point_text() {
+                Some(target) => write!(f, "point {target}"),
+                None => write!(f, "note \"{text}\""),
+            },
             ScriptAction::Ask(ask) => ask.fmt(f),
             ScriptAction::Goal(line, _) => line.fmt(f),
             ScriptAction::Expect(condition) => write!(f, "expect {condition}"),

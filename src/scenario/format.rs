@@ -1,16 +1,22 @@
 //! The version of scenario files. It says which keys a file may have, and under which rules its run was stored.
 
 use crate::playground::settings::Settings;
-use crate::scenario::{Entry, EntryError, ErrorLocation};
+use crate::scenario::{Entry, EntryError, ErrorLocation, Line};
 
-/// The format that this version writes, and the newest that it reads. No other code repeats the number.
+/// The format that this version writes, unless a file needs a later one. No other code repeats the number.
 pub(crate) const FORMAT: u64 = 7;
+
+/// The first format with `point` lines. It has the rules of format 7, so only a file with such a line needs it.
+const POINT_LINES: u64 = 8;
+
+/// The newest format that this version reads.
+const NEWEST: u64 = POINT_LINES;
 
 /// The first format in which the missing terms of given nodes are inferred from all logs.
 pub(super) const INFERRED_TERMS: u64 = 7;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.
-/// To add one, raise [`FORMAT`].
+/// To add one, raise [`FORMAT`] and [`NEWEST`] to a new number.
 const ADDED_RULES: &[(u64, &str, &str)] = &[
     (2, "raft", "early_probe"),
     (2, "raft", "priority_yields"),
@@ -26,16 +32,21 @@ const ADDED_RULES: &[(u64, &str, &str)] = &[
     (6, "raft", "retries_renew"),
 ];
 
+/// The format in which a scenario with this script is written. Earlier releases can read it unless it points.
+pub(super) fn needed_format(script: &[Line]) -> u64 {
+    if script.iter().any(Line::is_point) { POINT_LINES.max(FORMAT) } else { FORMAT }
+}
+
 /// Reads the value of `format`.
 pub(super) fn parse_format(text: &str) -> Result<u64, String> {
     let is_number = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     match text.parse() {
-        Ok(format @ 1..=FORMAT) => Ok(format),
+        Ok(format @ 1..=NEWEST) => Ok(format),
         Ok(1..) | Err(_) if is_number => Err(format!(
-            "this scenario uses format {text}, but this version only reads formats up to {FORMAT}: open it with a \
+            "this scenario uses format {text}, but this version only reads formats up to {NEWEST}: open it with a \
              newer version of Raft Playground"
         )),
-        _ => Err(format!("`format = {text}` is invalid: expected a whole number from 1 to {FORMAT}")),
+        _ => Err(format!("`format = {text}` is invalid: expected a whole number from 1 to {NEWEST}")),
     }
 }
 

@@ -60,6 +60,7 @@ mod keywords;
 mod line;
 mod parts;
 mod perform;
+mod point;
 mod roles;
 mod run;
 mod run_state;
@@ -83,6 +84,7 @@ pub use file::ScenarioError;
 pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use parts::find_parts;
+pub(crate) use point::{Pointer, PointerKind, TimedPointer};
 pub use run::{Observer, Run};
 pub use run_state::Failure;
 #[cfg(target_arch = "wasm32")]
@@ -159,7 +161,7 @@ impl Scenario {
 
 impl fmt::Display for Scenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "format = {FORMAT}")?;
+        writeln!(f, "format = {}", format::needed_format(&self.script))?;
         for (name, text) in [("title", &self.title), ("story", &self.story)] {
             if !text.is_empty() {
                 writeln!(f, "{name} = {}", TomlString(text))?;

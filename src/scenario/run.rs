@@ -236,6 +236,7 @@ impl Run {
         }
         self.perform(line, observer)?;
         self.cluster.mark_line_played(index, from);
+        self.pass_point_lines();
         self.waits_since = self.cluster.moment().at;
         Ok(StepOutcome::Line)
     }

@@ -63,6 +63,7 @@ struct ScriptLine {
 enum LineKind {
     Say,
     Note,
+    Point,
     Ask,
     Goal,
     Limit,
@@ -160,6 +161,7 @@ impl ScriptLine {
 fn kind_and_sentence(action: &ScriptAction) -> (LineKind, Option<&String>) {
     match action {
         ScriptAction::Say { text, .. } => (LineKind::Say, Some(text)),
+        ScriptAction::Note(_) if action.point_text().is_some() => (LineKind::Point, None),
         ScriptAction::Note(text) => (LineKind::Note, Some(text)),
         ScriptAction::Ask(ask) => (LineKind::Ask, Some(&ask.text)),
         ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => (LineKind::Goal, Some(text)),

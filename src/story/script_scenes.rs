@@ -27,7 +27,7 @@ pub(crate) struct ScriptScene {
 pub(crate) fn script_scenes(script: &[Line]) -> Vec<ScriptScene> {
     let mut scenes = Vec::new();
     let mut number = 0_usize;
-    for (line, Line { action, .. }) in script.iter().enumerate().filter(|(_, line)| line.wait.is_none()) {
+    for (line, Line { action, .. }) in script.iter().enumerate().filter(|(_, line)| line.wait.is_none() && !line.is_point()) {
         match (action, scenes.last_mut()) {
             (Some(ScriptAction::Say { name, text }), _) => {
                 let name = name.clone().unwrap_or_default();

@@ -176,7 +176,8 @@ impl Show {
         let mut saved = Scenario { length, hash, ..self.run.saved() };
         saved.script.truncate(saved.script.len() - self.lines_left());
         saved.script.retain_mut(|line| {
-            line.action.take_if(|action| matches!(action, ScriptAction::Note(_))).is_none() || line.wait.is_some()
+            let is_note = |action: &mut ScriptAction| matches!(action, ScriptAction::Note(_));
+            line.is_point() || line.action.take_if(is_note).is_none() || line.wait.is_some()
         });
         saved.to_string()
     }
@@ -308,7 +309,7 @@ impl Show {
     fn finish(&mut self, mut scene: PlayedScene, lines: &[Line], result: Result<(), String>) {
         for line in &lines[..lines.len() - self.coming_lines().len()] {
             match &line.action {
-                Some(ScriptAction::Note(text)) => scene.notes.push(text.clone()),
+                Some(ScriptAction::Note(text)) if !line.is_point() => scene.notes.push(text.clone()),
                 Some(ScriptAction::Ask(ask)) if scene.ask.is_none() => scene.ask = Some(ask.to_string()),
                 _ => {}
             }

@@ -9,6 +9,7 @@
 //! | `settle` | delivers all messages and all answers to them, the oldest first; no timer runs out, and no time passes |
 //! | `say "SENTENCE"`, `say NAME "SENTENCE"` | starts a scene with this sentence; changes nothing |
 //! | `note "TEXT"` | a note of the scene for its presenter; changes nothing |
+//! | `point entry 3 on n1 n2`, `point servers n1`, .. | frames what the sentence of the scene names; changes nothing |
 //! | `ask "QUESTION" CONDITION [because "REASON"]` | asks the learner what the next scene will show; see [`Ask`](crate::scenario::Ask) |
 //! | `goal "TASK" CONDITION`, `limit`, `hint`, `solution` | a task for the learner; see [`GoalLine`] |
 //! | `expect CONDITION` | stops the run if the condition does not hold |

@@ -148,22 +148,30 @@ impl SceneChanges {
         }
     }
 
-    /// Returns the script with these changes to its `say` and `note` lines. `scenes` are those of the script.
+    /// Returns the script with these changes to its `say`, `note` and `point` lines. `scenes` are those of the script.
     fn apply(&self, script: Vec<Line>, scenes: &[ScriptScene]) -> Vec<Line> {
         let mut edited = Vec::new();
         let mut scenes = scenes.iter().peekable();
         // Whether the story's own notes for the current scene stay.
         let mut keeps_notes = true;
+        let mut is_shown = true;
         let at_once = |action| Line { wait: None, action: Some(action) };
         for (index, line) in script.into_iter().enumerate() {
             let Some(ScriptScene { id, name, sentence, .. }) = scenes.next_if(|scene| scene.line == index) else {
                 let is_note = matches!(line, Line { wait: None, action: Some(ScriptAction::Note(_)) });
-                if keeps_notes || !is_note {
+                if line.is_point() {
+                    // A skipped scene plays under the sentence before it, which names other things.
+                    if is_shown {
+                        edited.push(line);
+                    } else if line.wait.is_some() {
+                        edited.push(Line { action: None, ..line });
+                    }
+                } else if keeps_notes || !is_note {
                     edited.push(line);
                 }
                 continue;
             };
-            let is_shown = !self.skip.contains(id);
+            is_shown = !self.skip.contains(id);
             let note = text_of(&self.note, id).filter(|note| !note.is_empty());
             keeps_notes = is_shown && note.is_none();
             if is_shown {
