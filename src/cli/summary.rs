@@ -47,13 +47,14 @@ pub(crate) fn gaps(cluster: &Playground) -> String {
     cluster.gaps().iter().map(|gap| output::shortened(&gap.text).into_owned() + "\n").collect()
 }
 
-/// `leader; term 1; commitIndex 1 of 1; store x = 1`. `epoch` is the protocol's word for it.
+/// `leader; term 1; last index 1; commitIndex 1; store x = 1`. `epoch` is the protocol's word for it.
 fn node_state(card: &NodeCard, epoch: &str, has_commits: bool) -> String {
     let node = &card.node;
     let mut parts = vec![if card.up { node.role.to_string() } else { "down".to_string() }];
     parts.extend(node.epoch.as_ref().map(|number| format!("{epoch} {}", number.text)));
     if has_commits {
-        parts.push(format!("commitIndex {} of {}", node.committed, node.last_slot));
+        parts.push(format!("last index {}", node.last_slot));
+        parts.push(format!("commitIndex {}", node.committed));
     }
     parts.extend(node.snapshot.as_ref().map(|snapshot| format!("snapshot up to {}", snapshot.slot)));
     parts.extend(node.store.as_ref().map(|store| {

@@ -115,7 +115,7 @@ fn run_prints_the_events_the_answers_and_the_final_state() {
         "         0ms  [n1] asks for votes in term 1: its election timer has run out  (Raft §5.2)",
         "[n1] commits entry 1: a majority holds it  (Raft §5.3)",
         "Answers to clients\n  [c1] put x 7 -> OK\n",
-        "Final state of each process\n  [n1] down; term 1; commitIndex 0 of 1; store empty\n  [n2] follower; term 1; commitIndex 1 of 1; store x = 7\n",
+        "Final state of each process\n  [n1] down; term 1; last index 1; commitIndex 0; store empty\n  [n2] follower; term 1; last index 1; commitIndex 1; store x = 7\n",
     ];
     assert_contains(&printed, &expected);
     let with_seed_2 = || output_of(&["run", "raft_kv", "--seed", "2"]);
