@@ -21,6 +21,7 @@ use crate::protocol::view::{LabelContent, Vocabulary};
 use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
 use crate::story::lecture::for_page::PreparedLecture;
 use crate::story::outline::Outline;
+use crate::story::script_scenes::ScenePointers;
 
 /// What the methods and functions in `src/wasm/` return. The page also names the type `Vocabulary`.
 type Results = (
@@ -28,7 +29,7 @@ type Results = (
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
     (Explained, ExplainedQuestion, Outline, PreparedLecture, crate::story::Scene, TestOutline, TestScene),
-    (NodeDetails, ClusterActivity, LabelContent<'static>),
+    (NodeDetails, ClusterActivity, LabelContent<'static>, ScenePointers),
 );
 
 const HEADER: &str = "\

@@ -107,9 +107,8 @@ impl Run {
             step_logs.record_step(cluster)
         });
         let mut next_line = run.next_line_index();
-        // With another seed, or after the steps of a visitor, a story need not have what its author has pointed at.
-        let is_authors_run = self.seed.is_none() && scenario.opens_hash.is_none();
-        if is_authors_run
+        // With another seed, a story need not have what its author has pointed at.
+        if self.seed.is_none()
             && matches!(result, Ok(Ok(())))
             && let Some(missing) = run.pointers_since(0).missing
         {

@@ -214,7 +214,7 @@ impl Playground {
 
     /// A copy of the current branch at the moment after so many steps. It replays the later ones, and leaves this run
     /// where it is.
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    #[cfg(any(feature = "cli", target_arch = "wasm32"))]
     pub(crate) fn copy_at(&self, steps: u64) -> Result<Playground, Refused> {
         let mut timeline = self.timeline.branch_copy();
         // A seek to the present would replay from the last checkpoint.

@@ -84,7 +84,11 @@ pub use file::ScenarioError;
 pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use parts::find_parts;
-pub(crate) use point::{Pointer, PointerKind, TimedPointer};
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+pub(crate) use point::{
+    PointerKind,
+    targets::{Pointer, TimedPointer},
+};
 pub use run::{Observer, Run};
 pub use run_state::Failure;
 #[cfg(target_arch = "wasm32")]

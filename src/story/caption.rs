@@ -83,6 +83,13 @@ impl Caption {
         self.with("verb", &command.op()).with_optional("key", key).with_optional("value", value)
     }
 
+    pub(super) fn value(&self, name: &str) -> Option<&Value> {
+        match self.values.0.iter().find(|(known, _)| *known == name)? {
+            (_, Detail::One(value)) => Some(value),
+            (_, Detail::List(_)) => None,
+        }
+    }
+
     fn with_detail(mut self, name: &'static str, detail: Detail) -> Caption {
         self.values.0.retain(|(known, _)| *known != name);
         self.values.0.push((name, detail));

@@ -54,6 +54,7 @@
 //! | `payload` | what a message carries that somebody drops or delivers |
 //! | `situation` | how things stand: majorities, leaders, rest |
 //! | `narration`, `caption` | the sentence as data, and the step with which it becomes true |
+//! | `pointing` | what the sentence points at |
 //! | `step_captions` | the same sentences for each event of a step, for the Lab |
 //! | `step_summary` | one of them for the whole step, for the stage |
 //! | `events`, `task` | what the others ask about an event, and about a task |
@@ -68,6 +69,7 @@ mod highlights;
 mod narration;
 mod outcome_captions;
 mod payload;
+mod pointing;
 mod scenes;
 mod situation;
 mod task;

@@ -9,9 +9,11 @@ use super::caption::Caption;
 use super::describe::{Bounds, silent_steps};
 use super::highlights::{Highlight, Memory, Rank};
 use super::outcome_captions::News;
+use super::pointing::pointer_of;
 use super::situation::situation;
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::DetailedView;
+use crate::scenario::TimedPointer;
 
 /// What a scene without a sentence of a script says, and when.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -26,13 +28,16 @@ pub(crate) struct Narration {
     pub(crate) cue: Option<u64>,
     /// How things stand until the cue, unless that changes on the way.
     pub(crate) meanwhile: Option<Caption>,
+    /// What the sentence names in the picture.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) pointer: Option<TimedPointer>,
 }
 
 impl Narration {
     /// For what a person has done. It is the cause of all that the scene shows, so it needs no cue.
     pub(super) fn of_action(highlight: Option<&Highlight>, bounds: Bounds<'_>) -> Narration {
         let caption = highlight.map_or_else(|| silent_steps(bounds), |highlight| highlight.caption_of_action(bounds));
-        Narration { caption, is_state: false, cue: None, meanwhile: None }
+        Narration { caption, is_state: false, cue: None, meanwhile: None, pointer: None }
     }
 
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
@@ -63,11 +68,12 @@ impl Narration {
             is_state: highlight.is_none_or(|highlight| highlight.rank < Rank::Major),
             cue,
             meanwhile: states.first().filter(holds_until_cue).cloned(),
+            pointer: None,
         }
     }
 
-    /// Gives the caption to the most important outcome of the scene, if it has one. Returns those that must wait for
-    /// the next scene.
+    /// Gives the caption to the most important outcome of the scene, if it has one, and points at what the final
+    /// caption names. Returns the outcomes that must wait for the next scene.
     pub(super) fn name_outcome(
         &mut self,
         highlight: Option<&Highlight>,
@@ -84,6 +90,8 @@ impl Narration {
                 self.move_cue(shown, news.position);
             }
         }
+
+        self.pointer = pointer_of(&self.caption, self.cue, shown);
 
         let is_named = |news: &News| named.is_some_and(|named| named.outcome == news.outcome);
         all.iter().filter(|news| news.lasts && !is_named(news)).map(|news| news.outcome.clone()).collect()

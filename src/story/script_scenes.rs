@@ -23,11 +23,33 @@ pub(crate) struct ScriptScene {
     pub(crate) line: usize,
 }
 
+/// What the script points at in a scene.
+#[cfg(any(test, target_arch = "wasm32"))]
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct ScenePointers {
+    /// In the order of their lines.
+    pointers: Vec<crate::scenario::TimedPointer>,
+    /// The error for the author, if the target of a line does not exist.
+    failure: Option<String>,
+}
+
+#[cfg(target_arch = "wasm32")]
+impl ScenePointers {
+    /// For the scene that the run has played since the line with this index.
+    pub(crate) fn of(run: &crate::scenario::Run, line: usize) -> ScenePointers {
+        let pointers = run.pointers_since(line);
+        ScenePointers { pointers: pointers.found, failure: pointers.missing.map(|missing| missing.failure.to_string()) }
+    }
+}
+
 /// Lines with `at` or `when` do not count, because a run does not rest before them.
 pub(crate) fn script_scenes(script: &[Line]) -> Vec<ScriptScene> {
     let mut scenes = Vec::new();
     let mut number = 0_usize;
-    for (line, Line { action, .. }) in script.iter().enumerate().filter(|(_, line)| line.wait.is_none() && !line.is_point()) {
+    for (line, Line { action, .. }) in
+        script.iter().enumerate().filter(|(_, line)| line.wait.is_none() && !line.is_point())
+    {
         match (action, scenes.last_mut()) {
             (Some(ScriptAction::Say { name, text }), _) => {
                 let name = name.clone().unwrap_or_default();

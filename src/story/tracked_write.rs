@@ -91,7 +91,7 @@ impl TrackedWrite {
 
     /// Names it in a sentence.
     pub(super) fn named_in(&self, caption: Caption) -> Caption {
-        caption.with_command(&self.command).with("oldTerm", &self.term)
+        caption.with_command(&self.command).with("oldIndex", &self.index).with("oldTerm", &self.term)
     }
 
     /// Whether none of the nodes that have voted for the leader of this term has it.

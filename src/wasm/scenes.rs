@@ -5,6 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use super::{Playground, micros, plain, refuse, text};
 use crate::playground::timeline::Future;
+use crate::story::script_scenes::ScenePointers;
 use crate::story::step_captions::CaptionReader;
 use crate::story::step_summary::summarize_step;
 use crate::story::{self, AtGoal, BeforeAction, Extent, Memory};
@@ -18,6 +19,9 @@ extern "C" {
     /// Scenes in a row.
     #[wasm_bindgen(typescript_type = "Scene[]")]
     pub type JsScenes;
+    /// What the script points at in a scene.
+    #[wasm_bindgen(typescript_type = "ScenePointers")]
+    pub type JsScenePointers;
     /// What a story remembers from scene to scene.
     #[wasm_bindgen(typescript_type = "Memory")]
     pub type JsMemory;
@@ -107,6 +111,15 @@ impl Playground {
     pub fn set_interruption(&mut self, is_future_seen: Option<bool>) {
         let future = is_future_seen.map(|is_seen| if is_seen { Future::Seen } else { Future::Unseen });
         self.run.cluster_mut().set_interruption(future);
+    }
+
+    /// For the stage; not a stable interface. What the script has pointed at since the line with this index.
+    ///
+    /// # Errors
+    ///
+    /// None: the result has only plain data, which always converts to JavaScript.
+    pub fn pointers_since(&self, line: usize) -> Result<JsScenePointers, JsError> {
+        plain(&ScenePointers::of(&self.run, line))
     }
 
     /// For the web app; not a stable interface. Whether `undo_action` has anything to undo.

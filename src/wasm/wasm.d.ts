@@ -757,7 +757,7 @@ export interface LimitCard {
 }
 
 /** What a line of a script does. A `wait` does nothing else. */
-export type LineKind = 'say' | 'note' | 'ask' | 'goal' | 'limit' | 'hint' | 'solution' | 'expect' | 'step' | 'wait';
+export type LineKind = 'say' | 'note' | 'point' | 'ask' | 'goal' | 'limit' | 'hint' | 'solution' | 'expect' | 'step' | 'wait';
 
 /** The requests of all clients up to a moment, and the verdict for each key. */
 export interface LinearizabilityReport {
@@ -928,6 +928,8 @@ export interface Narration {
   cue?: number;
   /** How things stand until the cue, unless that changes on the way. */
   meanwhile?: Saying;
+  /** What the sentence names in the picture. */
+  pointer?: TimedPointer;
 }
 
 /** A fault that a bug needs to cause a failure. */
@@ -1124,6 +1126,21 @@ export interface Peer {
   snapshot?: [number, number];
 }
 
+/** What a scene points at. */
+export interface Pointer {
+  /** The part of the nodes. */
+  kind: PointerKind;
+  /** Only one for `copies`, `nextIndex` and `matchIndex`. */
+  nodes: NodeSet;
+  /** The index of the first entry, for `entries` and `copies`. */
+  first?: number;
+  /** The index of the last entry. */
+  last?: number;
+}
+
+/** The part of a node that a scene points at. `copies` are an entry and the same entry in every other log. */
+export type PointerKind = 'entries' | 'copies' | 'servers' | 'stores' | 'commitIndex' | 'nextIndex' | 'matchIndex';
+
 /** A lecture with its stories. */
 export interface PreparedLecture {
   /** The lecture as a file of the present format must say it. */
@@ -1300,6 +1317,14 @@ export interface Scene {
   place?: number;
   /** What the next scene starts with. */
   memory: Memory;
+}
+
+/** What the script points at in a scene. */
+export interface ScenePointers {
+  /** In the order of their lines. */
+  pointers: Array<TimedPointer>;
+  /** The error for the author, if the target of a line does not exist. */
+  failure?: string;
 }
 
 /** A line of a script. */
@@ -1601,6 +1626,14 @@ export interface TestScene {
 
 /** A point in virtual time, in microseconds since the start of the run. */
 export type Time = number;
+
+/** A pointer that shows from a step until its scene ends. */
+export interface TimedPointer {
+  /** How many steps the run has had when it appears. */
+  step: number;
+  /** What it points at. */
+  pointer: Pointer;
+}
 
 /** The position of a moment in the timeline. */
 export interface TimelineStatus {

@@ -114,7 +114,9 @@ test('a saved run that is too large to be tried opens all the same', async () =>
 });
 
 test('the page reads the format that it writes, and refuses the next one as the command line does', () => {
-  const format = Number(/^format = (\d+)\n/.exec(new Playground({}).script())?.[1]);
+  // Only a file with a `point` line is written in the newest format.
+  const pointing = Playground.open([['script', 'point server n1', true]]);
+  const format = Number(/^format = (\d+)\n/.exec(pointing.script())?.[1]);
   assert.doesNotThrow(() => openText(`format = ${format}`));
   const sentence = new RegExp(
     `his scenario uses format ${format + 1}, but this version only reads formats up to ${format}: open it with a newer version`,

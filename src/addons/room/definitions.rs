@@ -568,7 +568,7 @@ fn read_scenario(name: &str, text: &str, default_format: u64, warnings: &mut Vec
             let at = run.cluster().moment().at;
             return Err(format!("{name} is too long for a room: it reaches the limit of {MAX_STEPS} steps at {at}"));
         }
-        Ok(verdict)
+        Ok(verdict.and_then(|()| run.pointers_since(0).missing.map_or(Ok(()), |missing| Err(missing.failure))))
     };
     // Choosing among the formats of an old saved run plays it, too, and almost without a limit.
     let verdicts = candidates.iter().map(play).collect::<Result<Vec<_>, String>>()?;

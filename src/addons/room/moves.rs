@@ -383,6 +383,7 @@ impl Room {
         };
         let topic = self.topic(show.scene());
         let picture = Picture::new(show.cluster(), reusable, from, to, topic).map_err(|Refused(why)| why)?;
+        let picture = Picture { pointers: show.pointers(), ..picture };
         self.questions = self.questions_after(show);
         self.picture = Some(picture);
         Ok(())

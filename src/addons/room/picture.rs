@@ -14,6 +14,7 @@ use crate::playground::Playground;
 use crate::playground::view::activity::{CarriedSlots, ClusterActivity};
 use crate::playground::view::{ClientCard, DetailedView, LinkCard, MessageCard, NodeCard, NodeDetails, View};
 use crate::protocol::view::{CommitWords, Slot, Weight};
+use crate::scenario::TimedPointer;
 use crate::sim::Refused;
 use crate::story::{self, MAX_SHOWN_STEPS};
 
@@ -46,6 +47,8 @@ pub(super) struct Picture {
     pub(super) tables: Box<RawValue>,
     /// The `Narration` of [`crate::story`]. None if the script has a sentence.
     pub(super) narration: Option<Value>,
+    /// What the script points at in the whole scene.
+    pub(super) pointers: Vec<TimedPointer>,
     /// How long the motion and a pause take.
     pub(super) length: Duration,
 }
@@ -90,7 +93,7 @@ impl Picture {
 
         let narration = topic.narrate(&cluster, &shown).map(without_nulls);
         let length = Duration::from_millis((MIN_LENGTH + STEP_LENGTH * (to - first_step)).min(MAX_LENGTH));
-        Ok(Picture { cluster, tables: tables.to_json()?, narration, length })
+        Ok(Picture { cluster, tables: tables.to_json()?, narration, pointers: Vec::new(), length })
     }
 }
 

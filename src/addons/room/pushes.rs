@@ -15,6 +15,7 @@ use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSumma
 use super::writes;
 use crate::playground;
 use crate::playground::view::{NodeCard, View, ViolationCard};
+use crate::scenario::TimedPointer;
 use crate::story::lecture::Slide;
 
 impl Room {
@@ -45,6 +46,12 @@ impl Room {
 
     fn sentence(&self) -> Option<String> {
         self.scene()?.sentence.clone()
+    }
+
+    /// An author points at the reason for an answer, so a pointer waits for it.
+    fn pointers(&self) -> Option<Vec<TimedPointer>> {
+        let pointers = &self.picture.as_ref()?.pointers;
+        (!pointers.is_empty() && self.is_whole() && !self.hidden().verdicts).then(|| pointers.clone())
     }
 
     fn view(&self) -> Option<View> {
@@ -111,6 +118,7 @@ impl Room {
             slide: self.slide().map(Slide::lines),
             hidden: self.hidden(),
             scene: self.scene_id(),
+            pointers: self.pointers(),
             is_changed: self.can_return(),
             has_question: self.question().is_some() && !self.is_stopped(),
             poll: saved.polls.current.as_ref().map(Poll::public),

@@ -12,7 +12,7 @@ use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::timeline::Moment;
 use crate::playground::view::{ClientCard, View};
-use crate::scenario::{Ask, Condition, GoalLine, Line, Run, Scenario, ScriptAction, StepOutcome};
+use crate::scenario::{Ask, Condition, GoalLine, Line, Run, Scenario, ScriptAction, StepOutcome, TimedPointer};
 use crate::sim::{Refused, Step};
 use crate::story::{self, AtGoal, BeforeAction, Ending, Extent, Memory};
 use crate::types::{Span, Time};
@@ -233,6 +233,18 @@ impl Show {
     /// The sentence of the next scene of the script.
     pub(super) fn next_sentence(&self) -> Option<&String> {
         self.coming_lines().iter().find_map(sentence_of)
+    }
+
+    /// What the script points at in the current scene. It follows from the run, so a room need not store it.
+    pub(super) fn pointers(&self) -> Vec<TimedPointer> {
+        let script = &self.run.scenario().script;
+        let played = &script[..script.len() - self.lines_left()];
+        match played.iter().rposition(|line| sentence_of(line).is_some()) {
+            Some(first_line) if self.scene().sentence.is_some() && self.scene().failure.is_none() => {
+                self.run.pointers_since(first_line).found
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// Whether the script shows how a guarantee breaks.

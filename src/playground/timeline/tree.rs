@@ -236,7 +236,7 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// A separate timeline with a copy of the current branch, at the present moment. It needs no replay.
-    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    #[cfg(any(feature = "cli", target_arch = "wasm32"))]
     pub(crate) fn branch_copy(&self) -> Self {
         let present = self.present.snapshot();
         let branches = vec![self.branch().copy()];

@@ -17,7 +17,7 @@ mod workload;
 use crate::playground::settings::{Settings, TomlString};
 use crate::playground::{self, ProtocolCard, impossible_states, impossible_terms};
 use crate::scenario::entries::script_lines;
-use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
+use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario, ScriptAction};
 use crate::types::fold_name;
 use leases::LeaseOptions;
 use workload::Workload;
@@ -50,13 +50,18 @@ pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError
     for (index, Entry { name, value, .. }) in entries.iter().enumerate() {
         if fold_name(name) == "script" {
             let lines = script_lines(value).filter(|(_, text)| Line::parse(text, &context.card) != Ok(None));
+            let mut has_scene = false;
             for ((bytes, text), line) in lines.zip(&scenario.script) {
                 if found.len() > MAX_WARNINGS {
                     break;
                 }
+                has_scene |= matches!(line, Line { wait: None, action: Some(ScriptAction::Say { .. }) });
                 if !is_saved || line.to_string() != text {
                     let locate = |why| EntryError::new(index, ErrorLocation::Line(bytes.clone()), why);
                     found.extend(context.in_line(text, line).into_iter().map(locate));
+                    if line.is_point() && !has_scene {
+                        found.push(locate("this line belongs to no scene: move it below a `say` line".to_string()));
+                    }
                 }
             }
         } else if !saved_settings.as_ref().is_some_and(|saved| saved.contains(&TomlString(value).to_string())) {

@@ -313,3 +313,12 @@ fn the_sentences_of_a_story_stand_between_its_events() {
     let next = events.iter().find(|event| event["number"].as_u64() > third["after_event"].as_u64());
     assert_contains(&next.expect("an event")["text"].to_string(), &["crashes"]);
 }
+
+#[test]
+fn run_reports_a_pointer_without_a_target_unless_the_seed_is_another() {
+    let file = write_file(&empty_folder("run-point").join("story.toml"), "script = '''\nsay \"A.\"\ntimeout n1\npoint entry 1 on n2\nsettle\n'''");
+    let error = stderr(&run_with_status(1, &["run", &file]));
+    let place = format!("the script stopped at {file}:4");
+    assert_contains(&error, &["`point entry 1 on n2` failed: n2 has no entry 1 (its log is empty)", &place]);
+    run_with_status(0, &["run", &file, "--seed", "2"]);
+}

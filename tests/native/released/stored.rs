@@ -179,7 +179,9 @@ fn each_line_of_a_trace_and_of_a_history_has_the_values_of_the_release_and_a_for
 
 #[test]
 fn a_newer_format_is_refused_before_anything_else() {
-    let current = current_format();
+    // Only a file with a `point` line is written in the newest format.
+    let pointing = scenario("script = 'point server n1'").to_string();
+    let current: u64 = pointing.lines().next().and_then(|line| line.strip_prefix("format = ")?.parse().ok()).unwrap();
     let newer = current + 1;
     for rest in ["colour = 'red'", "protocol = 'zab'", "nodes = [1, 2]"] {
         let file = write("stored-newer", &format!("{rest}\nformat = {newer}\n"));

@@ -149,6 +149,9 @@ export interface LogEntry {
   text: string;
 }
 
+/** A set of nodes, as a bit mask. Iterates in order of the IDs. */
+export type NodeSet = Array<NodeId>;
+
 /** A simulated node. */
 export interface NodeSummary {
   id: string;
@@ -190,6 +193,21 @@ export interface Part {
 
 /** What is on screen: the title page, a part of the lecture, the cluster of the class, or the end. */
 export type Place = 'title' | 'part' | 'class' | 'end';
+
+/** What a scene points at. */
+export interface Pointer {
+  /** The part of the nodes. */
+  kind: PointerKind;
+  /** Only one for `copies`, `nextIndex` and `matchIndex`. */
+  nodes: NodeSet;
+  /** The index of the first entry, for `entries` and `copies`. */
+  first?: number;
+  /** The index of the last entry. */
+  last?: number;
+}
+
+/** The part of a node that a scene points at. `copies` are an entry and the same entry in every other log. */
+export type PointerKind = 'entries' | 'copies' | 'servers' | 'stores' | 'commitIndex' | 'nextIndex' | 'matchIndex';
 
 /** What everybody may know of a question to the class. */
 export interface Poll {
@@ -317,6 +335,9 @@ export interface Room {
   /** The lines of the slide on screen, which has no scene. */
   slide?: Array<SlideLine>;
   hidden: Hidden;
+  /** What the script points at in the scene. This is no part of the scene's message, which is sent only once, because
+   * it is missing while it could answer a question. */
+  pointers?: Array<TimedPointer>;
   /** Whether the run has left the script, so that `return` does something. */
   isChanged: boolean;
   hasQuestion: boolean;
@@ -483,6 +504,14 @@ export interface Team {
 export interface TeamTally {
   size: number;
   decided: number;
+}
+
+/** A pointer that shows from a step until its scene ends. */
+export interface TimedPointer {
+  /** How many steps the run has had when it appears. */
+  step: number;
+  /** What it points at. */
+  pointer: Pointer;
 }
 
 /** What a class has answered. The master stores this. */

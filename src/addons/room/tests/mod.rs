@@ -2,6 +2,7 @@
 
 mod class;
 mod lectures;
+mod pointers;
 mod polls;
 mod restarts;
 mod slides;

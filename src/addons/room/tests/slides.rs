@@ -40,7 +40,7 @@ fn presenting(lecture: &str) -> Room {
     room
 }
 
-fn restarted(room: &Room) -> Room {
+pub(super) fn restarted(room: &Room) -> Room {
     let saved: SavedRoom = serde_json::from_value(json!(room.saved())).expect("a saved room");
     Room::restore(&saved).expect("it opens")
 }

@@ -26,6 +26,7 @@ fn scenes_of(text: &str) -> Vec<(String, ScriptedScene)> {
     let mut number = 0;
     for line in Scenario::parse(text).unwrap().script {
         match line.action {
+            _ if line.is_point() => {}
             Some(ScriptAction::Say { name, text }) => {
                 let inserted = name.filter(|name| name.starts_with(char::is_numeric));
                 number += usize::from(inserted.is_none());

@@ -65,6 +65,10 @@ pub(crate) struct Room {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slide: Option<Vec<SlideLine>>,
     pub hidden: Hidden,
+    /// What the script points at in the scene. This is no part of the scene's message, which is sent only once, because
+    /// it is missing while it could answer a question.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pointers: Option<Vec<crate::scenario::TimedPointer>>,
     /// Whether the run has left the script, so that `return` does something.
     pub is_changed: bool,
     pub has_question: bool,
