@@ -141,10 +141,28 @@ test('a file names the current format, and is continued in each format that the 
   const { text } = draft;
   const current = Number(/^format = (\d+)\n/.exec(new wasm.Playground({}).script())[1]);
   assert.ok(text.startsWith(`format = ${current}\n`));
-  for (let format = 1; format <= current + 1; format += 1) {
+  const newest = Number(/^format = (\d+)\n/.exec(wasm.tidy_scenario('script = "point server n1"'))[1]);
+  for (let format = 1; format <= newest + 1; format += 1) {
     const isContinued = await draft.openFile(text.replace(/\d+/, format));
-    assert.equal(isContinued, format >= 4 && format <= current, `format ${format}`);
+    assert.equal(isContinued, format >= 4 && format <= newest, `format ${format}`);
   }
+});
+
+test('`point` lines stay in their places through changes, and give the file their format', async () => {
+  const draft = await record(['crash n1']);
+  const pointing = draft.text
+    .replace('format = 7', 'format = 8')
+    .replace('crash n1\n', 'point server n1\ncrash n1\npoint server n2\n')
+    .replace(/ms\n/, 'ms\npoint stores n2 n3\npoint commitIndex n2\n');
+  assert.ok(await draft.openFile(pointing));
+  assert.equal(draft.text, pointing);
+
+  draft.setCaption('Look.');
+  await draft.add({ step: 'restart n1' });
+  await playFile(draft);
+  const pointLines = (text) => text.match(/^point .*/gm);
+  assert.deepEqual(pointLines(draft.text), pointLines(pointing));
+  assert.equal(await draft.openFile(pointing.replace('point stores', 'at 9s point stores')), false);
 });
 
 test('a file is continued only if nothing of it would be lost', async () => {

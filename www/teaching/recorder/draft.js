@@ -138,11 +138,11 @@ export class Draft {
 
   /** The scenes that can be played, with the questions that fit and have an answer. */
   get #writtenScenes() {
-    return this.story.scenes.flatMap(({ step, question }, at) => {
+    return this.story.scenes.flatMap(({ step, question, points }, at) => {
       const { until, refusal } = this.played[at];
       const offer = this.lacksAnswer(at) ? undefined : findOffer(this.#offersAt(at), question);
       const asked = offer && question && { ...offer, text: question.text };
-      return refusal ? [] : { caption: this.captionOf(at), step, until, question: asked };
+      return refusal ? [] : { caption: this.captionOf(at), step, until, question: asked, points };
     });
   }
 
@@ -176,7 +176,12 @@ export class Draft {
   async openFile(text) {
     const file = readStory(this.#session.wasm, text);
     if (!file) return false;
-    const scenes = file.scenes.map(({ step, until, question }) => ({ step, isHeld: until === undefined, question }));
+    const scenes = file.scenes.map(({ step, until, question, points }) => ({
+      step,
+      isHeld: until === undefined,
+      question,
+      ...(points && { points }),
+    }));
     const story = { title: file.title, servers: file.servers, scenes };
     const played = await this.#play(story);
     if (played.some(({ refusal, until }, at) => refusal || until !== file.scenes[at].until)) return false;

@@ -17,6 +17,13 @@ import { tomlText } from '../../core/model/toml.js';
  * @property {{ text: string, replaces: string, facts?: string }} [caption] the user's own, with the English prewritten
  *   one of that moment and the facts that it reported. Only earlier releases read `replaces`.
  * @property {Question} [question] comes after the scene
+ * @property {PointLines} [points] from an edited file; the recorder only keeps them
+ */
+
+/**
+ * The `point` lines of a scene, by the kind of line that they follow.
+ *
+ * @typedef {Partial<Record<'say' | 'step' | 'wait' | 'ask', string[]>>} PointLines
  */
 
 /**
@@ -26,8 +33,8 @@ import { tomlText } from '../../core/model/toml.js';
 /** @typedef {import('../../core/session/wasm.js').Wasm} Wasm */
 /** @typedef {{ title: string, servers: number, scenes: DraftScene[] }} Story */
 /**
- * @typedef {{ caption: string, step: string, until?: number, question?: Question }} WrittenScene `until` is in
- *   microseconds
+ * @typedef {{ caption: string, step: string, until?: number, question?: Question, points?: PointLines }}
+ *   WrittenScene `until` is in microseconds
  */
 
 /** In characters. Three lines of the stage hold about as many. */
@@ -69,20 +76,33 @@ const scriptEntry = (lines) =>
   lines.includes("'''") ? `script = ${tomlText(lines)}\n` : `script = '''\n${lines}\n'''\n`;
 
 /**
+ * The format that a file with this line needs.
+ *
+ * @param {Wasm} wasm
+ * @param {string} line
+ */
+const formatWith = (wasm, line) => entriesOf(wasm, wasm.write_scenario([['script', line, true]])).format;
+
+/**
  * @param {Wasm} wasm
  * @param {string} title
  * @param {number} servers
  * @param {WrittenScene[]} scenes
  */
 export function writeStory(wasm, title, servers, scenes) {
-  const blocks = scenes.map(({ caption, step, until, question }) => [
+  const blocks = scenes.map(({ caption, step, until, question, points = {} }) => [
     `say "${caption}"`,
+    ...(points.say ?? []),
     ...(step ? [step] : []),
+    ...(points.step ?? []),
     ...(until === undefined ? [] : [`at ${until / 1000}ms`]),
+    ...(points.wait ?? []),
     ...(question ? [askLine(question)] : []),
+    ...(points.ask ?? []),
   ]);
+  const pointLine = scenes.flatMap(({ points = {} }) => Object.values(points).flat()).at(0);
   const settings = [
-    `format = ${scenarioFormat(wasm)}`,
+    `format = ${pointLine ? formatWith(wasm, pointLine) : scenarioFormat(wasm)}`,
     `title = ${tomlText(title)}`,
     `num_nodes = ${servers}`,
     'num_clients = 3',
@@ -123,8 +143,17 @@ export function readStory(wasm, text) {
 
     /** @type {WrittenScene[]} */
     const scenes = [];
-    for (const [index, { kind, sentence = '', condition = '', at }] of [...lines.entries()].slice(PRELUDE.length)) {
+    let lastKind = /** @type {keyof PointLines} */ ('say');
+    for (const [index, line] of [...lines.entries()].slice(PRELUDE.length)) {
+      const { kind, sentence = '', condition = '', at, wait } = line;
       const scene = scenes[scenes.length - 1];
+      if (kind === 'point') {
+        // The recorder decides how much time passes.
+        if (wait) return undefined;
+        scene.points = { ...scene.points, [lastKind]: [...(scene.points?.[lastKind] ?? []), typed[index]] };
+        continue;
+      }
+      lastKind = kind === 'say' || kind === 'ask' || kind === 'wait' ? kind : 'step';
       if (kind === 'say') scenes.push({ caption: cleanText(sentence), step: '' });
       else if (kind === 'ask') scene.question = { text: cleanText(sentence), condition };
       else if (kind === 'wait') scene.until = at;
