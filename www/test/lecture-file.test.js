@@ -56,7 +56,7 @@ test('a part can leave out scenes, and say something else', () => {
   assert.deepEqual(wasm.read_outline(changed).scenes[0].notes, ['Welcome!']);
   // What happens in a scene that is left out still happens.
   const stepsOf = (/** @type {string} */ scenario) =>
-    wasm.read_outline(scenario).lines.filter(({ kind }) => kind !== 'say' && kind !== 'note');
+    wasm.read_outline(scenario).lines.filter(({ kind }) => !['say', 'note', 'point'].includes(kind));
   assert.deepEqual(stepsOf(changed), stepsOf(text));
 });
 

@@ -36,7 +36,7 @@ const SPLIT = JSON.parse(read('tests/split-scenes.json'));
 function scenesOf(text) {
   const lines = String(parse(text).script)
     .split('\n')
-    .filter((line) => line !== '' && !/^(note|ask) /.test(line));
+    .filter((line) => line !== '' && !/^(note|ask|point) /.test(line));
   const says = lines.flatMap((line, at) => (line.startsWith('say ') ? [at] : []));
   const { scenes } = wasm.read_outline(text);
   const ids = sceneIds(scenes.map(({ name }) => name));

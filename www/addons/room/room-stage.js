@@ -4,6 +4,7 @@ import { frameOf } from '../../views/stage/frame.js';
 import { keptAnswers } from '../../views/stage/kept-answers.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { fitSentence } from '../../views/story/controls.js';
+import { pointersIn } from '../../views/story/words.js';
 import { watchSize } from '../../core/widgets/resize.js';
 import { tellScene } from './tell-scene.js';
 
@@ -36,6 +37,8 @@ export class RoomStage {
   #wasPlaying = false;
   /** @type {RoomScene | undefined} */
   #scene;
+  /** What the script points at in that scene. @type {Room['pointers']} */
+  #pointers;
   /** @type {Look | undefined} */
   #look;
   /** The last scene of this run that had steps. @type {Parameters<typeof keptAnswers>[1]} */
@@ -102,6 +105,12 @@ export class RoomStage {
     const fitted = { ...look, keptAnswers: this.#keptAnswers, maxDuration: scene.rest && scene.rest * MOVING_SHARE };
     if (!isNew && look !== this.#look) this.#player.setLook(fitted);
     this.#look = look;
+    const pointers = room?.scene === scene.id ? room.pointers : undefined;
+    const hasOtherPointers = JSON.stringify(pointers) !== JSON.stringify(this.#pointers);
+    this.#pointers = pointers;
+    // The master holds them back until a question is answered.
+    if (!isNew && hasOtherPointers)
+      this.#player.show(this.#framesOf(scene), scene.epoch, { isFinished: !this.isMoving, look: fitted });
     if (isNew)
       this.#begin(scene, `${room?.place} ${room?.part}`, { isFinished: isFinished || scene.isFinished, look: fitted });
     // A phone may have got the translation meanwhile.
@@ -135,7 +144,7 @@ export class RoomStage {
     this.#scene = scene;
     const told = tellScene(scene);
     const staysTrue = run === this.#run && this.#words.event && !this.#words.isState;
-    const frames = scene.views.map(frameOf);
+    const frames = this.#framesOf(scene);
     this.#keptAnswers = run === this.#run ? keptAnswers(frames, this.#earlier) : [];
     if (frames.length > 1 || run !== this.#run) this.#earlier = [{ frames }];
     this.#run = run;
@@ -150,6 +159,12 @@ export class RoomStage {
       this.#say(told);
       queueMicrotask(this.#onChange);
     });
+  }
+
+  /** @param {RoomScene} scene */
+  #framesOf(scene) {
+    const pointers = this.#pointers ?? tellScene(scene).pointers;
+    return scene.views.map((view) => frameOf(view, pointersIn(pointers, view)));
   }
 
   /**

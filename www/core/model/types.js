@@ -69,6 +69,7 @@
 /** @typedef {import('../../../src/wasm/wasm.js').ScriptPosition} ScriptPosition */
 /** @typedef {import('../../../src/wasm/wasm.js').Scene} Scene */
 /** @typedef {import('../../../src/wasm/wasm.js').Narration} Narration */
+/** @typedef {import('../../../src/wasm/wasm.js').TimedPointer} TimedPointer */
 /** @typedef {import('../../../src/wasm/wasm.js').Saying} Caption */
 /** @typedef {import('../../../src/wasm/input.js').Operation} Operation */
 /**

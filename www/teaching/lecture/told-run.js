@@ -19,6 +19,14 @@ const MAX_SCENES = 40;
 const textsOf = (lines) => lines.map(({ text }) => text);
 
 /**
+ * The line keeps its wait, and its place in the list.
+ *
+ * @param {import('../../core/model/types.js').ScriptLine} line
+ * @returns {Line}
+ */
+const withoutAction = ({ text, wait, action }) => ({ text: text.slice(0, -action.length).trim(), wait });
+
+/**
  * @param {import('../../core/session/wasm.js').Wasm} wasm
  * @param {Session} current whose run stays as it is
  * @returns {Promise<string | undefined>} a scenario file with a title and scenes; undefined if nothing has happened in
@@ -47,14 +55,20 @@ export async function tellRun(wasm, current) {
     const { steps, now } = session.view;
     if (steps === 0) return undefined;
     const { next } = session.scriptPosition;
+    const played = all.slice(0, next);
+    /** @param {(typeof all)[number]} line */
+    const isByUser = ({ text, wait, action }) => wait === 'at' && action !== '' && !written.has(text);
+    // After a step of the user, a target can be missing, which would be an error in the new story.
+    const firstChange = played.findIndex(isByUser);
+    const kept = played.map((line, at) =>
+      line.kind === 'point' && firstChange >= 0 && at > firstChange ? withoutAction(line) : line,
+    );
     /** @type {Line[]} */
-    const lines = [...all.slice(0, next), { text: `at ${now}us#${steps}`, wait: 'at' }];
+    const lines = [...kept, { text: `at ${now}us#${steps}`, wait: 'at' }];
 
     // The lines up to the first step of the user after the last sentence have their scenes already.
     const lastSay = scenes.filter(({ line }) => line < next).at(-1)?.line ?? -1;
-    const byUser = all
-      .slice(0, next)
-      .findIndex(({ text, wait, action }, at) => at > lastSay && wait === 'at' && action !== '' && !written.has(text));
+    const byUser = played.findIndex((line, at) => at > lastSay && isByUser(line));
     const start = lastSay < 0 ? 0 : byUser;
     if (start < 0) return write(textsOf(lines));
     /** @type {string[] | undefined} */

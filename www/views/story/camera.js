@@ -7,6 +7,7 @@ import { startSlicing } from '../../core/session/long-run.js';
 import { frameOf } from '../stage/frame.js';
 import { sameData } from '../stage/same-data.js';
 import { markOffenders } from './verdict.js';
+import { pointersIn } from './words.js';
 
 /** @typedef {import('../../core/session/run-copy.js').RunCopy} RunCopy */
 /** @typedef {import('../stage/frame.js').Frame} Frame */
@@ -102,7 +103,7 @@ export class Camera {
     const run = /** @type {RunCopy} */ (this.#run);
     const frames = this.#filmOf(scene);
     if (!run.approach(scene.first + frames.length)) return;
-    const frame = frameOf(run.view);
+    const frame = frameOf(run.view, pointersIn(scene.pointers, run.view));
     markOffenders(frame, scene);
     // Most steps change one node at most. Sharing the others saves memory, and makes the stage's comparisons quick.
     const before = frames.at(-1)?.nodes ?? [];

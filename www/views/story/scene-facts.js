@@ -16,12 +16,13 @@ import { wordScene } from './words.js';
  * @property {boolean} [isState] whether the sentence tells how things stand, and not what has happened
  * @property {number} [cue] the frame with which a sentence that the stage has found becomes true
  * @property {import('./autoplay.js').Words} [meanwhile] what is true until then
+ * @property {import('../../core/model/types.js').TimedPointer[]} [pointers] what the sentence names in the picture
  * @property {string} name of the scene, for links; may be empty
  * @property {string[]} notes for the presenter
  * @property {GradedQuestion} [question] comes after the scene; `Scenes.question` has its right answer
  * @property {string} [ungraded] the line of this question, as long as its answer lies in the next scene
  * @property {boolean} hasLines whether lines of the script play in it
- * @property {string} [failure] why the script stops in this scene, for example an `expect` that does not hold
+ * @property {string} [failure] what is wrong with the script in this scene, such as an `expect` that does not hold
  * @property {number} from how many steps there were before the scene
  * @property {number} first how many steps there were at its first frame. It skips the steps before that.
  * @property {number} to how many steps there were after it
@@ -103,7 +104,7 @@ export function scriptedScene(session, previous, { from, line }) {
   const cut = said ? undefined : cutAction(session, from, previous);
   const told = cut
     ? { ...wordScene(cut.narration, view, from), memory: cut.memory }
-    : { sentence: said?.sentence ?? '', name: said?.name ?? '' };
+    : { sentence: said?.sentence ?? '', name: said?.name ?? '', ...(said && pointersSince(session, said.line)) };
   return {
     ...plainScene(from, view),
     ...told,
@@ -169,11 +170,11 @@ export function pastScene(run, previous, { end, isScripted, line = run.scriptPos
  */
 export function shortenedScene(session, previous, scene) {
   const { view } = session;
-  const { sentence, event, isState, cue, meanwhile, from, first, place, isIdle } = scene;
+  const { sentence, event, isState, cue, meanwhile, pointers, from, first, place, isIdle } = scene;
   const shortened = { ...plainScene(from, view), first, place, isIdle };
   // The sentence of a script has no cue, since it describes its whole scene.
   const hasComeTrue = isIdle || (cue !== undefined && first + cue <= view.steps);
-  if (hasComeTrue) return { ...shortened, sentence, event, isState, cue, meanwhile };
+  if (hasComeTrue) return { ...shortened, sentence, event, isState, cue, meanwhile, pointers };
 
   const cut = cutAction(session, from, previous);
   return cut ? { ...shortened, ...wordScene(cut.narration, view, first), cue: undefined } : shortened;
@@ -189,6 +190,15 @@ export function shortenedScene(session, previous, scene) {
 function playedSince({ outline, scriptPosition }, line, wanted) {
   return outline.lines.slice(line, scriptPosition.next).filter(({ kind, wait }) => kind === wanted && !wait);
 }
+
+/**
+ * What the script has pointed at from a line on, and the error for its author if a target is missing.
+ *
+ * @param {Session} session
+ * @param {number} line
+ * @returns {Pick<SceneFacts, 'pointers' | 'failure'> | undefined}
+ */
+const pointersSince = (session, line) => session.query((core) => core.pointers_since(line));
 
 /**
  * @param {Session | RunCopy} run

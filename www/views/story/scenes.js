@@ -352,7 +352,7 @@ export class Scenes extends SceneList {
     if (steps === 0 && next === 0 && session.outline.scenes[0]?.line > 0) return this.next();
     if (this.isOutdated) return '';
     const scene = scriptedScene(session, this.current, { from: steps, line: next });
-    return this.#add({ ...scene, failure: session.scriptPosition.failed });
+    return this.#add({ ...scene, failure: session.scriptPosition.failed ?? scene.failure });
   }
 
   /** @param {SceneFacts} last */

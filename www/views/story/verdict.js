@@ -38,7 +38,8 @@ const stepOf = (scene, { violation }) => violation?.steps ?? scene.to;
 export function withVerdict(scene, verdict) {
   const isStill = scene.first === scene.to;
   const cue = isStill ? undefined : Math.max(1, stepOf(scene, verdict) - scene.first);
-  return { ...scene, verdict, sentence: verdict.sentence, cue, event: undefined, ending: 'broken', failure: undefined };
+  const words = { sentence: verdict.sentence, cue, event: undefined, pointers: undefined };
+  return { ...scene, ...words, verdict, ending: 'broken', failure: undefined };
 }
 
 /**

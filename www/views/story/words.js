@@ -56,15 +56,25 @@ export function wordCaption({ kind, who, values: own, text }, view) {
  * @param {Narration} narration
  * @param {View} view at the end of the scene
  * @param {number} first how many steps the run has had at its first frame
- * @returns {Pick<SceneFacts, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile'>}
+ * @returns {Pick<SceneFacts, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile' | 'pointers'>}
  */
-export const wordScene = ({ saying, is_state: isState, cue, meanwhile }, view, first) => ({
+export const wordScene = ({ saying, is_state: isState, cue, meanwhile, pointer }, view, first) => ({
   ...wordCaption(saying, view),
   isState,
   // A room can show fewer steps than its scene has.
   cue: cue && Math.max(1, cue - first),
   meanwhile: meanwhile && wordCaption(meanwhile, view),
+  pointers: pointer && [pointer],
 });
+
+/**
+ * What a scene points at in one of its views.
+ *
+ * @param {SceneFacts['pointers']} pointers
+ * @param {View} view
+ */
+export const pointersIn = (pointers = [], { steps }) =>
+  pointers.filter(({ step }) => step <= steps).map(({ pointer }) => pointer);
 
 /**
  * What a step has done, and what has set it off. Only the latter is sure not to answer a question.

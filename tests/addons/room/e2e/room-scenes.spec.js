@@ -27,7 +27,7 @@ async function start(definition) {
 
 /** The frames of a scene, which must leave time for its motion. @param {import('../../../../www/addons/room/protocol.js').Scene} scene */
 function framesOf({ views, rest = Infinity }) {
-  const frames = views.map(frameOf);
+  const frames = views.map((view) => frameOf(view));
   expect(animate(frames).duration + 300).toBeLessThan(rest);
   return JSON.parse(JSON.stringify(frames));
 }

@@ -13,10 +13,10 @@ export const MAX_LENGTH = 1200;
 const ONLY_HERE =
   'Phones cannot open this URL because it works only on this computer. Host the app on a web server first.';
 const TOO_LONG = 'This run is too long for a QR code. Copy its link with Share.';
-/** Lines that change nothing in a run: first those that a reader never sees, then also the sentences. */
+/** Lines that change nothing in a run: first those that a reader never sees, then also the scenes. */
 const SPARE_LINES = [
   ['expect', 'note'],
-  ['expect', 'note', 'say', 'ask'],
+  ['expect', 'note', 'say', 'ask', 'point'],
 ];
 
 /**
