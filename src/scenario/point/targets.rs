@@ -118,13 +118,16 @@ impl PointLine {
 impl Pointer {
     /// Fails unless all that it points at exists at the present moment.
     fn check(&self, cluster: &Playground) -> Result<(), String> {
-        let view = cluster.brief_view(Some(1), ShownKeys::None);
+        let view = cluster.with_details(cluster.brief_view(Some(1), ShownKeys::None));
         for node in self.nodes.iter() {
             let card = node_card(&view, node)?;
             match self.kind {
                 PointerKind::Entries | PointerKind::Copies => self.check_entries(cluster, node)?,
                 PointerKind::Stores if card.node.store.is_none() => {
                     return Err(format!("{node} has no store: name a node that has one"));
+                }
+                PointerKind::CommitIndex if !view.details[node.index()].tracks_commits => {
+                    return Err(format!("{node} keeps no commitIndex: point at its entries or its store instead"));
                 }
                 PointerKind::NextIndex | PointerKind::MatchIndex => check_leader(card)?,
                 PointerKind::Servers | PointerKind::Stores | PointerKind::CommitIndex => {}

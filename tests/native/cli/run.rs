@@ -316,9 +316,28 @@ fn the_sentences_of_a_story_stand_between_its_events() {
 
 #[test]
 fn run_reports_a_pointer_without_a_target_unless_the_seed_is_another() {
-    let file = write_file(&empty_folder("run-point").join("story.toml"), "script = '''\nsay \"A.\"\ntimeout n1\npoint entry 1 on n2\nsettle\n'''");
+    let file = write_file(
+        &empty_folder("run-point").join("story.toml"),
+        "script = '''\nsay \"A.\"\ntimeout n1\npoint entry 1 on n2\nsettle\n'''",
+    );
     let error = stderr(&run_with_status(1, &["run", &file]));
     let place = format!("the script stopped at {file}:4");
     assert_contains(&error, &["`point entry 1 on n2` failed: n2 has no entry 1 (its log is empty)", &place]);
     run_with_status(0, &["run", &file, "--seed", "2"]);
+}
+
+#[test]
+fn a_script_can_point_at_what_its_protocol_has() {
+    let path = empty_folder("run-point-protocols").join("story.toml");
+    let run = |status, protocol: &str, line: &str| {
+        let script = format!("say \"A.\"\nat 1s put c1 x 1\nat 2s point {line}");
+        let file = write_file(&path, &format!("protocol = '{protocol}'\nscript = '''\n{script}\n'''"));
+        stderr(&run_with_status(status, &["run", &file]))
+    };
+    for protocol in ["raft", "multi_paxos", "single_server", "viewstamped", "two_phase_commit"] {
+        run(0, protocol, "copies of entry 1 on n1");
+    }
+    run(0, "eventual", "stores n1 n2");
+    assert_contains(&run(1, "eventual", "commitIndex n1"), &["n1 keeps no commitIndex"]);
+    assert_contains(&run(1, "multi_paxos", "store n1"), &["n1 has no store"]);
 }
