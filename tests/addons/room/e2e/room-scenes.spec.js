@@ -13,6 +13,7 @@ import { withBareClaims } from '../../../../www/core/texts/bare-claim.js';
 import { animate } from '../../../../www/views/stage/animation.js';
 import { frameOf } from '../../../../www/views/stage/frame.js';
 import { unpackRecording } from '../../../../www/views/story/recording.js';
+import { pointersIn } from '../../../../www/views/story/words.js';
 import { Client, Master } from './master.js';
 
 const master = new Master();
@@ -26,8 +27,8 @@ async function start(definition) {
 }
 
 /** The frames of a scene, which must leave time for its motion. @param {import('../../../../www/addons/room/protocol.js').Scene} scene */
-function framesOf({ views, rest = Infinity }) {
-  const frames = views.map((view) => frameOf(view));
+function framesOf({ views, rest = Infinity }, pointers = []) {
+  const frames = views.map((view) => frameOf(view, pointersIn(pointers, view)));
   expect(animate(frames).duration + 300).toBeLessThan(rest);
   return JSON.parse(JSON.stringify(frames));
 }
@@ -51,8 +52,11 @@ for (const lecture of ['ten_minutes', 'in_practice']) {
         expect([room.number, room.total]).toEqual([at + 1, scenes.length]);
         const asked = notes.question && withBareClaims(notes.question, scene.views.at(-1));
         expect([scene.sentence, scene.epoch, asked]).toEqual([sentence, epoch, question]);
+        // The master holds back the pointers of a scene until its question is answered.
+        if (room.hidden.verdicts) for (const frame of frames) delete frame.pointers;
+        const shown = framesOf(scene, room.pointers);
         // `toEqual` is slow, but shows the difference.
-        if (!isDeepStrictEqual(framesOf(scene), frames)) expect(framesOf(scene), sentence).toEqual(frames);
+        if (!isDeepStrictEqual(shown, frames)) expect(shown, sentence).toEqual(frames);
       }
       await presenter.send({ do: 'stop' });
     }
