@@ -10,11 +10,15 @@ use crate::protocol::FullBuild;
 use crate::protocol::view::ANY_MESSAGE;
 use crate::scenario::goal_line::quoted;
 use crate::scenario::keywords::SCRIPT_WORDS;
-use crate::scenario::point::PointLine;
+use crate::scenario::point_line::PointLine;
 use crate::scenario::roles::read_with_roles;
 use crate::scenario::{Ask, Condition, GoalLine};
 use crate::sim::{Links, MessageOp, Roles, Step};
 use crate::types::{Process, did_you_mean, unknown_name};
+
+/// [`ScriptAction`] is public and cannot get a variant, so a `point` line is kept as a note, which programs know to
+/// change nothing. This prefix tells it from a real note, whose text is always one line.
+const POINT_PREFIX: &str = "\npoint ";
 
 /// What a line of a script does.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -94,7 +98,9 @@ impl ScriptAction {
             }
             ["say", text @ ..] => Ok(ScriptAction::Say { name: None, text: quoted(text, "say")? }),
             ["note", text @ ..] => Ok(ScriptAction::Note(quoted(text, "note")?)),
-            ["point", rest @ ..] => PointLine::parse(rest).map(PointLine::into_action),
+            ["point", rest @ ..] => {
+                PointLine::parse(rest).map(|line| ScriptAction::Note(format!("{POINT_PREFIX}{line}")))
+            }
             ["ask", rest @ ..] => Ask::parse(rest).map(ScriptAction::Ask),
             ["goal" | "limit" | "hint" | "solution", ..] => {
                 GoalLine::parse(words).map(|line| ScriptAction::Goal(line, FullBuild))
@@ -174,6 +180,14 @@ impl ScriptAction {
             return Err(unknown_name(kind, "a message", &kinds.join(", ")));
         }
         Ok(ScriptAction::Message { op, from, to, kind: kind.map(ToString::to_string) })
+    }
+
+    /// What follows the word `point`, if this is such a line.
+    pub(crate) fn point_text(&self) -> Option<&str> {
+        match self {
+            ScriptAction::Note(text) => text.strip_prefix(POINT_PREFIX),
+            _ => None,
+        }
     }
 
     /// Whether the action is a text for people, and changes nothing.

@@ -60,7 +60,9 @@ mod keywords;
 mod line;
 mod parts;
 mod perform;
-mod point;
+mod point_line;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+mod pointers;
 mod roles;
 mod run;
 mod run_state;
@@ -84,11 +86,6 @@ pub use file::ScenarioError;
 pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use parts::find_parts;
-#[cfg(any(feature = "room", target_arch = "wasm32"))]
-pub(crate) use point::{
-    PointerKind,
-    targets::{Pointer, TimedPointer},
-};
 pub use run::{Observer, Run};
 pub use run_state::Failure;
 #[cfg(target_arch = "wasm32")]
@@ -112,6 +109,11 @@ pub use {
 };
 #[cfg(any(target_arch = "wasm32", feature = "room"))]
 pub(crate) use {parts::misspelt_header, tidy::tidy_toml};
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+pub(crate) use {
+    point_line::PointerKind,
+    pointers::{Pointer, TimedPointer},
+};
 
 #[doc(hidden)]
 pub use crate::compat::scenario::*;

@@ -241,6 +241,14 @@ impl Run {
         Ok(StepOutcome::Line)
     }
 
+    /// Plays the `point` lines that come next and wait for nothing. They go with the line before them, so a run stops
+    /// at the same places with and without them.
+    fn pass_point_lines(&mut self) {
+        while self.next_line().is_some_and(|line| line.is_point() && line.wait.is_none()) {
+            self.cluster.mark_line_played(self.next_line_index(), self.cluster.steps());
+        }
+    }
+
     /// Does the next thing while a line waits. Returns `None` if the line has finished waiting.
     fn wait(&mut self, line: &Line, until: Time, observer: Observer<'_>) -> Result<Option<StepOutcome>, Failure> {
         match &line.wait {

@@ -1,4 +1,4 @@
-// What a scene points at reaches its frames. src/scenario/point/ and src/story/ test which pointers there are.
+// What a scene points at reaches its frames. The Rust tests check which pointers there are.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -84,6 +84,10 @@ impl Line {
         read_as_typed(text, || card.messages(), read).map_err(|why| advice::rewrite(text, card).unwrap_or(why))
     }
 
+    pub(crate) fn is_point(&self) -> bool {
+        self.action.as_ref().is_some_and(|action| action.point_text().is_some())
+    }
+
     /// The request of a line, if it is in a short form such as `x=1`.
     pub(super) fn short_request(text: &str, card: &ProtocolCard) -> Option<ShortRequest> {
         short_request(text, || card.messages(), |text| Line::read_exactly(text, card).is_ok())

@@ -1,13 +1,16 @@
 //! Finds what the `point` lines of a run point at.
 
+#[cfg(all(test, feature = "cli"))]
+mod tests;
+
 use serde::Serialize;
 
-use super::{PointLine, PointerKind};
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::timeline::PlayedLine;
 use crate::playground::view::{NodeCard, WINDOW};
 use crate::scenario::condition::node_card;
+use crate::scenario::point_line::{PointLine, PointerKind};
 use crate::scenario::{Failure, Line, Run, ScriptAction};
 use crate::types::{NodeId, NodeSet};
 

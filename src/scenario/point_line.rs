@@ -1,25 +1,15 @@
 //! The `point` line, which frames what the sentence of a scene names: `point entry 10 on n1 n4`.
 //!
 //! The line is no step, and a run passes it without looking at it. Whoever shows a scene asks for its pointers
-//! afterwards. So a story that is played with another seed or an injected bug never fails because of one, and only the
-//! tools of an author report a missing target.
-
-#[cfg(any(feature = "cli", target_arch = "wasm32"))]
-pub(super) mod targets;
-#[cfg(all(test, feature = "cli"))]
-mod tests;
+//! afterwards (`pointers/`). So a story that is played with another seed or an injected bug never fails because of
+//! one, and only the tools of an author report a missing target.
 
 use std::fmt;
 
 use serde::Serialize;
 
-use crate::scenario::{Line, Run, ScriptAction};
 use crate::sim::Roles;
 use crate::types::{did_you_mean, fold_name};
-
-/// [`ScriptAction`] is public and cannot get a variant, so the line is kept as a note, which programs know to change
-/// nothing. This prefix tells it from a real note, whose text is always one line.
-const NOTE_PREFIX: &str = "\npoint ";
 
 const TARGETS: [&str; 8] =
     ["entry", "entries", "copies", "servers", "stores", "commitIndex", "nextIndex", "matchIndex"];
@@ -41,26 +31,10 @@ pub(crate) enum PointerKind {
 /// What follows the word `point`.
 #[derive(PartialEq, Debug)]
 pub(super) struct PointLine {
-    kind: PointerKind,
-    entries: Option<(u64, u64)>,
+    pub(super) kind: PointerKind,
+    pub(super) entries: Option<(u64, u64)>,
     /// Nodes or roles.
-    nodes: Vec<String>,
-}
-
-impl ScriptAction {
-    /// What follows the word `point`, if this is such a line.
-    pub(crate) fn point_text(&self) -> Option<&str> {
-        match self {
-            ScriptAction::Note(text) => text.strip_prefix(NOTE_PREFIX),
-            _ => None,
-        }
-    }
-}
-
-impl Line {
-    pub(crate) fn is_point(&self) -> bool {
-        self.action.as_ref().is_some_and(|action| action.point_text().is_some())
-    }
+    pub(super) nodes: Vec<String>,
 }
 
 impl PointLine {
@@ -104,10 +78,6 @@ impl PointLine {
             }
             _ => Ok(PointLine { kind, entries, nodes }),
         }
-    }
-
-    pub(super) fn into_action(self) -> ScriptAction {
-        ScriptAction::Note(format!("{NOTE_PREFIX}{self}"))
     }
 }
 
@@ -159,15 +129,5 @@ impl fmt::Display for PointLine {
             PointerKind::MatchIndex => f.write_str("matchIndex"),
         }?;
         write!(f, " {}", self.nodes.join(" "))
-    }
-}
-
-impl Run {
-    /// Plays the `point` lines that come next and wait for nothing. They go with the line before them, so a run stops
-    /// at the same places with and without them.
-    pub(super) fn pass_point_lines(&mut self) {
-        while self.next_line().is_some_and(|line| line.is_point() && line.wait.is_none()) {
-            self.cluster.mark_line_played(self.next_line_index(), self.cluster.steps());
-        }
     }
 }
