@@ -4,7 +4,7 @@
 
 use super::caption::Caption;
 use super::events::read_command;
-use crate::playground::view::lookup::{entry_of, node_of, nodes_where};
+use crate::playground::view::lookup::{entry_of, holders_of, node_of, nodes_where};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::Value;
 use crate::protocol::view::Slot;
@@ -39,8 +39,12 @@ impl Named<'_> {
         use PointerKind::{CommitIndex, Copies, Entries, Servers};
         match self.caption.kind {
             "committed" if self.is_set("isRefused") => Some(self.stores(only(self.subject()?))),
-            "committed" if self.is_set("isAlone") => self.own_entry(Entries, "last"),
-            "committed" | "uncommitted" => self.own_entry(Copies, "last"),
+            // The leader shows the copies that it has counted. More can exist by then, and two numbers would confuse.
+            "committed" => {
+                let nodes = holders_of(self.view, entry_of(self.view, self.subject(), self.number("last")?)?);
+                Some(Pointer { nodes, ..self.own_entry(Entries, "last")? })
+            }
+            "uncommitted" => self.own_entry(Copies, "last"),
             "cannot-commit" | "uncommitted-on-majority" => self.own_entry(Copies, "index"),
             "slot-chosen" => self.chosen_copies(),
             "appended" | "retry-appended" | "entry-skipped" | "retry-skipped" => self.own_entry(Entries, "index"),
@@ -52,13 +56,15 @@ impl Named<'_> {
                 Named { view: start, ..*self }.own_entry(Entries, "index").filter(|pointer| self.has_lost(pointer))
             }
             "log-mismatch" | "follows-but-rejects" => self.mismatch(),
-            "leader-crashed-early" | "leader-isolated-early" | "write-committed-late" => {
+            "leader-crashed-early" | "leader-isolated-early" => {
                 let holder = self.holders_of_write()?.iter().next()?;
                 Some(entry(Copies, only(holder), self.number("oldIndex")?))
             }
-            "won-with-write" | "won-without-write" | "leads-without-write" | "write-ruled-out" => {
-                Some(entry(Entries, self.holders_of_write()?, self.number("oldIndex")?))
-            }
+            "won-with-write"
+            | "won-without-write"
+            | "leads-without-write"
+            | "write-committed-late"
+            | "write-ruled-out" => Some(entry(Entries, self.holders_of_write()?, self.number("oldIndex")?)),
             "slot-applied" => Some(self.stores(only(self.subject()?))),
             "stale-read" if self.is_set("key") => Some(self.stores(only(self.subject()?))),
             "stores-differ" => Some(self.stores(self.view.running().map(|card| card.id).collect())),

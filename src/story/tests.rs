@@ -74,7 +74,7 @@ fn a_cluster_with_a_lowered_quorum_is_not_said_to_be_stuck() {
     assert_eq!((lowered.narration.caption.kind, lowered.ending), ("leads-some", Some(Ending::Calm)));
 }
 
-/// The kind of each caption that points, with its pointer: `committed: Copies 2 on n1`.
+/// The kind of each caption that points, with its pointer: `appended: Entries 2 on n1`.
 fn pointers(scenes: &[Scene]) -> Vec<String> {
     let describe = |Scene { narration, .. }: &Scene| {
         let Pointer { kind, nodes, first, .. } = narration.pointer?.pointer;
@@ -88,7 +88,7 @@ fn pointers(scenes: &[Scene]) -> Vec<String> {
 fn a_write_points_at_its_entry_and_its_copies_and_a_calm_cluster_at_nothing() {
     let mut run = played("num_nodes = 3", "timeout n1\nsettle\nput c1 x 1 to n1");
     let scenes = cut_consequences(&mut run).expect("a replay");
-    assert_eq!(pointers(&scenes), ["appended: Entries 2 on n1", "committed: Copies 2 on n1"]);
+    assert_eq!(pointers(&scenes), ["appended: Entries 2 on n1", "committed: Entries 2 on n1 n2 n3"]);
 }
 
 /// Fails unless the pointer of a scene frames what its caption names, in every step from its cue on.

@@ -80,7 +80,7 @@ test('an automatic caption points from its cue on', async () => {
   await scenes.catchUp();
   while (scenes.current.event.kind !== 'committed' && !scenes.isSettled) await scenes.next();
   const { cue, frames } = scenes.current;
-  const copies = [{ kind: 'copies', nodes: ['n1'], first: 2, last: 2 }];
+  const copies = [{ kind: 'entries', nodes: ['n1', 'n3'], first: 2, last: 2 }];
   assert.ok(cue > 1);
   assert.deepEqual(
     pointersOf(scenes.current),
