@@ -56,7 +56,7 @@ test('on the stage and in the Lab, a tap shows what a node knows, and what it ca
   await openPage(page, '?view=stage&story=partition&scene=2');
   expect(await findSmallTargets(page)).toEqual([]);
   await page.locator('.stage').getByRole('button', { name: /^n2,/ }).tap();
-  await expect(page.getByRole('menu')).toContainText(/n2 is the leader in term 1.*commitIndex 1 of 1/);
+  await expect(page.getByRole('menu')).toContainText(/n2 is the leader in term 1.*last index 1, commitIndex 1/);
   await expectAccessible(page, { include: '[role=menu]' });
 
   await openPaused(page);

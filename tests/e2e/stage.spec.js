@@ -164,7 +164,7 @@ test('a node has a menu and shows what it knows, and the stage prints light and 
   const arrive = await openEarly(page, '&story=partition&scene=2&theme=dark');
   await node(page, 'n2').click();
   await arrive();
-  await expect(page.locator('.menu')).toContainText(/n2 is the leader in term 1.*commitIndex 1 of 1/);
+  await expect(page.locator('.menu')).toContainText(/n2 is the leader in term 1.*last index 1, commitIndex 1/);
   await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await expect.poll(() => readCrashed(page)).toEqual(['n2']);
   await expect(page.locator('.stage-message')).toHaveCount(0);

@@ -90,7 +90,7 @@ test('the menu of a server begins with a sentence, which has a translation in ev
     const collect = () => headings(session).forEach(({ title }) => titles.add(title));
     for (let i = 0; i < 50; i += 1) collect(wait(session, 10));
     if (protocol === 'raft') {
-      const facts = 'voted for n5, follows n5, commitIndex 1 of 1';
+      const facts = 'voted for n5, follows n5, last index 1, commitIndex 1';
       assert.deepEqual(headings(session)[3], { title: 'n4 is a follower in term 1', facts });
     }
     for (const { id } of session.view.nodes) session.apply(`crash ${id}`);

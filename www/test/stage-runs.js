@@ -1,6 +1,7 @@
 // Frames of real runs, for the tests of the stage.
 
 import { frameOf } from '../views/stage/frame.js';
+import { pointersIn } from '../views/story/words.js';
 import { openText } from './packages.js';
 
 /** As in views/story/scene-facts.js. */
@@ -19,8 +20,11 @@ export function record(text) {
     while (core.continue_seek(1000) === undefined);
   };
   const ends = [0];
+  const pointers = [];
   while (core.script_position().next < core.story().lines.length && !core.script_position().failed) {
+    const line = core.script_position().next;
     seek('scene');
+    pointers.push(core.pointers_since(line).pointers);
     ends.push(core.view(undefined).steps);
   }
   if (ends.length === 1) {
@@ -31,7 +35,8 @@ export function record(text) {
     const frames = [];
     for (let step = Math.max(ends[i], end - MAX_STEPS); step <= end; step++) {
       seek('steps', step);
-      frames.push(frameOf(core.view(undefined)));
+      const view = core.view(undefined);
+      frames.push(frameOf(view, pointersIn(pointers[i], view)));
     }
     return frames;
   });

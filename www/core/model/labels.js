@@ -209,7 +209,8 @@ function nodeFacts(card, vocabulary) {
   }
   if (node.leader && node.leader !== card.id) parts.push(`follows ${node.leader}`);
   if (node.last_slot > 0 && tracksCommits(card)) {
-    parts.push(`${vocabulary?.committed ?? 'committed'} ${node.committed} of ${node.last_slot}`);
+    parts.push(`last ${vocabulary?.slot ?? 'index'} ${node.last_slot}`);
+    parts.push(`${vocabulary?.committed ?? 'committed'} ${node.committed}`);
   }
   if (node.store?.length) parts.push(`store ${node.store.map(([key, value]) => `${key}=${value}`).join(' ')}`);
   if (card.unflushed > 0) parts.push(`${formatCount(card.unflushed, 'write')} not on disk yet`);
