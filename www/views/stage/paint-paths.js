@@ -11,6 +11,18 @@ const DOT_SPACING = 1.6;
 const CROSS = 'M-.8 -.8l1.6 1.6m0 -1.6l-1.6 1.6';
 
 /**
+ * A text that changes when a curve moves by a tenth of a pixel. It is much quicker to make than its path, which a
+ * message that rests does not need again.
+ *
+ * @param {import('./curves.js').Curve} curve
+ */
+function fingerprint(curve) {
+  let text = '';
+  for (const { x, y } of curve) text += `${Math.round(10 * x)} ${Math.round(10 * y)} `;
+  return text;
+}
+
+/**
  * A route as a line that is solid behind a message and dotted ahead of it.
  *
  * @param {Canvas} canvas
@@ -24,18 +36,17 @@ const CROSS = 'M-.8 -.8l1.6 1.6m0 -1.6l-1.6 1.6';
  */
 export function paintPath(canvas, id, route, { share = 0, opacity = 1, detour, blocked = 0 } = {}) {
   if (opacity === 0) return;
-  const parts = detour ?? split(route, share);
-  const [behind, ahead] = parts.map(curvePath);
+  const [behind, ahead] = detour ?? split(route, share);
   const { u } = canvas.layout;
   const line = { class: 'path', 'stroke-width': round(PATH_WIDTH * u) };
   canvas.add({
     key: `path ${id}`,
     layer: 'paths',
     opacity: round(opacity),
-    content: behind + ahead,
+    content: fingerprint(behind) + fingerprint(ahead),
     draw: () => [
-      ['path', { ...line, d: behind }],
-      ['path', { ...line, d: ahead, 'stroke-dasharray': `0 ${round(DOT_SPACING * u)}` }],
+      ['path', { ...line, d: curvePath(behind) }],
+      ['path', { ...line, d: curvePath(ahead), 'stroke-dasharray': `0 ${round(DOT_SPACING * u)}` }],
     ],
   });
   if (blocked === 0) return;
