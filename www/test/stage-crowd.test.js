@@ -115,8 +115,7 @@ test('a log that ends below the rows says which entries it has, in the picture a
 test('no label of a message covers another one', () => {
   const piled = ({ marks }) =>
     pairsOf(messagesOf(marks).filter(textOf))
-      // The copies of one message leave a node together.
-      .filter(([a, b]) => textOf(a) !== textOf(b) && touch([a, b]))
+      .filter(touch)
       .map(([a, b]) => `${textOf(a)} covers ${textOf(b)}`);
   assert.deepEqual(findFaults(piled), []);
 });

@@ -13,14 +13,46 @@
 export const overlap = (a, b) =>
   Math.abs(a.x - b.x) < a.halfWidth + b.halfWidth && Math.abs(a.y - b.y) < a.halfHeight + b.halfHeight;
 
+/** @type {(box: Box, others: Box[]) => boolean} */
+export const touches = (box, others) => others.some((other) => overlap(other, box));
+
+/** @typedef {{ from: Box, to: Box }} Move a box that moves and grows steadily for a short time */
+
 /**
- * Whether `b` lies completely inside `a`.
+ * How far `b` is right of, left of, below and above `a`. They overlap if all four are negative.
  *
  * @param {Box} a
  * @param {Box} b
  */
-export const covers = (a, b) =>
-  Math.abs(a.x - b.x) + b.halfWidth < a.halfWidth && Math.abs(a.y - b.y) + b.halfHeight < a.halfHeight;
+function gapsBetween(a, b) {
+  const width = a.halfWidth + b.halfWidth;
+  const height = a.halfHeight + b.halfHeight;
+  return [b.x - a.x - width, a.x - b.x - width, b.y - a.y - height, a.y - b.y - height];
+}
+
+/**
+ * Whether two boxes overlap at some time of their moves.
+ *
+ * @param {Move} a
+ * @param {Move} b
+ * @param {number} margin for moves that are not quite straight; boxes that stand still need none
+ */
+export function collide(a, b, margin) {
+  const gapsBefore = gapsBetween(a.from, b.from);
+  const gapsAfter = gapsBetween(a.to, b.to);
+  // The shares of the time between which all gaps are closed.
+  let earliest = 0;
+  let latest = 1;
+  for (const [side, before] of gapsBefore.entries()) {
+    const after = gapsAfter[side];
+    const needed = before === after ? 0 : margin;
+    if (before >= needed && after >= needed) return false;
+    const changesAt = (needed - before) / (after - before);
+    if (before >= needed) earliest = Math.max(earliest, changesAt);
+    if (after >= needed) latest = Math.min(latest, changesAt);
+  }
+  return earliest < latest;
+}
 
 /**
  * The box of a message or a pill.

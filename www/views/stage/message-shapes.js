@@ -56,23 +56,32 @@ const blankBox = (className, rx) => [
   ],
 ];
 
+/** @param {Pick<FrameMessage, 'kind' | 'text'>} message */
+export const isYesOrNo = ({ kind, text }) =>
+  kind === 'yes' || kind === 'no' || (kind === 'answer' && (text === 'OK' || text === ''));
+
+/**
+ * Whether a message has no words to lose.
+ *
+ * @param {Pick<FrameMessage, 'kind' | 'text'>} message
+ */
+export const isSymbol = (message) => message.kind === 'ping' || isYesOrNo(message);
+
 /**
  * A message on its way. The first shape is its outline, from which callers read its size.
  *
  * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'runs'>} message
  * @param {Pen} pen
- * @param {{ isWordless?: boolean }} [how] for places that have no room for its text
+ * @param {{ isWordless?: boolean, isFlat?: boolean }} [how] for places that have no room for its text, or for two lines
  * @returns {Shape[]}
  */
-export function drawMessage({ kind, text, labels = [text], runs }, pen, { isWordless = false } = {}) {
-  const isPlainOk = kind === 'answer' && (text === 'OK' || text === '');
-  if (kind === 'yes' || isPlainOk) return YES;
-  if (kind === 'no') return NO;
+export function drawMessage({ kind, text, labels = [text], runs }, pen, { isWordless = false, isFlat = false } = {}) {
+  if (isYesOrNo({ kind, text })) return kind === 'no' ? NO : YES;
   if (kind === 'ping') return HEARTBEAT;
   if (kind === 'snapshot') return isWordless ? blankBox('stone', ENTRY_CORNER) : drawFlyingSnapshot(labels, pen);
   if (kind === 'entry') {
     const withoutEpoch = { text, labels: text ? labels : ['entry'], count: 1 };
-    return drawFlyingEntries(limitRuns(runs ?? [withoutEpoch]), pen, { isWordless });
+    return drawFlyingEntries(limitRuns(runs ?? [withoutEpoch]), pen, { isWordless, isFlat });
   }
 
   const style = kind === 'request' || kind === 'answer' ? 'client' : 'ask';
@@ -99,19 +108,20 @@ function drawFlyingSnapshot(labels, pen) {
  *
  * @param {Run} run
  * @param {Pen} pen
- * @param {{ isBrief: boolean }} how whether it only counts its entries, to leave room for many other runs
+ * @param {{ isBrief: boolean, hasOneLine: boolean }} how a brief one only counts its entries, to leave room for others
  */
-function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief }) {
+function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, hasOneLine }) {
   const small = smallSize(pen);
+  const shortEpoch = epochTexts(epoch, pen).at(-1) ?? '';
   if (isBrief) {
     const brief = `×${count}`;
-    const shortEpoch = epochTexts(epoch, pen).at(-1) ?? '';
     return { text: brief, width: Math.max(textWidth(brief, small), textWidth(shortEpoch, small)) + BLOCK_PADDING };
   }
   const maxWidth = MAX_ENTRY_TEXT_WIDTH * small;
   const found =
     count > 1 ? fit([say(pen, `${count} entries`)], small, Infinity, pen) : fit(labels, ENTRY_TEXT, maxWidth, pen);
-  const width = Math.max(MIN_ENTRY_WIDTH * small, textWidth(found.text, found.size) + BLOCK_PADDING);
+  const epochWidth = hasOneLine && shortEpoch ? textWidth(` ${shortEpoch}`, small) + BLOCK_PADDING : 0;
+  const width = Math.max(MIN_ENTRY_WIDTH * small, textWidth(found.text, found.size) + epochWidth + BLOCK_PADDING);
   return { text: found.text, width };
 }
 
@@ -128,14 +138,23 @@ function limitRuns(runs) {
 }
 
 /**
+ * The height of an entry on two lines, with a gap above and below it.
+ *
+ * @param {Pen} pen
+ */
+export const flyingRowHeight = (pen) => twoLineHeight(pen) + 1.2;
+
+/**
  * The entries of a message side by side, with one box for each run.
  *
  * @param {Run[]} runs
  * @param {Pen} pen
- * @param {{ isWordless: boolean }} how
+ * @param {{ isWordless: boolean, isFlat: boolean }} how
  */
-function drawFlyingEntries(runs, pen, { isWordless }) {
-  const rowHeight = twoLineHeight(pen) + 1.2;
+function drawFlyingEntries(runs, pen, { isWordless, isFlat }) {
+  // Several runs on one line would be too wide.
+  const hasOneLine = isFlat && runs.length === 1;
+  const rowHeight = hasOneLine ? smallSize(pen) + PILL_PADDING + 2 * GAP : flyingRowHeight(pen);
   const height = isWordless ? BLANK_HEIGHT : round(rowHeight - 2 * GAP);
   /** @type {(className: string, left: number, width: number) => Shape} */
   const drawBox = (className, left, width) => [
@@ -145,7 +164,7 @@ function drawFlyingEntries(runs, pen, { isWordless }) {
 
   const isBrief = runs.length > MAX_WORDED_RUNS;
   const blank = { text: '', width: runs.length > 1 ? BLANK_HEIGHT : BLANK_WIDTH };
-  const boxes = runs.map((run) => (isWordless ? blank : measureRun(run, pen, { isBrief })));
+  const boxes = runs.map((run) => (isWordless ? blank : measureRun(run, pen, { isBrief, hasOneLine })));
   const totalWidth = boxes.reduce((sum, { width }) => sum + width, 0);
 
   let left = -totalWidth / 2;

@@ -4,7 +4,7 @@ import { changeAt } from './animation.js';
 import { boxAround } from './boxes.js';
 import { drawPill } from './message-shapes.js';
 import { paintPath } from './paint-paths.js';
-import { clientPlace, routeOf } from './routes.js';
+import { HALF_PERSON, clientPlace, routeOf } from './routes.js';
 import { drawClient } from './shapes.js';
 import { say, sayWord, smallSize } from './text.js';
 
@@ -16,8 +16,6 @@ import { say, sayWord, smallSize } from './text.js';
 /** The lower left corner of a note, from the middle of its client, in units. */
 const NOTE_LEFT = 4;
 const NOTE_BOTTOM = 3;
-/** Half the height of a person without the name, in units. */
-const HALF_PERSON = 4;
 /** The path from a client to the node that it waits for is paler than that of a message. */
 const WAITING_PATH_OPACITY = 0.6;
 

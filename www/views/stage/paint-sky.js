@@ -1,41 +1,28 @@
-// The upper part of the picture: the messages in flight, in front of the clients, the walls and the cut links.
+// The upper part of the picture: the clients, the walls, the cut links and the messages in flight.
+//
+// One rule keeps it readable: a message shows its words only where it touches no client, no name and no other words.
+// Elsewhere it is a chip, and passes behind whatever has words. room-for-words.js looks ahead, so that none flicker.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
-import { courseOf, isCut, isCutAtEnd, isLostAtBarrier, placeOn } from './barriers.js';
-import { boxAround, covers, overlap } from './boxes.js';
-import { between, clamp, mix, split } from './curves.js';
+import { courseOf, isCut, isCutAtEnd, isLostAtBarrier } from './barriers.js';
+import { boxAround, touches } from './boxes.js';
+import { split } from './curves.js';
 import { hasAppeared, isInFlight, progressOf } from './flight-progress.js';
-import { drawMessage } from './message-shapes.js';
+import { goneAt, isFalling, motionOf, poseOf, shrink } from './message-poses.js';
+import { isSymbol } from './message-shapes.js';
 import { paintCuts, paintWalls } from './paint-barriers.js';
 import { paintClients } from './paint-clients.js';
 import { paintPath } from './paint-paths.js';
 import { WORDLESS_SCALE } from './resting-places.js';
-import { STATUS_SHARE, countY, discX } from './shapes.js';
+import { canHaveWords, isBusy, sizesWithWords } from './room-for-words.js';
+import { fixedWordBoxes } from './sky-obstacles.js';
 import { round } from './text.js';
-import { LANDING_MS, LOSS_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
-/** @typedef {import('./barriers.js').Course} Course */
-/** @typedef {import('./curves.js').Point} Point */
-/** @typedef {{ place: Point, scale: number }} Pose */
-
-/** With more messages at a time than this, they are small, and have neither words nor paths. */
-const MAX_LARGE_MESSAGES = 16;
-
-/** At this scale, a yes is as large as a disc of a count. */
-const DISC_SCALE = 0.52;
-/**
- * A message that is not counted sinks this share of the way to the center of its receiver, and shrinks to this scale.
- */
-const SINK_SHARE = 0.6;
-const SUNK_SCALE = 0.35;
-
-/** While a lost message falls, it turns by this many degrees and loses this share of its size. */
-const LOST_TURN = 40;
-const LOST_SHRINK = 0.4;
-/** How far it falls, in units. */
-const FALL_DEPTH = 7;
+/** @typedef {import('./message-poses.js').Motion} Motion */
+/** @typedef {import('./message-poses.js').Pose} Pose */
 
 /** @param {Canvas} canvas */
 export function paintSky(canvas) {
@@ -45,18 +32,19 @@ export function paintSky(canvas) {
   canvas.clientBoxes = paintClients(canvas);
   options.pausedMessages?.arrange(canvas);
   const inSight = animation.flights.filter((flight) => {
-    const goneAt = flight.end + (flight.isLost ? LOSS_MS : LANDING_MS);
     const isOnSpot = options.pausedMessages && options.stays && isInFlight(canvas, flight);
-    return (isOnSpot || hasAppeared(canvas, flight)) && (flight.isWaiting || time < goneAt);
+    return (isOnSpot || hasAppeared(canvas, flight)) && time < goneAt(flight);
   });
-  const isBusy = animation.isCrowded || inSight.length > MAX_LARGE_MESSAGES;
+  const sky = { isBusy: isBusy(animation, inSight) };
+  if (!options.isStill) return paintMessages(canvas, inSight, sky);
+
   // A still shows the paths of the whole scene.
-  for (const flight of options.isStill ? animation.flights : inSight) {
-    const course = courseOf(canvas, flight);
-    if (!course) continue;
-    if (options.isStill && !flight.isWaiting) paintPastPath(canvas, flight, course);
-    else paintFlight(canvas, flight, course, { isBusy });
+  const waiting = [];
+  for (const flight of animation.flights) {
+    if (flight.isWaiting) waiting.push(flight);
+    else paintPastPath(canvas, flight);
   }
+  return paintMessages(canvas, waiting, sky);
 }
 
 /**
@@ -64,144 +52,99 @@ export function paintSky(canvas) {
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
- * @param {Course} course
  */
-function paintPastPath(canvas, flight, course) {
+function paintPastPath(canvas, flight) {
+  const course = courseOf(canvas, flight);
   // A message from before a split would seem to have crossed the wall, and one that a former wall stopped, to arrive.
   const isOutdated = isCutAtEnd(canvas, flight) !== isCut(canvas.network.now, flight);
-  if (isOutdated) return;
+  if (!course || isOutdated) return;
   const [flown] = split(course.route, progressOf(canvas, flight).share);
   paintPath(canvas, flight.message.id, flown, { blocked: isLostAtBarrier(canvas, flight) ? 1 : 0 });
 }
 
 /**
- * How a message ends: a lost one falls, a counted one becomes a disc of the count, and any other sinks into its
- * receiver.
- *
  * @param {Canvas} canvas
- * @param {Flight} flight
- * @param {Pose} pose on its route
- * @param {number} ended how much of its landing or its fall has passed, from 0 to 1
- * @returns {Pose}
- */
-function endingPose(canvas, flight, { place, scale }, ended) {
-  if (ended === 0) return { place, scale };
-  if (flight.isLost) {
-    // The square makes it accelerate, as under gravity.
-    const falling = { x: place.x, y: place.y + FALL_DEPTH * canvas.layout.u * ended ** 2 };
-    return { place: falling, scale: scale * (1 - LOST_SHRINK * ended) };
-  }
-  if (flight.isCounted) {
-    const disc = discOf(canvas, flight) ?? place;
-    return { place: between(place, disc, ended), scale: mix(scale, DISC_SCALE, ended) };
-  }
-  // A client has no head, so an answer shrinks where it is.
-  const head = canvas.heads.get(flight.message.to) ?? place;
-  return { place: between(place, head, ended * SINK_SHARE), scale: mix(scale, SUNK_SCALE, ended) };
-}
-
-/**
- * Paints a message and its path as they are now.
- *
- * @param {Canvas} canvas
- * @param {Flight} flight
- * @param {Course} course
+ * @param {Flight[]} flights
  * @param {{ isBusy: boolean }} sky whether it has too many messages for words and paths
  */
-function paintFlight(canvas, flight, course, { isBusy }) {
-  const { time, pen, layout, options } = canvas;
-  const { message, end, isLost, isWaiting } = flight;
-  const isFalling = isLost && time >= end;
-  const { share, growth, isSmall: restsSmall } = progressOf(canvas, flight);
-  const isSmall = restsSmall || Boolean(options.pausedMessages?.lacksSpot(message.id));
-  const isBlank = isBusy || isSmall;
-  const unpausedShapes = drawMessage(message, pen, { isWordless: isBlank });
-  const unpausedScale = isBlank ? growth * WORDLESS_SCALE : growth;
-  const { route, blocked } = course;
-  const { halfWidth } = boxAround(unpausedShapes, route[0], unpausedScale * layout.u);
-  const point = placeOn(course, share, halfWidth);
-  const paused = options.pausedMessages?.lookOf(canvas, flight, route, point);
-  // A pause takes back a landing that has only begun, since the reader can still drop that message.
-  const isOnSpot = paused && options.stays && !isFalling;
-  const ended = isWaiting || isOnSpot ? 0 : clamp((time - end) / (isLost ? LOSS_MS : LANDING_MS));
-  if (!isBusy) paintPath(canvas, message.id, route, { share, opacity: 1 - ended, detour: paused?.detour, blocked });
+function paintMessages(canvas, flights, sky) {
+  const motions = flights.flatMap((flight) => motionOf(canvas, flight) ?? []);
+  const fixedWords = fixedWordBoxes(canvas);
+  const worded = giveWords(canvas, motions, fixedWords, sky);
+  const allWords = [...fixedWords, ...[...worded.values()].map(({ box }) => box)];
 
-  // A message without room loses its words and goes behind the others.
-  let isBehind = !paused && isSmall;
-  let isWordless = !paused && isBlank;
-  const scale = isOnSpot ? 1 : growth;
-  const onRoute = { place: paused?.place ?? point, scale: isWordless ? scale * WORDLESS_SCALE : scale };
-  const pose = endingPose(canvas, flight, onRoute, ended);
-  // A falling message passes behind the others, so it takes no room from them.
-  const hasRoom = isFalling || paused || claimRoom(canvas, unpausedShapes, pose);
-  if (!hasRoom) {
-    // In a crowd, even the small ones would pile up.
-    if (canvas.animation.isCrowded) return;
-    isBehind = true;
-    isWordless = true;
-    pose.scale *= WORDLESS_SCALE;
-  }
+  /** @type {Box[]} */
+  const chips = [];
+  for (const motion of motions) {
+    const { flight, course, share, isSmall } = motion;
+    const hasWords = worded.has(motion);
+    const isChip = !hasWords && (isSmall || sky.isBusy || !isSymbol(flight.message));
+    const pose = worded.get(motion) ?? poseOf(canvas, motion, { hasWords: false, size: isChip ? WORDLESS_SCALE : 1 });
+    const { box, ended, detour } = pose;
+    const path = { share, opacity: 1 - ended, detour, blocked: course.blocked };
+    if (!sky.isBusy) paintPath(canvas, flight.message.id, course.route, path);
 
-  const shapes = paused?.shapes ?? drawMessage(message, pen, { isWordless });
-  const mark = {
-    classes: `message ${message.kind} ${epochClass(message.epoch)}${canvas.undecidedClass}`,
-    transform: canvas.at(pose.place.x, pose.place.y, pose.scale),
-    content: `${message.kind} ${message.text} ${message.epoch?.text} ${isWordless} ${Boolean(paused)}`,
-    draw: () => shapes,
-  };
-  // The renderer never moves an element to another layer, so each layer needs its own key.
-  if (isFalling) {
-    const transform = `${mark.transform} rotate(${round(LOST_TURN * ended)})`;
-    canvas.add({ ...mark, key: `lost ${message.id}`, layer: 'paths', transform, opacity: round(1 - ended ** 3) });
-    return;
+    let isBehind = !hasWords && touches(box, allWords);
+    if (isChip && !isFalling(canvas, flight)) {
+      const isOnChip = touches(box, chips);
+      // In a crowd, even the chips would pile up.
+      if (isOnChip && canvas.animation.isCrowded) continue;
+      if (!isOnChip) chips.push(box);
+      isBehind ||= isSmall || isOnChip;
+    }
+    paintMessage(canvas, flight, pose, { hasWords, isBehind });
   }
-  const target = boxAround(shapes, pose.place, pose.scale * layout.u);
-  const isCovered = isBehind && canvas.messages.some(({ box }) => covers(box, target));
-  if (isCovered) return;
-  canvas.add({
-    ...mark,
-    key: `message ${message.id}${isBehind ? ' behind' : ''}`,
-    layer: isBehind ? 'paths' : 'messages',
-    thing: { kind: 'message', id: message.id },
-    target,
-  });
 }
 
 /**
- * Reserves the room of a message in this picture, unless an older message has it. A label must not cover another one,
- * and in a crowd no message may cover any other.
+ * Chooses the messages that show their words now.
  *
  * @param {Canvas} canvas
- * @param {import('./text.js').Shape[]} shapes
- * @param {Pose} pose
- * @returns {boolean} whether the room was free
+ * @param {Motion[]} motions
+ * @param {Box[]} obstacles
+ * @param {{ isBusy: boolean }} sky
  */
-function claimRoom({ animation, layout, messages }, shapes, { place, scale }) {
-  const label = shapes.map(([, , text]) => text).join('');
-  if (!label && !animation.isCrowded) return true;
-  const box = boxAround(shapes, place, scale * layout.u);
-  const isTaken = messages.some((other) => {
-    // The copies of one message leave a node together, and then part.
-    const isCopy = label !== '' && other.label === label;
-    return !isCopy && overlap(other.box, box);
-  });
-  if (!isTaken) messages.push({ box, label });
-  return !isTaken;
+function giveWords(canvas, motions, obstacles, sky) {
+  /** @type {Map<Motion, Pose>} */
+  const worded = new Map();
+  const taken = [...obstacles];
+  const candidates = motions.filter((motion) => canHaveWords(canvas, motion, sky));
+  // A frozen picture has a place for each message but those that are landing or falling, so these come last.
+  const isEnding = (/** @type {Motion} */ { flight }) => !flight.isWaiting && canvas.time >= flight.end;
+  const rank = (/** @type {Motion} */ motion) => Number(isEnding(motion)) + Number(isFalling(canvas, motion.flight));
+  for (const motion of candidates.sort((a, b) => rank(a) - rank(b))) {
+    const sizes = sizesWithWords(canvas, motion.flight);
+    if (sizes.length === 0) continue;
+    const full = poseOf(canvas, motion, { hasWords: true });
+    const size = sizes.find((each) => !touches(shrink(full, each).box, taken));
+    if (size === undefined) continue;
+    const pose = shrink(full, size);
+    taken.push(pose.box);
+    worded.set(motion, pose);
+  }
+  return worded;
 }
 
 /**
- * Where a counted yes lands: on the next free disc below its receiver, or on a band in the column of its sender.
- *
  * @param {Canvas} canvas
  * @param {Flight} flight
- * @returns {Point | undefined}
+ * @param {Pose} pose
+ * @param {{ hasWords: boolean, isBehind: boolean }} how
  */
-function discOf(canvas, { message: { from, to }, place }) {
-  const { u, radius, columnWidth, headY } = canvas.layout;
-  const { counts = [] } = canvas.nodes.get(to) ?? {};
-  const row = counts.findIndex(({ voters }) => voters.includes(from));
-  const head = canvas.heads.get(canvas.bandOwner ? from : to);
-  if (!head || row < 0) return head;
-  const dx = counts.length > 1 ? 0 : discX(counts[0], place, (columnWidth * STATUS_SHARE) / u);
-  return { x: head.x + dx * u, y: headY + radius + countY(row, counts.length, canvas.pen) * u };
+function paintMessage(canvas, flight, { shapes, place, scale, turn, ended, detour }, { hasWords, isBehind }) {
+  const { id, kind, text, epoch } = flight.message;
+  const falls = isFalling(canvas, flight);
+  const transform = canvas.at(place.x, place.y, scale);
+  canvas.add({
+    // The renderer never moves an element to another layer, so each layer needs its own key.
+    key: `${falls ? 'lost' : 'message'} ${id}${isBehind ? ' behind' : ''}`,
+    layer: isBehind ? 'paths' : 'messages',
+    classes: `message ${kind} ${epochClass(epoch)}${canvas.undecidedClass}`,
+    transform: falls ? `${transform} rotate(${round(turn)})` : transform,
+    opacity: falls ? round(1 - ended ** 3) : 1,
+    thing: falls ? undefined : { kind: 'message', id },
+    target: falls ? undefined : boxAround(shapes, place, scale * canvas.layout.u),
+    content: `${kind} ${text} ${epoch?.text} ${hasWords} ${Boolean(detour)} ${shapes[0][1].height}`,
+    draw: () => shapes,
+  });
 }

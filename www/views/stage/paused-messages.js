@@ -8,8 +8,8 @@ import { boxAround, overlap } from './boxes.js';
 import { bendThrough, between, overpass, pointAt, progress } from './curves.js';
 import { isInFlight, progressOf } from './flight-progress.js';
 import { rowY } from './layout.js';
-import { drawMessage } from './message-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
+import { shapesOf } from './sky-shapes.js';
 import { BASELINE, round, say, smallSize, textAt, textWidth } from './text.js';
 import { cutBoxes } from './wires.js';
 
@@ -47,10 +47,12 @@ const ADDRESS_HEIGHT = 1.2;
  * @param {Flight} flight
  * @returns {{ shapes: Shape[], box: Box }} the box is around both, measured from the middle of the message
  */
-function drawAddressed({ pen, nodes, layout: { u, minText: size } }, { message }) {
+function drawAddressed(canvas, { message }) {
+  const { pen, nodes, layout } = canvas;
+  const { u, minText: size } = layout;
   const nameOf = (/** @type {string} */ id) => nodes.get(id)?.name ?? `${say(pen, 'client')} ${id.slice(1)}`;
   const address = `${nameOf(message.from)}→${nameOf(message.to)}`;
-  const shapes = drawMessage(message, pen);
+  const shapes = shapesOf(canvas, message, { isWordless: false });
   const body = boxAround(shapes, { x: 0, y: 0 }, 1);
   const width = round(textWidth(address, size));
   const height = round(ADDRESS_HEIGHT * size);
@@ -272,24 +274,33 @@ export class PausedMessages {
   }
 
   /**
-   * How a message looks and where it is: on its spot, or on the way to or from that.
+   * Whether a message is on its spot, or on the way to or from that.
+   *
+   * @param {Canvas} canvas
+   * @param {Flight} flight
+   */
+  usesSpot({ options }, { message, isResumed, isWaiting }) {
+    return this.#spots.get(message.id) !== undefined && Boolean(options.stays || isResumed || isWaiting);
+  }
+
+  /**
+   * How a message looks that uses its spot, and where it is.
    *
    * @param {Canvas} canvas
    * @param {Flight} flight
    * @param {Curve} route
    * @param {Point} onRoute where it would be without the pause
-   * @returns {{ shapes: Shape[], place: Point, detour: Curve[] } | undefined} undefined if it has no spot
+   * @returns {{ shapes: Shape[], box: Box, place: Point, detour: Curve[] } | undefined} `box` as in `drawAddressed`
    */
   lookOf(canvas, flight, route, onRoute) {
     const { message, start, end, isWaiting, isLost, isResumed } = flight;
     const spot = this.#spots.get(message.id);
-    if (!spot) return undefined;
-    const { shapes } = drawAddressed(canvas, flight);
-    const lookAt = (/** @type {Point} */ place) => ({ shapes, place, detour: detourOf(canvas, flight, route, place) });
+    if (!spot || !this.usesSpot(canvas, flight)) return undefined;
     const endsOnSpot = isWaiting || (isLost && !isLostAtBarrier(canvas, flight));
-    if (canvas.options.stays || (isResumed && endsOnSpot)) return lookAt(spot);
-    if (!isResumed && !isWaiting) return undefined;
+    const staysOnSpot = canvas.options.stays || (isResumed && endsOnSpot);
     const flown = progress(canvas.time, start, Math.max(1, end - start));
-    return lookAt(between(onRoute, spot, isWaiting ? flown : 1 - flown));
+    const place = staysOnSpot ? spot : between(onRoute, spot, isWaiting ? flown : 1 - flown);
+    const { shapes, box } = drawAddressed(canvas, flight);
+    return { shapes, box, place, detour: detourOf(canvas, flight, route, place) };
   }
 }

@@ -2,12 +2,13 @@
 // place on its route where it covers nothing.
 
 import { clockAt } from './animation.js';
-import { courseOf, placeOn } from './barriers.js';
-import { boxAround, overlap } from './boxes.js';
+import { courseOf } from './barriers.js';
+import { boxAround, touches } from './boxes.js';
 import { Canvas } from './canvas.js';
-import { drawMessage } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
 import { CANDIDATE_CROWN, LEADER_CROWN, hasSeveralEpochs } from './routes.js';
+import { fixedWordBoxes, placeAround } from './sky-obstacles.js';
+import { shapesOf } from './sky-shapes.js';
 import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -116,17 +117,16 @@ class Sky {
    * @param {{ isSmall: boolean }} how
    */
   place(flight, shares, { isSmall }) {
-    const { pen, layout } = this.#canvas;
-    const { u, width, top } = layout;
+    const { u, width, top } = this.#canvas.layout;
     const course = courseOf(this.#canvas, flight);
     if (!course || this.places.has(flight)) return;
-    const shapes = drawMessage(flight.message, pen, { isWordless: isSmall });
+    const shapes = shapesOf(this.#canvas, flight.message, { isWordless: isSmall });
     const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], isSmall ? u * WORDLESS_SCALE : u);
     for (const share of shares) {
-      const { x, y } = placeOn(course, share, halfWidth);
+      const { x, y } = placeAround(this.#canvas, course, share, { halfWidth, halfHeight });
       const box = { x, y, halfWidth, halfHeight };
       const isOutsideSky = x < halfWidth || x + halfWidth > width || y - halfHeight < top;
-      if (isOutsideSky || this.#taken.some((other) => overlap(other, box))) continue;
+      if (isOutsideSky || touches(box, this.#taken)) continue;
       // The next message keeps half a unit away.
       this.#taken.push({ x, y, halfWidth: halfWidth + u / 2, halfHeight: halfHeight + u / 2 });
       this.places.set(flight, { share, isSmall });
@@ -152,7 +152,8 @@ const sharesNear = (share) =>
  * @param {(flight: Flight) => number | undefined} shareOf where a message is now; 0 or undefined if it has no place yet
  */
 export function placeMessages(canvas, flights, shareOf) {
-  const obstacles = [...paintClients(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
+  canvas.clientBoxes = paintClients(canvas);
+  const obstacles = [...fixedWordBoxes(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
   const sky = new Sky(canvas, obstacles);
   const oldest = flights.slice(0, MAX_PLACED);
   for (const isSmall of [false, true]) {

@@ -15,6 +15,8 @@ const CLIENT_MARGIN = 1;
 /** A client stands this far below the top of the sky, or lower if it would be too far above the heads. */
 const CLIENT_DEPTH = 4.2;
 const MAX_CLIENT_ALTITUDE = 42;
+/** Half the height of a client without its name. */
+export const HALF_PERSON = 4.4;
 /** From the rim of a head to the end of a route: for most messages, for wide ones that arrive, and for a client's. */
 const HEAD_GAP = 2;
 const WIDE_HEAD_GAP = 4;
@@ -48,7 +50,7 @@ const TALL_ARC = 1.4;
 const BEZIER_RISE = 0.75;
 
 /** @param {Canvas['layout']} layout */
-const clientY = ({ u, top, headY }) => Math.max(top + CLIENT_DEPTH * u, headY - MAX_CLIENT_ALTITUDE * u);
+export const clientY = ({ u, top, headY }) => Math.max(top + CLIENT_DEPTH * u, headY - MAX_CLIENT_ALTITUDE * u);
 
 /**
  * Where a client stands. The clients are side by side at the top, each in an equal slot.

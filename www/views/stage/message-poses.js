@@ -1,0 +1,180 @@
+// Where a message is at one time, and how large: with its words, or without them.
+
+import { courseOf } from './barriers.js';
+import { boxAround } from './boxes.js';
+import { between, clamp, mix } from './curves.js';
+import { progressOf } from './flight-progress.js';
+import { STATUS_SHARE, countY, discX } from './shapes.js';
+import { placeAround, steerAround } from './sky-obstacles.js';
+import { shapesOf } from './sky-shapes.js';
+import { LANDING_MS, LOSS_MS } from './timing.js';
+
+/** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./boxes.js').Box} Box */
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./curves.js').Point} Point */
+
+/**
+ * How far a message has come. `isSmall` says that it has no place to rest or to pause with its words.
+ *
+ * @typedef {ReturnType<typeof progressOf> & { flight: Flight, course: import('./barriers.js').Course }} Motion
+ */
+
+/**
+ * @typedef {object} Pose
+ * @property {import('./text.js').Shape[]} shapes
+ * @property {Point} place
+ * @property {number} scale
+ * @property {number} turn in degrees
+ * @property {Box} box around all its shapes
+ * @property {number} ended how much of its landing or its fall has passed, from 0 to 1
+ * @property {import('./curves.js').Curve[]} [detour] its path, if a pause has taken it off its route
+ */
+
+/** At this scale, a yes is as large as a disc of a count. */
+const DISC_SCALE = 0.52;
+/**
+ * A message that is not counted sinks this share of the way to the center of its receiver, and shrinks to this scale.
+ */
+const SINK_SHARE = 0.6;
+const SUNK_SCALE = 0.35;
+
+/** While a lost message falls, it turns by this many degrees and loses this share of its size. */
+const LOST_TURN = 40;
+const LOST_SHRINK = 0.4;
+/** How far it falls, in units. */
+const FALL_DEPTH = 7;
+
+const ORIGIN = { x: 0, y: 0 };
+
+/** @type {(canvas: Canvas, flight: Flight) => boolean} */
+export const isFalling = ({ time }, { isLost, end }) => isLost && time >= end;
+
+/**
+ * When a message has landed or fallen out of sight.
+ *
+ * @param {Flight} flight
+ */
+export function goneAt({ isWaiting, isLost, end }) {
+  if (isWaiting) return Infinity;
+  return end + (isLost ? LOSS_MS : LANDING_MS);
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @returns {Motion | undefined} undefined if one of its ends is not in sight
+ */
+export function motionOf(canvas, flight) {
+  const course = courseOf(canvas, flight);
+  if (!course) return undefined;
+  const { share, growth, isSmall } = progressOf(canvas, flight);
+  const lacksSpot = Boolean(canvas.options.pausedMessages?.lacksSpot(flight.message.id));
+  const hasSpot = Boolean(canvas.options.pausedMessages?.usesSpot(canvas, flight));
+  return { flight, course, share, growth, isSmall: lacksSpot || (isSmall && !hasSpot) };
+}
+
+/**
+ * @param {Canvas} canvas with its `clientBoxes`
+ * @param {Motion} motion
+ * @param {{ hasWords: boolean, size?: number }} how `size` is a share of its full size
+ * @returns {Pose}
+ */
+export function poseOf(canvas, { flight, course, share, growth }, { hasWords, size = 1 }) {
+  const { time, layout, options } = canvas;
+  const { message, end, isLost, isWaiting, isCounted } = flight;
+  const plain = shapesOf(canvas, message, { isWordless: !hasWords });
+  const point = placeAround(canvas, course, share, boxAround(plain, ORIGIN, growth * size * layout.u));
+  const paused = options.pausedMessages?.lookOf(canvas, flight, course.route, point);
+  // A pause takes back a landing that has only begun, since the reader can still drop that message.
+  const isOnSpot = paused && options.stays && !isFalling(canvas, flight);
+  const ended = isWaiting || isOnSpot ? 0 : clamp((time - end) / (isLost ? LOSS_MS : LANDING_MS));
+  const onRoute = { place: paused?.place ?? point, scale: isOnSpot ? size : growth * size };
+  const { place, scale } = endingPose(canvas, flight, onRoute, ended);
+  const turn = isLost ? LOST_TURN * ended : 0;
+
+  const addressed = hasWords ? paused : undefined;
+  const box = placeBox(addressed?.box ?? boxAround(plain, ORIGIN, layout.u), place, scale, turn);
+  const isSinking = ended > 0 && !isLost && !isCounted;
+  const lift = isSinking ? steerAround(canvas, box) - box.y : 0;
+  box.y += lift;
+  const shapes = addressed?.shapes ?? plain;
+  return { shapes, place: { x: place.x, y: place.y + lift }, scale, turn, box, ended, detour: paused?.detour };
+}
+
+/**
+ * A smaller message in the same place, which thus stays inside the room of the large one.
+ *
+ * @param {Pose} pose
+ * @param {number} size a share of its size
+ * @returns {Pose}
+ */
+export function shrink(pose, size) {
+  if (size === 1) return pose;
+  const { place, scale, box } = pose;
+  const smaller = { ...between(place, box, size), halfWidth: box.halfWidth * size, halfHeight: box.halfHeight * size };
+  return { ...pose, scale: scale * size, box: smaller };
+}
+
+/**
+ * The room that a box takes after the transform of its mark.
+ *
+ * @param {Box} box measured from the middle of the message
+ * @param {Point} place
+ * @param {number} scale
+ * @param {number} turn in degrees, from 0 to 90
+ * @returns {Box}
+ */
+function placeBox({ y, halfWidth, halfHeight }, place, scale, turn) {
+  const sin = scale * Math.sin((turn * Math.PI) / 180);
+  const cos = scale * Math.cos((turn * Math.PI) / 180);
+  return {
+    x: place.x - y * sin,
+    y: place.y + y * cos,
+    halfWidth: halfWidth * cos + halfHeight * sin,
+    halfHeight: halfWidth * sin + halfHeight * cos,
+  };
+}
+
+/**
+ * How a message ends: a lost one falls, a counted one becomes a disc of the count, and any other sinks into its
+ * receiver.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @param {Pick<Pose, 'place' | 'scale'>} pose on its route
+ * @param {number} ended how much of its landing or its fall has passed, from 0 to 1
+ * @returns {Pick<Pose, 'place' | 'scale'>}
+ */
+function endingPose(canvas, flight, { place, scale }, ended) {
+  if (ended === 0) return { place, scale };
+  if (flight.isLost) {
+    // The square makes it accelerate, as under gravity.
+    const falling = { x: place.x, y: place.y + FALL_DEPTH * canvas.layout.u * ended ** 2 };
+    return { place: falling, scale: scale * (1 - LOST_SHRINK * ended) };
+  }
+  if (flight.isCounted) {
+    const disc = discOf(canvas, flight) ?? place;
+    return { place: between(place, disc, ended), scale: mix(scale, DISC_SCALE, ended) };
+  }
+  // A client has no head, so an answer shrinks where it is.
+  const head = canvas.heads.get(flight.message.to) ?? place;
+  return { place: between(place, head, ended * SINK_SHARE), scale: mix(scale, SUNK_SCALE, ended) };
+}
+
+/**
+ * Where a counted yes lands: on the next free disc below its receiver, or on a band in the column of its sender.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @returns {Point | undefined}
+ */
+function discOf(canvas, { message: { from, to }, place }) {
+  const { u, radius, columnWidth, headY } = canvas.layout;
+  const { counts = [] } = canvas.nodes.get(to) ?? {};
+  const row = counts.findIndex(({ voters }) => voters.includes(from));
+  const head = canvas.heads.get(canvas.bandOwner ? from : to);
+  if (!head || row < 0) return head;
+  const dx = counts.length > 1 ? 0 : discX(counts[0], place, (columnWidth * STATUS_SHARE) / u);
+  return { x: head.x + dx * u, y: headY + radius + countY(row, counts.length, canvas.pen) * u };
+}

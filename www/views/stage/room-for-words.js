@@ -1,0 +1,288 @@
+// When a moving message has room for its words.
+//
+// Deciding that for each picture alone would make words flicker. So the scene is cut into short slices of time, and a
+// message shows its words only during several slices in a row that have room for them. A picture looks only at the
+// slices around its own time, and those depend on nothing that was drawn before.
+
+import { clockAt } from './animation.js';
+import { collide, touches } from './boxes.js';
+import { Canvas } from './canvas.js';
+import { clamp, mix } from './curves.js';
+import { hasAppeared } from './flight-progress.js';
+import { goneAt, motionOf, poseOf } from './message-poses.js';
+import { isSymbol, isYesOrNo } from './message-shapes.js';
+import { paintClients } from './paint-clients.js';
+import { fixedWordBoxes } from './sky-obstacles.js';
+
+/** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./boxes.js').Box} Box */
+/** @typedef {import('./boxes.js').Move} Move */
+/** @typedef {import('./message-poses.js').Motion} Motion */
+
+/** With more messages at a time than this, they are chips, and have no paths. */
+const MAX_LARGE_MESSAGES = 16;
+
+/** Words stay for at least this many real milliseconds, and so does their absence. */
+const STEADY_MS = 130;
+/** The length of a slice on the clock of the animation, and the least in real time, however fast the scene plays. */
+const SLICE_MS = 50;
+const MIN_REAL_SLICE_MS = 22;
+/** Words grow out of their chip in this time and from this share of their size, and shrink back into it. */
+const OPENING_MS = 80;
+const CLOSED_SIZE = 0.4;
+/** How far a message may be from a straight line during a slice, in units. */
+const MARGIN = 0.2;
+/** If it still grazes something, it shrinks to one of these shares, since losing its words briefly would flicker. */
+const SQUEEZES = [1, 0.9, 0.8, 0.6, 0.4];
+
+const RANK = { offered: 0, flying: 1, resting: 2, over: 3 };
+
+/** The options that move or resize a message or a client. */
+const SKY_OPTIONS = /** @type {const} */ ([
+  'epochWord',
+  'translate',
+  'pins',
+  'frozenAt',
+  'pausedMessages',
+  'keptAnswers',
+  'showsClient',
+  'clientName',
+]);
+
+/** @type {(animation: Canvas['animation'], inSight: Flight[]) => boolean} */
+export const isBusy = ({ isCrowded }, inSight) => isCrowded || inSight.length > MAX_LARGE_MESSAGES;
+
+/**
+ * Whether a message would show words if it had the room. One that a pause has given a spot has at least its address.
+ *
+ * @param {Canvas} canvas
+ * @param {Motion} motion
+ * @param {{ isBusy: boolean }} sky
+ */
+export function canHaveWords(canvas, { flight, isSmall }, sky) {
+  const { pausedMessages, stays } = canvas.options;
+  if (pausedMessages?.usesSpot(canvas, flight)) return true;
+  // A new message that will rest as a chip may still have room on its way there.
+  const isOnItsWay = !flight.isResumed && canvas.time < flight.end && !stays && !pausedMessages;
+  return !sky.isBusy && (!isSmall || isOnItsWay) && !isSymbol(flight.message);
+}
+
+/** The sky at the border between two slices. */
+class Moment {
+  /** @type {Map<Flight, { motion: Motion, box: Box } | undefined>} */
+  #messages = new Map();
+
+  /** @param {Canvas} canvas one that is never shown */
+  constructor(canvas) {
+    this.canvas = canvas;
+    canvas.clientBoxes = paintClients(canvas);
+    this.fixedWords = fixedWordBoxes(canvas);
+  }
+
+  /**
+   * A message at its full size.
+   *
+   * @param {Flight} flight
+   */
+  measure(flight) {
+    if (!this.#messages.has(flight)) {
+      const motion = motionOf(this.canvas, flight);
+      this.#messages.set(flight, motion && { motion, box: poseOf(this.canvas, motion, { hasWords: true }).box });
+    }
+    return this.#messages.get(flight);
+  }
+}
+
+/**
+ * The order in which messages get room. Newer ones come first, since the others have been read. Of copies that left
+ * together, the one with the longest way comes first, since it gets clear of the others soonest. A message that rests
+ * throughout is not what the scene is about, but on a paused stage the reader is choosing among those.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight[]} inSight
+ * @returns {(a: Motion, b: Motion) => number}
+ */
+function byPrecedence({ time, options }, inSight) {
+  // Copies give way only when the last of them has ended, or they would pass their words from one to the next.
+  const departures = new Set(inSight.filter(({ isWaiting, end }) => isWaiting || time < end).map(({ from }) => from));
+  const rank = (/** @type {Motion} */ { flight }) => {
+    if (flight.isResumed && flight.isWaiting) return options.pausedMessages ? RANK.offered : RANK.resting;
+    return departures.has(flight.from) ? RANK.flying : RANK.over;
+  };
+  const length = (/** @type {Motion} */ { course: { route } }) =>
+    Math.round(Math.hypot(route[3].x - route[0].x, route[3].y - route[0].y));
+  return (a, b) => rank(a) - rank(b) || b.flight.from - a.flight.from || length(b) - length(a);
+}
+
+/**
+ * The messages that have room for their words all the way from one moment to the next.
+ *
+ * @param {Moment} first
+ * @param {Moment} last
+ */
+function findRoom(first, last) {
+  const { canvas } = first;
+  const { animation, time, layout } = canvas;
+  const inSight = animation.flights.filter((flight) => hasAppeared(last.canvas, flight) && time < goneAt(flight));
+  const sky = { isBusy: isBusy(animation, inSight) };
+
+  /** @type {Move[]} */
+  const taken = [];
+  const candidates = [];
+  for (const flight of inSight) {
+    if (sky.isBusy && !canvas.options.pausedMessages?.usesSpot(canvas, flight)) continue;
+    const before = first.measure(flight);
+    const after = last.measure(flight);
+    if (!before || !after) continue;
+    const move = { from: before.box, to: after.box };
+    const { motion } = after;
+    if (canHaveWords(canvas, before.motion, sky) && canHaveWords(canvas, motion, sky))
+      candidates.push({ motion, move });
+    // A yes or a no cannot shrink to make room, and the reader is counting them.
+    else if (isYesOrNo(flight.message) && !(before.motion.isSmall && motion.isSmall)) taken.push(move);
+  }
+
+  const compare = byPrecedence(canvas, inSight);
+  /** @type {Set<Flight>} */
+  const withRoom = new Set();
+  for (const { motion, move } of candidates.sort((a, b) => compare(a.motion, b.motion))) {
+    const meets = (/** @type {Move} */ other) => collide(other, move, MARGIN * layout.u);
+    if (touches(move.from, first.fixedWords) || touches(move.to, last.fixedWords) || taken.some(meets)) continue;
+    // On its route, a message steers around clients and names. To and from its spot, it goes straight.
+    const goesStraight = canvas.options.pausedMessages?.usesSpot(canvas, motion.flight);
+    if (goesStraight && last.fixedWords.some((box) => meets({ from: box, to: box }))) continue;
+    taken.push(move);
+    withRoom.add(motion.flight);
+  }
+  return withRoom;
+}
+
+/** The slices of one scene, each computed when a picture first needs it. */
+class Slices {
+  #canvas;
+  /** Of a slice, on the clock of the animation. */
+  #length;
+  /** `STEADY_MS` in slices. */
+  #steady;
+  /** @type {Map<number, Moment>} */
+  #moments = new Map();
+  /** @type {Map<number, Set<Flight>>} */
+  #withRoom = new Map();
+
+  /** @param {Canvas} canvas at any time of the scene */
+  constructor(canvas) {
+    this.#canvas = canvas;
+    const { pace } = canvas.animation;
+    this.#length = Math.max(SLICE_MS, MIN_REAL_SLICE_MS * pace);
+    this.#steady = Math.ceil((STEADY_MS * pace) / this.#length);
+  }
+
+  /**
+   * Whether they hold for another picture too.
+   *
+   * @param {Canvas} canvas
+   */
+  fit({ animation, options }) {
+    const own = this.#canvas;
+    return animation === own.animation && SKY_OPTIONS.every((name) => options[name] === own.options[name]);
+  }
+
+  /**
+   * Before and after the scene, the sky stands still.
+   *
+   * @param {number} slice that begins then
+   */
+  #moment(slice) {
+    let moment = this.#moments.get(slice);
+    if (!moment) {
+      const { animation, sceneLayout, options } = this.#canvas;
+      const time = Math.max(animation.origin, Math.min(slice * this.#length, clockAt(animation, animation.duration)));
+      moment = new Moment(new Canvas(animation, time, sceneLayout, options));
+      this.#moments.set(slice, moment);
+    }
+    return moment;
+  }
+
+  /**
+   * @param {Flight} flight
+   * @param {number} slice
+   */
+  #hasRoom(flight, slice) {
+    let flights = this.#withRoom.get(slice);
+    if (!flights) {
+      flights = findRoom(this.#moment(slice), this.#moment(slice + 1));
+      this.#withRoom.set(slice, flights);
+    }
+    return flights.has(flight);
+  }
+
+  /**
+   * Whether a message has room, and has not just lost it.
+   *
+   * @param {Flight} flight
+   * @param {number} slice
+   */
+  #allowsWords(flight, slice) {
+    if (!this.#hasRoom(flight, slice)) return false;
+    const firstSlice = Math.floor(this.#canvas.animation.origin / this.#length);
+    for (let earlier = slice - 1; earlier > slice - this.#steady; earlier--) {
+      if (this.#hasRoom(flight, earlier)) continue;
+      // A message may have rested with its words before the scene.
+      const hadRoom = (flight.isResumed && earlier === firstSlice) || this.#hasRoom(flight, earlier - 1);
+      if (hadRoom) return false;
+    }
+    return true;
+  }
+
+  /**
+   * The time around a moment in which a message shows its words. It looks only as far as it must.
+   *
+   * @param {Flight} flight
+   * @param {number} time
+   * @returns {{ from: number, until: number } | undefined} undefined if it is a chip then
+   */
+  spanWithWords(flight, time) {
+    const now = Math.floor(time / this.#length);
+    if (!this.#allowsWords(flight, now)) return undefined;
+    let first = now;
+    while (now - first + 1 < this.#steady && this.#allowsWords(flight, first - 1)) first -= 1;
+    let last = now;
+    while (last - now + 1 < this.#steady && this.#allowsWords(flight, last + 1)) last += 1;
+    if (last - first + 1 < this.#steady) return undefined;
+    return { from: first * this.#length, until: (last + 1) * this.#length };
+  }
+}
+
+/** The last ones for each layout. @type {WeakMap<object, Slices>} */
+const cache = new WeakMap();
+
+/** @param {Canvas} canvas */
+function slicesOf(canvas) {
+  const cached = cache.get(canvas.sceneLayout);
+  if (cached?.fit(canvas)) return cached;
+  const slices = new Slices(canvas);
+  cache.set(canvas.sceneLayout, slices);
+  return slices;
+}
+
+/**
+ * The sizes that a message with its words may have now, as shares of its full size, the best first.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @returns {number[]} none while it is a chip
+ */
+export function sizesWithWords(canvas, flight) {
+  const { animation, time, options } = canvas;
+  // Nothing flickers in a picture that stands still.
+  const isAtRest = time <= animation.origin || time >= clockAt(animation, animation.duration);
+  if (isAtRest || options.stays || options.isStill) return [1];
+
+  const span = slicesOf(canvas).spanWithWords(flight, time);
+  if (!span) return [];
+  // A message grows anyway when it takes off, and shrinks when it ends.
+  const sinceOpening = span.from <= flight.from ? Infinity : time - span.from;
+  const untilClosing = span.until >= goneAt(flight) ? Infinity : span.until - time;
+  const size = mix(CLOSED_SIZE, 1, clamp(Math.min(sinceOpening, untilClosing) / OPENING_MS));
+  return SQUEEZES.map((share) => share * size);
+}

@@ -1,0 +1,95 @@
+// The words that stand in the way of messages: the clients above them, and the names on the heads below them.
+//
+// A route is a thin line that begins and ends beside those words, so a message rides a little above or below it there.
+
+import { placeOn } from './barriers.js';
+import { clamp } from './curves.js';
+import { HALF_PERSON, clientY } from './routes.js';
+import { smallSize } from './text.js';
+
+/** @typedef {import('./boxes.js').Box} Box */
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+
+// Lengths in units.
+/** Between a message and the words that it steers around. */
+const GAP = 0.25;
+/** It begins to steer this far from them. */
+const APPROACH = 6;
+
+/** Farther from its route than this many times the size of text, it would no longer seem to follow its path. */
+const MAX_SHIFT = 3.2;
+
+/**
+ * From the center of a head to the top of its name, in pixels, even while the head swells.
+ *
+ * @param {Canvas} canvas
+ */
+const nameHeight = ({ layout: { u, radius }, pen }) => Math.min(radius, (2.7 + 0.41 * smallSize(pen)) * u);
+
+/**
+ * The height that is left to a message between a client and a name, in units.
+ *
+ * @param {Canvas} canvas
+ */
+export function heightBelowClients(canvas) {
+  const { layout, pen } = canvas;
+  const belowClients = clientY(layout) + (HALF_PERSON + smallSize(pen)) * layout.u;
+  return (layout.headY - nameHeight(canvas) - belowClients) / layout.u - 2 * GAP;
+}
+
+/**
+ * The room that the clients take, and the name and the epoch on each head.
+ *
+ * @param {Canvas} canvas with its `clientBoxes`
+ * @returns {Box[]}
+ */
+export function fixedWordBoxes(canvas) {
+  const { radius } = canvas.layout;
+  const above = nameHeight(canvas);
+  const halfHeight = (above + radius) / 2;
+  const boxes = [...canvas.clientBoxes];
+  for (const { x, y } of canvas.heads.values())
+    boxes.push({ x, y: y - above + halfHeight, halfWidth: radius, halfHeight });
+  return boxes;
+}
+
+/**
+ * The y at which a message passes below the clients and above the names. It changes gradually along a route.
+ *
+ * @param {Canvas} canvas with its `clientBoxes`
+ * @param {Box} box of the message
+ */
+export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
+  const { u, radius } = canvas.layout;
+  const maxShift = MAX_SHIFT * smallSize(canvas.pen) * u;
+  const reach = halfHeight + GAP * u;
+  /** @type {(wanted: number, otherX: number, otherHalfWidth: number) => number} */
+  const shift = (wanted, otherX, otherHalfWidth) => {
+    const distance = Math.abs(x - otherX) - halfWidth - otherHalfWidth - GAP * u;
+    return Math.min(wanted, maxShift) * clamp(1 - distance / (APPROACH * u));
+  };
+
+  let down = 0;
+  for (const client of canvas.clientBoxes) {
+    down = Math.max(down, shift(client.y + client.halfHeight + reach - y, client.x, client.halfWidth));
+  }
+  let up = 0;
+  const above = nameHeight(canvas);
+  for (const head of canvas.heads.values()) {
+    up = Math.max(up, shift(y + down + reach - (head.y - above), head.x, radius));
+  }
+  return y + down - up;
+}
+
+/**
+ * The middle of a message on its course.
+ *
+ * @param {Canvas} canvas with its `clientBoxes`
+ * @param {import('./barriers.js').Course} course
+ * @param {number} share of the route
+ * @param {Pick<Box, 'halfWidth' | 'halfHeight'>} size of the message
+ */
+export function placeAround(canvas, course, share, { halfWidth, halfHeight }) {
+  const { x, y } = placeOn(course, share, halfWidth);
+  return { x, y: steerAround(canvas, { x, y, halfWidth, halfHeight }) };
+}

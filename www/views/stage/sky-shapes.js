@@ -1,0 +1,40 @@
+// The shapes of a message in this sky. They are kept, because every picture of its flight measures them.
+
+import { drawMessage, flyingRowHeight } from './message-shapes.js';
+import { heightBelowClients } from './sky-obstacles.js';
+
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./frame.js').FrameMessage} FrameMessage */
+/** @typedef {import('./text.js').Shape} Shape */
+
+/**
+ * @typedef {object} Drawings
+ * @property {string} style of the canvas
+ * @property {Canvas['pen']['translate']} translate
+ * @property {boolean} isFlat
+ * @property {Shape[]} [worded]
+ * @property {Shape[]} [chip]
+ */
+
+/** @type {WeakMap<FrameMessage, Drawings>} */
+const cache = new WeakMap();
+
+/**
+ * @param {Canvas} canvas
+ * @param {FrameMessage} message
+ * @param {{ isWordless: boolean }} how
+ */
+export function shapesOf(canvas, message, { isWordless }) {
+  const { animation, style, pen } = canvas;
+  const { translate } = pen;
+  // An entry that cannot pass between a client and a name would lose its words, so it puts them on one line.
+  const isFlat = animation.clients.size > 0 && heightBelowClients(canvas) < flyingRowHeight(pen);
+  let drawings = cache.get(message);
+  if (drawings?.style !== style || drawings.translate !== translate || drawings.isFlat !== isFlat) {
+    drawings = { style, translate, isFlat };
+    cache.set(message, drawings);
+  }
+  const form = isWordless ? 'chip' : 'worded';
+  drawings[form] ??= drawMessage(message, pen, { isWordless, isFlat });
+  return drawings[form];
+}
