@@ -72,8 +72,6 @@ export class Canvas {
   nodes = new Map();
   /** The room that the clients and their requests take. @type {import('./boxes.js').Box[]} */
   clientBoxes = [];
-  /** The messages that no other may cover. @type {{ box: import('./boxes.js').Box, label: string }[]} */
-  messages = [];
 
   /**
    * @param {Animation} animation
