@@ -1,6 +1,6 @@
 // Sizes of the stage, and the room that its shapes take, for the tests of the stage.
 
-import { textWidth } from '../views/stage/text.js';
+import { REGULAR_WIDTH, textWidth } from '../views/stage/text.js';
 
 /** With the room that core/styles/stage.css and element.css give to the sentence and the buttons. */
 export const ROOMS = {
@@ -29,7 +29,7 @@ export function boxOf([tag, attributes, text], [x0, y0, scale]) {
   const { x = 0, y = 0, cx = 0, cy = 0, r = 0, width = 0, height = 0, 'font-size': size, class: name } = attributes;
   let edges = tag === 'rect' ? [x, x + width, y, y + height] : [cx - r, cx + r, cy - r, cy + r];
   if (tag === 'text') {
-    const length = textWidth(text, size);
+    const length = textWidth(text, size) * (name.startsWith('label-word') ? REGULAR_WIDTH : 1);
     const left = x - length * (name.endsWith('start') ? 0 : name.endsWith('end') ? 1 : 0.5);
     edges = [left, left + length, y - 0.76 * size, y + (/[gjpqy_,]/.test(text) ? 0.21 : 0.02) * size];
   }

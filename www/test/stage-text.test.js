@@ -45,7 +45,7 @@ function findFaults({ marks }, { width, height, top, bottom, minSize = 12 }) {
       const [tag, attributes, text] = shape;
       const box = boxOf(shape, place);
       // Of a frame, only the line can cover a text.
-      const isFrame = /pointer-|store-read/.test(attributes.class);
+      const isFrame = /pointer-frame|store-read/.test(attributes.class);
       const hit = texts.find((other) => overlaps(other.box, box) && !(isFrame && contains(box, other.box)));
       if (hit) faults.push(`${text ?? tag} of ${mark.key} covers ${hit.text}`);
       if (tag !== 'text') continue;

@@ -68,7 +68,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   const items = [];
   if (roles.some(({ mark }) => mark === 'plain')) {
     items.push({
-      name: say(pen, 'server'),
+      name: sayWord(pen, 'server'),
       meaning: say(pen, sentences.join(' ')),
       parts: [{ classes: 'head plain', shapes: [...drawServer({}, pen), ...timer] }],
     });

@@ -4,7 +4,19 @@
 import { commitIndexOf } from './knowledge.js';
 import { middleOf } from './layout-foot.js';
 import { LINE_HEIGHT, drawCommitIndex } from './log-shapes.js';
-import { BASELINE, SMALL_TEXT, fit, label, round, say, sayWord, textAt, textWidth, wrapText } from './text.js';
+import {
+  BASELINE,
+  REGULAR_WIDTH,
+  SMALL_TEXT,
+  fit,
+  label,
+  round,
+  say,
+  sayWord,
+  textAt,
+  textWidth,
+  wrapText,
+} from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -15,9 +27,9 @@ import { BASELINE, SMALL_TEXT, fit, label, round, say, sayWord, textAt, textWidt
 const SAMPLE_WIDTH = 0.95;
 const SAMPLE_HEIGHT = 0.8;
 /** From the left edge of a sample to its word. */
-const SAMPLE_INDENT = 1.15;
+const SAMPLE_INDENT = 1.25;
 /** Between the columns and the words beside them, and between two items of the key. */
-const WORD_GAP = 0.3;
+const WORD_GAP = 0.55;
 
 /** @param {Canvas} canvas */
 export function paintCommitIndexes(canvas) {
@@ -69,9 +81,8 @@ function paintRowLabel(canvas, row, name) {
   const gap = WORD_GAP * size * u;
   const mark = { key: `label ${row}`, layer: /** @type {const} */ ('statuses') };
   if (foot.isWide) {
-    const { text } = fit([name], size, canvas.margin / u, pen);
-    // A long name gives up its distance from the columns.
-    const transform = canvas.at(Math.max(canvas.margin - gap, textWidth(text, size * u)), middleOf(foot[row]));
+    const { text } = fit([name], size, canvas.units(canvas.margin - gap) / REGULAR_WIDTH, pen);
+    const transform = canvas.at(canvas.margin - gap, middleOf(foot[row]));
     const draw = () => [textAt('label-word end', text, 0, BASELINE * size, size)];
     canvas.add({ ...mark, transform, content: `${text} beside`, draw });
     return;
@@ -124,7 +135,7 @@ function paintKeyBeside(canvas, items) {
   const room = canvas.units(canvas.margin - gap) - SAMPLE_INDENT * size;
   let y = floor;
   for (const item of [...items].reverse()) {
-    const lines = wrapText(item.text, size, room);
+    const lines = wrapText(item.text, size, room / REGULAR_WIDTH);
     y -= lines.length * LINE_HEIGHT * size * u + gap;
     paintKeyItem(canvas, item, lines, { x: width - canvas.margin + gap, y });
   }

@@ -29,7 +29,7 @@ import { ROLE_CHANGE_MS } from './timing.js';
 /** A head swells by this share of its size when its node takes a new role. */
 const SWELLING = 0.12;
 /** The text of a count is at most this many columns wide. */
-const WIDE_COUNT_SHARE = 1.9;
+export const WIDE_COUNT_SHARE = 1.9;
 /** The box of a question is this share of the radius right of and above the center of a head. */
 const TICK_OFFSET = 0.8;
 

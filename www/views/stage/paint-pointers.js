@@ -2,6 +2,7 @@
 
 import { middleOf } from './layout-foot.js';
 import { rowY } from './layout.js';
+import { WIDE_COUNT_SHARE } from './paint-nodes.js';
 import { drawPointerFrame, drawTag, tagSize } from './pointer-shapes.js';
 import { findCopies, hasPointer } from './pointers.js';
 import { SMALL_TEXT, round, say, smallSize } from './text.js';
@@ -14,8 +15,10 @@ import { POINTER_MS } from './timing.js';
 /** @typedef {Span & { left: number, right: number }} Area */
 
 // Lengths in units.
-/** From an entry or a store to its frame. */
-const PADDING = 0.6;
+/** From an entry or a store to its frame, sideways. */
+const PADDING = 0.85;
+/** A frame reaches this far beyond its rows, so that it shows whether the entries in it are dashed. */
+const BEYOND_ROWS = 0.35;
 /** From the rim of a head to its frame: above a crown, above a timer, and the room below it for the role. */
 const ABOVE_CROWN = 9.6;
 const ABOVE_TIMER = 2.6;
@@ -38,7 +41,7 @@ export function paintPointers(canvas) {
     const copies =
       pointer.kind === 'copies' ? findCopies(pointer, origin.value, [...canvas.nodes.values()]) : undefined;
     const ids = copies?.holders ?? (pointer.indexes ? Object.keys(pointer.indexes) : pointer.nodes);
-    const areas = joinNeighbors(canvas, ids, (node) => spanOf(canvas, pointer, node));
+    const areas = joinNeighbors(canvas, pointer, ids);
     for (const [at, area] of areas.entries()) paintFrame(canvas, `frame ${number} ${at}`, area, opacity);
 
     if (!copies || areas.length === 0 || hasTag) continue;
@@ -114,8 +117,8 @@ function spanOfRows(canvas, node, first, last) {
   const { layout } = canvas;
   if (last < layout.firstRow) return undefined;
   // A nextIndex can be above all logs, where the row may be cut short by the role.
-  const top = Math.max(rowY(layout, last), statusBottom(canvas, node));
-  const bottom = Math.min(rowY(layout, first - 1), layout.floor);
+  const top = Math.max(rowY(layout, last), statusBottom(canvas, node)) - BEYOND_ROWS * layout.u;
+  const bottom = Math.min(rowY(layout, first - 1), layout.floor) + BEYOND_ROWS * layout.u;
   return bottom > top ? { top, bottom } : undefined;
 }
 
@@ -123,18 +126,20 @@ function spanOfRows(canvas, node, first, last) {
  * One area for each run of neighboring columns that have the same span.
  *
  * @param {Canvas} canvas
- * @param {string[]} ids
- * @param {(node: FrameNode) => Span | undefined} spanOfNode
+ * @param {FramePointer} pointer
+ * @param {string[]} ids of the nodes that it points at
  * @returns {Area[]}
  */
-function joinNeighbors({ layout, heads, nodes }, ids, spanOfNode) {
-  const halfWidth = layout.blockWidth / 2 + PADDING * layout.u;
+function joinNeighbors(canvas, pointer, ids) {
+  const { layout, heads, nodes } = canvas;
+  // The texts below a head can take its whole column.
+  const halfWidth = pointer.kind === 'servers' ? layout.columnWidth / 2 : layout.blockWidth / 2 + PADDING * layout.u;
   const columns = [...heads].filter(([id]) => ids.includes(id)).sort(([, a], [, b]) => a.x - b.x);
   /** @type {Area[]} */
   const areas = [];
   for (const [id, { x }] of columns) {
     const node = nodes.get(id);
-    const span = node && spanOfNode(node);
+    const span = node && spanOf(canvas, pointer, node);
     if (!span) continue;
     const before = areas.at(-1);
     const isNeighbor = before && x + halfWidth - before.right <= NEIGHBOR_DISTANCE * layout.columnWidth;
@@ -182,12 +187,16 @@ function paintTagAbove(canvas, areas, tally) {
 
   // Entries that arrive later in the scene count, too, so that the tag need not make way for them.
   const reachesAbove = (/** @type {FrameNode} */ node) =>
-    animation.entries.some((stored) => stored.node === node.id && rowY(layout, stored.entry.index) < top - 1);
-  const blocked = [...nodes.values()].filter((node) => reachesAbove(node) || statusBottom(canvas, node) > top - height);
+    animation.entries.some((stored) => stored.node === node.id && rowY(layout, stored.entry.index) < top);
+  const blockedWidth = (/** @type {FrameNode} */ node) => {
+    if (statusBottom(canvas, node) > top - height) return WIDE_COUNT_SHARE * layout.columnWidth;
+    return reachesAbove(node) ? layout.blockWidth : -Infinity;
+  };
+  const obstacles = [...nodes.values()].map((node) => ({ x: heads.get(node.id)?.x ?? 0, width: blockedWidth(node) }));
   const isFree = (/** @type {number} */ x) =>
     x - width / 2 >= canvas.margin &&
     x + width / 2 <= layout.width &&
-    blocked.every(({ id }) => Math.abs((heads.get(id)?.x ?? 0) - x) >= (width + layout.blockWidth) / 2);
+    obstacles.every((other) => Math.abs(other.x - x) >= (width + other.width) / 2);
 
   const places = areas.flatMap(({ left, right }) => [(left + right) / 2, left + width / 2, right - width / 2]);
   const x = places.find(isFree);

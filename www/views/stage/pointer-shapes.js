@@ -14,11 +14,7 @@ const TAG_PADDING = 0.3;
  * @param {{ x: number, y: number, width: number, height: number }} box with its upper left corner, in units
  * @returns {Shape[]}
  */
-export const drawPointerFrame = (box) => [
-  // A pale edge sets the line off from dark entries.
-  ['rect', { class: 'pointer-edge', ...box, rx: FRAME_CORNER }],
-  ['rect', { class: 'pointer-frame', ...box, rx: FRAME_CORNER }],
-];
+export const drawPointerFrame = (box) => [['rect', { class: 'pointer-frame', ...box, rx: FRAME_CORNER }]];
 
 /**
  * @param {string} text

@@ -65,6 +65,9 @@ export function textWidth(text, size) {
   return width * size;
 }
 
+/** Letters that are not bold take at most this share of that width. */
+export const REGULAR_WIDTH = 0.9;
+
 /**
  * The largest size up to `size` at which a text fits.
  *

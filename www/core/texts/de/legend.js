@@ -3,7 +3,7 @@
 
 /** @type {import('../phrases.js').Phrases} */
 export const legend = {
-  server: 'Server',
+  'picture: server': 'Server',
   preparing: 'bereitet vor',
   'The color stands for its term.': 'Die Farbe steht für seine Amtszeit.',
   'The color stands for its ballot.': 'Die Farbe steht für seinen Ballot.',
