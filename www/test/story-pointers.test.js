@@ -18,6 +18,7 @@ const EXCEPTIONS = {
   'gap: slot 2': 'The slot is a gap in every log.',
   'gap: slots 1, 2 and 3': ONLY_IN_MESSAGES,
   'install_snapshot: entry 2': IN_SNAPSHOT,
+  'log_repair: nextIndex': 'The picture shows the nextIndex of a log that is being repaired anyway.',
   'paxos_round: slot 1': ONLY_IN_MESSAGES,
   'task_snapshot: entry 3': IN_SNAPSHOT,
 };

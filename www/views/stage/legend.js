@@ -85,7 +85,8 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   }
   if (leader && hasLeader) {
     items.push({
-      name: say(pen, leader.name),
+      // The single server's role is an everyday word.
+      name: say(pen, sayWord(pen, leader.name)),
       meaning: say(pen, 'The crown marks the server that takes writes.'),
       parts: [{ classes: 'head crown', shapes: drawServer({ mark: 'crown' }, pen), y: 3 }],
     });
