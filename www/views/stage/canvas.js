@@ -41,6 +41,18 @@ function wallShare({ since, now, before }) {
 }
 
 /**
+ * The free width on each side of the columns, while they slide.
+ *
+ * @param {Layout} layout
+ * @param {Canvas['network']} network
+ */
+function marginOf(layout, network) {
+  const share = slideShare(network);
+  const margin = columnsLeft(layout, network.now.groups);
+  return share === 1 ? margin : mix(columnsLeft(layout, network.before.groups), margin, share);
+}
+
+/**
  * The centers of the heads, which slide to new places after the network has changed.
  *
  * @param {Layout} layout
@@ -49,12 +61,13 @@ function wallShare({ since, now, before }) {
 function placeHeads(layout, network) {
   const { now, before } = network;
   const share = slideShare(network);
+  const centers = columnCenters(layout, now.groups);
   // 0 at both ends of the slide, and close to 1 for most of the way.
   const duckShare = 1 - (2 * share - 1) ** 4;
-  const oldCenters = columnCenters(layout, before.groups);
+  const oldCenters = share === 1 ? centers : columnCenters(layout, before.groups);
   /** @type {Map<string, import('./curves.js').Point>} */
   const heads = new Map();
-  for (const [id, endX] of columnCenters(layout, now.groups)) {
+  for (const [id, endX] of centers) {
     // A new node comes in from the right.
     const startX = oldCenters.get(id) ?? layout.width + layout.columnWidth / 2;
     // A column that passes others ducks under their heads, so that the eye does not lose it.
@@ -97,7 +110,7 @@ export class Canvas {
     this.network = { since: isComplete ? Infinity : time - at, now, before };
     this.wallShare = wallShare(this.network);
     /** The free width on each side of the columns, in pixels. */
-    this.margin = mix(columnsLeft(layout, before.groups), columnsLeft(layout, now.groups), slideShare(this.network));
+    this.margin = marginOf(layout, this.network);
     /** The centers of the heads, by the ID of the node. */
     this.heads = placeHeads(layout, this.network);
     for (const [id, track] of animation.nodes) {

@@ -16,7 +16,7 @@ export function paintStores(canvas) {
   const strip = { width: canvas.units(layout.blockWidth), height: canvas.units(height), lines };
   const stripKey = JSON.stringify(strip);
   const reads = shownReads(canvas);
-  const recent = recentKeys(animation, time);
+  const recent = recentKeysNow(canvas);
 
   for (const node of canvas.nodes.values()) {
     const { id, isUp, isOutside } = node;
@@ -41,6 +41,23 @@ export function paintStores(canvas) {
       draw: () => drawStore(store, { important, changed }, strip, pen),
     });
   }
+}
+
+/**
+ * The last result for each scene, since it takes long to find and changes only when an entry is written.
+ *
+ * @type {WeakMap<object, { written: number, keys: string[] }>}
+ */
+const cache = new WeakMap();
+
+/** @param {Canvas} canvas */
+function recentKeysNow({ animation, time }) {
+  const written = animation.entries.filter(({ from }) => from <= time).length;
+  const cached = cache.get(animation);
+  if (cached?.written === written) return cached.keys;
+  const keys = recentKeys(animation, time);
+  cache.set(animation, { written, keys });
+  return keys;
 }
 
 /**
