@@ -26,7 +26,8 @@ const CLUSTERS = [
 ];
 
 /** Milliseconds between two pictures. This divides none of the stage's own times. */
-const FRAME_MS = IS_LONG ? 17 : 37;
+const FINE_FRAME_MS = 17;
+const FRAME_MS = IS_LONG ? FINE_FRAME_MS : 37;
 /** Words that come or go for less than this flicker. */
 const FLICKER_MS = 120;
 
@@ -110,7 +111,8 @@ function checkPicture({ marks }, where) {
 
 /** A scene on a stage, which draws as `Stage.draw` does. */
 class Screen {
-  constructor(frames, how, { size, language: { translate } }) {
+  constructor(frames, how, { size, language: { translate }, frameMs = FRAME_MS }) {
+    this.frameMs = frameMs;
     this.animation = animate(frames, {}, how);
     this.layout = layoutScene(frames, this.animation, ROOMS[size]);
     this.options = { epochWord: translate('term'), translate };
@@ -136,7 +138,7 @@ function checkMotion(screen, where, { from = 0, until = Infinity, ...options } =
   const { animation } = screen;
   const moments = [];
   let isEmpty = false;
-  for (let time = from; time < Math.min(until, animation.duration); time += FRAME_MS) {
+  for (let time = from; time < Math.min(until, animation.duration); time += screen.frameMs) {
     const clock = clockAt(animation, time);
     const staysEmpty = isEmpty && !animation.flights.some((flight) => flight.from <= clock && clock < flight.end);
     const messages = staysEmpty ? [] : checkPicture(screen.draw(time, options), { ...where, time });
@@ -250,11 +252,49 @@ function checkRun(scenes, run) {
 for (const [i, { name, text }] of shippedScenarios.entries()) {
   checkRun(record(text), { name, isStory: /^say /m.test(text), pick: seededPicker(i + 1) });
 }
-for (let seed = 1; seed <= RUNS; seed += 1) {
-  const cluster = CLUSTERS[seed % CLUSTERS.length];
-  const pick = seededPicker(seed);
-  const scenes = recordRandomly(`seed = ${seed}\nnum_clients = 3\n${cluster}`, pick);
-  checkRun(scenes, { name: `${cluster}, seed ${seed}`, pick });
+
+const randomRuns = new Map();
+function randomRun(seed) {
+  if (!randomRuns.has(seed)) {
+    const cluster = CLUSTERS[seed % CLUSTERS.length];
+    const pick = seededPicker(seed);
+    const scenes = recordRandomly(`seed = ${seed}\nnum_clients = 3\n${cluster}`, pick);
+    randomRuns.set(seed, { scenes, name: `${cluster}, seed ${seed}`, pick });
+  }
+  return randomRuns.get(seed);
+}
+for (let seed = 1; seed <= RUNS; seed += 1) checkRun(randomRun(seed).scenes, randomRun(seed));
+
+/** Scenes of random runs that a sample would miss. Each plays, or goes on to one `event`, or is paused at a time. */
+const RARE_SCENES = {
+  'words swerve around a client and toward a yes': { seed: 6, step: 23, size: 'laptop with a question' },
+  'a message gets room just before it rests as a chip': { seed: 3, step: 260, size: 'laptop' },
+  'a chip at rest outranks the words beside it': { seed: 8, step: 113, size: 'laptop' },
+  'a step takes the room of a message briefly': { seed: 1, step: 342, size: 'laptop', event: 16 },
+  'a step takes a spot in a full sky': { seed: 15, step: 344, size: 'figure on a laptop', event: 13 },
+  'a lost message falls past one without a spot': { seed: 9, step: 260, size: 'phone with a panel', pauseAt: 3264 },
+};
+
+/** One scene of a random run, with its messages where the scenes before have left them. */
+function findScene({ seed, step, size }) {
+  const setup = { ...SCREENS.find((each) => each.size === size), frameMs: FINE_FRAME_MS };
+  let carried;
+  for (const frames of randomRun(seed).scenes) {
+    const screen = new Screen(frames, { carried }, setup);
+    if (frames.at(-1).step === step) return { frames, screen, setup };
+    carried = sharesOf(screen.canvasAt(screen.animation.duration));
+  }
+  return assert.fail(`the run with seed ${seed} has changed: no scene ends at step ${step}`);
+}
+
+for (const [scene, { event, pauseAt, ...place }] of Object.entries(RARE_SCENES)) {
+  const { frames, screen, setup } = findScene(place);
+  const { events } = screen.animation;
+  const where = { scene, how: 'playing' };
+  measured.clear();
+  if (event) checkStep(frames, events[event - 1], events[event], setup, where);
+  else if (pauseAt) checkPause(screen, pauseAt, where);
+  else checkSigns(screen, checkMotion(screen, where), where);
 }
 
 for (const [name, found] of Object.entries(faults)) {
@@ -291,6 +331,30 @@ for (const setup of SCREENS) {
     assert.ok(shares.every(isMostlyReadable), `${shares}`);
   });
 }
+
+test('paused messages that overflow the sky keep clear of the key, the numbers of the rows and a tag', () => {
+  // The entry on its way to one follower, 32 times over, above short logs.
+  const frame = WRITE.find(({ messages }) => messages.some(({ kind }) => kind === 'entry'));
+  const entry = frame.messages.find(({ kind }) => kind === 'entry');
+  const crowd = Array.from({ length: 32 }, (_, i) => ({ ...entry, id: `${entry.id}${i}` }));
+  const kindsSeen = new Set();
+  const covered = [];
+  for (const setup of SCREENS) {
+    for (const index of [1, 2]) {
+      const pointers = [{ kind: 'copies', nodes: ['n5'], first: index, last: index }];
+      const screen = new Screen([{ ...frame, messages: crowd, pointers }], {}, setup);
+      const { marks } = screen.freeze(screen.animation.duration, { pausedMessages: new PausedMessages() });
+      const messages = marks.filter(({ key }) => key.startsWith('message ')).map(measure);
+      for (const words of marks.filter(({ key }) => /^(key|row|tag) /.test(key)).map(measure)) {
+        kindsSeen.add(words.key.split(' ')[0]);
+        if (messages.some((message) => covers(message, words, words.boxes)))
+          covered.push(`${setup.size}: ${words.key}`);
+      }
+    }
+  }
+  assert.deepEqual([...kindsSeen].sort(), ['key', 'row', 'tag']);
+  assert.deepEqual(covered, []);
+});
 
 test('the copies of a broadcast get their words as they move apart', () => {
   const screen = new Screen(WRITE, {}, SCREENS[0]);

@@ -79,12 +79,12 @@ function paintRowLabel(canvas, row, name) {
   const { layout, pen } = canvas;
   const { foot, u, minText: size } = layout;
   const gap = WORD_GAP * size * u;
-  const mark = { key: `label ${row}`, layer: /** @type {const} */ ('statuses') };
+  const key = `label ${row}`;
   if (foot.isWide) {
     const { text } = fit([name], size, canvas.units(canvas.margin - gap) / REGULAR_WIDTH, pen);
     const transform = canvas.at(canvas.margin - gap, middleOf(foot[row]));
     const draw = () => [textAt('label-word end', text, 0, BASELINE * size, size)];
-    canvas.add({ ...mark, transform, content: `${text} beside`, draw });
+    canvas.add({ key, layer: 'statuses', transform, content: `${text} beside`, draw });
     return;
   }
 
@@ -96,7 +96,8 @@ function paintRowLabel(canvas, row, name) {
   // Below few columns, the two labels must still keep apart.
   const fromEdge = Math.min(canvas.margin + (width * u) / 2, (layout.width - width * u) / 2 - gap);
   canvas.add({
-    ...mark,
+    key,
+    layer: 'statuses',
     transform: canvas.at(isAbove ? fromEdge : layout.width - fromEdge, middleOf(foot.labels)),
     content: text,
     draw: () => [
@@ -128,17 +129,40 @@ function keyItems({ animation, pen }, { committed, uncommitted }) {
  *
  * @param {Canvas} canvas
  * @param {KeyItem[]} items
+ * @returns {{ item: KeyItem, lines: string[], corner: import('./curves.js').Point }[]} from bottom to top
  */
-function paintKeyBeside(canvas, items) {
+function placeKeyBeside(canvas, items) {
   const { width, floor, u, minText: size } = canvas.layout;
   const gap = WORD_GAP * size * u;
   const room = canvas.units(canvas.margin - gap) - SAMPLE_INDENT * size;
   let y = floor;
-  for (const item of [...items].reverse()) {
+  return [...items].reverse().map((item) => {
     const lines = wrapText(item.text, size, room / REGULAR_WIDTH);
     y -= lines.length * LINE_HEIGHT * size * u + gap;
-    paintKeyItem(canvas, item, lines, { x: width - canvas.margin + gap, y });
-  }
+    return { item, lines, corner: { x: width - canvas.margin + gap, y } };
+  });
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {KeyItem[]} items
+ */
+function paintKeyBeside(canvas, items) {
+  for (const { item, lines, corner } of placeKeyBeside(canvas, items)) paintKeyItem(canvas, item, lines, corner);
+}
+
+/**
+ * The room that the key takes beside the logs, if it stands there.
+ *
+ * @param {Canvas} canvas
+ * @returns {import('./boxes.js').Box[]}
+ */
+export function keyBoxes(canvas) {
+  const { commitWords } = canvas.frame;
+  const { width, floor, foot } = canvas.layout;
+  if (!commitWords || !foot.isWide) return [];
+  const places = placeKeyBeside(canvas, keyItems(canvas, commitWords));
+  return places.map(({ corner: { x, y } }) => ({ x: width, y: floor, halfWidth: width - x, halfHeight: floor - y }));
 }
 
 /**

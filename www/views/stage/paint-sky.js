@@ -9,7 +9,7 @@ import { boxAround, touches } from './boxes.js';
 import { split } from './curves.js';
 import { hasAppeared, isInFlight, progressOf } from './flight-progress.js';
 import { goneAt, isFalling, motionOf, poseOf, shrink } from './message-poses.js';
-import { isSymbol } from './message-shapes.js';
+import { isSymbol, isYesOrNo } from './message-shapes.js';
 import { paintCuts, paintWalls } from './paint-barriers.js';
 import { paintClients } from './paint-clients.js';
 import { paintPath } from './paint-paths.js';
@@ -70,7 +70,10 @@ function paintPastPath(canvas, flight) {
 function paintMessages(canvas, flights, sky) {
   const motions = flights.flatMap((flight) => motionOf(canvas, flight) ?? []);
   const fixedWords = fixedWordBoxes(canvas);
-  const worded = giveWords(canvas, motions, fixedWords, sky);
+  const candidates = motions.filter((motion) => canHaveWords(canvas, motion, sky));
+  const others = motions.filter((motion) => !candidates.includes(motion));
+  const wordless = new Map(others.map((motion) => [motion, poseWithoutWords(canvas, motion, sky)]));
+  const worded = giveWords(canvas, candidates, fixedWords, wordless);
   const allWords = [...fixedWords, ...[...worded.values()].map(({ box }) => box)];
 
   /** @type {Box[]} */
@@ -78,8 +81,8 @@ function paintMessages(canvas, flights, sky) {
   for (const motion of motions) {
     const { flight, course, share, isSmall } = motion;
     const hasWords = worded.has(motion);
-    const isChip = !hasWords && (isSmall || sky.isBusy || !isSymbol(flight.message));
-    const pose = worded.get(motion) ?? poseOf(canvas, motion, { hasWords: false, size: isChip ? WORDLESS_SCALE : 1 });
+    const isChip = !hasWords && becomesChip(motion, sky);
+    const pose = worded.get(motion) ?? wordless.get(motion) ?? poseWithoutWords(canvas, motion, sky);
     const { box, ended, detour } = pose;
     const path = { share, opacity: 1 - ended, detour, blocked: course.blocked };
     if (!sky.isBusy) paintPath(canvas, flight.message.id, course.route, path);
@@ -97,18 +100,31 @@ function paintMessages(canvas, flights, sky) {
 }
 
 /**
+ * Whether a message is small while it has no words. A symbol has none to lose, and usually keeps its size.
+ *
+ * @type {(motion: Motion, sky: { isBusy: boolean }) => boolean}
+ */
+const becomesChip = ({ flight, isSmall }, sky) => isSmall || sky.isBusy || !isSymbol(flight.message);
+
+/** @type {(canvas: Canvas, motion: Motion, sky: { isBusy: boolean }) => Pose} */
+const poseWithoutWords = (canvas, motion, sky) =>
+  poseOf(canvas, motion, { hasWords: false, size: becomesChip(motion, sky) ? WORDLESS_SCALE : 1 });
+
+/**
  * Chooses the messages that show their words now.
  *
  * @param {Canvas} canvas
- * @param {Motion[]} motions
+ * @param {Motion[]} candidates
  * @param {Box[]} obstacles
- * @param {{ isBusy: boolean }} sky
+ * @param {Map<Motion, Pose>} wordless the other messages
  */
-function giveWords(canvas, motions, obstacles, sky) {
+function giveWords(canvas, candidates, obstacles, wordless) {
   /** @type {Map<Motion, Pose>} */
   const worded = new Map();
   const taken = [...obstacles];
-  const candidates = motions.filter((motion) => canHaveWords(canvas, motion, sky));
+  /** @type {(isWanted: (motion: Motion) => boolean) => Box[]} */
+  const boxesOf = (isWanted) => [...wordless].filter(([motion]) => isWanted(motion)).map(([, { box }]) => box);
+  const signs = boxesOf(({ flight, isSmall }) => isYesOrNo(flight.message) && !isSmall);
   // A frozen picture has a place for each message but those that are landing or falling, so these come last.
   const isEnding = (/** @type {Motion} */ { flight }) => !flight.isWaiting && canvas.time >= flight.end;
   const rank = (/** @type {Motion} */ motion) => Number(isEnding(motion)) + Number(isFalling(canvas, motion.flight));
@@ -116,7 +132,14 @@ function giveWords(canvas, motions, obstacles, sky) {
     const sizes = sizesWithWords(canvas, motion.flight);
     if (sizes.length === 0) continue;
     const full = poseOf(canvas, motion, { hasWords: true });
-    const size = sizes.find((each) => !touches(shrink(full, each).box, taken));
+    // A message that is lost must not hide one that the reader can still choose.
+    const givesWay = canvas.options.stays && isFalling(canvas, motion.flight);
+    const inTheWay = givesWay ? [...taken, ...boxesOf(({ flight }) => !isFalling(canvas, flight))] : taken;
+    const isFree = (/** @type {number} */ size, /** @type {Box[]} */ boxes) => !touches(shrink(full, size).box, boxes);
+    // It shrinks for a yes or a no too, but does not give up its words for one, which would flicker.
+    const size =
+      sizes.find((each) => isFree(each, inTheWay) && isFree(each, signs)) ??
+      sizes.find((each) => isFree(each, inTheWay));
     if (size === undefined) continue;
     const pose = shrink(full, size);
     taken.push(pose.box);

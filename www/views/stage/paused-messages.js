@@ -3,11 +3,16 @@
 // The routes lie too close together for that, so a spot can be off its route, and the path bends to reach it. Unlike
 // the rest of the picture, this has a memory: a message keeps its spot while the reader drops or delivers the others.
 
+import { clockAt } from './animation.js';
 import { courseOf, isLostAtBarrier, sideOf } from './barriers.js';
 import { boxAround, overlap } from './boxes.js';
+import { Canvas } from './canvas.js';
 import { bendThrough, between, overpass, pointAt, progress } from './curves.js';
 import { isInFlight, progressOf } from './flight-progress.js';
 import { rowY } from './layout.js';
+import { paintClients } from './paint-clients.js';
+import { keyBoxes } from './paint-foot.js';
+import { tagSize } from './pointer-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
 import { shapesOf } from './sky-shapes.js';
 import { BASELINE, round, say, smallSize, textAt, textWidth } from './text.js';
@@ -16,7 +21,6 @@ import { cutBoxes } from './wires.js';
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./barriers.js').Side} Side */
 /** @typedef {import('./boxes.js').Box} Box */
-/** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Curve} Curve */
 /** @typedef {import('./curves.js').Point} Point */
 /** @typedef {import('./text.js').Shape} Shape */
@@ -152,6 +156,29 @@ function columnBoxes({ layout, pen, heads, nodes }) {
 }
 
 /**
+ * The room that the words around the logs take: the key, the numbers of the rows, and the tag of a pointer.
+ *
+ * @param {Canvas} canvas
+ * @returns {Box[]}
+ */
+function boxesAroundLogs(canvas) {
+  const { layout, pen, frame, margin } = canvas;
+  const { u, width, floor, numbersWidth, topRow } = layout;
+  const numbers = {
+    x: margin - numbersWidth / 2,
+    y: floor,
+    halfWidth: numbersWidth / 2,
+    halfHeight: floor - rowY(layout, Math.ceil(topRow)),
+  };
+  // A tag stands on the row of its entry, above whichever columns leave it room.
+  const halfHeight = tagSize('', smallSize(pen) * u).height / 2;
+  const tags = (frame.pointers ?? [])
+    .filter(({ kind }) => kind === 'copies')
+    .map(({ first = 0 }) => ({ x: width, y: rowY(layout, first) - halfHeight, halfWidth: width - margin, halfHeight }));
+  return [...keyBoxes(canvas), numbers, ...tags];
+}
+
+/**
  * A message that needs a spot. `wanted` is where it stops on its route, and `span` is the width of that route.
  *
  * @typedef {{ id: string, box: Box, wanted: Point, span: number, side: Side, isBlocked: boolean }} Item
@@ -195,6 +222,19 @@ function detourOf({ heads, network }, { message }, route, place) {
 /** @type {(item: Item, spot: Point) => boolean} */
 const isOnItsSide = ({ box, side }, { x }) => side.left + box.halfWidth <= x && x + box.halfWidth <= side.right;
 
+/**
+ * The picture in which a motion comes to rest. Spots that are chosen for it need not change on the way there.
+ *
+ * @param {Canvas} canvas
+ */
+function canvasAtRest(canvas) {
+  const { animation, sceneLayout, options } = canvas;
+  if (options.stays) return canvas;
+  const atRest = new Canvas(animation, clockAt(animation, animation.duration), sceneLayout, options);
+  atRest.clientBoxes = paintClients(atRest);
+  return atRest;
+}
+
 export class PausedMessages {
   /** By the ID of the message. @type {Map<string, Point | undefined>} */
   #spots = new Map();
@@ -204,9 +244,10 @@ export class PausedMessages {
   /**
    * Gives a spot to each message that stands still, or will at the end of this motion.
    *
-   * @param {Canvas} canvas with its clients painted
+   * @param {Canvas} shown with its clients painted
    */
-  arrange(canvas) {
+  arrange(shown) {
+    const canvas = canvasAtRest(shown);
     const { animation, layout, heads, options } = canvas;
     const arrangement = `${layout.width} ${layout.height} ${layout.top} ${[...heads.values()].map(({ x }) => x)}`;
     if (arrangement !== this.#arrangement) this.#spots.clear();
@@ -223,8 +264,10 @@ export class PausedMessages {
 
     // More fit without the gaps between them, packed from left to right. Those that can arrive come first.
     for (const { id } of items) this.#spots.delete(id);
-    items.sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.wanted.x - b.wanted.x);
-    this.#place(canvas, items, { x: 0, y: layout.top });
+    const packed = [...items].sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.wanted.x - b.wanted.x);
+    this.#place(canvas, packed, { x: 0, y: layout.top });
+    // A narrow message may still fit into a gap, and must not wait for the next picture to find it.
+    this.#place(canvas, items);
   }
 
   /**
@@ -246,7 +289,7 @@ export class PausedMessages {
     }
 
     let fitsInSky = true;
-    const columns = columnBoxes(canvas);
+    const columns = [...columnBoxes(canvas), ...boxesAroundLogs(canvas)];
     const areFew = items.filter(({ isBlocked }) => !isBlocked).length <= MAX_OVER_LOGS;
     // A search that fails is the slowest, so it is not repeated on a side that is full.
     const fullSides = new Set();

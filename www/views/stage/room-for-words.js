@@ -125,6 +125,8 @@ function findRoom(first, last) {
   const { animation, time, layout } = canvas;
   const inSight = animation.flights.filter((flight) => hasAppeared(last.canvas, flight) && time < goneAt(flight));
   const sky = { isBusy: isBusy(animation, inSight) };
+  // Before and after the scene, the older of two messages keeps its words, as in the picture that stands still there.
+  const isAtRest = time === last.canvas.time;
 
   /** @type {Move[]} */
   const taken = [];
@@ -136,16 +138,18 @@ function findRoom(first, last) {
     if (!before || !after) continue;
     const move = { from: before.box, to: after.box };
     const { motion } = after;
-    if (canHaveWords(canvas, before.motion, sky) && canHaveWords(canvas, motion, sky))
-      candidates.push({ motion, move });
+    const canKeepWords = canHaveWords(canvas, before.motion, sky) && canHaveWords(last.canvas, motion, sky);
+    const isLarge = !(before.motion.isSmall && motion.isSmall);
+    if (canKeepWords) candidates.push({ motion, move });
     // A yes or a no cannot shrink to make room, and the reader is counting them.
-    else if (isYesOrNo(flight.message) && !(before.motion.isSmall && motion.isSmall)) taken.push(move);
+    else if (isYesOrNo(flight.message) && isLarge && !isAtRest) taken.push(move);
   }
 
   const compare = byPrecedence(canvas, inSight);
+  if (!isAtRest) candidates.sort((a, b) => compare(a.motion, b.motion));
   /** @type {Set<Flight>} */
   const withRoom = new Set();
-  for (const { motion, move } of candidates.sort((a, b) => compare(a.motion, b.motion))) {
+  for (const { motion, move } of candidates) {
     const meets = (/** @type {Move} */ other) => collide(other, move, MARGIN * layout.u);
     if (touches(move.from, first.fixedWords) || touches(move.to, last.fixedWords) || taken.some(meets)) continue;
     // On its route, a message steers around clients and names. To and from its spot, it goes straight.
@@ -188,6 +192,15 @@ class Slices {
   }
 
   /**
+   * When a slice begins. The first one of the scene is number 0.
+   *
+   * @param {number} slice
+   */
+  #startOf(slice) {
+    return this.#canvas.animation.origin + slice * this.#length;
+  }
+
+  /**
    * Before and after the scene, the sky stands still.
    *
    * @param {number} slice that begins then
@@ -196,7 +209,7 @@ class Slices {
     let moment = this.#moments.get(slice);
     if (!moment) {
       const { animation, sceneLayout, options } = this.#canvas;
-      const time = Math.max(animation.origin, Math.min(slice * this.#length, clockAt(animation, animation.duration)));
+      const time = Math.max(animation.origin, Math.min(this.#startOf(slice), clockAt(animation, animation.duration)));
       moment = new Moment(new Canvas(animation, time, sceneLayout, options));
       this.#moments.set(slice, moment);
     }
@@ -224,11 +237,10 @@ class Slices {
    */
   #allowsWords(flight, slice) {
     if (!this.#hasRoom(flight, slice)) return false;
-    const firstSlice = Math.floor(this.#canvas.animation.origin / this.#length);
     for (let earlier = slice - 1; earlier > slice - this.#steady; earlier--) {
       if (this.#hasRoom(flight, earlier)) continue;
       // A message may have rested with its words before the scene.
-      const hadRoom = (flight.isResumed && earlier === firstSlice) || this.#hasRoom(flight, earlier - 1);
+      const hadRoom = (flight.isResumed && earlier === 0) || this.#hasRoom(flight, earlier - 1);
       if (hadRoom) return false;
     }
     return true;
@@ -242,14 +254,14 @@ class Slices {
    * @returns {{ from: number, until: number } | undefined} undefined if it is a chip then
    */
   spanWithWords(flight, time) {
-    const now = Math.floor(time / this.#length);
+    const now = Math.floor((time - this.#startOf(0)) / this.#length);
     if (!this.#allowsWords(flight, now)) return undefined;
     let first = now;
     while (now - first + 1 < this.#steady && this.#allowsWords(flight, first - 1)) first -= 1;
     let last = now;
     while (last - now + 1 < this.#steady && this.#allowsWords(flight, last + 1)) last += 1;
     if (last - first + 1 < this.#steady) return undefined;
-    return { from: first * this.#length, until: (last + 1) * this.#length };
+    return { from: this.#startOf(first), until: this.#startOf(last + 1) };
   }
 }
 
