@@ -67,6 +67,13 @@ export function canHaveWords(canvas, { flight, isSmall }, sky) {
   return !sky.isBusy && (!isSmall || isOnItsWay) && !isSymbol(flight.message);
 }
 
+/**
+ * When the picture last stood still: before the scene, or while it was frozen.
+ *
+ * @param {Canvas} canvas
+ */
+const motionStart = ({ animation, options }) => options.frozenAt ?? animation.origin;
+
 /** The sky at the border between two slices. */
 class Moment {
   /** @type {Map<Flight, { motion: Motion, box: Box } | undefined>} */
@@ -125,7 +132,7 @@ function findRoom(first, last) {
   const { animation, time, layout } = canvas;
   const inSight = animation.flights.filter((flight) => hasAppeared(last.canvas, flight) && time < goneAt(flight));
   const sky = { isBusy: isBusy(animation, inSight) };
-  // Before and after the scene, the older of two messages keeps its words, as in the picture that stands still there.
+  // Before and after the motion, the older of two messages keeps its words, as in the picture that stands still there.
   const isAtRest = time === last.canvas.time;
 
   /** @type {Move[]} */
@@ -192,16 +199,16 @@ class Slices {
   }
 
   /**
-   * When a slice begins. The first one of the scene is number 0.
+   * When a slice begins. The first one in which anything moves is number 0.
    *
    * @param {number} slice
    */
   #startOf(slice) {
-    return this.#canvas.animation.origin + slice * this.#length;
+    return motionStart(this.#canvas) + slice * this.#length;
   }
 
   /**
-   * Before and after the scene, the sky stands still.
+   * Before and after the motion, the sky stands still.
    *
    * @param {number} slice that begins then
    */
@@ -209,7 +216,7 @@ class Slices {
     let moment = this.#moments.get(slice);
     if (!moment) {
       const { animation, sceneLayout, options } = this.#canvas;
-      const time = Math.max(animation.origin, Math.min(this.#startOf(slice), clockAt(animation, animation.duration)));
+      const time = Math.min(this.#startOf(Math.max(0, slice)), clockAt(animation, animation.duration));
       moment = new Moment(new Canvas(animation, time, sceneLayout, options));
       this.#moments.set(slice, moment);
     }
@@ -239,8 +246,9 @@ class Slices {
     if (!this.#hasRoom(flight, slice)) return false;
     for (let earlier = slice - 1; earlier > slice - this.#steady; earlier--) {
       if (this.#hasRoom(flight, earlier)) continue;
-      // A message may have rested with its words before the scene.
-      const hadRoom = (flight.isResumed && earlier === 0) || this.#hasRoom(flight, earlier - 1);
+      // A message may have stood still with its words before the motion.
+      const stoodStill = flight.isResumed || this.#canvas.options.frozenAt !== undefined;
+      const hadRoom = (stoodStill && earlier === 0) || this.#hasRoom(flight, earlier - 1);
       if (hadRoom) return false;
     }
     return true;
@@ -287,7 +295,7 @@ function slicesOf(canvas) {
 export function sizesWithWords(canvas, flight) {
   const { animation, time, options } = canvas;
   // Nothing flickers in a picture that stands still.
-  const isAtRest = time <= animation.origin || time >= clockAt(animation, animation.duration);
+  const isAtRest = time <= motionStart(canvas) || time >= clockAt(animation, animation.duration);
   if (isAtRest || options.stays || options.isStill) return [1];
 
   const span = slicesOf(canvas).spanWithWords(flight, time);
