@@ -273,6 +273,7 @@ const RARE_SCENES = {
   'a step takes the room of a message briefly': { seed: 1, step: 342, size: 'laptop', event: 16 },
   'a step takes a spot in a full sky': { seed: 15, step: 344, size: 'figure on a laptop', event: 13 },
   'a lost message falls past one without a spot': { seed: 9, step: 260, size: 'phone with a panel', pauseAt: 3264 },
+  'a pause ends while a lost message has no room': { seed: 7, step: 87, size: 'figure on a laptop', pauseAt: 1037 },
 };
 
 /** One scene of a random run, with its messages where the scenes before have left them. */

@@ -14,7 +14,7 @@ import { paintCuts, paintWalls } from './paint-barriers.js';
 import { paintClients } from './paint-clients.js';
 import { paintPath } from './paint-paths.js';
 import { WORDLESS_SCALE } from './resting-places.js';
-import { canHaveWords, isBusy, sizesWithWords } from './room-for-words.js';
+import { byEnding, canHaveWords, isBusy, sizesWithWords } from './room-for-words.js';
 import { fixedWordBoxes } from './sky-obstacles.js';
 import { round } from './text.js';
 
@@ -125,10 +125,7 @@ function giveWords(canvas, candidates, obstacles, wordless) {
   /** @type {(isWanted: (motion: Motion) => boolean) => Box[]} */
   const boxesOf = (isWanted) => [...wordless].filter(([motion]) => isWanted(motion)).map(([, { box }]) => box);
   const signs = boxesOf(({ flight, isSmall }) => isYesOrNo(flight.message) && !isSmall);
-  // A frozen picture has a place for each message but those that are landing or falling, so these come last.
-  const isEnding = (/** @type {Motion} */ { flight }) => !flight.isWaiting && canvas.time >= flight.end;
-  const rank = (/** @type {Motion} */ motion) => Number(isEnding(motion)) + Number(isFalling(canvas, motion.flight));
-  for (const motion of candidates.sort((a, b) => rank(a) - rank(b))) {
+  for (const motion of candidates.sort(byEnding(canvas))) {
     const sizes = sizesWithWords(canvas, motion.flight);
     if (sizes.length === 0) continue;
     const full = poseOf(canvas, motion, { hasWords: true });

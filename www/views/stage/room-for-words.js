@@ -9,7 +9,7 @@ import { collide, touches } from './boxes.js';
 import { Canvas } from './canvas.js';
 import { clamp, mix } from './curves.js';
 import { hasAppeared } from './flight-progress.js';
-import { goneAt, motionOf, poseOf } from './message-poses.js';
+import { goneAt, isFalling, motionOf, poseOf } from './message-poses.js';
 import { isSymbol, isYesOrNo } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
 import { fixedWordBoxes } from './sky-obstacles.js';
@@ -101,9 +101,22 @@ class Moment {
 }
 
 /**
- * The order in which messages get room. Newer ones come first, since the others have been read. Of copies that left
- * together, the one with the longest way comes first, since it gets clear of the others soonest. A message that rests
- * throughout is not what the scene is about, but on a paused stage the reader is choosing among those.
+ * The order in which a single picture gives out room. A frozen one has a place for each message but those that are
+ * landing or falling, so these come last.
+ *
+ * @param {Canvas} canvas
+ * @returns {(a: Motion, b: Motion) => number}
+ */
+export function byEnding(canvas) {
+  const rank = (/** @type {Motion} */ { flight }) =>
+    Number(!flight.isWaiting && canvas.time >= flight.end) + Number(isFalling(canvas, flight));
+  return (a, b) => rank(a) - rank(b);
+}
+
+/**
+ * The order in which moving messages get room. Newer ones come first, since the others have been read. Of copies that
+ * left together, the one with the longest way comes first, since it gets clear of the others soonest. A message that
+ * rests throughout is not what the scene is about, but on a paused stage the reader is choosing among those.
  *
  * @param {Canvas} canvas
  * @param {Flight[]} inSight
@@ -132,7 +145,7 @@ function findRoom(first, last) {
   const { animation, time, layout } = canvas;
   const inSight = animation.flights.filter((flight) => hasAppeared(last.canvas, flight) && time < goneAt(flight));
   const sky = { isBusy: isBusy(animation, inSight) };
-  // Before and after the motion, the older of two messages keeps its words, as in the picture that stands still there.
+  // Before and after the motion, the room goes to the same messages as in the picture that stands still there.
   const isAtRest = time === last.canvas.time;
 
   /** @type {Move[]} */
@@ -152,11 +165,10 @@ function findRoom(first, last) {
     else if (isYesOrNo(flight.message) && isLarge && !isAtRest) taken.push(move);
   }
 
-  const compare = byPrecedence(canvas, inSight);
-  if (!isAtRest) candidates.sort((a, b) => compare(a.motion, b.motion));
+  const compare = isAtRest ? byEnding(canvas) : byPrecedence(canvas, inSight);
   /** @type {Set<Flight>} */
   const withRoom = new Set();
-  for (const { motion, move } of candidates) {
+  for (const { motion, move } of candidates.sort((a, b) => compare(a.motion, b.motion))) {
     const meets = (/** @type {Move} */ other) => collide(other, move, MARGIN * layout.u);
     if (touches(move.from, first.fixedWords) || touches(move.to, last.fixedWords) || taken.some(meets)) continue;
     // On its route, a message steers around clients and names. To and from its spot, it goes straight.
