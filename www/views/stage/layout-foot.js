@@ -49,7 +49,12 @@ export function layoutFoot(content, { bottom, isWide, u, blockWidth }, pen) {
   const hasStores = stores.length > 0;
   const line = TEXT_LINE * pen.min * u;
   const margin = hasStores ? STORE_MARGIN * u : 0;
-  const lines = Math.max(0, ...stores.map((store) => linesForStore(store, blockWidth / u, maxStoreLines, pen)));
+  let lines = 0;
+  // A scene has a store for each node in each frame, and none needs more than the limit.
+  for (const store of stores) {
+    lines = Math.max(lines, linesForStore(store, blockWidth / u, maxStoreLines, pen));
+    if (lines === maxStoreLines) break;
+  }
 
   let y = bottom - STORE_MARGIN * u;
   const stack = (/** @type {number} */ height, marginBelow = 0) => {

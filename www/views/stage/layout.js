@@ -109,6 +109,8 @@ const LONG_LOG_ROW = 4.8;
 // Widths in units.
 /** Where columns would be narrower than this, the unit shrinks instead. */
 const MIN_COLUMN = 16.4;
+/** The words move below the columns before the heads get so close that no message has room between them. */
+const MIN_COLUMN_BESIDE_WORDS = 18.5;
 const MAX_COLUMN = 43;
 export const HEAD_RADIUS = 7.4;
 /** From a head to the edge of its column. The ring of its timer lies in between. */
@@ -236,7 +238,8 @@ function marginForWords(input, unit) {
   const size = legibleSize(input, unit);
   const margin = Math.max(WORD_MARGIN * unit, SIDE_WORDS * size);
   const minColumn = hasConfigurations(input) ? MIN_WIDE_COLUMN_WITH_CONFIGURATIONS : MIN_WIDE_COLUMN;
-  return (width - 2 * margin) / nodes >= minColumn * size ? margin : 0;
+  const columnWidth = (width - 2 * margin) / nodes;
+  return columnWidth >= Math.max(minColumn * size, MIN_COLUMN_BESIDE_WORDS * unit) ? margin : 0;
 }
 
 /**
