@@ -57,10 +57,12 @@ for (const source of ['scenario="figure_8_overwritten"', 'src="/scenarios/figure
     await expect(sentence(page)).toContainText('Is y=2 committed now?');
     await expect(table).not.toContainText('committed');
     await expect(figure(page)).not.toHaveAttribute('data-leak');
+    // The choices have white text.
+    await expect(figure(page).locator('.stage-controls')).toHaveCSS('background-color', 'rgb(26, 31, 39)');
     await press('No');
     await press('Check');
     await expect(committed).toHaveCount(5);
-    await expect(table).toContainText('y=2, term 2, not committed');
+    await expect(table).toContainText('y=2, term 2, uncommitted');
 
     // The next scene has a question about the future, whose answer plays with its verdicts.
     await figure(page).evaluate((element) => element.step(2));

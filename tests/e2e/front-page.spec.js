@@ -176,7 +176,7 @@ for (const [name, viewport, hasTouch] of [
       await arrive();
       await waitFrames(page, 2);
       const live = await readBoxes(page, '.stage-figure');
-      expect([recorded.length, live.length]).toEqual([21 * 8, 21 * 8]);
+      expect([recorded.length, live.length]).toEqual([23 * 8, 23 * 8]);
       expect(Math.max(...live.map((value, i) => Math.abs(value - recorded[i])))).toBeLessThan(2);
       const shifts = await page.evaluate(() => {
         const observer = new PerformanceObserver(() => {});
