@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use crate::playground::Playground;
 use crate::playground::view::ViolationCard;
-use crate::scenario::{self, Failure, Line, Scenario};
+use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 use clap::Args;
@@ -107,11 +107,13 @@ impl Run {
             step_logs.record_step(cluster)
         });
         let mut next_line = run.next_line_index();
+        let mut is_missing_target = false;
         // With another seed, a story need not have what its author has pointed at.
         if self.seed.is_none()
             && matches!(result, Ok(Ok(())))
             && let Some(missing) = run.pointers_since(0).missing
         {
+            is_missing_target = true;
             next_line = missing.line;
             result = Ok(Err(missing.failure));
         }
@@ -136,11 +138,16 @@ impl Run {
 
         let Err(failure) = result? else { return Ok(ExitCode::SUCCESS) };
         self.print_failure(&failure, &cluster, failed_line(&self.file, &scenario, next_line, &failure));
+        // `--seed` would leave out a pointer without a target, so it cannot repeat that failure.
+        if is_missing_target {
+            return Ok(ExitCode::from(1));
+        }
+        self.print_how_to_repeat(&cluster);
+
         // The advice plays the file as it is, so it would say nothing about a run with another seed or length.
         let is_file_unchanged = self.seed.is_none() && self.span.is_none();
         let is_script_failure = !matches!(failure, Failure::Broken { .. });
-        let is_missing_target = scenario.script.get(next_line).is_some_and(Line::is_point);
-        if is_script_failure && is_file_unchanged && !is_missing_target {
+        if is_script_failure && is_file_unchanged {
             advise_earlier_rules(&self.file, &scenario);
         }
         Ok(ExitCode::from(1))
@@ -180,6 +187,9 @@ impl Run {
                 output::report(Failure::Broken { invariant: invariant.to_string(), text, at });
             }
         }
+    }
+
+    fn print_how_to_repeat(&self, cluster: &Playground) {
         let seed = cluster.settings().seed;
         let step = cluster.steps();
         let span = self.span.as_ref().map(|span| format!(" --for {}", quoted(span))).unwrap_or_default();

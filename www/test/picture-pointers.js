@@ -45,7 +45,9 @@ function findFramed(picture) {
 function holdersOf(view, { nodes: [owner], first }) {
   const slotOf = ({ node }) => node.slots.find(({ index }) => index === first);
   const { digest, committed } = slotOf(cardOf(view, owner));
-  return view.nodes.filter((card) => slotOf(card)?.digest === digest || (committed && card.node.first_slot > first));
+  const isAcceptor = ({ node }) => node.role === 'acceptor';
+  const peers = isAcceptor(cardOf(view, owner)) ? view.nodes.filter(isAcceptor) : view.nodes;
+  return peers.filter((card) => slotOf(card)?.digest === digest || (committed && card.node.first_slot > first));
 }
 
 function expectedFrames({ picture, view }, pointer) {
@@ -93,6 +95,6 @@ export function checkPointer(moment, pointer) {
 
   const tag = picture.find('tag', 'copies');
   if (!tag && !(isRoomy && framed.length > 0)) return;
-  const [, index = first, count] = /^(?:entry (\d+) is )?on (\d+) of \d+ servers$/.exec(tag && textsOf(tag)[0]) ?? [];
+  const [, index = first, count] = /^(?:entry (\d+) is )?on (\d+) of \d+ \w+$/.exec(tag && textsOf(tag)[0]) ?? [];
   same('tag', 'the entry and its copies', [Number(index), Number(count)], [first, holdersOf(view, pointer).length]);
 }

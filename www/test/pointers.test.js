@@ -48,11 +48,13 @@ test('a pointer shows from its line until its scene ends, live and in a recordin
 });
 
 test('a link to the end of a scene has its pointers, and tidying keeps the lines', async () => {
-  const { session, scenes } = await open(wasm.tidy_scenario(STORY));
-  await scenes.next();
-  const shared = await open(session.script());
-  assert.equal(await shared.scenes.catchUp(), undefined);
-  assert.deepEqual(pointersOf(shared.scenes.current).at(-1), [SERVER, ENTRIES]);
+  for (const story of [STORY, STORY.replace('settle', 'when same kv\nwhen commit n2 = 1\nwhen commit n3 = 1')]) {
+    const { session, scenes } = await open(wasm.tidy_scenario(story));
+    await scenes.next();
+    const shared = await open(session.script());
+    assert.equal(await shared.scenes.catchUp(), undefined);
+    assert.deepEqual(pointersOf(shared.scenes.current).at(-1), [SERVER, ENTRIES]);
+  }
 });
 
 test('a missing target is an error for the author, and the story goes on', async () => {

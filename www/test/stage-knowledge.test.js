@@ -41,6 +41,9 @@ test('the picture and the table have the same facts, and a pending question hide
   for (const [frames, inPicture, inTable] of [
     [repair, /commitIndex n2: +0,of 3/, /\| 0, although its log is committed up to entry 3 \|/],
     [repair, /why behind/, /although/],
+    [repair, /^frame 0/m, /points at entry 1 on n1, n3\./],
+    [record(textOf('figure_8_overwritten'))[8], /on 3 of 5 servers/, /entry 2, on 3 of 5 servers: n1, n2, n3\./],
+    [record(textOf('commit_index'))[1], /matchIndex 3/, /n1’s matchIndex: 3 for n2, 0 for n3/],
     [repair, /store n1: store w=6,x=1,y=4/, /\| w=6, x=1, y=4$/m],
     [repair, /nextIndex 2/, /n1’s nextIndex for it is 2/],
     [repair, /^next n1 n3/m, /nextIndex/],

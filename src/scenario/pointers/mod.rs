@@ -11,7 +11,7 @@ use crate::playground::timeline::PlayedLine;
 use crate::playground::view::{NodeCard, WINDOW};
 use crate::scenario::condition::node_card;
 use crate::scenario::point_line::{PointLine, PointerKind};
-use crate::scenario::{Failure, Line, Run, ScriptAction};
+use crate::scenario::{Failure, Line, Run, ScriptAction, Wait};
 use crate::types::{NodeId, NodeSet};
 
 /// What a scene points at.
@@ -101,8 +101,12 @@ impl Run {
 
 /// Whether a line can stand between the last step of a scene and the next `say`.
 fn closes_scene(line: &Line) -> bool {
-    let is_still = matches!(line.action, Some(ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Expect(_)));
-    is_still && line.wait.is_none()
+    match (&line.wait, &line.action) {
+        (None, Some(ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Expect(_))) => true,
+        // The last step has made the condition true, but the run has yet to notice.
+        (Some(Wait::For(_)), None) => true,
+        _ => false,
+    }
 }
 
 impl PointLine {
@@ -130,7 +134,9 @@ impl Pointer {
                     return Err(format!("{node} has no store: name a node that has one"));
                 }
                 PointerKind::CommitIndex if !view.details[node.index()].tracks_commits => {
-                    return Err(format!("{node} keeps no commitIndex: point at its entries or its store instead"));
+                    return Err(format!(
+                        "{node} keeps no commitIndex: point at something else, such as `server {node}`"
+                    ));
                 }
                 PointerKind::NextIndex | PointerKind::MatchIndex => check_leader(card)?,
                 PointerKind::Servers | PointerKind::Stores | PointerKind::CommitIndex => {}

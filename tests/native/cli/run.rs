@@ -323,6 +323,7 @@ fn run_reports_a_pointer_without_a_target_unless_the_seed_is_another() {
     let error = stderr(&run_with_status(1, &["run", &file]));
     let place = format!("the script stopped at {file}:4");
     assert_contains(&error, &["`point entry 1 on n2` failed: n2 has no entry 1 (its log is empty)", &place]);
+    assert!(!error.contains("--seed"), "{error}");
     run_with_status(0, &["run", &file, "--seed", "2"]);
 }
 

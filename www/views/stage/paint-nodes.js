@@ -165,8 +165,8 @@ function paintConfiguration(canvas, head, node) {
  * @param {FrameNode} node
  */
 function countTextWidth({ frame, heads, nodes, layout: { columnWidth, blockWidth, width } }, { x }, { id }) {
-  // The text must not cross the frame around its own column, nor that around a neighbor.
-  if (frame.pointers?.some(({ kind }) => kind === 'servers')) return blockWidth;
+  // The text must not cross the frame around a server, nor one above a neighbor's log.
+  if (frame.pointers?.some(({ kind }) => kind === 'servers' || kind === 'nextIndex')) return blockWidth;
 
   const limits = [WIDE_COUNT_SHARE * columnWidth, 2 * x, 2 * (width - x)];
   for (const other of nodes.values()) {

@@ -46,7 +46,7 @@ export function paintPointers(canvas) {
 
     if (!copies || areas.length === 0 || hasTag) continue;
     hasTag = true;
-    const tally = { text: `on ${copies.holders.length} of ${copies.total} servers`, opacity };
+    const tally = { text: copies.tally, opacity };
     hasTagBelow = !paintTagAbove(canvas, areas, tally) && paintTagBelow(canvas, pointer, tally);
   }
   return hasTagBelow;

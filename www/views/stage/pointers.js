@@ -21,7 +21,7 @@ const isSamePointer = (a, b) =>
 export const hasPointer = ({ pointers = [] }, pointer) => pointers.some((each) => isSamePointer(each, pointer));
 
 /**
- * The nodes that hold a copy of an entry, and the number of those that could.
+ * The nodes that hold a copy of an entry, and their number in English: `on 3 of 5 servers`.
  *
  * @param {FramePointer} pointer of the kind `copies`
  * @param {Frame} origin the first frame with this pointer. It says which entry is meant, even if that is replaced later.
@@ -29,14 +29,22 @@ export const hasPointer = ({ pointers = [] }, pointer) => pointers.some((each) =
  */
 export function findCopies({ nodes: [owner], first: index = 0 }, origin, nodes) {
   const entryOf = (/** @type {FrameNode | undefined} */ node) => node?.entries.find((each) => each.index === index);
-  const entry = entryOf(origin.nodes.find(({ id }) => id === owner));
+  const source = origin.nodes.find(({ id }) => id === owner);
+  const entry = entryOf(source);
   const isCopy = (/** @type {Entry | undefined} */ other) => entry !== undefined && other?.digest === entry.digest;
   const isCommitted = entry?.isCommitted || nodes.map(entryOf).some((other) => isCopy(other) && other?.isCommitted);
   // A snapshot holds every committed entry that it has replaced.
   const holds = (/** @type {FrameNode} */ node) => isCopy(entryOf(node)) || (isCommitted && index < node.first);
 
-  const candidates = nodes.filter((node) => !node.isOutside || holds(node));
-  return { holders: candidates.filter(holds).map(({ id }) => id), total: candidates.length };
+  // In Paxos, only the copies of acceptors make a majority.
+  const isAcceptor = (/** @type {FrameNode | undefined} */ node) => node?.role === 'acceptor';
+  const peers = isAcceptor(source) ? nodes.filter(isAcceptor) : nodes;
+  const candidates = peers.filter((node) => !node.isOutside || holds(node));
+  const holders = candidates.filter(holds).map(({ id }) => id);
+  return {
+    holders,
+    tally: `on ${holders.length} of ${candidates.length} ${isAcceptor(source) ? 'acceptors' : 'servers'}`,
+  };
 }
 
 /**

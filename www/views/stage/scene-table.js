@@ -127,7 +127,7 @@ class Describer {
     const { pointing } = this.words;
     const namesOf = (/** @type {string[]} */ ids) =>
       ids.map((id) => nodes.find((node) => node.id === id)?.name ?? id).join(', ');
-    return pointers.map((pointer) => {
+    return pointers.flatMap((pointer) => {
       const { kind, first = 0, last = first, indexes = {} } = pointer;
       const names = namesOf(pointer.nodes);
       switch (kind) {
@@ -135,8 +135,8 @@ class Describer {
           return pointing.entries(first, last, names);
         case 'copies': {
           const origin = frames.find((frame) => hasPointer(frame, pointer)) ?? frames[0];
-          const { holders, total } = findCopies(pointer, origin, nodes);
-          return pointing.copies(first, holders.length, total, namesOf(holders));
+          const { holders, tally } = findCopies(pointer, origin, nodes);
+          return holders.length > 0 ? pointing.copies(first, this.#translate(tally), namesOf(holders)) : [];
         }
         case 'servers':
           return pointing.servers(names);
@@ -145,7 +145,8 @@ class Describer {
         case 'commitIndex':
           return pointing.commitIndex(this.commitHeading, names);
         default:
-          return pointing.indexes(kind, names, Object.entries(indexes));
+          // A leader can lose its office after the scene has pointed at it.
+          return Object.keys(indexes).length > 0 ? pointing.indexes(kind, names, Object.entries(indexes)) : [];
       }
     });
   }

@@ -130,16 +130,20 @@ function chooseLines(store, importantKeys, strip, pen) {
   const important = importantKeys.flatMap((key) => pairs.find((pair) => pair.key === key) ?? []);
   const ranked = [...new Set([...important, ...pairs])];
   const aboveNote = { ...strip, lines: strip.lines - 1 };
+  /** @type {Pair[]} */
+  const chosen = [];
   let best;
-  for (let count = 1; count <= ranked.length; count++) {
-    const chosen = ranked.slice(0, count);
+  for (const next of ranked) {
+    // One long key must not keep the others out.
+    if (!fitPair(next, strip.width - WORD_GAP * size, size)) continue;
+    chosen.push(next);
     const lines = wrap(
       pairs.filter((pair) => chosen.includes(pair)),
       aboveNote,
       size,
     );
     if (!lines) break;
-    best = { lines, omitted: store.size - count };
+    best = { lines, omitted: store.size - chosen.length };
   }
   if (!best) return undefined;
 

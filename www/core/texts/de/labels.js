@@ -57,6 +57,8 @@ export const labels = {
   '# more keys': 'noch # Schlüssel',
   '# more': 'noch #',
   'on # of # servers': 'auf # von # Servern',
+  'on # of # acceptors': 'auf # von # Acceptors',
+  'entry # is on # of # acceptors': 'Eintrag # liegt auf # von # Acceptors',
   'entry # is on # of # servers': 'Eintrag # liegt auf # von # Servern',
   'A server applies an entry to its store only after it learns that the entry is …':
     'Ein Server führt einen Eintrag erst in seinem Speicher aus, wenn er weiß, dass dieser … ist',

@@ -54,8 +54,7 @@ export const texts = {
   pointing: {
     entries: (first, last, names) =>
       `Die Szene zeigt auf ${first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`} bei ${names}.`,
-    copies: (index, count, total, names) =>
-      `Die Szene zeigt auf die Kopien von Eintrag ${index}, auf ${count} von ${total} Servern${names && `: ${names}`}.`,
+    copies: (index, tally, names) => `Die Szene zeigt auf die Kopien von Eintrag ${index}, ${tally}: ${names}.`,
     servers: (names) => `Die Szene zeigt auf ${names}.`,
     stores: (names) => `Die Szene zeigt auf den Speicher von ${names}.`,
     commitIndex: (word, names) => `Die Szene zeigt auf den Wert „${word}“ von ${names}.`,

@@ -63,9 +63,8 @@ export const texts = {
     /** @type {(first: number, last: number, names: string) => string} */
     entries: (first, last, names) =>
       `The scene points at ${first === last ? `entry ${first}` : `entries ${first} to ${last}`} on ${names}.`,
-    /** @type {(index: number, count: number, total: number, names: string) => string} */
-    copies: (index, count, total, names) =>
-      `The scene points at the copies of entry ${index}, on ${count} of ${total} servers${names && `: ${names}`}.`,
+    /** @type {(index: number, tally: string, names: string) => string} */
+    copies: (index, tally, names) => `The scene points at the copies of entry ${index}, ${tally}: ${names}.`,
     servers: (/** @type {string} */ names) => `The scene points at ${names}.`,
     stores: (/** @type {string} */ names) => `The scene points at the store of ${names}.`,
     /** @type {(word: string, names: string) => string} */
