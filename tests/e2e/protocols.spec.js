@@ -53,7 +53,7 @@ test('a page that cannot load the simulation shows an error, and opens after a r
 test('the stage shows the copies of a store without a log', async ({ page }) => {
   await openPage(page, '?story=diverge_and_converge&scene=6');
   await expect(page.locator('.stage .store')).toHaveCount(3);
-  expect((await page.locator('.stage .store').allTextContents()).sort()).toEqual(['x=2', 'x=3', 'x=3']);
+  expect((await page.locator('.stage .store').allTextContents()).sort()).toEqual(['x=2@2.1', 'x=3@2.2', 'x=3@2.2']);
 });
 
 test('a protocol chosen with arrow keys starts with Enter', { tag: '@firefox' }, async ({ page }) => {
