@@ -26,7 +26,7 @@ import { smallSize } from './text.js';
  * @property {number} maxStoreLines
  * @property {boolean} hasNote whether there is room for the sentence
  * @property {boolean} hasKeyLine whether a narrow stage has room for the key
- * @property {boolean} hasLabelLine the same for the labels
+ * @property {boolean} hasLabels whether there is room to label the rows
  */
 
 // Heights as multiples of the size of the text.
@@ -45,7 +45,7 @@ const STORE_MARGIN = 0.7;
  * @returns {Foot}
  */
 export function layoutFoot(content, { bottom, isWide, u, blockWidth }, pen) {
-  const { hasCommits, stores, maxStoreLines, hasNote, hasKeyLine, hasLabelLine } = content;
+  const { hasCommits, stores, maxStoreLines, hasNote, hasKeyLine, hasLabels } = content;
   const hasStores = stores.length > 0;
   const line = TEXT_LINE * pen.min * u;
   const margin = hasStores ? STORE_MARGIN * u : 0;
@@ -65,7 +65,7 @@ export function layoutFoot(content, { bottom, isWide, u, blockWidth }, pen) {
   const key = stack(hasCommits && hasKeyLine && !isWide ? line : 0);
   const hasLinesBelow = note.height + key.height > 0;
   const store = stack(hasStores ? stripHeight(lines, pen) * u : 0, hasLinesBelow ? margin : 0);
-  const labels = stack((hasCommits || hasStores) && hasLabelLine && !isWide ? line : 0);
+  const labels = stack((hasCommits || hasStores) && hasLabels && !isWide ? line : 0);
   const commitIndex = stack(hasCommits ? COMMIT_ROW * smallSize(pen) * u : 0, isWide ? margin : 0);
   return { isWide, commitIndex, labels, store: { ...store, lines }, key, note };
 }

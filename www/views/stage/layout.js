@@ -189,7 +189,7 @@ const DEFAULT_CONTENT = {
   maxStoreLines: 4,
   hasNote: true,
   hasKeyLine: true,
-  hasLabelLine: true,
+  hasLabels: true,
 };
 
 /**
@@ -232,7 +232,7 @@ const hasConfigurations = ({ configurations }) => configurations.some(({ length 
  */
 function marginForWords(input, unit) {
   const { width, nodes, isTall, hasCommits, stores } = input;
-  const hasWords = hasCommits || stores.length > 0;
+  const hasWords = input.hasLabels && (hasCommits || stores.length > 0);
   if (isTall || !hasWords) return 0;
 
   const size = legibleSize(input, unit);
@@ -406,7 +406,7 @@ function layoutCramped(input, legibleUnit, hasCounts = true) {
   const withoutKey = { ...input, hasCounts, wireLane: 0, hasKeyLine: false };
   const layout = layoutWithUnit(withoutKey, unit);
   if (fits(layout, needed)) return layout;
-  return layoutWithUnit({ ...withoutKey, hasCommits: false, hasLabelLine: false, maxStoreLines: 1 }, unit);
+  return layoutWithUnit({ ...withoutKey, hasCommits: false, hasLabels: false, maxStoreLines: 1 }, unit);
 }
 
 /**
