@@ -156,7 +156,7 @@ impl DetailedView {
     }
 
     /// Whether the protocol commits anything.
-    #[cfg(feature = "cli")]
+    #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn has_commits(&self) -> bool {
         self.details.iter().any(|details| details.tracks_commits)
     }

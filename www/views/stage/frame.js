@@ -470,7 +470,7 @@ export function frameMessage(message, carried) {
     kind,
     epoch: kind === 'entry' ? undefined : epoch,
     runs: carried?.map((run) => ({ epoch: run.epoch, count: run.count, ...wordsOf(run.text, run.content) })),
-    ...(message.kind === 'RequestVoteReply' && { isVote: true }),
+    isVote: message.kind === 'RequestVoteReply' || undefined,
     isLost: lost !== undefined,
     isHeld: held,
     ...wordsOf(label, content),

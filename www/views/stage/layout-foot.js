@@ -50,7 +50,7 @@ export function layoutFoot(content, { bottom, isWide, u, blockWidth }, pen) {
   const line = TEXT_LINE * pen.min * u;
   const margin = hasStores ? STORE_MARGIN * u : 0;
   let lines = 0;
-  // A scene has a store for each node in each frame, and none needs more than the limit.
+  // A busy scene has many stores, and none needs more than the limit.
   for (const store of stores) {
     lines = Math.max(lines, linesForStore(store, blockWidth / u, maxStoreLines, pen));
     if (lines === maxStoreLines) break;

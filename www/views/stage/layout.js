@@ -11,6 +11,7 @@ import { progress } from './curves.js';
 import { layoutFoot } from './layout-foot.js';
 import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
 import { lowestPointedRow } from './pointers.js';
+import { sameData } from './same-data.js';
 import { storeOf } from './store-shapes.js';
 import { SMALL_TEXT, smallSize } from './text.js';
 import { skyForLane, topLane, wiresOf } from './wires.js';
@@ -469,6 +470,18 @@ function findFirstConflict(entries) {
 }
 
 /**
+ * The stores of a scene, each once for as long as it stays the same. Most steps change none, and measuring is slow.
+ *
+ * @param {import('./frame.js').Frame[]} frames
+ */
+function distinctStores(frames) {
+  return frames.flatMap(({ nodes }, i) => {
+    const changed = nodes.filter(({ store }, at) => !sameData(store, frames[i - 1]?.nodes[at]?.store));
+    return changed.flatMap((node) => storeOf(node) ?? []);
+  });
+}
+
+/**
  * The layout of a whole scene.
  *
  * @param {import('./frame.js').Frame[]} frames
@@ -496,7 +509,7 @@ export function layoutScene(frames, { entries, network }, room) {
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
     hasCommits: frames.some(({ commitWords }) => commitWords),
-    stores: allNodes.flatMap((node) => storeOf(node) ?? []),
+    stores: distinctStores(frames),
     configurations,
     // A repair starts at the last entry on which the logs agree.
     lowestSubject: Math.min(findFirstConflict(entries) - 1, lowestPointedRow(frames)),

@@ -156,7 +156,8 @@ export function placeMessages(canvas, flights, shareOf) {
   const obstacles = [...fixedWordBoxes(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
   const sky = new Sky(canvas, obstacles);
   const oldest = flights.slice(0, MAX_PLACED);
-  for (const isSmall of [false, true]) {
+  // In a crowd no message has words, so looking for room for them would be wasted time.
+  for (const isSmall of canvas.animation.isCrowded ? [true] : [false, true]) {
     for (const flight of oldest) {
       const share = shareOf(flight);
       if (share) sky.place(flight, [share], { isSmall });

@@ -54,6 +54,14 @@ export function fixedWordBoxes(canvas) {
 }
 
 /**
+ * How much a message steers for an obstacle, from 0 to 1.
+ *
+ * @param {number} distance sideways, between their edges
+ * @param {number} u
+ */
+const nearness = (distance, u) => clamp(1 - (distance - GAP * u) / (APPROACH * u));
+
+/**
  * The y at which a message passes below the clients and above the names. It changes gradually along a route.
  *
  * @param {Canvas} canvas with its `clientBoxes`
@@ -63,20 +71,18 @@ export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
   const { u, radius } = canvas.layout;
   const maxShift = MAX_SHIFT * smallSize(canvas.pen) * u;
   const reach = halfHeight + GAP * u;
-  /** @type {(wanted: number, otherX: number, otherHalfWidth: number) => number} */
-  const shift = (wanted, otherX, otherHalfWidth) => {
-    const distance = Math.abs(x - otherX) - halfWidth - otherHalfWidth - GAP * u;
-    return Math.min(wanted, maxShift) * clamp(1 - distance / (APPROACH * u));
-  };
 
   let down = 0;
   for (const client of canvas.clientBoxes) {
-    down = Math.max(down, shift(client.y + client.halfHeight + reach - y, client.x, client.halfWidth));
+    const wanted = Math.min(maxShift, client.y + client.halfHeight + reach - y);
+    if (wanted > down)
+      down = Math.max(down, wanted * nearness(Math.abs(x - client.x) - halfWidth - client.halfWidth, u));
   }
   let up = 0;
   const above = nameHeight(canvas);
   for (const head of canvas.heads.values()) {
-    up = Math.max(up, shift(y + down + reach - (head.y - above), head.x, radius));
+    const wanted = Math.min(maxShift, y + down + reach - (head.y - above));
+    if (wanted > up) up = Math.max(up, wanted * nearness(Math.abs(x - head.x) - halfWidth - radius, u));
   }
   return y + down - up;
 }
