@@ -26,8 +26,9 @@ import { cutBoxes } from './wires.js';
 /** @typedef {import('./text.js').Shape} Shape */
 
 // Lengths in units.
-/** Between two spots that are tried. */
+/** Between two spots that are tried: usually, and in a crowd, where the search would stall the page. */
 const GRID = 1.5;
+const CROWD_GRID = 3;
 /** Around each message. */
 const MARGIN = 0.4;
 /** The room for a role below its head, without the text itself. */
@@ -88,19 +89,20 @@ const moved = ({ x, y, halfWidth, halfHeight }, by) => ({ x: x + by.x, y: y + by
  * @param {Box[]} taken
  * @returns {Point | undefined}
  */
-function findSpot({ layout: { u, width, top, floor, headY } }, { box, side }, wanted, taken) {
+function findSpot({ animation, layout: { u, width, top, floor, headY } }, { box, side }, wanted, taken) {
+  const step = (animation.isCrowded ? CROWD_GRID : GRID) * u;
   const left = Math.max(0, side.left);
   const right = Math.min(width, side.right);
   let best;
   let lowestCost = Infinity;
-  for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < floor; y += GRID * u) {
+  for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < floor; y += step) {
     const penalty = y > headY ? width : 0;
     if (Math.abs(y - wanted.y) + penalty >= lowestCost) continue;
     // A full sky has thousands of spots to try for each message, so each row skips the stretches that are taken.
     const row = { ...box, y: box.y + y, halfWidth: Infinity };
     const inRow = taken.filter((other) => overlap(other, row));
     let takenUpTo = 0;
-    for (let x = left + box.halfWidth; x + box.halfWidth < right; x += GRID * u) {
+    for (let x = left + box.halfWidth; x + box.halfWidth < right; x += step) {
       if (x < takenUpTo) continue;
       const obstacle = findObstacle(moved(box, { x, y }), inRow);
       if (obstacle) {
@@ -266,8 +268,9 @@ export class PausedMessages {
     for (const { id } of items) this.#spots.delete(id);
     const packed = [...items].sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.wanted.x - b.wanted.x);
     this.#place(canvas, packed, { x: 0, y: layout.top });
-    // A narrow message may still fit into a gap, and must not wait for the next picture to find it.
-    this.#place(canvas, items);
+    // A narrow message may still fit into a gap, and must not wait for the next picture to find it. In a crowd, one
+    // more message is not worth a third search.
+    if (!animation.isCrowded) this.#place(canvas, items);
   }
 
   /**

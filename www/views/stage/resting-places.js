@@ -33,7 +33,7 @@ const REST_SHARES = [DEFAULT_REST, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2, 0.9]
 /** With more messages than this, one that finds no room does not make the others move. */
 const MAX_REARRANGED = 8;
 /** Only this many messages look for a free place, because a search for hundreds would stall a busy run. */
-const MAX_PLACED = 64;
+const MAX_PLACED = 32;
 /** The scale of a message without words. */
 export const WORDLESS_SCALE = 0.6;
 
