@@ -83,6 +83,7 @@ pub(crate) use ask::ExplainedQuestion;
 pub(crate) use backslashes::{backslash_warnings, unknown_escape};
 pub use builtin::shipped;
 pub use file::ScenarioError;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub(crate) use format::FORMAT;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use parts::find_parts;
