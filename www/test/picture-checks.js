@@ -87,7 +87,7 @@ function checkLog(moment, card) {
   if (looksEmpty) holds('entry', `${id}'s log looks empty, but ends at ${node.last_slot}`, node.last_slot === 0);
 }
 
-function checkEntry({ picture, protocol, isRoomy, same, holds }, { id, up, node }, slot, mark) {
+function checkEntry({ picture, protocol, isRoomy, same, holds }, { id, up }, slot, mark) {
   const name = `${id}'s entry ${slot.index}`;
   const texts = textsOf(mark);
   const { epoch, command } = readEntry(texts);
