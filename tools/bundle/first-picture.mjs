@@ -19,7 +19,7 @@ import { openWasm } from '../shared/simulation.mjs';
 
 /** shell/front-page/styles/front-page.css gives the live figure the same shapes. */
 const ROOMS = {
-  wide: { width: 1280, height: 680, top: 150, bottom: 0 },
+  wide: { width: 1280, height: 680, top: 136, bottom: 0 },
   tall: { width: 390, height: 760, top: 315, bottom: 0 },
 };
 /** Milliseconds between two pictures that are compared. */

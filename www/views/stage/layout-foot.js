@@ -47,7 +47,7 @@ const STORE_MARGIN = 0.7;
 export function layoutFoot(content, { bottom, isWide, u, blockWidth }, pen) {
   const { hasCommits, stores, maxStoreLines, hasNote, hasKeyLine, hasLabels } = content;
   const hasStores = stores.length > 0;
-  const line = TEXT_LINE * pen.min * u;
+  const line = TEXT_LINE * smallSize(pen) * u;
   const margin = hasStores ? STORE_MARGIN * u : 0;
   let lines = 0;
   // A busy scene has many stores, and none needs more than the limit.

@@ -105,7 +105,7 @@ const NORMAL_ROW = 7.6;
 /** Before rows get lower than this, they take room from the sky. A long log of epochs is scaled to such rows. */
 const LOW_ROW = 5.5;
 /** A log that cannot be seen whole anyway has at least such rows, which the back of a hall can read. */
-const LONG_LOG_ROW = 4.8;
+const LONG_LOG_ROW = 5;
 
 // Widths in units.
 /** Where columns would be narrower than this, the unit shrinks instead. */

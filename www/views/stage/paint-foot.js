@@ -13,6 +13,7 @@ import {
   round,
   say,
   sayWord,
+  smallSize,
   textAt,
   textWidth,
   wrapText,
@@ -30,6 +31,13 @@ const SAMPLE_HEIGHT = 0.8;
 const SAMPLE_INDENT = 1.25;
 /** Between the columns and the words beside them, and between two items of the key. */
 const WORD_GAP = 0.55;
+
+/**
+ * The size of the labels and of the key, in units. Below the columns, there is room only for the smallest text.
+ *
+ * @param {Canvas} canvas
+ */
+const wordSize = ({ layout, pen }) => (layout.foot.isWide ? smallSize(pen) : layout.minText);
 
 /** @param {Canvas} canvas */
 export function paintCommitIndexes(canvas) {
@@ -77,7 +85,8 @@ export function paintFootWords(canvas, { hasNote }) {
  */
 function paintRowLabel(canvas, row, name) {
   const { layout, pen } = canvas;
-  const { foot, u, minText: size } = layout;
+  const { foot, u } = layout;
+  const size = wordSize(canvas);
   const gap = WORD_GAP * size * u;
   const key = `label ${row}`;
   if (foot.isWide) {
@@ -132,7 +141,8 @@ function keyItems({ animation, pen }, { committed, uncommitted }) {
  * @returns {{ item: KeyItem, lines: string[], corner: import('./curves.js').Point }[]} from bottom to top
  */
 function placeKeyBeside(canvas, items) {
-  const { width, floor, u, minText: size } = canvas.layout;
+  const { width, floor, u } = canvas.layout;
+  const size = wordSize(canvas);
   const gap = WORD_GAP * size * u;
   const room = canvas.units(canvas.margin - gap) - SAMPLE_INDENT * size;
   let y = floor;
@@ -208,7 +218,7 @@ function paintKeyItem(canvas, { name, classes }, lines, { x, y }) {
     key: `key ${name}`,
     layer: 'statuses',
     classes,
-    transform: canvas.at(x, y, canvas.layout.minText / size),
+    transform: canvas.at(x, y, wordSize(canvas) / size),
     content: lines.join('\n'),
     draw() {
       const texts = lines.map((line, at) => textAt('label-word start', line, indent, baselineOf(at), size));
