@@ -73,9 +73,17 @@ impl Declarations {
             self.checked.insert(kind.to_string());
             let mut expected: Vec<&str> = fields.iter().map(|(name, ..)| name.as_str()).collect();
             // A part of a lecture has only the keys that its file has, and a claim only an experiment that it reports.
-            if ["LectureFilePart", "AnswerClaim"].contains(&kind) {
+            // Only a pointer at entries has indexes.
+            if ["LectureFilePart", "AnswerClaim", "Pointer"].contains(&kind) {
                 let may_lack = |name: &str| fields.iter().any(|(own, is_optional, _)| own == name && *is_optional);
                 expected.retain(|name| !(may_lack(name) && get(value, name).is_undefined()));
+            }
+            if kind == "Narration" && get(value, "pointer").is_undefined() {
+                expected.retain(|name| *name != "pointer");
+            }
+            // Only the simulator chooses words and colors, so the views of the tester's scenes have none.
+            if kind == "View" && place.contains(".views[") {
+                expected.retain(|name| !["commit_words", "epoch_colors"].contains(name));
             }
             expected.sort_unstable();
             assert_eq!(field_names(value), expected, "the fields of {place}, declared as {kind}");
@@ -92,6 +100,12 @@ impl Declarations {
             }
         } else if let Some(alias) = self.aliases.get(kind).cloned() {
             self.check(value, &alias, place);
+        } else if let Some(inline) = kind.strip_prefix("{ ").and_then(|rest| rest.strip_suffix(" }")) {
+            let fields: BTreeMap<&str, &str> = inline.split("; ").filter_map(|field| field.split_once(": ")).collect();
+            assert!(field_names(value).iter().eq(fields.keys()), "{place} is {value:?}, declared as {kind}");
+            for (name, kind) in fields {
+                self.check(&get(value, name), kind, &format!("{place}.{name}"));
+            }
         } else if let Some(tuple) = kind.strip_prefix('[') {
             let parts: Vec<&str> = tuple.trim_end_matches(']').split(", ").collect();
             assert_eq!(Array::from(value).length() as usize, parts.len(), "{place} is {value:?}, declared as {kind}");
@@ -263,6 +277,12 @@ fn check_stories(declarations: &mut Declarations) {
     let cluster = playground("{ protocol: 'raft', seed: 1 }");
     declarations.check_call(&cluster, "cut_future", &["opening".into()], "Scene");
     declarations.check_call(&cluster, "cut_consequences", &[], "Array<Scene>");
+
+    let script = "say \"n1 leads.\"\\ntimeout n1\\nsettle\\npoint entry 1 on n1\\npoint server n2";
+    let cluster = try_open(&format!("[['script', '{script}', true]]")).unwrap_or_else(|why| panic!("{why:?}"));
+    seek(&cluster, "scene", 0.0);
+    let found = declarations.check_call(&cluster, "pointers_since", &[0.into()], "ScenePointers");
+    assert_eq!(Array::from(&get(&found, "pointers")).length(), 2);
 }
 
 fn check_test_run(declarations: &mut Declarations) {
