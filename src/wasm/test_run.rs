@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 use super::{JsView, add_node_details, old_fields, plain, refuse, set};
 use crate::addons::tester::referee::{Record, show};
 use crate::playground::view::{NodeCard, NodeDetails};
-use crate::protocol::view::Quorum;
+use crate::protocol::view::{CommitWords, Quorum};
 
 #[wasm_bindgen]
 extern "C" {
@@ -28,6 +28,10 @@ fn plain_scene(run: &show::TestRun, scene: &show::TestScene) -> Result<JsTestSce
         };
         add_node_details(&object, &view.nodes.iter().map(details).collect::<Vec<_>>())?;
         set(&object, "carried_slots", &plain(&run.carried_slots(view))?);
+        // The tester learns of a commit only when a message tells of it, which can be long after it has happened.
+        set(&object, "commit_words", &plain(&CommitWords::USUAL.with_doubt())?);
+        // Without a list of exceptions, the web app keeps the colors of each view apart.
+        set(&object, "epoch_colors", &js_sys::Array::new());
         // Messages tell nothing about these, so their lists are empty.
         for name in ["overtaken", "disconnected_clients", "rules", "refused", "retries", "repairs", "reads"] {
             set(&object, name, &js_sys::Array::new());

@@ -81,10 +81,6 @@ impl Declarations {
             if kind == "Narration" && get(value, "pointer").is_undefined() {
                 expected.retain(|name| *name != "pointer");
             }
-            // Only the simulator chooses words and colors, so the views of the tester's scenes have none.
-            if kind == "View" && place.contains(".views[") {
-                expected.retain(|name| !["commit_words", "epoch_colors"].contains(name));
-            }
             expected.sort_unstable();
             assert_eq!(field_names(value), expected, "the fields of {place}, declared as {kind}");
             for (name, is_optional, kind) in &fields {

@@ -81,7 +81,7 @@ fn commit_words(words: CommitWords, given: GivenLogs, view: &View) -> CommitWord
     let mut slots = view.nodes.iter().flat_map(|card| &card.node.slots);
     let is_new_commit = |slot: &Slot| slot.committed && slot.epoch.number > given.epoch;
     let is_in_doubt = view.committed < given.last_slot && !slots.any(is_new_commit);
-    if is_in_doubt { CommitWords { uncommitted: "not known to be committed", ..words } } else { words }
+    if is_in_doubt { words.with_doubt() } else { words }
 }
 
 /// The clients whose own links to and from all nodes lose every message. No step stops a client's retries, so this is

@@ -68,6 +68,11 @@ impl CommitWords {
     /// Raft's words, which the web app also uses for a view that has none.
     pub(crate) const USUAL: CommitWords =
         CommitWords { committed: "committed", uncommitted: "uncommitted", index: "commitIndex" };
+
+    /// The same words for logs in which a slot can be committed without our knowing it.
+    pub(crate) const fn with_doubt(self) -> CommitWords {
+        CommitWords { uncommitted: "not known to be committed", ..self }
+    }
 }
 
 /// An admin command, as the page offers and explains it.

@@ -11,9 +11,6 @@ import { RecordedScenes } from '../../views/story/recorded-scenes.js';
  * @typedef {InstanceType<Awaited<ReturnType<typeof import('../../core/session/wasm.js').loadWorkerPackage>>['TestRun']>} TestRun
  */
 
-/** The tester learns of a commit only when a message tells of it, which can be long after it has happened. */
-const COMMIT_WORDS = { committed: 'committed', uncommitted: 'not known to be committed', index: 'commitIndex' };
-
 export class TestScenes extends RecordedScenes {
   #run;
   #findings;
@@ -45,7 +42,7 @@ export class TestScenes extends RecordedScenes {
 
   /** @param {TestScene} scene */
   #show({ sentence, views, messages, ending, deed, unknown_logs: unknownLogs }) {
-    const frames = views.map((view) => frameOf({ ...view, commit_words: COMMIT_WORDS }));
+    const frames = views.map((view) => frameOf(view));
     for (const { step, nodes } of frames) {
       const broken = this.#findings.filter((finding) => finding.certain && finding.step <= step);
       for (const node of nodes) {
