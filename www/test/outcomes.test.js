@@ -8,10 +8,10 @@ import { wordCaption } from '../views/story/words.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { NODES, Oracle } from './outcome-oracle.js';
 import { openText } from './packages.js';
+import { randomScenes } from './random-runs.js';
 import { seededPicker } from './seeded-picker.js';
 
 const RUNS = Number(process.env.OUTCOME_RUNS ?? 24);
-const ACTIONS_PER_RUN = 16;
 /** The oracle needs whole logs, and a view shows only 24 entries. */
 const MAX_ENTRIES = 18;
 
@@ -50,27 +50,7 @@ function randomSteps(view, pick) {
   ]);
 }
 
-/** Yields the scenes of a random run. The run is at the end of each. */
-function* randomScenes(core, pick) {
-  let scene = core.cut_future('opening');
-  yield scene;
-  for (let action = 0; action < ACTIONS_PER_RUN; action += 1) {
-    for (const step of randomSteps(core.view(), pick)) {
-      const { steps, event_count: eventCount } = core.view();
-      try {
-        core.apply(step);
-      } catch {
-        continue;
-      }
-      scene = core.cut_action(steps, eventCount, scene.memory);
-      yield scene;
-    }
-    for (let left = pick([1, 1, 2, 4, 20]); left > 0 && !scene.ending; left -= 1) {
-      scene = core.cut_future('news', scene.memory);
-      yield scene;
-    }
-  }
-}
+const VISITOR = { chooseSteps: randomSteps, actions: 16, patience: [1, 1, 2, 4, 20] };
 
 /** Replays a scene for the oracle. */
 function observeScene(core, oracle, start, { to, narration }) {
@@ -110,7 +90,7 @@ function checkRun(seed) {
   const kinds = [];
   let view = core.view();
   let postponed = [];
-  for (const scene of randomScenes(core, seededPicker(seed))) {
+  for (const scene of randomScenes(core, seededPicker(seed), VISITOR)) {
     if (core.view().last_slot > MAX_ENTRIES) break;
     const seen = observeScene(core, oracle, view, scene);
     view = seen.view;
