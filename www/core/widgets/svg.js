@@ -28,7 +28,6 @@ import { isElement } from './any-window.js';
  * @property {readonly string[]} layers from back to front
  * @property {string} classPrefix the class of a layer is this and its name
  * @property {string[]} [readLayers] in the order in which screen readers read them
- * @property {SVGElement} definition a pattern or a clip path with an id, which also starts the ids of the layers
  * @property {(element: SVGElement, mark: M) => void} onCreate
  * @property {(element: SVGElement, mark: M) => void} onChange after the shapes or the label have changed
  */
@@ -71,6 +70,9 @@ function place(drawn, transform, opacity = 1) {
   drawn.opacity = opacity;
 }
 
+/** Makes the IDs of the layers unique in a page with several figures. */
+let rendererCount = 0;
+
 /** @template {Mark} M */
 export class SvgRenderer {
   #root;
@@ -91,10 +93,11 @@ export class SvgRenderer {
   constructor(root, options) {
     this.#root = root;
     this.#options = options;
-    const { layers, classPrefix, readLayers, definition } = options;
-    const idOf = (/** @type {string} */ name) => `${definition.id}-${name}`;
+    const { layers, classPrefix, readLayers } = options;
+    rendererCount += 1;
+    const idOf = (/** @type {string} */ name) => `layers-${rendererCount}-${name}`;
     for (const name of layers) this.layers[name] = createSvg('g', { class: classPrefix + name, id: idOf(name) });
-    root.append(createSvg('defs', {}, definition), ...Object.values(this.layers));
+    root.append(...Object.values(this.layers));
     if (readLayers) root.setAttribute('aria-owns', readLayers.map(idOf).join(' '));
   }
 

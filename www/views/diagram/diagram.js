@@ -47,8 +47,6 @@ function distanceTo({ x1, y1, x2, y2 }, x, y) {
   return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
 }
 
-let diagramCount = 0;
-
 export class Diagram {
   #root;
   #host;
@@ -83,8 +81,7 @@ export class Diagram {
     this.#host = host;
     this.#words = diagramTexts(language.tag);
     this.#camera = new Camera(app.session);
-    const definition = createSvg('g', { id: `diagram-${(diagramCount += 1)}` });
-    const options = { layers: LAYERS, classPrefix: 'diagram-', definition, onCreate() {}, onChange() {} };
+    const options = { layers: LAYERS, classPrefix: 'diagram-', onCreate() {}, onChange() {} };
     this.#renderer = new SvgRenderer(this.#svg, options);
     this.#render();
     this.#figure = /** @type {HTMLElement} */ (root.querySelector('.diagram-figure'));

@@ -49,9 +49,6 @@ import { animationEvidence, evidenceLabel, frameEvidence, hidesVerdicts } from '
 /** A figure that is hidden has no size, but the next scene still asks where its messages are. */
 const DEFAULT_ROOM = { width: 800, height: 450, top: 0, bottom: 0 };
 
-/** Makes the IDs of the layers unique in a page with several stages. */
-let stageCount = 0;
-
 /**
  * An accessible name that contains the words on a mark, since people who control a page by voice say what they see.
  *
@@ -114,7 +111,6 @@ export class Stage {
       layers: LAYERS,
       classPrefix: 'stage-',
       readLayers: handlers.labelOf && ['heads', 'clients', 'messages', 'entries'],
-      definition: createSvg('g', { id: `stage-${(stageCount += 1)}` }),
       onCreate: (element, mark) => this.#setUp(element, mark),
       onChange: (element, mark) => this.#setName(element, mark),
     });

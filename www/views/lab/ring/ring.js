@@ -24,8 +24,6 @@ import { buildScene, computePoses } from './scene.js';
 /** From back to front. Messages are behind nodes and clients, so that their texts stay readable. */
 const LAYERS = /** @type {const} */ (['partitions', 'memberSets', 'links', 'cuts', 'messages', 'clients', 'nodes']);
 
-let ringCount = 0;
-
 export class Ring {
   #handlers;
   #svg;
@@ -285,7 +283,6 @@ function createRenderer(root) {
     layers: LAYERS,
     classPrefix: '',
     readLayers: ['nodes', 'messages', 'clients', 'links'],
-    definition: createSvg('g', { id: `ring-${(ringCount += 1)}` }),
     onCreate(element, { thing }) {
       if (!thing) return;
       element.setAttribute('role', 'button');
