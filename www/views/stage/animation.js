@@ -120,6 +120,12 @@ import {
  * @property {Shares} shares at its start
  */
 
+/**
+ * @typedef {object} Heartbeats
+ * @property {Set<string>} shown the IDs of those that a scene shows
+ * @property {Set<string>} disputed those among them whose replies it shows, too
+ */
+
 /** The longest scene, in milliseconds. Longer ones play faster. */
 export const MAX_DURATION = 5000;
 
@@ -160,19 +166,20 @@ export function clockAt({ origin, pace }, time) {
  * @returns {Animation}
  */
 export function animate(frames, look = {}, how = {}) {
-  const usual = new Set([...findShownHeartbeats(frames, look), ...findDisputedHeartbeats(frames)]);
+  const disputed = findDisputedHeartbeats(frames);
+  const usual = new Set([...findShownHeartbeats(frames, look), ...disputed]);
   const all = new Set([...usual, ...findCommitHeartbeats(frames)]);
-  if (how.part || all.size === usual.size) return schedule(frames, look, all, how);
+  if (how.part || all.size === usual.size) return schedule(frames, look, { shown: all, disputed }, how);
 
   // Heartbeats announce a commit after every write. So that nobody has to wait for them, the scene plays faster.
-  const { duration } = schedule(frames, look, usual, how);
-  return schedule(frames, { ...look, maxDuration: duration }, all, how);
+  const { duration } = schedule(frames, look, { shown: usual, disputed }, how);
+  return schedule(frames, { ...look, maxDuration: duration }, { shown: all, disputed }, how);
 }
 
 /**
  * @param {Frame[]} frames
  * @param {Look} look
- * @param {Set<string>} heartbeats the IDs of those to show
+ * @param {Heartbeats} heartbeats
  * @param {{ carried?: Shares, part?: Part }} how as for `animate`
  * @returns {Animation}
  */
@@ -235,9 +242,7 @@ class Scheduler {
   /** When the last message arrived at each node or client. @type {Map<string, number>} */
   #lastArrivals = new Map();
   #lastLossAt = -Infinity;
-  #shownHeartbeats;
-  /** Those whose replies are shown, too. */
-  #disputedHeartbeats;
+  #heartbeats;
   /** The earliest time for the next round of heartbeats. */
   #nextHeartbeatAt = 0;
   /** When everything so far is over. */
@@ -250,7 +255,7 @@ class Scheduler {
   /**
    * @param {Frame[]} frames
    * @param {Look} look
-   * @param {Set<string>} heartbeats
+   * @param {Heartbeats} heartbeats
    * @param {Shares | undefined} carried
    */
   constructor(frames, look, heartbeats, carried) {
@@ -264,8 +269,7 @@ class Scheduler {
     this.#clients = new Map(first.clients.map((client) => [client.id, startTrack(client)]));
     this.#network = startTrack(networkOf(first));
     this.#entries = first.nodes.flatMap(initialLog);
-    this.#shownHeartbeats = heartbeats;
-    this.#disputedHeartbeats = findDisputedHeartbeats(frames);
+    this.#heartbeats = heartbeats;
     for (const message of first.messages) {
       if (!message.isLost) this.#resume(message, frames[frames.length - 1], carried);
     }
@@ -332,7 +336,7 @@ class Scheduler {
       at += TIMEOUT_MS;
     } else if (hasVisibleChange(before, after)) {
       at += PAUSE_MS;
-    } else if (sent.some(({ id }) => this.#shownHeartbeats.has(id))) {
+    } else if (sent.some(({ id }) => this.#heartbeats.shown.has(id))) {
       at = Math.max(at, this.#nextHeartbeatAt);
       this.#nextHeartbeatAt = at + (this.#look.isSteady ? STEADY_HEARTBEAT_MS : HEARTBEAT_MS);
     } else if (sent.length === 0) {
@@ -507,7 +511,7 @@ class Scheduler {
    * @param {FrameMessage | undefined} cause the message whose arrival made the sender send it
    */
   #send(message, { sentAt, start }, cause) {
-    const answersRoutine = cause?.kind === 'ping' && !this.#disputedHeartbeats.has(cause.id);
+    const answersRoutine = cause?.kind === 'ping' && !this.#heartbeats.disputed.has(cause.id);
     const hasQuietCause = answersRoutine || (cause !== undefined && this.#hidden.has(cause.id));
     const isHiddenReply = message.kind === 'yes' && hasQuietCause && !this.#look.showsAll;
     if (isHiddenReply || this.#isHiddenHeartbeat(message)) {
@@ -570,7 +574,7 @@ class Scheduler {
 
   /** @param {FrameMessage} message */
   #isHiddenHeartbeat({ id, kind }) {
-    return kind === 'ping' && !this.#shownHeartbeats.has(id);
+    return kind === 'ping' && !this.#heartbeats.shown.has(id);
   }
 
   /** When the last motion so far is over. */
