@@ -22,6 +22,17 @@ const PART = 19;
 const INSIDE = [0.3, 0.5, 0.7];
 const isSmall = ({ width }) => width < 1000;
 
+/** Thin lines and rings may pass a text. */
+const isSolid = ([tag, { class: name }]) => tag !== 'path' && !/timer|broken/.test(name);
+
+/** Turns the arrow of a nextIndex into the rectangle around it, and leaves other shapes as they are. */
+function boxedArrow(shape) {
+  const [, { class: name, d }] = shape;
+  if (name !== 'next-index') return shape;
+  const [left, top, right, , , bottom] = d.match(/-?[\d.]+/g).map(Number);
+  return ['rect', { class: name, x: left, y: top, width: right - left, height: bottom - top }];
+}
+
 /**
  * What is wrong with the texts of a picture.
  *
@@ -35,7 +46,7 @@ function findFaults({ marks }, { width, height, top, bottom, minSize = 12 }) {
     if (/NaN|Infinity/.test(mark.transform + mark.content)) faults.push(`${mark.key} has no place`);
     if (!mark.transform || mark.opacity === 0) continue;
     const place = mark.transform.match(/-?[\d.]+/g).map(Number);
-    const shapes = mark.draw().filter(([tag, { class: name }]) => tag !== 'path' && !/timer|broken/.test(name));
+    const shapes = mark.draw().map(boxedArrow).filter(isSolid);
     const isBoxed = /^(node|entry|message|note|store|incoming|callout)/.test(mark.key);
     // In a narrow column, a struck entry leaves its room to the text of its replacement.
     const isSliver = mark.key.endsWith('overwritten') && shapes[0][1].width < 3;

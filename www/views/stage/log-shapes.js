@@ -13,7 +13,7 @@ import { BASELINE, SMALL_TEXT, epochTexts, fitSize, label, round, say, smallSize
 export const GAP = 0.45;
 export const ENTRY_CORNER = 0.9;
 /** What a text leaves free of the width of its box, on both sides together. */
-const PADDING = 1.2;
+export const PADDING = 1.2;
 /** Between a command and its epoch on one line. */
 const WORD_GAP = 0.6;
 /** The colored strip on top of a snapshot. */

@@ -3,9 +3,9 @@
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { clamp, ease, mix, progress } from './curves.js';
 import { rowY } from './layout.js';
-import { ENTRY_CORNER, NO_OP, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
+import { ENTRY_CORNER, NO_OP, PADDING, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
 import { pointedIndex } from './pointers.js';
-import { epochTexts, label, round } from './text.js';
+import { epochTexts, label, round, textWidth } from './text.js';
 import { COMMIT_MS, FALL_MS, FUSE_MS } from './timing.js';
 
 /** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */
@@ -24,6 +24,9 @@ import { COMMIT_MS, FALL_MS, FUSE_MS } from './timing.js';
 const NUMBER_SIZE = 3.6;
 /** In units. */
 const SHAFT_CORNER = 1.6;
+/** The arrow of a nextIndex, in units, if nothing is in its way. */
+const ARROW_LENGTH = 4.6;
+const HALF_ARROW_HEIGHT = 2.6;
 /** A new entry leaves the head at this scale. */
 const FALL_START_SCALE = 0.5;
 
@@ -125,14 +128,35 @@ function paintNextIndex(canvas, { x, node: { id, repair } }) {
   const pointed = pointedIndex(canvas.frame, id);
   const arrow = pointed?.name === 'nextIndex' ? { leader: pointed.leader, next: pointed.index } : repair;
   if (!arrow || arrow.next < layout.firstRow) return;
+
+  // The arrow reaches into the entry only as far as that has no text.
+  const tip = PADDING / 2;
+  const length = Math.min(ARROW_LENGTH, tip + roomLeftOfLog(canvas, x, arrow.next));
+  const tail = round(tip - length);
+  const d = `M${tail} ${-HALF_ARROW_HEIGHT}L${tip} 0L${tail} ${HALF_ARROW_HEIGHT}z`;
   canvas.add({
     key: `next ${arrow.leader} ${id}`,
     layer: 'paths',
     classes: epochClass(nodes.get(arrow.leader)?.epoch),
     transform: canvas.at(x - layout.blockWidth / 2, rowY(layout, arrow.next) + layout.rowHeight / 2),
-    content: '',
-    draw: () => [['path', { class: 'next-index', d: 'M-2.8 -2.6L1.8 0L-2.8 2.6z' }]],
+    content: d,
+    draw: () => [['path', { class: 'next-index', d }]],
   });
+}
+
+/**
+ * From an entry to the next text on its left, in units. That is in the neighbor's entry, or the number of the row.
+ *
+ * @param {Canvas} canvas
+ * @param {number} x the center of the column
+ * @param {number} index of the entry
+ */
+function roomLeftOfLog(canvas, x, index) {
+  const { blockWidth, columnWidth, numbersWidth, minText } = canvas.layout;
+  const toNeighbor = canvas.units(columnWidth - blockWidth) + PADDING / 2;
+  const numberWidth = textWidth(String(index), Math.max(NUMBER_SIZE, minText));
+  const toNumber = canvas.units(x - blockWidth / 2 - canvas.margin + numbersWidth / 2) - numberWidth / 2;
+  return Math.max(0, Math.min(toNeighbor, toNumber));
 }
 
 /**
