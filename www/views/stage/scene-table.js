@@ -106,7 +106,7 @@ class Describer {
   }
 
   /**
-   * `3`, or `0, although its entries up to 3 are committed`
+   * `3`, or `0, although its log is committed up to entry 3`
    *
    * @param {FrameNode} node
    */
