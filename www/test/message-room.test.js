@@ -265,7 +265,7 @@ function randomRun(seed) {
 }
 for (let seed = 1; seed <= RUNS; seed += 1) checkRun(randomRun(seed).scenes, randomRun(seed));
 
-/** Scenes of random runs that a sample would miss. Each plays, or goes on to one `event`, or is paused at a time. */
+/** Scenes of random runs and of stories that a sample would miss. Each plays, or goes on to one `event`, or is paused at a time. */
 const RARE_SCENES = {
   'words swerve around a client and toward a yes': { seed: 6, step: 23, size: 'laptop with a question' },
   'a message gets room just before it rests as a chip': { seed: 3, step: 260, size: 'laptop' },
@@ -274,18 +274,25 @@ const RARE_SCENES = {
   'a step takes a spot in a full sky': { seed: 15, step: 344, size: 'figure on a laptop', event: 13 },
   'a lost message falls past one without a spot': { seed: 9, step: 260, size: 'phone with a panel', pauseAt: 3264 },
   'a pause ends while a lost message has no room': { seed: 7, step: 87, size: 'figure on a laptop', pauseAt: 1037 },
+  'copies leave a leader right beside a wall': {
+    story: 'partition',
+    step: 36,
+    size: 'phone with a panel',
+    pauseAt: 1972,
+  },
 };
 
-/** One scene of a random run, with its messages where the scenes before have left them. */
-function findScene({ seed, step, size }) {
+/** One scene of a run, with its messages where the scenes before have left them. */
+function findScene({ seed, story, step, size }) {
+  const scenes = story ? record(shippedScenarios.find(({ name }) => name === story).text) : randomRun(seed).scenes;
   const setup = { ...SCREENS.find((each) => each.size === size), frameMs: FINE_FRAME_MS };
   let carried;
-  for (const frames of randomRun(seed).scenes) {
+  for (const frames of scenes) {
     const screen = new Screen(frames, { carried }, setup);
     if (frames.at(-1).step === step) return { frames, screen, setup };
     carried = sharesOf(screen.canvasAt(screen.animation.duration));
   }
-  return assert.fail(`the run with seed ${seed} has changed: no scene ends at step ${step}`);
+  return assert.fail(`the run ${story ?? seed} has changed: no scene ends at step ${step}`);
 }
 
 for (const [scene, { event, pauseAt, ...place }] of Object.entries(RARE_SCENES)) {

@@ -96,7 +96,9 @@ export function headBoxes({ heads, nodes, layout: { u, radius } }, { isWhole = f
 /** The room in the sky that is taken so far, and the messages that have a place in it. */
 class Sky {
   #canvas;
-  #taken;
+  #obstacles;
+  /** The room of the messages that have a place. @type {Box[]} */
+  #taken = [];
   /** @type {Map<Flight, Place>} */
   places = new Map();
 
@@ -106,7 +108,7 @@ class Sky {
    */
   constructor(canvas, obstacles) {
     this.#canvas = canvas;
-    this.#taken = [...obstacles];
+    this.#obstacles = obstacles;
   }
 
   /**
@@ -117,16 +119,39 @@ class Sky {
    * @param {{ isSmall: boolean }} how
    */
   place(flight, shares, { isSmall }) {
-    const { u, width, top } = this.#canvas.layout;
+    const { width, top } = this.#canvas.layout;
+    this.#takeFirst(flight, shares, { isSmall }, (box) => {
+      const isOutsideSky = box.x < box.halfWidth || box.x + box.halfWidth > width || box.y - box.halfHeight < top;
+      return !isOutsideSky && !touches(box, this.#obstacles) && !touches(box, this.#taken);
+    });
+  }
+
+  /**
+   * The same for a chip that has found no free place. It can still be clicked if no other message covers its middle.
+   *
+   * @param {Flight} flight
+   * @param {number[]} shares
+   */
+  squeezeIn(flight, shares) {
+    const showsMiddle = (/** @type {Box} */ box) => !touches({ ...box, halfWidth: 0, halfHeight: 0 }, this.#taken);
+    this.#takeFirst(flight, shares, { isSmall: true }, showsMiddle);
+  }
+
+  /**
+   * @param {Flight} flight
+   * @param {number[]} shares
+   * @param {{ isSmall: boolean }} how
+   * @param {(box: Box) => boolean} isSuitable
+   */
+  #takeFirst(flight, shares, { isSmall }, isSuitable) {
+    const { u } = this.#canvas.layout;
     const course = courseOf(this.#canvas, flight);
     if (!course || this.places.has(flight)) return;
     const shapes = shapesOf(this.#canvas, flight.message, { isWordless: isSmall });
     const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], isSmall ? u * WORDLESS_SCALE : u);
     for (const share of shares) {
       const { x, y } = placeAround(this.#canvas, course, share, { halfWidth, halfHeight });
-      const box = { x, y, halfWidth, halfHeight };
-      const isOutsideSky = x < halfWidth || x + halfWidth > width || y - halfHeight < top;
-      if (isOutsideSky || touches(box, this.#taken)) continue;
+      if (!isSuitable({ x, y, halfWidth, halfHeight })) continue;
       // The next message keeps half a unit away.
       this.#taken.push({ x, y, halfWidth: halfWidth + u / 2, halfHeight: halfHeight + u / 2 });
       this.places.set(flight, { share, isSmall });
@@ -173,8 +198,11 @@ export function placeMessages(canvas, flights, shareOf) {
   const maxSmall = needsPlace || hasSmallBatch ? flights.length : smallCount - 1;
   const better = flights.length <= MAX_REARRANGED && rearrange(canvas, obstacles, flights, maxSmall);
   if (better) return better;
-  for (const flight of flights) {
-    if (!places.has(flight)) places.set(flight, { share: shareOf(flight) || DEFAULT_REST, isSmall: true });
+
+  for (const flight of flights.filter((each) => !places.has(each))) {
+    const share = shareOf(flight) || DEFAULT_REST;
+    if (flights.length <= MAX_REARRANGED) sky.squeezeIn(flight, [share, ...sharesNear(share)]);
+    if (!places.has(flight)) places.set(flight, { share, isSmall: true });
   }
   return places;
 }
