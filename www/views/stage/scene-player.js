@@ -128,11 +128,18 @@ export class ScenePlayer {
     this.draw();
   }
 
-  /** Set for as long as the reader has paused, which outlasts the motion of an action. */
-  set pausedMessages(/** @type {Stage['pausedMessages']} */ messages) {
-    if (messages === this.#stage.pausedMessages) return;
+  /**
+   * Changes both with a single drawing, since each one takes long in a busy scene.
+   *
+   * @param {object} pause
+   * @param {boolean} pause.isFrozen
+   * @param {Stage['pausedMessages']} pause.messages while the reader has paused, which outlasts the motion of an action
+   */
+  setPause({ isFrozen, messages }) {
+    const hasOtherMessages = messages !== this.#stage.pausedMessages;
     this.#stage.pausedMessages = messages;
-    this.#stage.redraw();
+    if (isFrozen !== this.#isFrozen) this.isFrozen = isFrozen;
+    else if (hasOtherMessages) this.#stage.redraw();
   }
 
   /** @returns {Frame | undefined} the frame on screen, or the one that `showFrame` is moving to */

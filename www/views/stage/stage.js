@@ -79,6 +79,8 @@ export class Stage {
   #drawnAnimation;
   /** Undefined after the scene or the size has changed, until the next drawing. @type {Layout | undefined} */
   #layout;
+  /** Whether the next drawing names all marks, and not only those that it changes. */
+  #areNamesStale = false;
   #size = { width: 0, height: 0 };
   #time = 0;
   /** How the last picture was drawn. @type {{ isStill?: boolean, isFrozen?: boolean, isStepping?: boolean }} */
@@ -112,7 +114,9 @@ export class Stage {
       classPrefix: 'stage-',
       readLayers: handlers.labelOf && ['heads', 'clients', 'messages', 'entries'],
       onCreate: (element, mark) => this.#setUp(element, mark),
-      onChange: (element, mark) => this.#setName(element, mark),
+      onChange: (element, mark) => {
+        if (!this.#areNamesStale) this.#setName(element, mark);
+      },
     });
     host.append(this.#svg);
     this.#listen(signal);
@@ -177,7 +181,7 @@ export class Stage {
     this.#time = 0;
     this.pins = {};
     this.#frozenAt = undefined;
-    this.updateNames();
+    this.#areNamesStale = true;
   }
 
   /** What the picture leaves out, in this scene and in later ones. */
@@ -206,6 +210,7 @@ export class Stage {
 
   /** A name can change while the mark looks as before. */
   updateNames() {
+    this.#areNamesStale = false;
     for (const { element, mark } of this.#renderer.drawn.values()) this.#setName(element, mark);
   }
 
@@ -226,14 +231,15 @@ export class Stage {
     if (stays) {
       this.#frozenAt = clockAt(animation, time);
       this.pins = pinMessages(this.#measuringCanvas(animation, layout));
+      // Only a run that stands at the step on screen can say what a message carries.
+      this.#areNamesStale = true;
     }
     const picture = drawPicture(animation, time, layout, this.#pictureOptions());
     const focused = this.#focusedMark();
     this.#renderer.render(picture.marks, this.#size);
     if (!this.#handlers.labelOf) return;
     this.#updateTabStops();
-    // Only a run that stands at the step on screen can say what a message carries.
-    if (stays) this.updateNames();
+    if (this.#areNamesStale) this.updateNames();
     if (focused && !this.#renderer.drawn.has(focused.key)) this.#keepFocus(focused);
   }
 

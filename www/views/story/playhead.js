@@ -183,8 +183,7 @@ export class Playhead {
   }
 
   #update() {
-    this.#display.motion.isFrozen = this.#isStill;
-    this.#display.motion.pausedMessages = this.#pausedMessages;
+    this.#display.motion.setPause({ isFrozen: this.#isStill, messages: this.#pausedMessages });
     this.followPicture();
     this.#onChange();
   }
