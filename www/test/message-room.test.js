@@ -265,7 +265,7 @@ function randomRun(seed) {
 }
 for (let seed = 1; seed <= RUNS; seed += 1) checkRun(randomRun(seed).scenes, randomRun(seed));
 
-/** Scenes of random runs and of stories that a sample would miss. Each plays, or goes on to one `event`, or is paused at a time. */
+/** Scenes that a sample would miss. Each plays, or goes on to one `event`, or is paused at a time. */
 const RARE_SCENES = {
   'words swerve around a client and toward a yes': { seed: 6, step: 23, size: 'laptop with a question' },
   'a message gets room just before it rests as a chip': { seed: 3, step: 260, size: 'laptop' },

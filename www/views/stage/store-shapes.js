@@ -1,4 +1,5 @@
-// The mark of a key-value store: a strip whose pairs wrap before any is left out. Its origin is the middle of its upper edge.
+// The mark of a key-value store: a strip whose pairs wrap before any is left out. Its origin is the middle of its
+// upper edge.
 
 import { ENTRY_CORNER } from './log-shapes.js';
 import { BASELINE, fit, label, round, say, sayWord, smallSize, textAt, textWidth } from './text.js';
