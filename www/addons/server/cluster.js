@@ -76,8 +76,7 @@ function listNodes({ cards }) {
     const values = store?.map((pair) => pair.join('=')).join(' ') ?? `${formatNumber(keys)} keys`;
     const knowledge = node ? 'last known state' : 'state not known';
     const content = state === 'up' ? `store: ${values || 'empty'}` : knowledge;
-    const commit = state === 'up' ? `commit index: ${formatNumber(node?.committed ?? 0)}` : '';
-    return html`<li><b>${name}</b> <span>${address}</span> <span>${content}</span> <span>${commit}</span></li>`;
+    return html`<li><b>${name}</b> <span>${address}</span> <span>${content}</span></li>`;
   });
   render(items, find('.nodes'));
   const { address } = cards.find(({ state }) => state === 'up') ?? {};
