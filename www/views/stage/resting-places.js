@@ -196,12 +196,13 @@ export function placeMessages(canvas, flights, shareOf) {
   const needsPlace = flights.some((flight) => !places.has(flight) && !courseOf(canvas, flight)?.blocked);
   const hasSmallBatch = flights.some((flight) => hasSeveralEpochs(flight.message) && places.get(flight)?.isSmall);
   const maxSmall = needsPlace || hasSmallBatch ? flights.length : smallCount - 1;
-  const better = flights.length <= MAX_REARRANGED && rearrange(canvas, obstacles, flights, maxSmall);
+  const areFew = flights.length <= MAX_REARRANGED;
+  const better = areFew && rearrange(canvas, obstacles, flights, maxSmall);
   if (better) return better;
 
   for (const flight of flights.filter((each) => !places.has(each))) {
     const share = shareOf(flight) || DEFAULT_REST;
-    if (flights.length <= MAX_REARRANGED) sky.squeezeIn(flight, [share, ...sharesNear(share)]);
+    if (areFew) sky.squeezeIn(flight, [share, ...sharesNear(share)]);
     if (!places.has(flight)) places.set(flight, { share, isSmall: true });
   }
   return places;

@@ -129,7 +129,7 @@ export class ScenePlayer {
   }
 
   /**
-   * Changes both with a single drawing, since each one takes long in a busy scene.
+   * Freezes or releases the picture and spreads out its messages in one drawing, which takes long in a busy scene.
    *
    * @param {object} pause
    * @param {boolean} pause.isFrozen

@@ -75,14 +75,18 @@ export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
   let down = 0;
   for (const client of canvas.clientBoxes) {
     const wanted = Math.min(maxShift, client.y + client.halfHeight + reach - y);
-    if (wanted > down)
-      down = Math.max(down, wanted * nearness(Math.abs(x - client.x) - halfWidth - client.halfWidth, u));
+    if (wanted <= down) continue;
+    const distance = Math.abs(x - client.x) - halfWidth - client.halfWidth;
+    down = Math.max(down, wanted * nearness(distance, u));
   }
+
   let up = 0;
   const above = nameHeight(canvas);
   for (const head of canvas.heads.values()) {
     const wanted = Math.min(maxShift, y + down + reach - (head.y - above));
-    if (wanted > up) up = Math.max(up, wanted * nearness(Math.abs(x - head.x) - halfWidth - radius, u));
+    if (wanted <= up) continue;
+    const distance = Math.abs(x - head.x) - halfWidth - radius;
+    up = Math.max(up, wanted * nearness(distance, u));
   }
   return y + down - up;
 }
