@@ -47,6 +47,8 @@ export class Surroundings {
   #word = '';
   /** What the sentence was when its size was chosen. */
   #fitted = '';
+  /** Fitting it at once would make the browser lay out the new picture in the task of the reader's action. */
+  #fitBeforePaint;
   /** What the buttons were chosen for; see `#clusterState`. */
   #renderedState = '';
   error = '';
@@ -66,7 +68,7 @@ export class Surroundings {
     this.#root = root;
     this.#parts = parts;
     this.#actions = actions;
-    watchSize(root, parts.host.signal, () => fitSentence(this.#find('sentence')));
+    this.#fitBeforePaint = watchSize(root, parts.host.signal, () => fitSentence(this.#find('sentence')));
     // The button of a side panel shows whether that is open.
     root.addEventListener('side-panel', actions.update, { signal: parts.host.signal });
   }
@@ -111,7 +113,7 @@ export class Surroundings {
     const sentence = this.#find('sentence');
     render(layOutAnswer(this.#root, player.answer, language) ?? this.#heading(quiz, task), sentence);
     const fitted = `${hasTask} ${this.#root.dataset.panel} ${sentence.textContent}`;
-    if (fitted !== this.#fitted) fitSentence(sentence);
+    if (fitted !== this.#fitted) this.#fitBeforePaint();
     this.#fitted = fitted;
     const error = this.error || (source.live?.app.feedback('caption') ?? '');
     const refusal = source.live?.app.session.refusalOf(error);
