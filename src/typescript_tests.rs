@@ -9,6 +9,7 @@ use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::addons::tester::referee::show::{TestOutline, TestScene};
 use crate::bug_search::{ExploreOptions, ExploreStatus, FuzzerStatus};
+use crate::check::WriteCount;
 use crate::exercise::{AnyKind, Exercise};
 use crate::metrics::Metrics;
 use crate::playground::timeline::{BranchCard, EventLine, LoggedEvent, Strip};
@@ -19,6 +20,7 @@ use crate::playground::{LinearizabilityReport, ProtocolCard};
 use crate::protocol::Bug;
 use crate::protocol::view::{LabelContent, Vocabulary};
 use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
+use crate::story::hints::Hint;
 use crate::story::lecture::for_page::PreparedLecture;
 use crate::story::outline::Outline;
 use crate::story::script_scenes::ScenePointers;
@@ -29,7 +31,7 @@ type Results = (
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
     (Explained, ExplainedQuestion, Outline, PreparedLecture, crate::story::Scene, TestOutline, TestScene),
-    (NodeDetails, ClusterActivity, LabelContent<'static>, ScenePointers),
+    (NodeDetails, ClusterActivity, LabelContent<'static>, ScenePointers, Hint, WriteCount),
 );
 
 const HEADER: &str = "\

@@ -8,10 +8,16 @@ pub mod linearizability;
 pub(crate) mod liveness;
 mod requests;
 mod violation;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod write_checker;
+#[cfg(test)]
+mod write_checker_tests;
 
 pub(crate) use checked_cluster::CheckedCluster;
 pub use gap::Gap;
 pub(crate) use gap::Gaps;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use write_checker::{WriteChecker, WriteCount};
 #[doc(hidden)]
 pub use {
     client_checker::LINEARIZABILITY,

@@ -53,6 +53,8 @@ pub(super) trait AnyRun: RunState + Any {
     fn metrics(&self) -> Metrics;
     fn checks(&self) -> Vec<CheckCard>;
     fn gaps(&self) -> &[Gap];
+    #[cfg(any(test, target_arch = "wasm32"))]
+    fn count_writes(&self) -> crate::check::WriteCount;
     fn hash(&self) -> u64;
     fn clients(&self) -> &[crate::sim::Client];
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
@@ -155,6 +157,11 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn gaps(&self) -> &[Gap] {
         self.gaps()
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    fn count_writes(&self) -> crate::check::WriteCount {
+        self.count_writes()
     }
 
     fn hash(&self) -> u64 {

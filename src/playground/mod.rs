@@ -391,6 +391,12 @@ impl Playground {
         self.present().why_not_linearizable()
     }
 
+    /// How many writes were acknowledged up to this moment, and how many of them are lost.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn count_writes(&self) -> crate::check::WriteCount {
+        self.present().count_writes()
+    }
+
     /// A hash of everything that has happened so far. Equal runs have equal hashes on every platform.
     pub fn hash(&self) -> u64 {
         self.present().hash()

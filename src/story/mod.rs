@@ -59,6 +59,7 @@
 //! | `step_summary` | one of them for the whole step, for the stage |
 //! | `events`, `task` | what the others ask about an event, and about a task |
 //! | `script_scenes`, `outline` | the scenes and the lines that a script itself has, as data |
+//! | `hints` | what the front page suggests next |
 //! | `lecture` | reads the file of a lecture, which joins stories |
 
 mod caption;
@@ -75,6 +76,8 @@ mod situation;
 mod task;
 mod tracked_write;
 
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod hints;
 pub(crate) mod lecture;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod outline;

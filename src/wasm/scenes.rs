@@ -22,6 +22,12 @@ extern "C" {
     /// What the script points at in a scene.
     #[wasm_bindgen(typescript_type = "ScenePointers")]
     pub type JsScenePointers;
+    /// The next step on the path of the front page.
+    #[wasm_bindgen(typescript_type = "Hint")]
+    pub type JsHint;
+    /// What has become of the acknowledged writes of a run.
+    #[wasm_bindgen(typescript_type = "WriteCount")]
+    pub type JsWriteCount;
     /// What a story remembers from scene to scene.
     #[wasm_bindgen(typescript_type = "Memory")]
     pub type JsMemory;
@@ -120,6 +126,25 @@ impl Playground {
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn pointers_since(&self, line: usize) -> Result<JsScenePointers, JsError> {
         plain(&ScenePointers::of(&self.run, line))
+    }
+
+    /// For the front page; not a stable interface. What to suggest to the visitor at this moment.
+    ///
+    /// # Errors
+    ///
+    /// None: the result has only plain data, which always converts to JavaScript.
+    pub fn next_hint(&self) -> Result<JsHint, JsError> {
+        plain(&story::hints::next_hint(self.run.cluster()))
+    }
+
+    /// For the front page; not a stable interface. How many writes were acknowledged up to this moment, and how many of
+    /// them are lost.
+    ///
+    /// # Errors
+    ///
+    /// None: the result has only plain data, which always converts to JavaScript.
+    pub fn count_writes(&self) -> Result<JsWriteCount, JsError> {
+        plain(&self.run.cluster().count_writes())
     }
 
     /// For the web app; not a stable interface. Whether `undo_action` has anything to undo.

@@ -587,6 +587,17 @@ export interface GradedQuestion {
   choices: Array<Choice>;
 }
 
+/** The next step on the path of the front page. */
+export interface Hint {
+  /** What to do. */
+  kind: HintKind;
+  /** The node to do it to, if the visitor has to pick one. */
+  node?: NodeId;
+}
+
+/** The steps of the path, in their order. */
+export type HintKind = 'crash' | 'restart' | 'resume' | 'write' | 'read' | 'split' | 'write-to-minority' | 'heal' | 'challenge';
+
 /** An invariant of a protocol. */
 export interface InvariantCard {
   /** Its identifier: `election-safety`. */
@@ -1808,6 +1819,14 @@ export type WaitKind = 'at' | 'when';
 
 /** How important an event is to a reader. */
 export type Weight = 'detail' | 'story' | 'key';
+
+/** What has become of the acknowledged puts and deletes of a run. */
+export interface WriteCount {
+  /** How many have succeeded, as far as their clients have heard. A refused put is not among them. */
+  acknowledged: number;
+  /** How many of those are gone from all logs, or have had another entry committed in their place. */
+  lost: number;
+}
 
 /** A slot that repeats the request of the slot `first`. With a session, the store skips it. */
 export interface RetriedSlot {

@@ -145,7 +145,7 @@ export async function recordFirstPicture(from) {
   const animation = animate(frames, look);
   const variants = (await Promise.all(LANGUAGES.map(loadLanguage))).flatMap(({ tag, translate }) =>
     [false, true].map((isTouch) => {
-      const callout = frontPageTexts(tag).callouts.crash(isTouch);
+      const callout = frontPageTexts(tag).callout(isTouch);
       const classes = `if-${tag} if-${isTouch ? 'touch' : 'mouse'}`;
       return { classes, options: { ...look, callout, translate, epochWord: translate(epoch) } };
     }),

@@ -1,10 +1,10 @@
 // What index.html shows before its modules have loaded, once for each language: the header, and the hero section around
 // its figure.
 import { nothing } from 'lit-html';
-import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
+import { FIRST_BUTTONS } from '../../www/shell/front-page/first-actions.js';
 import { frontPageTexts } from '../../www/shell/front-page/texts.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
-import { speedChoices } from '../../www/views/story/buttons.js';
+import { speedChoices, withKeyChooser } from '../../www/views/story/buttons.js';
 import { actionBar } from '../../www/core/widgets/action-bar.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
 import { pageTexts } from '../../www/core/texts/page.js';
@@ -43,10 +43,11 @@ async function heroIn(tag) {
   const { texts } = await loadLanguage(tag);
   const words = frontPageTexts(tag);
   const run = () => {};
-  const actions = FIRST_ACTIONS.map((name) => {
+  const changes = FIRST_BUTTONS.map((name) => {
     const [label, short] = texts.things[name];
     return { name, label, short, run };
   });
+  const actions = withKeyChooser(changes, { label: pageTexts(tag).chooseKey, run });
   const speed = { value: 1, choices: speedChoices(tag), choose: run };
   const tools = [{ name: 'why', label: pageTexts(tag).why, run }];
   const bar = (/** @type {boolean} */ isPlaying) => {
@@ -56,7 +57,7 @@ async function heroIn(tag) {
   };
   return [
     `<div class="hero" lang="${tag}"><h1>${words.line}</h1><p class="hero-wait">${texts.wait}</p>`,
-    `<p class="hero-hint"><a href="?show=sessions">${words.resume}</a><span></span></p>`,
+    `<p class="hero-hint"><a href="?show=sessions">${words.resume}</a></p>`,
     `${bar(true)}${bar(false)}</div>`,
   ].join('');
 }

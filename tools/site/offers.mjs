@@ -1,8 +1,7 @@
-// What the page offers when a story has ended, and on the front page after an election; see
+// What the page offers when a story has ended, and in the challenge of the front page; see
 // www/shell/startup/offers.js.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { FIRST_STORY } from '../../www/views/story/recording.js';
 import { figuresOf, readLessons } from '../lessons/lesson-files.mjs';
 import { measureLesson } from '../lessons/lesson-length.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
@@ -80,11 +79,10 @@ export async function writeOffers(edition, to) {
     // A phone has room for two.
     return lesson ? [onward[0], lessonOffers[lessons.indexOf(lesson)]] : onward;
   };
-  const first = /** @type {Story} */ (stories.find(({ name }) => name === FIRST_STORY));
   /** @type {import('../../www/shell/startup/offers.js').Catalog} */
   const catalog = {
     label: words.label,
-    frontPage: [storyOffer(edition, first), lessonOffers[0]],
+    firstLesson: lessonOffers[0],
     stories: stories.map((story) => ({ name: story.name, title: story.title, offers: offersAfter(story) })),
   };
   await writeFile(join(to, `offers-${tag}.json`), JSON.stringify(catalog));

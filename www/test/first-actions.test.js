@@ -10,7 +10,7 @@ import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { SvgRenderer } from '../core/widgets/svg.js';
-import { FIRST_ACTIONS, unpackRun } from '../shell/front-page/first-actions.js';
+import { FIRST_ACTIONS, FIRST_BUTTONS, unpackRun } from '../shell/front-page/first-actions.js';
 import { RUN, playActionScene, playRound, playUpTo } from '../shell/front-page/run.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
@@ -48,10 +48,10 @@ function describe(scene) {
 
 const readRun = ({ app: { session } }) => [session.view.hash, session.view.timeline, session.script()];
 
-test('every action that the bar offers at first is recorded', async () => {
+test('index.html has the buttons that the live bar offers at first', async () => {
   const { current } = await openRound();
   const offered = suggestChanges(current.frames.at(-1), ENGLISH).map(({ name }) => name);
-  assert.deepEqual(offered, FIRST_ACTIONS);
+  assert.deepEqual(offered, FIRST_BUTTONS);
 });
 
 test('the live run keeps up with a recording that goes on during the takeover', async (t) => {

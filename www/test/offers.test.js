@@ -10,7 +10,7 @@ import { readRecording } from '../../tools/shared/picture.mjs';
 import { openWasm } from '../../tools/shared/simulation.mjs';
 import { goToUntoldScene } from '../core/session/compat.js';
 import { Session } from '../core/session/session.js';
-import { hasStoryEnded, isCalmAfterElection } from '../shell/startup/story-end.js';
+import { hasStoryEnded, isAtRest } from '../shell/startup/story-end.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -55,19 +55,13 @@ test('a story offers the lesson that shows it or links to it, in the language of
   assert.deepEqual(linksAfter(german, 'election'), ['?story=higher_term', './learn/de/election.html']);
   assert.equal(linksAfter(english, 'read_index')[1], './learn/partition.html');
   assert.deepEqual(linksAfter(english, 'wiped_disk'), ['?story=older_disk']);
-  assert.deepEqual(
-    english.frontPage.map(({ href }) => href),
-    ['?story=election', './learn/one-server.html'],
-  );
-  assert.deepEqual(
-    german.frontPage.map(({ label }) => label.replace(/\d\d/, '#')),
-    ['Nächste Geschichte', 'Lektion 1 · # Min.'],
-  );
+  assert.equal(english.firstLesson.href, './learn/one-server.html');
+  assert.match(german.firstLesson.label, /^Lektion 1 · \d+ Min\.$/);
 });
 
 test('every page that is offered exists', () => {
-  const offers = LANGUAGES.map(catalogIn).flatMap(({ frontPage, stories }) => [
-    frontPage,
+  const offers = LANGUAGES.map(catalogIn).flatMap(({ firstLesson, stories }) => [
+    firstLesson,
     stories.map(({ offers }) => offers),
   ]);
   const pages = offers.flat(2).filter(({ href }) => !href.startsWith('?'));
@@ -134,8 +128,9 @@ test('so it does for a link to its end', async (t) => {
 
 test('the front page waits until the election after the crash has been told', async () => {
   const scenes = new RecordedScenes(await recordFrontPage(wasm, 'crash'));
-  for (; !scenes.isOver; scenes.next()) assert.equal(isCalmAfterElection(resting(scenes)), false);
-  assert.equal(isCalmAfterElection(resting(scenes)), true);
+  for (scenes.next(); !scenes.isOver; scenes.next()) assert.equal(isAtRest(resting(scenes)), false);
+  assert.equal(isAtRest(moving(scenes)), false);
+  assert.equal(isAtRest(resting(scenes)), true);
 });
 
 test('each scenario without narration has a description that fits above the figure', () => {

@@ -4,6 +4,8 @@
 //! not mention the protocol's types. So that code is compiled once and not once for each protocol.
 
 use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow, Violation};
+#[cfg(any(test, target_arch = "wasm32"))]
+use crate::check::{WriteChecker, WriteCount};
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::{Metrics, MetricsCollector};
 use crate::playground::timeline::epoch_colors::EpochColors;
@@ -101,6 +103,9 @@ pub struct ObservedRun<P: Protocol> {
     reads: ReadTracker,
     epoch_colors: EpochColors,
     given_logs: GivenLogs,
+    /// It grows with every write, and only the web app asks for it.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    writes: WriteChecker,
 }
 
 impl<P: Protocol> ObservedRun<P> {
@@ -121,6 +126,8 @@ impl<P: Protocol> ObservedRun<P> {
             repairs: RepairTracker::default(),
             reads: ReadTracker::default(),
             epoch_colors: EpochColors::default(),
+            #[cfg(any(test, target_arch = "wasm32"))]
+            writes: WriteChecker::default(),
         };
         run.checked.check();
         run.record_step();
@@ -141,6 +148,8 @@ impl<P: Protocol> ObservedRun<P> {
         self.repairs.record_step(cluster);
         self.reads.record_step(cluster);
         self.epoch_colors.record_step(cluster);
+        #[cfg(any(test, target_arch = "wasm32"))]
+        self.writes.record_step(cluster);
         for event in cluster.events() {
             if let StepEvent::Noted(_, note) = event
                 && let Some(applied) = note.applied_request()
@@ -257,6 +266,11 @@ impl<P: Protocol> ObservedRun<P> {
         &self.epoch_colors
     }
 
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn count_writes(&self) -> WriteCount {
+        self.writes.count(self.cluster())
+    }
+
     pub(crate) fn given_logs(&self) -> GivenLogs {
         self.given_logs
     }
@@ -301,6 +315,8 @@ impl<P: Protocol> RunState for ObservedRun<P> {
             reads: self.reads.clone(),
             epoch_colors: self.epoch_colors.clone(),
             given_logs: self.given_logs,
+            #[cfg(any(test, target_arch = "wasm32"))]
+            writes: self.writes.clone(),
         }
     }
 

@@ -47,6 +47,8 @@
 /** @typedef {import('../../../src/wasm/wasm.js').ViolationCard} ViolationCard */
 /** @typedef {import('../../../src/wasm/wasm.js').CheckCard} CheckCard */
 /** @typedef {import('../../../src/wasm/wasm.js').Gap} Gap */
+/** @typedef {import('../../../src/wasm/wasm.js').Hint} Hint */
+/** @typedef {import('../../../src/wasm/wasm.js').WriteCount} WriteCount */
 /**
  * The name in www/views/stage/.
  *

@@ -5,7 +5,7 @@
 
 import { findFreeClient, keepClientsDisconnected } from '../model/clients.js';
 import { errorMessage } from '../model/errors.js';
-import { suggestWrite } from '../model/selectors.js';
+import { findLastKey, suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
 import { InputQueue } from './input-queue.js';
 import { DONE, fromErrorText, isAccepted, messageOf } from './result.js';
@@ -354,6 +354,19 @@ export class App {
   suggestedWrite({ client, to } = {}) {
     const { view, settings } = this.session;
     return { client: client ?? findFreeClient(view), to, operation: 'put', ...suggestWrite(view, settings) };
+  }
+
+  /**
+   * A read of the key that was used last.
+   *
+   * @param {{ to?: string }} [route]
+   * @returns {NewRequest}
+   */
+  suggestedRead({ to } = {}) {
+    const { view, settings } = this.session;
+    // Before the first request, the key of the first write shows that the store is empty.
+    const key = findLastKey(view) ?? suggestWrite(view, settings).key;
+    return { client: findFreeClient(view), to, operation: 'get', key };
   }
 
   /** Whether the user has an action to undo, perhaps from before a reload. */

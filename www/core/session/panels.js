@@ -62,6 +62,7 @@
  * @typedef {{
  *   stage: undefined,
  *   lab: undefined,
+ *   break: { run: string, onOpen: (value?: unknown) => void },
  *   'switch-view': undefined,
  *   scenarios: undefined,
  *   'start-over': undefined,
@@ -95,6 +96,7 @@
  *   share: { text?: string } | undefined,
  *   'open-file': undefined,
  *   'type-logs': undefined,
+ *   'choose-key': undefined,
  *   embed: undefined,
  *   'qr-code': undefined,
  *   check: CheckRequest | undefined,

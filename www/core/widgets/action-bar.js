@@ -11,6 +11,7 @@ import { live } from 'lit-html/directives/live.js';
  * @property {string} name stays the same in all languages; the button has it as `data-do`
  * @property {string} label
  * @property {string} [short] the label in a narrow bar
+ * @property {boolean} [hasIcon] whether an action shows the icon of its name, in place of the label
  * @property {string} [hint]
  * @property {boolean} [isDisabled] it still keeps the focus
  * @property {boolean} [isExpanded] for a button that opens a panel
@@ -54,6 +55,7 @@ const ICONS = {
   'event-back': 'M13 7L6 12L13 17ZM18 7V17',
   'event-forward': 'M11 7L18 12L11 17ZM6 7V17',
   undo: 'M9 5L4 10L9 15M4 10H15A4.5 4.5 0 0 1 15 19H13',
+  'choose-key': 'M4 20L5 15L16 4L20 8L9 19ZM13 7L17 11',
   more: 'M5 12H5.1M12 12H12.1M19 12H19.1',
 };
 
@@ -79,6 +81,9 @@ function drawButton({ name, label, short, hint, isDisabled, isExpanded, run }, p
     ${picture ?? words}
   </button>`;
 }
+
+/** @param {BarButton} action */
+const drawAction = (action) => drawButton(action, action.hasIcon ? icon(action.name) : undefined);
 
 /**
  * @param {NonNullable<Time['speed']>} speed
@@ -126,7 +131,7 @@ function drawTime({ position, isPlaying, invitation, back, togglePlay, next, isA
 export const actionBar = ({ track, actions, time, undo, tools, openMenu }, texts) =>
   html`<div class="action-bar">
     ${track ? html`<div class="bar-track">${track}</div>` : nothing}
-    <div class="bar-actions">${actions.map((action) => drawButton(action))}</div>
+    <div class="bar-actions">${actions.map(drawAction)}</div>
     ${undo ? drawButton(undo, html`${icon('undo')}<span>${undo.label}</span>`) : nothing}
     ${time ? drawTime(time, texts) : nothing}
     <div class="bar-tools">${tools.map((tool) => drawButton(tool))}</div>

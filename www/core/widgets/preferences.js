@@ -7,7 +7,7 @@ import { FORMATS, isNewer } from '../model/formats.js';
 
 const PREFIX = 'raft-playground.';
 
-/** @typedef {'theme' | 'text' | 'keys' | 'hint' | 'lecture' | 'lecture-drafts' | 'lessons'} Preference */
+/** @typedef {'theme' | 'text' | 'keys' | 'hint' | 'path' | 'lecture' | 'lecture-drafts' | 'lessons'} Preference */
 
 /**
  * @param {Preference} name

@@ -3,7 +3,10 @@
 import { clientName } from '../../core/model/names.js';
 import { unpackRecording } from '../../views/story/recording.js';
 
-/** The buttons that the bar offers at first, by their names in suggestions.js. Each has a recording. */
+/** The buttons that the bar offers at first, by their names in suggestions.js. */
+export const FIRST_BUTTONS = /** @type {const} */ (['crash', 'write', 'read', 'split']);
+
+/** Those that have a recording. Few visitors read before they have written, so that is not worth a longer download. */
 export const FIRST_ACTIONS = /** @type {const} */ (['crash', 'write', 'split']);
 
 /** @typedef {(typeof FIRST_ACTIONS)[number]} FirstAction */

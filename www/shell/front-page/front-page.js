@@ -1,12 +1,12 @@
-// The front page: the stage with a cluster that keeps running, where one hint at a time suggests what to try
-// (hints.js).
+// The front page: the stage with a cluster that keeps running, where one hint at a time suggests what to try. The
+// first is here, and path/ has the others.
 //
 // On a slow phone the simulation arrives seconds after the page, so the front page shows the same run from three
 // sources in turn:
 //
 // 1. index.html alone plays a round of heartbeats, and keeps the visitor's clicks (recording.js).
-// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and each of the bar's
-//    three actions with its consequences. So a first click on one of them, or on the leader, needs no simulation. Every
+// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and three of the bar's
+//    actions with their consequences. So a first click on one of them, or on the leader, needs no simulation. Every
 //    other action waits for it.
 // 3. The live run plays the same steps up to the scene on screen, and takes over.
 //
@@ -15,11 +15,11 @@
 
 import { recordings } from '../../pkg/recordings/front-page.js';
 import { paintHints } from '../../views/stage/paint-hints.js';
-import { fitSentence } from '../../views/story/controls.js';
 import { RecordedScenes } from '../../views/story/recorded-scenes.js';
+import { withTexts } from '../../core/texts/languages.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
+import { loadLateStyles } from '../../core/widgets/styles.js';
 import { FIRST_ACTIONS, unpackRun } from './first-actions.js';
-import { Hints } from './hints.js';
 import { frontPageTexts } from './texts.js';
 
 /** @typedef {import('../../views/story/live-scenes.js').LiveScenes} LiveScenes */
@@ -53,7 +53,8 @@ export class FrontPage {
   #wasInterrupted = false;
   /** Whether the visitor has stepped by events in this pause. Their captions need the place of the headline. */
   #isStepping = false;
-  #hints = new Hints();
+  /** @type {import('./path/path.js').Path | undefined} */
+  #path;
   /** Whether the last click in the figure has accepted the callout's invitation. */
   #hasAccepted = false;
 
@@ -107,6 +108,8 @@ export class FrontPage {
     this.#controller.signal.addEventListener('abort', end);
     if (isRecorded) this.#keepRunning();
     else await this.#takeClicks();
+    // Without the hints, the cluster still works.
+    this.#loadPath(live).catch(() => {});
   }
 
   /**
@@ -182,30 +185,28 @@ export class FrontPage {
     const target = /** @type {Element} */ (event.target);
     // The callout is gone by the second click of a double click, which must not open a menu.
     const isRepeated = event.detail > 1 && this.#hasAccepted;
-    const step = this.#invitedStep(target);
-    this.#hasAccepted = isRepeated || step !== undefined;
+    this.#hasAccepted = isRepeated || this.#isInvitation(target);
     // A long press has opened the menu.
     if (!this.#hasAccepted || document.querySelector('[role="menu"]')) return;
     event.preventDefault();
     event.stopPropagation();
-    if (isRepeated || !step) return;
-    if (this.#canPlayRecordedAction) this.#playRecordedAction('crash');
-    else this.#stage.whenLive(({ app }) => app.apply('caption', step), true, step);
+    if (isRepeated) return;
+    const callout = this.#path?.callout;
+    if (callout) this.#stage.whenLive(callout.accept, true, 'callout');
+    else this.#button('crash')?.click();
   }
 
   /**
    * @param {Element} target of a click or a key
-   * @returns {string | undefined} the step that the callout invites, if the target is the callout or its node
+   * @returns {boolean} whether it is the callout or its node
    */
-  #invitedStep(target) {
+  #isInvitation(target) {
     const { calloutNode } = this.#look;
     const invited = calloutNode ? `[data-key="node ${calloutNode}"]` : '.head.crown';
     const head = document.querySelector(`.stage-figure ${invited}`);
     // The picture leaves out a callout that it has no room for.
-    if (!head || !document.querySelector('.stage-figure .callout')) return undefined;
-    if (!target.closest('.callout') && !head.contains(target)) return undefined;
-    const id = head.getAttribute('data-key')?.split(' ')[1];
-    return `${calloutNode ? 'restart' : 'crash'} ${id}`;
+    if (!head || !document.querySelector('.stage-figure .callout')) return false;
+    return target.closest('.callout') !== null || head.contains(target);
   }
 
   /**
@@ -277,58 +278,42 @@ export class FrontPage {
     this.#stage.keepsRunning = true;
   }
 
+  /** Whether the picture invites the first click. That takes the click on the leader, so it ends with any change. */
+  get #hasFirstCallout() {
+    const stage = this.#stage;
+    const isUntouched = !stage.scenes || !(this.isChanged || stage.isPaused || stage.hasWaitingChange);
+    return isUntouched && root.dataset.path !== 'dismissed';
+  }
+
   /**
-   * While nothing else happens, the hints `crash` and `restart` are callouts in the picture.
-   *
    * @param {RecordedScenes | LiveScenes} scenes
    * @returns {import('../../views/stage/animation.js').Look}
    */
-  #lookOf({ current, number, isSettled }) {
+  #lookOf({ number }) {
     // The Lab and Break it show the same run, but invite nothing.
     if (root.dataset.view !== 'stage') return { showsClient: true };
-    const words = frontPageTexts(root.lang).callouts;
-    const isTouch = hasTouch();
-    const { current: hint, crashedNode: calloutNode } = this.#hints;
-    // A visitor who has paused is after the menus.
-    const hasCallout = (hint === 'crash' || hint === 'restart') && !this.#stage.isPaused;
-    const callout = calloutNode ? words.restart(isTouch, calloutNode) : words.crash(isTouch);
-    // The last scene only sums up, unless it is the action itself.
-    const isCalm = isSettled && (current?.isIdle || (current?.place ?? 0) > 1 || !this.#stage.isMoving);
-    return {
-      paintMore: paintHints,
-      showsClient: true,
-      hasLabels: number <= 1,
-      ...(isCalm && hasCallout && { callout, calloutNode }),
-    };
+    const { text, node } = this.#path?.callout ?? {};
+    const callout = this.#hasFirstCallout ? frontPageTexts(root.lang).callout(hasTouch()) : text;
+    return { paintMore: paintHints, showsClient: true, hasLabels: number <= 1, callout, calloutNode: node };
   }
 
-  /** Tells the hints what the visitor has done. */
-  #observeVisitor() {
-    const stage = this.#stage;
-    const app = this.#live?.app;
-    if (stage.frameForActions) this.#hints.observe(stage.frameForActions);
-    if (app?.selection?.kind === 'message') this.#hints.end('message');
-    // That callout takes the click on the leader, whose menu every other experiment needs.
-    if (this.isChanged || stage.isPaused || stage.hasWaitingChange) this.#hints.end('crash');
-  }
-
-  /** The hints `message` and `drag` are a line below the sentence, which makes room for it. */
-  #showHintLine() {
-    const { current } = this.#hints;
-    const isLine = (current === 'message' || current === 'drag') && root.dataset.frontPage === 'told';
-    const hint = isLine ? current : undefined;
-    if (hint === root.dataset.hint) return;
-    if (hint) root.dataset.hint = hint;
-    else delete root.dataset.hint;
-    for (const line of document.querySelectorAll('.hero-hint span')) {
-      line.textContent = hint ? frontPageTexts(root.lang)[hint](hasTouch()) : '';
-    }
-    fitSentence(/** @type {HTMLElement} */ (document.querySelector('.stage-page > .sentence')));
+  /**
+   * The hints after the first are about the live run, so they load after it.
+   *
+   * @param {LiveScenes} live
+   */
+  async #loadPath(live) {
+    if (root.dataset.path === 'dismissed') return;
+    const [{ Path }] = await Promise.all([import('./path/path.js').then(withTexts), loadLateStyles()]);
+    const { signal } = this.#controller;
+    if (signal.aborted) return;
+    this.#path = new Path(this.#stage, live, { signal, onHide: () => this.#update() });
+    this.#update();
   }
 
   #update() {
     const stage = this.#stage;
-    this.#observeVisitor();
+    this.#path?.update({ hasFirstCallout: this.#hasFirstCallout });
     const look = this.#lookOf(stage.scenes);
     if (JSON.stringify(look) !== JSON.stringify(this.#look)) {
       this.#look = look;
@@ -336,7 +321,6 @@ export class FrontPage {
     }
     this.#isStepping = stage.isPaused && (this.#isStepping || stage.tellsEvent);
     root.dataset.frontPage = stage.scenes.number > 1 || this.#isStepping ? 'told' : 'running';
-    this.#showHintLine();
     if (!this.#live) return;
     if (!stage.isVisible) this.#wasInterrupted ||= !isPaused();
     else if (this.#wasInterrupted) {

@@ -88,8 +88,11 @@ export function playRecording() {
   };
   requestAnimationFrame(begin);
   document.addEventListener('click', ({ target, detail }) => {
-    const action = /** @type {Element} */ (target).closest('[data-do]')?.getAttribute('data-do');
+    const clicked = /** @type {Element} */ (target).closest('[data-do]');
+    const action = clicked?.getAttribute('data-do');
     if (!action || action === 'back' || root.dataset.frontPage !== 'loading') return;
+    // Without its callout, nothing says that a click on the leader would crash it.
+    if (root.dataset.path === 'dismissed' && clicked?.closest('.hero-recording')) return;
     if (action === 'play') {
       const state = root.toggleAttribute('data-paused') ? 'paused' : 'running';
       // The bar of that state has taken the place of this one.

@@ -6,6 +6,7 @@ import { hasSavedRun } from '../../core/session/saved-run.js';
 import { playRecording } from '../front-page/recording.js';
 import { chooseLanguage } from '../../core/texts/choose-language.js';
 import { correctAddress, resumesRun } from '../../core/widgets/address.js';
+import { readPreference } from '../../core/widgets/preferences.js';
 import { listenToSkipLink } from '../../core/widgets/skip-link.js';
 import { explainStartErrors } from '../../core/widgets/start-errors.js';
 import { applyTheme } from '../../core/widgets/theme.js';
@@ -32,6 +33,7 @@ root.dataset.view = view === 'lab' || view === 'break' ? view : 'stage';
 root.toggleAttribute('data-headless', view === 'lab' && !/\b(header|all)\b/.test(query.get('panels') ?? 'all'));
 if (!opensRun && !query.has('view')) {
   root.toggleAttribute('data-saved', hasSavedRun());
+  if (readPreference('path') === 'dismissed') root.dataset.path = 'dismissed';
   if (resumesRun()) root.dataset.frontPage = 'restoring';
   else playRecording();
 }

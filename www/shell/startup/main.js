@@ -65,7 +65,7 @@ async function openPage() {
     if (!isChange) Promise.all([import('../../core/session/thing-menu.js'), loadLateStyles()]).catch(() => {});
     return live;
   });
-  loadOffersLater(stage);
+  if (!dataset.frontPage) loadOffersLater(stage);
   const frontPage = dataset.frontPage ? new FrontPage(stage) : undefined;
   const startRecording = () => (frontPage ? frontPage.playRecording() : playRecording(stage, earlyKeys.signal));
   // A reload opens the run of this tab, and not the start of the story.

@@ -45,8 +45,21 @@ const inLanguage = (tag) => ({
  * @returns {Command[]}
  */
 export function moreMenu(app) {
-  const { view, lecture } = root.dataset;
+  const { view, lecture, frontPage } = root.dataset;
   const words = pageTexts(view === 'stage' ? root.lang : 'en');
+  const chooseKey = command(app, words.chooseKey, 'choose-key');
+  const recover = command(app, words.recover, 'recover-all');
+  const switchView = command(app, view === 'lab' ? words.onStage : words.inLab, 'switch-view');
+  const startOver = command(app, words.again, 'start-over');
+  const ofPage = [
+    command(app, isLargeText() ? words.ordinaryText : words.largeText, 'large-text', true),
+    command(app, isDark() ? words.light : words.dark, 'dark'),
+    ...LANGUAGES.filter((tag) => tag !== root.lang).map(inLanguage),
+    command(app, words.help, 'help'),
+  ];
+  // A newcomer needs no more. The rest is in the Lab and in every story, and its keys work here, too.
+  if (frontPage && view === 'stage') return [startOver, chooseKey, recover, switchView, ...ofPage];
+
   const ofStage = [
     command(app, words.diagram, 'stage-diagram'),
     // An answer would give a task away.
@@ -54,18 +67,15 @@ export function moreMenu(app) {
   ];
   const ofLecture = [command(app, words.presenter, 'presenter'), command(app, words.editLecture, 'edit-lecture')];
   return [
-    ...(lecture ? ofLecture : [command(app, words.again, 'start-over')]),
+    ...(lecture ? ofLecture : [startOver]),
     command(app, words.present, 'full-screen'),
-    command(app, words.recover, 'recover-all'),
-    ...(view === 'lab' ? [] : ofStage),
-    command(app, view === 'lab' ? words.onStage : words.inLab, 'switch-view'),
+    recover,
+    ...(view === 'lab' ? [] : [chooseKey, ...ofStage]),
+    switchView,
     // In a lecture, the new run would take the place of the current part.
     ...(lecture ? [] : [command(app, words.typeLogs, 'type-logs')]),
     command(app, words.record, 'record'),
-    command(app, isLargeText() ? words.ordinaryText : words.largeText, 'large-text', true),
-    command(app, isDark() ? words.light : words.dark, 'dark'),
-    ...LANGUAGES.filter((tag) => tag !== root.lang).map(inLanguage),
-    command(app, words.help, 'help'),
+    ...ofPage,
   ];
 }
 

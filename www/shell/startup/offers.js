@@ -1,4 +1,4 @@
-// Offers the next story and a lesson when a story has ended, and on the front page after an election.
+// Offers the next story and a lesson when a story has ended.
 //
 // tools/site/offers.mjs chooses and words the offers when the site is built.
 
@@ -6,7 +6,7 @@ import { html, nothing, render } from 'lit-html';
 import { FIRST_STORY } from '../../views/story/recording.js';
 import { withOptions } from '../../core/widgets/address.js';
 import { loadLateStyles } from '../../core/widgets/styles.js';
-import { hasStoryEnded, isCalmAfterElection } from './story-end.js';
+import { hasStoryEnded } from './story-end.js';
 
 /**
  * @typedef {object} Offer
@@ -19,14 +19,14 @@ import { hasStoryEnded, isCalmAfterElection } from './story-end.js';
 /**
  * @typedef {object} Catalog all offers in one language
  * @property {string} label names them for screen readers
- * @property {Offer[]} frontPage those of the front page
+ * @property {Offer} firstLesson for the challenge of the front page
  * @property {{ name: string, title: string, offers: Offer[] }[]} stories with their English titles
  */
 
 const root = document.documentElement;
 
 /** @returns {Promise<Catalog>} */
-async function loadCatalog() {
+export async function loadCatalog() {
   const address = new URL(`./offers-${root.lang}.json`, import.meta.url);
   const [response] = await Promise.all([fetch(address), loadLateStyles()]);
   return response.json();
@@ -45,7 +45,7 @@ function addressOf({ href }) {
 }
 
 /** @param {Offer} offer */
-const link = (offer) =>
+export const offerLink = (offer) =>
   html`<a href=${addressOf(offer)}><small>${offer.label}</small> <b lang=${offer.lang}>${offer.title}</b></a>`;
 
 export class Offers {
@@ -53,8 +53,6 @@ export class Offers {
   #page;
   /** It is there before the offers are, or screen readers would not announce them. */
   #region = Object.assign(document.createElement('div'), { className: 'offers' });
-  /** The front page and a story never turn into each other without a reload. */
-  #isFrontPage = root.dataset.frontPage !== undefined;
   /** @type {Catalog | undefined} */
   #catalog;
   #isRequested = false;
@@ -67,9 +65,8 @@ export class Offers {
     this.#stage = stage;
     this.#page = page;
     this.#region.setAttribute('aria-live', 'polite');
-    // In both places, Tab reaches the offers right after the bar.
-    if (this.#isFrontPage) document.querySelector('.front')?.prepend(this.#region);
-    else page.append(this.#region);
+    // Tab reaches the offers right after the bar.
+    page.append(this.#region);
     // The stage tells that an action has to wait just before it notes that action.
     stage.subscribe(() => queueMicrotask(() => this.#update()));
     this.#update();
@@ -79,14 +76,11 @@ export class Offers {
     const stage = this.#stage;
     const isOnStage = root.dataset.view === 'stage' && stage.isVisible && !root.dataset.lecture;
     const isOccupied = stage.hasWaitingChange || stage.answer !== undefined;
-    if (!isOnStage || isOccupied) return false;
-    if (!this.#isFrontPage) return hasStoryEnded(stage);
-    return root.dataset.frontPage !== undefined && isCalmAfterElection(stage);
+    return isOnStage && !isOccupied && hasStoryEnded(stage);
   }
 
   /** @param {Catalog} catalog */
-  #offersIn({ frontPage, stories }) {
-    if (this.#isFrontPage) return frontPage;
+  #offersIn({ stories }) {
     const { scenes } = this.#stage;
     const name = new URLSearchParams(location.search).get('story') ?? FIRST_STORY;
     // The address alone is not enough: it stays while Break it opens other runs.
@@ -110,8 +104,8 @@ export class Offers {
 
     const offers = isDue ? this.#offersIn(catalog) : undefined;
     const losesFocus = !offers && this.#region.contains(document.activeElement);
-    render(offers ? html`<nav aria-label=${catalog.label}>${offers.map(link)}</nav>` : nothing, this.#region);
-    this.#region.parentElement?.toggleAttribute('data-offers', offers !== undefined);
+    render(offers ? html`<nav aria-label=${catalog.label}>${offers.map(offerLink)}</nav>` : nothing, this.#region);
+    this.#page.toggleAttribute('data-offers', offers !== undefined);
     if (losesFocus) /** @type {HTMLElement | null} */ (this.#page.querySelector('[data-do="play"]'))?.focus();
   }
 }

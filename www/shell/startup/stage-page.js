@@ -20,7 +20,7 @@ export const LECTURE_OPTIONS = ['lecture', 'presenter', 'projector'];
  * @param {import('../../views/story/surroundings.js').Host['goLive']} goLive
  */
 export function createStage(root, language, goLive) {
-  const { why, whyHint } = pageTexts(language.tag);
+  const { why, whyHint, chooseKey } = pageTexts(language.tag);
   // Panels belong to the app, so a click that comes before the simulation has loaded waits for it.
   const show = (/** @type {import('../../core/session/panels.js').PlainPanelName} */ panel) =>
     stage.whenLive(({ app }) => app.show(panel), false, panel);
@@ -43,6 +43,7 @@ export function createStage(root, language, goLive) {
     isInteractive: true,
     goLive,
     tools,
+    keyChooser: { label: chooseKey, run: () => show('choose-key') },
     openMenu: (button) => showMenu('more', button),
   });
   findHeader().addEventListener('click', (event) => {

@@ -1,10 +1,6 @@
-// Recognizes the moments at which the page offers something else: the end of a story, and the calm after an election
-// on the front page.
+// Recognizes the moments at which the page suggests something: the end of a story, or of an action's consequences.
 
 /** @typedef {Pick<import('../../views/story/player.js').StoryPlayer, 'scenes' | 'isMoving' | 'isSettled'>} Stage */
-
-/** The term in which the cluster of the front page starts; see shell/front-page/run.js. */
-const FIRST_TERM = 1;
 
 /**
  * Whether the stage has shown all of a story that the reader has not changed, with or without narration.
@@ -30,14 +26,10 @@ export function hasStoryEnded({ scenes, isMoving }) {
 }
 
 /**
- * Whether the cluster of the front page has a new leader, and nothing but heartbeats is left to show.
+ * Whether the stage has told all consequences of the last action, so that at most heartbeats are left.
  *
  * @param {Stage} stage
  */
-export function isCalmAfterElection({ scenes, isMoving, isSettled }) {
-  const { current } = scenes;
-  const hasRested = !isMoving || current?.isIdle === true;
-  const nodes = current?.frames.at(-1)?.nodes ?? [];
-  const leaders = nodes.filter(({ isUp, mark }) => isUp && mark === 'crown');
-  return isSettled && hasRested && leaders.some(({ epoch }) => (epoch?.number ?? 0) > FIRST_TERM);
+export function isAtRest({ scenes, isMoving, isSettled }) {
+  return isSettled && (!isMoving || scenes.current?.isIdle === true);
 }

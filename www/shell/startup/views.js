@@ -20,7 +20,7 @@ import { toggleBlackScreen, toggleFullScreen } from '../../core/widgets/projecto
 /** @typedef {'stage' | 'lab' | 'break'} ViewName */
 
 /** @type {import('../../core/widgets/preferences.js').Preference[]} */
-const SETTINGS = ['theme', 'text', 'keys', 'hint'];
+const SETTINGS = ['theme', 'text', 'keys', 'hint', 'path'];
 const VIEWS = ['stage', 'lab', 'break'];
 
 /**
@@ -81,6 +81,7 @@ export class Views {
     const app = this.#app;
     app.addPanel('stage', () => app.load(() => this.#show('stage')));
     app.addPanel('lab', () => app.load(() => this.#show('lab')));
+    app.addPanel('break', ({ run, onOpen }) => app.load(() => this.#playInBreakIt(run).then(onOpen)));
     // Unless the Lab has this panel itself, Break it searches from its moment.
     app.addPanel('find', (request) => app.load(() => this.#show('break').then(() => app.show('search', request))));
     // The Lab has this panel itself while it is visible.
@@ -94,6 +95,7 @@ export class Views {
     );
     app.addPanel('start-over', () => app.load(() => this.#startOver()));
     app.addPanel('type-logs', () => app.load(() => this.#typeLogs()));
+    app.addPanel('choose-key', () => app.load(() => this.#chooseKey()));
     app.addPanel('stage-rules', () => app.load(() => this.#toggleRules()));
     app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
   }
@@ -242,6 +244,20 @@ export class Views {
       // On a paused stage the user can crash servers and fire timers before anything else happens.
       stage.freeze();
     });
+  }
+
+  async #chooseKey() {
+    const [{ openRequest }] = await Promise.all([import('./dialogs/request.js').then(withTexts), loadLateStyles()]);
+    openRequest(find('dialogs'), this.#app, this.#current === 'stage' ? this.#stage.language : ENGLISH);
+  }
+
+  /** @param {string} run a scenario with an injected bug */
+  async #playInBreakIt(run) {
+    // The view comes first, so that the browser's Back returns to the run that was open before.
+    await this.#show('break');
+    await this.#app.open('bugs', run, { isPaused: true });
+    await this.#stage.whenReady();
+    this.#stage.play();
   }
 
   async #record() {

@@ -191,7 +191,7 @@ function placeBelow({ layout: { u, radius, width }, pen, heads, nodes }, head, h
 }
 
 /**
- * A bubble that points down at the leader, or up at the `calloutNode`.
+ * A bubble that points down at the leader, or up at the `calloutNode`. If that side has no room, it takes the other.
  *
  * @param {Canvas} canvas
  * @param {string} callout its text
@@ -207,8 +207,9 @@ function paintCallout(canvas, callout) {
   const { text, size } = fit([callout], BUBBLE_TEXT, width / u - 4 * BUBBLE_PADDING_X, canvas.pen);
   const halfWidth = round(textWidth(text, size) / 2 + BUBBLE_PADDING_X);
   const height = round(size + 2 * BUBBLE_PADDING_Y);
-  const placeBubble = calloutNode ? placeBelow : placeAbove;
-  const place = placeBubble(canvas, head, (halfWidth + 1) * u, height);
+  const placeBy = (/** @type {PlaceBubble} */ placeBubble) => placeBubble(canvas, head, (halfWidth + 1) * u, height);
+  const [preferred, other] = calloutNode ? [placeBelow, placeAbove] : [placeAbove, placeBelow];
+  const place = placeBy(preferred) ?? placeBy(other);
   if (!place) return;
 
   // The mark has its origin at the tip of the tail.

@@ -160,16 +160,29 @@ function sceneTrack(player, total) {
  * @param {Bar} bar
  * @returns {BarButton[]}
  */
-function changes({ player, task }) {
+function changes({ player, host, task }) {
   const { frameForActions, hidden } = player;
   // Whether "Crash the leader" is enabled would tell whether anyone leads.
   const frame = frameForActions && frameEvidence(frameForActions, hidden);
   const state = { allows: task?.allows, isSettled: player.isSettled && !player.isMoving };
-  return (frame ? suggestChanges(frame, player.language, state) : []).map(({ change, ...words }) => ({
+  const buttons = (frame ? suggestChanges(frame, player.language, state) : []).map(({ change, ...words }) => ({
     ...words,
     isDisabled: !change,
     run: () => change && player.whenLive(change, true, words.name),
   }));
+  return host.keyChooser ? withKeyChooser(buttons, host.keyChooser) : buttons;
+}
+
+/**
+ * Adds the button for a request with a key of one's own, after Write and Read.
+ *
+ * @param {BarButton[]} buttons
+ * @param {Pick<BarButton, 'label' | 'run'>} chooser
+ * @returns {BarButton[]}
+ */
+export function withKeyChooser(buttons, { label, run }) {
+  const chooser = { name: 'choose-key', label, hasIcon: true, run };
+  return buttons.flatMap((button) => (button.name === 'read' ? [button, chooser] : [button]));
 }
 
 /**

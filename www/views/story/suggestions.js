@@ -36,6 +36,8 @@ export function suggestChanges({ nodes, cuts }, { texts: { things } }, { allows 
       ? offer('restart', 'restart', ({ app }) => app.apply('caption', 'resume'))
       : offer('crash', 'crash', leader ? ({ app }) => app.run('crash-leader') : undefined)),
     ...offer('write', 'put', (live) => live.write(leader)),
+    // A task that allows no writes is not about the store.
+    ...(allows('put') ? offer('read', 'get', ({ app }) => app.submit(app.suggestedRead({ to: leader }))) : []),
     ...(cuts.length > 0
       ? offer('heal', 'heal', ({ app }) => app.apply('caption', 'heal'))
       : offer('split', 'partition', ids.length > 1 ? (live) => live.partition(cutOff(leader, ids)) : undefined)),

@@ -20,6 +20,7 @@ import { quizControls } from './quiz.js';
  * @property {(type: 'scene' | 'answered', detail: unknown) => void} [send] gets the events
  * @property {() => import('../../core/widgets/action-bar.js').BarButton[]} [tools] its own buttons, at the right of the
  *   bar
+ * @property {{ label: string, run: () => unknown }} [keyChooser] the button that opens the dialog for a request
  * @property {(button: HTMLElement) => unknown} [openMenu] of the button "More"
  */
 

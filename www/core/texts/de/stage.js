@@ -62,6 +62,7 @@ export const texts = {
     crash: ['Leader-Absturz', 'Absturz'],
     restart: ['Alle neu starten', 'Neustart'],
     write: ['Wert schreiben', 'Schreiben'],
+    read: ['Wert lesen', 'Lesen'],
     split: ['Netz trennen', 'Trennen'],
     heal: ['Netz reparieren', 'Verbinden'],
   },

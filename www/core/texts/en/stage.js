@@ -64,6 +64,7 @@ export const texts = {
     crash: ['Crash the leader', 'Crash'],
     restart: ['Restart all servers', 'Restart'],
     write: ['Write a value', 'Write'],
+    read: ['Read a value', 'Read'],
     split: ['Split the network', 'Split'],
     heal: ['Heal the network', 'Heal'],
   },

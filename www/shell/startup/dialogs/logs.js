@@ -4,7 +4,7 @@ import { html, nothing, render } from 'lit-html';
 import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-logs.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
-import { logsTexts } from './texts.js';
+import { dialogTexts } from './texts.js';
 
 /** @import { App } from '../../../core/session/app.js' */
 /** @import { Wasm } from '../../../core/session/wasm.js' */
@@ -41,7 +41,7 @@ class LogsDialog {
   constructor(host, app, language, onStart) {
     this.#app = app;
     this.#language = language;
-    this.#words = logsTexts(language.tag);
+    this.#words = dialogTexts(language.tag).logs;
     this.#onStart = onStart;
     this.#initial = writeCurrentLogs(app.session);
     this.#text = this.#initial.text;

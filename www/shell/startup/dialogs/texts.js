@@ -1,6 +1,6 @@
-// The words of the dialog "Type logs", by the tag of a language.
+// The words of the dialogs "Type logs" and "Choose a key", by the tag of a language.
 
 import { translated } from '../../../core/texts/languages.js';
 import { texts } from './texts/en.js';
 
-export const logsTexts = translated(texts, (tag) => import(`./texts/${tag}.js`));
+export const dialogTexts = translated(texts, (tag) => import(`./texts/${tag}.js`));

@@ -1,19 +1,33 @@
-// The words of the dialog "Type logs", in German.
+// The words of the dialogs "Type logs" and "Choose a key", in German.
 
 /** @type {typeof import('./en.js').texts} */
 export const texts = {
-  title: 'Logs eingeben',
-  label: 'Eine Zeile pro Server, mit der Amtszeit jedes Eintrags',
-  hint: 'Tippe `n1: 1 1 2 4`, oder füge Zeilen wie `S1 1,1,2,4` aus einer Tabelle ein.',
-  remarks: {
-    empty: 'Die aktuellen Logs sind alle leer.',
-    notRaft: 'Das ist ein Beispiel, denn der aktuelle Cluster nutzt nicht Raft.',
-    snapshot: 'Das ist ein Beispiel, denn ein Snapshot hat einen Teil der aktuellen Logs ersetzt.',
-    tooLong: 'Das ist ein Beispiel, denn die aktuellen Logs sind zu lang für dieses Feld.',
+  logs: {
+    title: 'Logs eingeben',
+    label: 'Eine Zeile pro Server, mit der Amtszeit jedes Eintrags',
+    hint: 'Tippe `n1: 1 1 2 4`, oder füge Zeilen wie `S1 1,1,2,4` aus einer Tabelle ein.',
+    remarks: {
+      empty: 'Die aktuellen Logs sind alle leer.',
+      notRaft: 'Das ist ein Beispiel, denn der aktuelle Cluster nutzt nicht Raft.',
+      snapshot: 'Das ist ein Beispiel, denn ein Snapshot hat einen Teil der aktuellen Logs ersetzt.',
+      tooLong: 'Das ist ein Beispiel, denn die aktuellen Logs sind zu lang für dieses Feld.',
+    },
+    severities: { error: 'Fehler in Zeile', warning: 'Warnung zu Zeile', note: 'Zeile' },
+    start: 'Starten',
+    startAnyway: 'Trotzdem starten',
+    effect:
+      'Das ersetzt den aktuellen Lauf durch einen angehaltenen Raft-Cluster ohne Leader, der noch nichts als bestätigt kennt.',
   },
-  severities: { error: 'Fehler in Zeile', warning: 'Warnung zu Zeile', note: 'Zeile' },
-  start: 'Starten',
-  startAnyway: 'Trotzdem starten',
-  effect:
-    'Das ersetzt den aktuellen Lauf durch einen angehaltenen Raft-Cluster ohne Leader, der noch nichts als bestätigt kennt.',
+  request: {
+    title: 'Schlüssel wählen',
+    operation: 'Anfrage',
+    operations: { put: 'Schreiben', get: 'Lesen', delete: 'Löschen' },
+    key: 'Schlüssel',
+    value: 'Wert',
+    send: 'Senden',
+    taken: (key, free) =>
+      `Dieser Speicher überschreibt nichts und lehnt daher einen zweiten Wert für ${key} ab. Lösche ${key} zuerst oder nimm einen freien Schlüssel wie ${free}.`,
+    keyIsNoWord: 'Gib als Schlüssel ein einzelnes Wort ein, etwa `farbe`.',
+    valueIsNoWord: 'Gib als Wert ein einzelnes Wort ein, etwa `rot`.',
+  },
 };

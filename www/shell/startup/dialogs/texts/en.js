@@ -1,17 +1,31 @@
-// The words of the dialog "Type logs".
+// The words of the dialogs "Type logs" and "Choose a key", in English.
 
 export const texts = {
-  title: 'Type logs',
-  label: 'One line per server, with the term of each entry',
-  hint: 'Type `n1: 1 1 2 4`, or paste rows such as `S1 1,1,2,4` from a sheet.',
-  remarks: {
-    empty: 'The current logs are all empty.',
-    notRaft: 'This is an example, because the current cluster doesn’t run Raft.',
-    snapshot: 'This is an example, because a snapshot has replaced part of the current logs.',
-    tooLong: 'This is an example, because the current logs are too long to show here.',
+  logs: {
+    title: 'Type logs',
+    label: 'One line per server, with the term of each entry',
+    hint: 'Type `n1: 1 1 2 4`, or paste rows such as `S1 1,1,2,4` from a sheet.',
+    remarks: {
+      empty: 'The current logs are all empty.',
+      notRaft: 'This is an example, because the current cluster doesn’t run Raft.',
+      snapshot: 'This is an example, because a snapshot has replaced part of the current logs.',
+      tooLong: 'This is an example, because the current logs are too long to show here.',
+    },
+    severities: { error: 'Error in line', warning: 'Warning for line', note: 'Line' },
+    start: 'Start',
+    startAnyway: 'Start anyway',
+    effect: 'This replaces the current run with a paused Raft cluster that has no leader and knows of no commit.',
   },
-  severities: { error: 'Error in line', warning: 'Warning for line', note: 'Line' },
-  start: 'Start',
-  startAnyway: 'Start anyway',
-  effect: 'This replaces the current run with a paused Raft cluster that has no leader and knows of no commit.',
+  request: {
+    title: 'Choose a key',
+    operation: 'Request',
+    operations: { put: 'Write', get: 'Read', delete: 'Delete' },
+    key: 'Key',
+    value: 'Value',
+    send: 'Send',
+    taken: (/** @type {string} */ key, /** @type {string} */ free) =>
+      `This store never overwrites, so it will refuse another value for ${key}. Delete ${key} first, or use a free key such as ${free}.`,
+    keyIsNoWord: 'Type one word as the key, such as `color`.',
+    valueIsNoWord: 'Type one word as the value, such as `red`.',
+  },
 };

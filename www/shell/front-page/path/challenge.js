@@ -1,0 +1,168 @@
+// The end of the path: the visitor tries to lose an acknowledged write, and then sees in Break it that it takes a bug.
+
+import { html, nothing, render } from 'lit-html';
+import { fetchScenario } from '../../../core/session/shipped-scenarios.js';
+import { loadBreakStyles } from '../../../core/widgets/styles.js';
+import { fitSentence } from '../../../views/story/controls.js';
+import { loadCatalog, offerLink } from '../../startup/offers.js';
+import { hasStoryEnded, isAtRest } from '../../startup/story-end.js';
+import { pathTexts } from './texts.js';
+
+/** @import { App } from '../../../core/session/app.js' */
+/** @import { WriteCount } from '../../../core/model/types.js' */
+/** @import { StoryPlayer } from '../../../views/story/player.js' */
+
+/** A narrated run without the rule "Vote only for an up-to-date log". */
+const LOST_WRITE_STORY = 'any_log_wins';
+
+const root = document.documentElement;
+
+/** @param {string} className */
+const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
+
+/**
+ * @param {{ label: string, title: string }} words
+ * @param {(button: HTMLElement) => unknown} run
+ */
+const offerButton = ({ label, title }, run) =>
+  html`<button
+    type="button"
+    @click=${(/** @type {Event} */ event) => run(/** @type {HTMLElement} */ (event.currentTarget))}
+  >
+    <small>${label}</small> <b>${title}</b>
+  </button>`;
+
+export class Challenge {
+  #stage;
+  #app;
+  #words = pathTexts(root.lang).challenge;
+  /** Holds the question and the count. */
+  #region = document.createElement('div');
+  #offers = Object.assign(document.createElement('div'), { className: 'offers' });
+  /** @type {import('../../startup/offers.js').Catalog | undefined} */
+  #catalog;
+  /** @type {Promise<string | undefined> | undefined} */
+  #story;
+  /** @type {WriteCount | undefined} */
+  #count;
+  /** The scene whose caption gives way to the question. Later ones tell the visitor's attempts. */
+  #questionScene = 0;
+
+  /**
+   * @param {StoryPlayer} stage
+   * @param {App} app
+   */
+  constructor(stage, app) {
+    this.#stage = stage;
+    this.#app = app;
+    this.#region.setAttribute('aria-live', 'polite');
+    find('sentence').after(this.#region);
+  }
+
+  get #isShown() {
+    return this.#count !== undefined;
+  }
+
+  /** Fetches all that the offers need. Whatever fails here is fetched again when it is used, and reports its error. */
+  preload() {
+    if (this.#story) return;
+    this.#story = fetchScenario(LOST_WRITE_STORY).catch(() => undefined);
+    Promise.allSettled([
+      import('../../../views/break-it/break.js'),
+      loadBreakStyles(),
+      import('../../startup/dialogs/links.js'),
+      import('../../../core/widgets/menu.js'),
+      loadCatalog().then((catalog) => (this.#catalog = catalog)),
+    ]).then(() => this.#app.update());
+  }
+
+  /** Call this whenever the stage of the front page has changed. The question first waits for the cluster to rest. */
+  show() {
+    const stage = this.#stage;
+    if (!this.#isShown) {
+      if (!isAtRest(stage)) return;
+      this.#questionScene = stage.scenes.number;
+    }
+
+    this.preload();
+    const isAsking = stage.scenes.number === this.#questionScene && !stage.tellsEvent && !stage.answer;
+    this.#showCount({ isAsking });
+    const breakIt = offerButton(this.#words.breakIt, () => this.#app.load(() => this.#showLostWrite()));
+    this.#showOffers(find('front'), breakIt);
+  }
+
+  hide() {
+    if (!this.#isShown) return;
+    this.#count = undefined;
+    this.#render(nothing);
+    this.#hideOffers();
+  }
+
+  /** Plays the story in Break it, where its rule shows as switched off. The count goes on there. */
+  async #showLostWrite() {
+    const stage = this.#stage;
+    const app = this.#app;
+    const story = (await this.#story) ?? (await fetchScenario(LOST_WRITE_STORY));
+    await new Promise((done) => app.show('break', { run: story, onOpen: done }));
+
+    const { runId } = app.session;
+    const share = offerButton(this.#words.share, (button) => app.show('share-menu', { button }));
+    const unsubscribe = stage.subscribe(() => {
+      if (app.session.runId !== runId || root.dataset.view !== 'break') {
+        unsubscribe();
+        return this.hide();
+      }
+      this.#showCount({ isAsking: false });
+      return hasStoryEnded(stage) ? this.#showOffers(find('stage-page'), share) : this.#hideOffers();
+    });
+  }
+
+  /** @param {{ isAsking: boolean }} state whether the question stands above the count */
+  #showCount({ isAsking }) {
+    const { session } = this.#app;
+    // The session is often ahead of the picture, and must not give away how a scene ends.
+    const isOnScreen = this.#stage.frame?.step === session.view.steps;
+    if (isOnScreen || !this.#count) this.#count = session.query((core) => core.count_writes()) ?? this.#count;
+    if (!this.#count) return;
+
+    const { acknowledged, lost } = this.#count;
+    const words = this.#words;
+    this.#render(
+      html`${isAsking ? html`<p class="challenge-question">${words.question}</p>` : nothing}
+        <p class="write-count">
+          ${words.acknowledged(acknowledged)} · <b ?data-lost=${lost > 0}>${words.lost(lost)}</b>
+        </p>`,
+    );
+  }
+
+  /** @param {unknown} content */
+  #render(content) {
+    render(content, this.#region);
+    const page = find('stage-page');
+    if (page.hasAttribute('data-count') === this.#isShown) return;
+
+    // The count takes its room from the sentence.
+    page.toggleAttribute('data-count', this.#isShown);
+    for (const text of [find('sentence'), find('challenge-question')]) if (text) fitSentence(text);
+  }
+
+  /**
+   * @param {HTMLElement} host
+   * @param {unknown} first the offer before the lesson
+   */
+  #showOffers(host, first) {
+    if (this.#offers.parentElement !== host) {
+      // In both places, Tab reaches the offers right after the bar.
+      if (host.matches('.front')) host.prepend(this.#offers);
+      else host.append(this.#offers);
+      host.toggleAttribute('data-offers', true);
+    }
+    const lesson = this.#catalog ? offerLink(this.#catalog.firstLesson) : nothing;
+    render(html`<nav aria-label=${this.#catalog?.label ?? nothing}>${first}${lesson}</nav>`, this.#offers);
+  }
+
+  #hideOffers() {
+    this.#offers.parentElement?.removeAttribute('data-offers');
+    this.#offers.remove();
+  }
+}

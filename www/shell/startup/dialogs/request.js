@@ -1,0 +1,151 @@
+// The dialog in which a visitor chooses the key and the value of a request.
+
+import { html, render } from 'lit-html';
+import { findLeader, overwrites } from '../../../core/model/selectors.js';
+import { withCode } from '../../../core/widgets/code.js';
+import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { dialogTexts } from './texts.js';
+
+/** @import { App } from '../../../core/session/app.js' */
+/** @import { Language } from '../../../core/texts/languages.js' */
+/** @typedef {'put' | 'get' | 'delete'} Operation */
+
+/** @type {Operation[]} */
+const OPERATIONS = ['put', 'get', 'delete'];
+
+class RequestDialog {
+  #app;
+  #language;
+  #words;
+  #body;
+  /** A write that would succeed, sent to the leader. Time rests while the dialog is open, so it stays true. */
+  #suggestion;
+  /** The values in the store of the server that has applied the most. */
+  #store;
+  /** @type {Operation} */
+  #operation = 'put';
+  #key;
+  #value;
+  #error = '';
+
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   * @param {Language} language
+   */
+  constructor(host, app, language) {
+    const { view } = app.session;
+    this.#app = app;
+    this.#language = language;
+    this.#words = dialogTexts(language.tag).request;
+    this.#suggestion = app.suggestedWrite({ to: findLeader(view)?.id });
+    this.#key = this.#suggestion.key;
+    this.#value = this.#suggestion.value ?? '';
+    const [latest] = view.nodes.map(({ node }) => node).sort((one, other) => other.applied - one.applied);
+    this.#store = new Map(latest.store);
+    this.#body = openDialog(host, this.#words.title, 'request');
+  }
+
+  open() {
+    this.#body.closest('dialog')?.setAttribute('lang', this.#language.tag);
+    this.#render();
+    const field = /** @type {HTMLInputElement} */ (this.#body.querySelector('[name="key"]'));
+    field.focus();
+    field.select();
+  }
+
+  /**
+   * The key follows the operation, unless the visitor has typed their own.
+   *
+   * @param {Operation} operation
+   */
+  #choose(operation) {
+    const suggestedKey = () => (this.#operation === 'put' ? this.#suggestion : this.#app.suggestedRead()).key;
+    const isSuggested = this.#key === suggestedKey();
+    this.#operation = operation;
+    if (isSuggested) this.#key = suggestedKey();
+    this.#error = '';
+    this.#render();
+  }
+
+  /** What the store is going to answer, if that may come as a surprise. */
+  get #warning() {
+    const key = this.#key.trim();
+    const isTaken = this.#store.has(key) && !overwrites(this.#app.session.settings);
+    return this.#operation === 'put' && isTaken ? this.#words.taken(key, this.#suggestion.key) : '';
+  }
+
+  /** @param {SubmitEvent} event */
+  #submit(event) {
+    event.preventDefault();
+    this.#error = this.#send();
+    if (this.#error) this.#render();
+    else closeDialog(this.#body);
+  }
+
+  /** @returns {string} why the request was not sent, or nothing */
+  #send() {
+    const app = this.#app;
+    const operation = this.#operation;
+    const key = this.#key.trim();
+    const value = operation === 'put' ? this.#value.trim() : undefined;
+    if (!/^\S+$/.test(key)) return this.#words.keyIsNoWord;
+    if (value !== undefined && !/^\S+$/.test(value)) return this.#words.valueIsNoWord;
+
+    if (app.submit({ ...this.#suggestion, operation, key, value })) return '';
+    const refusal = app.feedback('clients');
+    app.clearFeedback('clients');
+    return this.#language.translate(refusal, app.session.refusalOf(refusal));
+  }
+
+  /**
+   * @param {'key' | 'value'} name
+   * @param {string} text
+   * @param {(text: string) => void} onInput
+   */
+  #field(name, text, onInput) {
+    const follow = (/** @type {Event} */ { target }) => {
+      onInput(/** @type {HTMLInputElement} */ (target).value);
+      this.#error = '';
+      this.#render();
+    };
+    return html`<label>
+      ${this.#words[name]}
+      <input name=${name} .value=${text} autocomplete="off" autocapitalize="off" spellcheck="false" @input=${follow} />
+    </label>`;
+  }
+
+  #render() {
+    const words = this.#words;
+    const choice = (/** @type {Operation} */ operation) =>
+      html`<label>
+        <input
+          type="radio"
+          name="operation"
+          .checked=${operation === this.#operation}
+          @change=${() => this.#choose(operation)}
+        />
+        ${words.operations[operation]}
+      </label>`;
+    const valueField = this.#field('value', this.#value, (text) => (this.#value = text));
+    render(
+      html`<form @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event)}>
+        <div class="row" role="radiogroup" aria-label=${words.operation}>${OPERATIONS.map(choice)}</div>
+        <div class="fields">
+          ${this.#field('key', this.#key, (text) => (this.#key = text))} ${this.#operation === 'put' ? valueField : ''}
+        </div>
+        <button type="submit" class="primary">${words.send}</button>
+        <p class="note" role="status">${this.#warning}</p>
+        <p class="error" role="alert">${withCode(this.#error)}</p>
+      </form>`,
+      this.#body,
+    );
+  }
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {Language} language
+ */
+export const openRequest = (host, app, language) => new RequestDialog(host, app, language).open();
