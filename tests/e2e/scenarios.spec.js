@@ -70,6 +70,32 @@ test(
   },
 );
 
+test(
+  'stories without narration are folded until a click or a link unfolds them',
+  { tag: '@firefox' },
+  async ({ page }) => {
+    const heading = page.getByRole('heading', { name: /without narration/ });
+    const story = page.locator('#unnarrated a').first();
+    await page.goto('/stories/');
+    await expect(story).toBeHidden();
+    await page.getByRole('combobox', { name: 'Search' }).fill(await story.textContent());
+    await expect(page.getByRole('option', { name: await story.textContent() }).first()).toBeVisible();
+
+    await page.goto('/stories/');
+    await heading.click();
+    await story.click();
+    await expect(page).toHaveURL(/\?story=/);
+    await page.goBack();
+    await expect(story).toBeVisible();
+
+    await heading.click();
+    await page.goto('/stories/#unnarrated');
+    await expect(story).toBeInViewport();
+    await page.goto('/stories/de/#unnarrated');
+    await expect(story).toBeInViewport();
+  },
+);
+
 test('the front page goes on below the cluster, and does not wait for the simulation once the reader scrolls', async ({
   page,
   context,

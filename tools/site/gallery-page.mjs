@@ -1,9 +1,17 @@
-// The page Stories: some as cards, and the others by theme.
+// The page Stories: a few to watch first, some more as cards, and the others by theme.
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { CARDS, storyCards } from './story-cards.mjs';
 
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
 /** @typedef {import('../../www/core/model/types.js').ListedScenario} Story */
+/** @typedef {import('./story-cards.mjs').CardName} CardName */
+
+/**
+ * A newcomer watches these in this order, because each builds on those before it.
+ *
+ * @type {CardName[]}
+ */
+const FIRST_STORIES = ['election', 'replication', 'leader_crash', 'partition'];
 
 /** A theme shows so many rows, of which the last may unfold the rest. */
 const ROWS = 5;
@@ -52,14 +60,17 @@ function byTheme(edition, stories) {
 export async function galleryPage(edition) {
   const { stories, names, link } = edition;
   const words = edition.words.stories;
+  const otherCards = /** @type {CardName[]} */ (Object.keys(CARDS)).filter((name) => !FIRST_STORIES.includes(name));
   const narrated = stories.filter(({ name, scenes }) => scenes > 0 && !(name in CARDS));
   const unnarrated = stories.filter(({ scenes }) => scenes === 0);
   const content = `<div class="page-head"><h1>${names.stories}</h1>
 <div class="links"><a class="resume" href="${link('show=sessions')}" hidden>${words.resume}</a>
 <a href="${link('show=open')}">${words.open}</a> <a href="${link('record')}">${edition.words.record}</a></div></div>
-<div class="gallery">${await storyCards(edition, /** @type {(keyof CARDS)[]} */ (Object.keys(CARDS)))}
+<div class="gallery"><h2>${words.first}</h2><p class="lead">${words.firstText}</p>
+${await storyCards(edition, FIRST_STORIES, { isNumbered: true })}
+<h2>${words.next}</h2>${await storyCards(edition, otherCards)}
 <h2>${words.byTheme(narrated.length)}</h2>${byTheme(edition, narrated)}
-<h2 id="unnarrated">${words.unnarrated(unnarrated.length)}</h2><p class="lead">${words.unnarratedText}</p>
-${byTheme(edition, unnarrated)}</div>`;
+<details id="unnarrated"><summary><h2>${words.unnarrated(unnarrated.length)}</h2></summary>
+<p class="lead">${words.unnarratedText}</p>${byTheme(edition, unnarrated)}</details></div>`;
   return { description: words.description(stories.length), scripts: ['gallery.js'], content };
 }

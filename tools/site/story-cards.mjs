@@ -27,14 +27,17 @@ export const CARDS = {
 /**
  * @param {import('./overview-parts.mjs').Edition} edition
  * @param {CardName[]} names
+ * @param {{ isNumbered?: boolean }} [list]
  */
-export async function storyCards(edition, names) {
+export async function storyCards(edition, names, { isNumbered = false } = {}) {
   const { words, stories, link } = edition;
-  const card = async (/** @type {CardName} */ name) => {
+  const card = async (/** @type {CardName} */ name, /** @type {number} */ index) => {
     const [title, line] = words.cards[name].map(escapeXml);
     const { scenes = 0 } = stories.find((story) => story.name === name) ?? {};
+    const number = isNumbered ? `${index + 1}. ` : '';
     return `<li><a href="${link(`story=${name}`)}"><div class="frame">${await picture(edition, name, CARDS[name])}</div>
-<b>${title}</b> <small>${words.scenes(scenes)}</small> <span>${line}</span></a></li>`;
+<b>${number}${title}</b> <small>${words.scenes(scenes)}</small> <span>${line}</span></a></li>`;
   };
-  return `<ul class="cards">${(await Promise.all(names.map(card))).join('\n')}</ul>`;
+  const tag = isNumbered ? 'ol' : 'ul';
+  return `<${tag} class="cards">${(await Promise.all(names.map(card))).join('\n')}</${tag}>`;
 }

@@ -43,7 +43,17 @@ test('each story is listed once, and no task is', () => {
   }
 });
 
-test('scenarios without narration are listed apart', () => {
+test('Stories starts with four numbered stories', () => {
+  for (const page of pagesOf('stories')) {
+    const [html] = page.html.match(/<ol class="cards">.*?<\/ol>/s);
+    const names = ['election', 'replication', 'leader_crash', 'partition'];
+    assert.deepEqual(optionsIn({ ...page, html }, 'story'), names, page.tag);
+    assert.deepEqual(optionsIn(page, 'story').slice(0, 4), names, page.tag);
+    assert.deepEqual(html.match(/(?<=<b>)\d/g), ['1', '2', '3', '4'], page.tag);
+  }
+});
+
+test('stories without narration are listed apart', () => {
   const names = stories.filter(({ text }) => !/^say /m.test(text)).map(({ name }) => name);
   for (const page of pagesOf('stories')) {
     const [, html] = page.html.split(/id="unnarrated"|<ol class="results"/);

@@ -43,10 +43,13 @@ export const texts = {
       `${count} kurze Läufe von Raft und anderen Protokollen: Wahlen, Partitionen, Figure 8, Snapshots und wechselnde Mitglieder.`,
     resume: 'Letzten Lauf fortsetzen',
     open: 'Datei öffnen',
+    first: 'Fang hier an',
+    firstText: 'Raft ist neu für dich? Sieh dir diese vier der Reihe nach an.',
+    next: 'Zum Vertiefen',
     byTheme: (count) => `${count} weitere erzählte Geschichten`,
-    unnarrated: (count) => `${count} Szenarien ohne Erzähltext`,
+    unnarrated: (count) => `${count} Geschichten ohne Erzähltext`,
     unnarratedText:
-      'Sonderfälle und Optionen echter Systeme. Jedes beginnt mit einer englischen Beschreibung, danach sagt der Simulator, was geschieht.',
+      'Sonderfälle und Optionen echter Systeme. Jede beginnt mit einer englischen Beschreibung, danach sagt der Simulator, was geschieht.',
     more: (count) => `${count} weitere`,
   },
   offers: {

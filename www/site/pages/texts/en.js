@@ -38,8 +38,11 @@ export const texts = {
       `${count} short runs of Raft and other protocols: elections, partitions, Figure 8, snapshots and changes of members.`,
     resume: 'Resume your last run',
     open: 'Open a file',
+    first: 'Start here',
+    firstText: 'New to Raft? Watch these four in order.',
+    next: 'Then go deeper',
     byTheme: (/** @type {number} */ count) => `${count} more narrated stories`,
-    unnarrated: (/** @type {number} */ count) => `${count} scenarios without narration`,
+    unnarrated: (/** @type {number} */ count) => `${count} stories without narration`,
     unnarratedText:
       'Special cases and options of real systems. Each opens with a description, and the simulator then captions what happens.',
     more: (/** @type {number} */ count) => `${count} more`,
