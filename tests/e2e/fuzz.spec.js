@@ -151,10 +151,24 @@ test('switching on, switching another rule and leaving the view end the workers'
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('the rules come first, and a switch brings the stage into view', async ({ page }) => {
+  for (const [width, height] of [
+    [390, 844],
+    [360, 640],
+    [320, 568],
+  ]) {
+    test(`the first screen of ${width}×${height} shows the cluster and the first rule`, async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await openPage(page, '?view=break');
+      await expect(page.locator('.stage-figure')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.action-bar:visible')).toBeInViewport({ ratio: 1 });
+      await expect(page.getByRole('heading', { name: 'Switch off a rule' })).toBeInViewport({ ratio: 1 });
+      await expect(ruleSwitch(page, 'Vote only once in a term')).toBeInViewport({ ratio: 1 });
+    });
+  }
+
+  test('a switch brings the stage into view', async ({ page }) => {
     await holdSearch(page);
     await openPage(page, '?view=break');
-    await expect(ruleSwitch(page, UP_TO_DATE)).toBeInViewport();
     await button(page, /^All \d+ rules$/).tap();
     await ruleSwitch(page, 'Remember a promise after a crash').tap();
     await expect(page.locator('.scene-track')).toBeInViewport();
