@@ -131,6 +131,7 @@ test('"Show me" plays an experiment of the stage in the Lab, and the causes lead
   const panel = page.locator('.explanation');
   await expect(panel.locator('.future')).toContainText(/Replay without: The bug .*step ([1-9]\d*) of \1\./);
   await expect(button(panel, 'Show me').first()).toBeFocused();
+  await expect(page.locator('.lab')).toHaveAttribute('data-picture', 'columns');
   expect(await readView(page, 'violation')).toBeUndefined();
   await expect(panel).not.toContainText('`');
   await expectAccessible(page, { include: '.explanation' });

@@ -150,6 +150,29 @@ test('the address keeps tab and picture without a new entry, and keys lead to th
   await expect(page.locator('summary', { hasText: 'Members' })).toContainText('5 voters');
 });
 
+test('keys and the way from Break it keep the columns, and a comparison asks for the ring', async ({ page }) => {
+  const lab = page.locator('.lab');
+  await openPage(page, '?view=break&protocol=multi_paxos');
+  await page.getByRole('link', { name: 'Lab', exact: true }).click();
+  await expect(lab).toHaveAttribute('data-picture', 'columns');
+  await page.reload();
+  await expect(lab).toHaveAttribute('data-picture', 'columns');
+
+  await openPage(page, '?view=lab');
+  for (const key of ['1', 'c', 'p', 'k', 'j', 'i']) await press(page, 'Escape', key);
+  await expect(button(page, 'Compare protocols in the Ring')).toBeFocused();
+  await expect(lab).toHaveAttribute('data-picture', 'columns');
+  await page.keyboard.press('Enter');
+  await expect(lab).toHaveAttribute('data-picture', 'ring');
+  await expect(page.getByLabel('Compare with')).toBeFocused();
+});
+
+test('an address with a comparison opens the ring, whichever picture it names', async ({ page }) => {
+  await openPage(page, '?beside=single_server&picture=columns');
+  await expect(page.locator('.column-title')).toHaveCount(2);
+  await expect(page.locator('.lab')).toHaveAttribute('data-picture', 'ring');
+});
+
 test('columns, ring and panels show one run, which the bar changes and undoes in both', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page);

@@ -26,6 +26,10 @@ test('an address with the settings or the link of a run opens the ring, unless i
   for (const [address, picture] of Object.entries({
     '?view=lab': 'columns',
     '?view=lab&story=partition&tab=why': 'columns',
+    '?view=lab&picture=ring': 'ring',
+    '?view=lab&protocol=multi_paxos': 'ring',
+    '?bug=skip_up_to_date': 'ring',
+    '?panels=log': 'ring',
     '?speed=1': 'ring',
     '?num_nodes=3': 'ring',
     '#v1.abc': 'ring',
@@ -37,8 +41,8 @@ test('an address with the settings or the link of a run opens the ring, unless i
   }
 });
 
-test('a shared run keeps its columns on the way from the stage to the Lab', () => {
-  assert.equal(pictureOf({ search: '?view=lab', hash: '#v1.abc' }, { isFromStage: true }), 'columns');
+test('a shared run keeps its columns on the way from another view to the Lab', () => {
+  assert.equal(pictureOf({ search: '?view=lab', hash: '#v1.abc' }, { isFromOtherView: true }), 'columns');
 });
 
 test('one action adds or removes a server, and one Undo reverts it', () => {

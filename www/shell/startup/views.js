@@ -443,7 +443,7 @@ export class Views {
       return openBreak(this.#app, page);
     }
     const [{ openLab }] = await Promise.all([import('../../views/lab/lab.js'), loadLabStyles(), loadLateStyles()]);
-    return openLab(this.#app, page, { isFromStage: before === 'stage' });
+    return openLab(this.#app, page, { isFromOtherView: before !== 'lab' });
   }
 
   /** @param {ViewName} view */

@@ -127,9 +127,7 @@ export class LabView {
       });
     return [
       ...this.#sections.map(addSection),
-      // The columns tell whole scenes, and move the run to cut them.
-      app.addPanel('single-steps', () => this.picture === 'columns' && this.choosePicture('ring')),
-      app.addPanel('columns', () => this.choosePicture('columns')),
+      app.addPanel('picture', ({ name }) => this.choosePicture(name)),
       app.addPanel('comparison', ({ protocols }) => this.compare(protocols)),
       ...(app.canShow('header') ? [app.addPanel('compare', () => app.show('header', { field: 'beside' }))] : []),
     ];
@@ -137,7 +135,6 @@ export class LabView {
 
   /** @param {string[]} protocols */
   compare(protocols) {
-    if (protocols.length > 0) this.choosePicture('ring');
     return this.#comparison.show(protocols);
   }
 

@@ -13,7 +13,7 @@ import { DEFAULT_PANELS, PANEL_NAMES } from './panels/index.js';
 /**
  * @param {App} app
  * @param {import('../story/surroundings.js').Page} page
- * @param {{ isFromStage: boolean }} visit
+ * @param {{ isFromOtherView: boolean }} visit
  * @returns {Promise<{ setVisible(isVisible: boolean): void }>}
  */
 export async function openLab(app, page, visit) {
@@ -30,7 +30,11 @@ export async function openLab(app, page, visit) {
   // Columns show the logs themselves.
   if (lab.picture !== 'columns') lab.unfold('log');
   if (hasScript) lab.unfold('script');
-  else if (compared.length > 0) await lab.compare(compared);
+  else if (compared.length > 0) {
+    // An address that names a comparison asks for the one picture that has room for it.
+    lab.choosePicture('ring');
+    await lab.compare(compared);
+  }
 
   const setVisible = (/** @type {boolean} */ isVisible) => {
     app.defaultPlace = isVisible ? 'header' : 'caption';

@@ -151,13 +151,12 @@ export class Causes {
     if (playElsewhere) return playElsewhere({ question, future: { answer, claim } });
     const future = this.#inquiry.openFuture(claim, answer.origin);
     if (future.isPlaying) return future.stop();
-    this.#app.show('single-steps');
     // On a phone the picture, in which it all happens, is above the screen by now.
     button.closest('.lab')?.querySelector('.cluster')?.scrollIntoView({ block: 'nearest' });
     await playUntilInput(future, button);
-    // The ring, which can play single steps, draws no logs.
+    // Only the columns draw the logs.
     const isAtEnd = future === this.#inquiry.shownFuture && future.position === future.length;
-    if (isAtEnd && claim.kind === 'can-be-overwritten') this.#app.show('columns');
+    if (isAtEnd && claim.kind === 'can-be-overwritten') this.#app.show('picture', { name: 'columns' });
   }
 
   // ------------------------------------------------------------------------------------------------ templates

@@ -11,6 +11,7 @@ import { runToGoal } from '../../core/session/long-run.js';
 import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../../core/session/result.js';
 import { BUSY, Session } from '../../core/session/session.js';
 import { ENGLISH } from '../../core/texts/languages.js';
+import { pauseStageAt } from '../story/pause-at.js';
 import { labelOfStep, wordStepsAndTimes } from './page-words.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
@@ -89,6 +90,7 @@ async function findMoments(copy, start) {
 
 export class Future {
   #app;
+  #stage;
   origin;
   #schedule;
   #experiment;
@@ -106,9 +108,11 @@ export class Future {
    * @param {App} app
    * @param {Origin} origin
    * @param {AnswerClaim} claim
+   * @param {import('../story/player.js').StoryPlayer} [stage]
    */
-  constructor(app, origin, claim) {
+  constructor(app, origin, claim, stage) {
     this.#app = app;
+    this.#stage = stage;
     this.origin = origin;
     this.#schedule = claim.schedule;
     this.#experiment = claim.experiment;
@@ -255,6 +259,9 @@ export class Future {
    * @returns {Promise<boolean>} whether it arrived
    */
   async #travel(go) {
-    return this.#app.finish('inspector', await this.#app.player.travel(go));
+    const app = this.#app;
+    const hasArrived = app.finish('inspector', await app.player.travel(go));
+    if (hasArrived && this.#stage?.isVisible) await pauseStageAt(this.#stage, app.session.view.steps);
+    return hasArrived;
   }
 }

@@ -378,7 +378,7 @@ export class Inquiry {
    * @param {Origin} origin of its answer
    */
   openFuture(claim, origin) {
-    const future = this.futureOf(claim) ?? new Future(this.#app, origin, claim);
+    const future = this.futureOf(claim) ?? new Future(this.#app, origin, claim, this.#stage);
     this.#futures.set(futureKey(origin, claim), future);
     return future;
   }

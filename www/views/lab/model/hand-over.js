@@ -1,16 +1,11 @@
 // The stage plays scenes, whereas the ring and the diagram follow the player's clock. Whichever of them takes over goes
 // on from the same step, and plays if the other one did.
 
+import { pauseStageAt } from '../../story/pause-at.js';
+
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../story/player.js').StoryPlayer} StoryPlayer */
 /** @typedef {import('../../story/surroundings.js').Page} Page */
-
-/**
- * The step that each stage was last asked to show. A drag on the timeline asks faster than the scenes can follow.
- *
- * @type {WeakMap<StoryPlayer, number>}
- */
-const wantedSteps = new WeakMap();
 
 /**
  * Hides the stage.
@@ -53,25 +48,4 @@ export async function handOverToStage({ player, session }, { stage, showStage })
 export async function travelAndShow(app, stage, travel) {
   const hasArrived = await new Promise((resolve) => app.inputs.add(() => resolve(travel())));
   if (hasArrived && stage?.isVisible) await pauseStageAt(stage, app.session.view.steps);
-}
-
-/**
- * Steps that the stage has not told yet become new scenes, the last of which would play from its start.
- *
- * @param {StoryPlayer} stage
- * @param {number} step at which the session is
- */
-async function pauseStageAt(stage, step) {
-  const { actionCount } = stage.scenes;
-  wantedSteps.set(stage, step);
-  await stage.whenReady();
-  if (!stage.isVisible || wantedSteps.get(stage) !== step) return;
-
-  // The reader may have acted meanwhile. The stage then pauses after the effect of that action.
-  const { scenes, frame } = stage;
-  const isActionComing = 'app' in scenes && scenes.isBehind;
-  const isActionShown = scenes.actionCount > actionCount && scenes.current?.to !== step;
-  if (frame?.step === step || isActionComing || isActionShown) stage.freeze();
-  else await stage.goToStep(step);
-  if (isActionShown) stage.playhead.unfreeze();
 }

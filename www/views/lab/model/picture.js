@@ -11,13 +11,13 @@ const SETTINGS =
 
 /**
  * @param {{ search: string, hash: string }} address
- * @param {{ isFromStage?: boolean }} [visit] whoever comes from the stage keeps its picture, whatever opened the run
+ * @param {{ isFromOtherView?: boolean }} [visit] all other views show columns, which stay, whatever opened the run
  * @returns {Picture}
  */
-export function pictureOf({ search, hash }, { isFromStage = false } = {}) {
+export function pictureOf({ search, hash }, { isFromOtherView = false } = {}) {
   const query = new URLSearchParams(search);
   const named = query.get('picture') ?? '';
   if (Object.hasOwn(PICTURES, named)) return /** @type {Picture} */ (named);
-  if (isFromStage) return 'columns';
+  if (isFromOtherView) return 'columns';
   return hash.startsWith('#v') || [...query.keys()].some((name) => SETTINGS.test(name)) ? 'ring' : 'columns';
 }

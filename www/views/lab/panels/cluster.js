@@ -15,11 +15,13 @@ import { sizesBeside } from '../model/compared-sizes.js';
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').Settings} Settings */
 
-const COMPARISON_NOTE = 'The others get the same size, clients and seed, and each fault by role.';
+const COMPARISON_NOTE =
+  'The others get the same size, clients and seed, and each fault by role. Only the Ring draws them.';
 
 export class ClusterPanel {
   #host;
   #app;
+  #stage;
   /** @type {{ field: string, text: string, runId: number } | undefined} */
   #error;
   /** Whether the user moves through a list of protocols with arrow keys. */
@@ -28,10 +30,12 @@ export class ClusterPanel {
   /**
    * @param {HTMLElement} host
    * @param {App} app
+   * @param {import('../../story/player.js').StoryPlayer} [stage]
    */
-  constructor(host, app) {
+  constructor(host, app, stage) {
     this.#host = host;
     this.#app = app;
+    this.#stage = stage;
   }
 
   /** @param {{ field?: string }} [request] */
@@ -51,7 +55,7 @@ export class ClusterPanel {
     render(
       html`<form class="fields" novalidate @submit=${this.#submit}>
         ${this.#protocolField('Protocol', 'protocol', protocols, vocabulary.protocol)} ${this.#numberFields()}
-        ${this.#protocolField('Compare with', 'beside', choices(compared[1]), compared[0])}
+        ${this.#stage?.isVisible ? this.#ringOffer() : this.#protocolField('Compare with', 'beside', choices(compared[1]), compared[0])}
         ${compared.length > 0 ? this.#protocolField('And with', 'beside', choices(compared[0]), compared[1]) : nothing}
         <div class="row">
           <button type="button" @click=${this.#chooseRandomSeed}>Random seed</button>
@@ -63,6 +67,18 @@ export class ClusterPanel {
       </form>`,
       this.#host,
     );
+  }
+
+  /** The columns have room for only one cluster, and the picture is the user's choice. So a comparison asks first. */
+  #ringOffer() {
+    const accept = () => {
+      this.#app.show('picture', { name: 'ring' });
+      this.render();
+      this.focus({ field: 'beside' });
+    };
+    return html`<div class="row">
+      <button type="button" name="beside" @click=${accept}>Compare protocols in the Ring</button>
+    </div>`;
   }
 
   /**

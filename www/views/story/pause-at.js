@@ -1,0 +1,31 @@
+// Lets the stage follow a session that something else has moved, such as the Lab's timeline or "Show me".
+
+/** @typedef {import('./player.js').StoryPlayer} StoryPlayer */
+
+/**
+ * The step that each stage was last asked to show. A drag on the timeline asks faster than the scenes can follow.
+ *
+ * @type {WeakMap<StoryPlayer, number>}
+ */
+const wantedSteps = new WeakMap();
+
+/**
+ * Steps that the stage has not told yet become new scenes, the last of which would play from its start.
+ *
+ * @param {StoryPlayer} stage
+ * @param {number} step at which the session is
+ */
+export async function pauseStageAt(stage, step) {
+  const { actionCount } = stage.scenes;
+  wantedSteps.set(stage, step);
+  await stage.whenReady();
+  if (!stage.isVisible || wantedSteps.get(stage) !== step) return;
+
+  // The reader may have acted meanwhile. The stage then pauses after the effect of that action.
+  const { scenes, frame } = stage;
+  const isActionComing = 'app' in scenes && scenes.isBehind;
+  const isActionShown = scenes.actionCount > actionCount && scenes.current?.to !== step;
+  if (frame?.step === step || isActionComing || isActionShown) stage.freeze();
+  else await stage.goToStep(step);
+  if (isActionShown) stage.playhead.unfreeze();
+}
