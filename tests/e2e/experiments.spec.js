@@ -19,6 +19,8 @@ test('a slider loads its results when it is used, redraws, and links to a run @f
   await expect(figure.locator('.outcome')).toContainText('waits for a slow round trip');
   await expect(figure.getByRole('img')).toContainText(/committed after 1\d\d\sms/);
   await expect(link).not.toHaveAttribute('href', before);
+  await link.click();
+  await expect(page.locator('.lab')).toHaveAttribute('data-picture', 'columns');
 });
 
 test('without JavaScript, a figure has its first picture, and its sliders are off', async ({ browser }) => {

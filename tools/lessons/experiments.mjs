@@ -82,7 +82,7 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
 <svg class="picture" height="${height}" role="img" aria-label="${words.picture}">${marks.join('')}</svg>
 <div class="sliders">${sliders.join('')}</div>
 <p class="outcome" aria-live="polite">${result}</p>
-<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?lang=${tag}${hash}">${texts.open}</a></figcaption>
+<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?picture=columns&amp;lang=${tag}${hash}">${texts.open}</a></figcaption>
 </figure>`;
 }
 
