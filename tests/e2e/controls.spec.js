@@ -118,7 +118,7 @@ test('after a panic there is a report, and the cluster can start again', async (
     };
   });
   await expect(page.getByRole('alertdialog')).toContainText('has stopped');
-  const report = page.getByLabel('Seed and steps');
+  const report = page.getByLabel('Settings and steps');
   for (const part of [/capacity overflow/, /seed=7/, /crash n2/]) await expect(report).toHaveValue(part);
   await page.getByRole('button', { name: 'Start again' }).click();
   await expect(page.getByRole('alertdialog')).toBeHidden();

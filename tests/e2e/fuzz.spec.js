@@ -47,7 +47,7 @@ test(
     await openPage(page, '?view=break');
     await ruleSwitch(page, UP_TO_DATE).uncheck();
     await expect(page).toHaveURL(/view=break&bug=skip_up_to_date$/);
-    await expect(strip(page)).toContainText(/Found with seed \d+\s+Shrunk from [\d,]+ to \d+ steps/, LONG);
+    await expect(strip(page)).toContainText(/Found in run \d+\s+Shrunk from [\d,]+ to \d+ steps/, LONG);
     await expect(page).toHaveTitle(/^Without “Vote only for an up-to-date log”/);
     await page.locator('.scene-track > *').nth(-2).click();
     await button(page, 'Play').click();
@@ -86,7 +86,7 @@ test('a slow search plays the recorded run, and then offers its own', async ({ p
   await release();
   await expect(button(page, 'Play it')).toBeVisible(LONG);
   expect(await readSession(page, 'runId')).toBe(recorded);
-  await expect(strip(page), 'the seed would be that of another run').not.toContainText('seed');
+  await expect(strip(page), 'the number would be that of another run').not.toContainText('in run');
   await button(page, 'Play it').press('Enter');
   await expect(strip(page)).not.toContainText('recorded');
   await expect(strip(page)).toBeFocused();
@@ -181,10 +181,10 @@ test.describe('on a phone', () => {
 test('the search of correct Raft can stop and resume', async ({ page }) => {
   await openPage(page, '?view=break');
   await page.getByText('Search options and statistics').click();
-  await page.getByLabel('First seed').fill('-1');
+  await page.getByLabel('First run').fill('-1');
   await button(page, 'Search').click();
-  await expect(strip(page).getByRole('alert')).toContainText('First seed must be');
-  await page.getByLabel('First seed').fill('100');
+  await expect(strip(page).getByRole('alert')).toContainText('First run must be');
+  await page.getByLabel('First run').fill('100');
   await button(page, 'Search').click();
   const readCount = async () => Number(/([\d,]+) runs/.exec(await strip(page).textContent())?.[1].replaceAll(',', ''));
   await expect.poll(readCount, { ...LONG, intervals: [100] }).toBeGreaterThan(2);

@@ -85,7 +85,7 @@ for (const { release, path, text } of releasedFiles('recorded-story.toml', 'stor
     const expectStory = async () => {
       await expect(page.locator('.card')).toHaveCount(scenes.length);
       await button('Done').click();
-      const file = await page.getByRole('textbox', { name: 'Scenario file', exact: true }).inputValue();
+      const file = await page.getByRole('textbox', { name: 'Story file', exact: true }).inputValue();
       expect(linesOf(file)).toEqual(linesOf(text));
       expect(file).toContain(scenes.find(({ caption }) => caption).caption.text);
     };

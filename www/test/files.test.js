@@ -40,7 +40,7 @@ test('other files get an error with their name', async () => {
   const picture = createFile(new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13, 0, 0]), 'x.png');
   assert.match(await errorOf(picture), /“x.png” is not a text/);
   assert.match(await errorOf(createFile('a\0b')), /not a text/);
-  assert.match(await errorOf(createFile('x'.repeat(MAX_BYTES + 1))), /the limit for a scenario is 10 MB/);
+  assert.match(await errorOf(createFile('x'.repeat(MAX_BYTES + 1))), /the limit for a story is 10 MB/);
   const folder = Object.assign(createFile(TEXT, 'folder'), { arrayBuffer: () => Promise.reject(new Error('no')) });
   assert.match(await errorOf(folder), /Cannot read “folder”/);
 });
@@ -54,6 +54,6 @@ test('a drop contains one file or one text', async () => {
     text: TEXT,
   });
   assert.match(await errorOf(createTransfer({ files: [createFile(TEXT), createFile(TEXT)] })), /one file, not 2/);
-  assert.match(await errorOf(createTransfer({})), /Drop a scenario/);
-  assert.match(await errorOf(createTransfer({ text: 'x'.repeat(MAX_BYTES + 1) })), /the limit for a scenario is 10 MB/);
+  assert.match(await errorOf(createTransfer({})), /Drop a story/);
+  assert.match(await errorOf(createTransfer({ text: 'x'.repeat(MAX_BYTES + 1) })), /the limit for a story is 10 MB/);
 });

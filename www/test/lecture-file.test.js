@@ -132,7 +132,7 @@ say = { 1 = "Yours." }`;
 test('a scenario that is not shipped is refused with its part', () =>
   assert.rejects(
     load('[[part]]\nscenario = "election"\n[[part]]\nscenario = "leader_crsh"'),
-    /Part 2 uses the built-in scenario “leader_crsh”/,
+    /Part 2 uses the built-in story “leader_crsh”/,
   ));
 
 test('a lecture with a misspelt key or a missing scene opens, and says so', async () => {

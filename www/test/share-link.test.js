@@ -166,8 +166,8 @@ test('a pasted text is a scenario, or contains a link', async () => {
     assert.deepEqual(await readPastedText(scenario), { text: scenario });
   }
   const errorFor = async (pasted) => (await readPastedText(pasted)).error ?? '';
-  assert.match(await errorFor(`${PAGE}?seed=3`), /does not contain a scenario/);
-  assert.match(await errorFor(`${PAGE}#help`), /does not contain a scenario/);
+  assert.match(await errorFor(`${PAGE}?seed=3`), /does not contain a run/);
+  assert.match(await errorFor(`${PAGE}#help`), /does not contain a run/);
   assert.match(await errorFor(link.slice(0, half)), /damaged/);
   assert.match(await errorFor(`${PAGE}#v3.abc`), /newer/);
 });

@@ -167,7 +167,7 @@ export function openEmbed(host, stage, moment) {
   const draw = () =>
     render(
       html`${ways.map(section)}
-      ${stage ? nothing : html`<p>Pictures are available only on the stage. Press W, then open this dialog again.</p>`}`,
+      ${stage ? nothing : html`<p>To export a picture, choose Columns in the Lab, then open this dialog again.</p>`}`,
       body,
     );
   draw();

@@ -75,7 +75,7 @@ export function renderFailure(host, app) {
     >
       <h2 id="failure-title">The simulation has stopped</h2>
       <p id="failure-text">This is a bug in Raft Playground. A developer can reproduce it from this report.</p>
-      <textarea readonly rows="8" aria-label="Seed and steps" .value=${report}></textarea>
+      <textarea readonly rows="8" aria-label="Settings and steps" .value=${report}></textarea>
       <div class="row">
         <button type="button" @click=${copy}>Copy the report</button>
         <button type="button" class="primary" @click=${() => app.start(failure.settings)}>Start again</button>

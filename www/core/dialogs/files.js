@@ -92,7 +92,7 @@ export async function findHistory({ files, text }) {
 export async function readDropped(wasm, { files, text }) {
   if (files.length > 1) return { error: `Drop one file, not ${files.length}.` };
   if (files.length === 1) return readScenarioFile(wasm, files[0]);
-  if (text.trim() === '') return { error: 'Drop a scenario file or its text.' };
+  if (text.trim() === '') return { error: 'Drop a story file or its text.' };
   const error = sizeError(wasm, 'This text', text);
   return error ? { error } : readPastedText(text);
 }

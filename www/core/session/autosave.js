@@ -139,7 +139,7 @@ export class Autosave {
     session.renameBranch(session.view.timeline.branch, shown.name);
     const result = await Session.withResults(session).importBranches(others);
     if (result.status !== 'refused') return result;
-    return refused(`A branch of your last session could not be opened: ${firstLine(result.message)}`);
+    return refused(`A version of your last run could not be opened: ${firstLine(result.message)}`);
   }
 
   save() {

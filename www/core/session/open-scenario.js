@@ -38,7 +38,7 @@ const NOTICES = [
 export function sizeError(wasm, name, content) {
   const megabytes = wasm.max_scenario_megabytes();
   const isTooLarge = new Blob([content]).size > megabytes * 2 ** 20;
-  return isTooLarge ? `${name} is too large: the limit for a scenario is ${megabytes} MB.` : undefined;
+  return isTooLarge ? `${name} is too large: the limit for a story is ${megabytes} MB.` : undefined;
 }
 
 /**

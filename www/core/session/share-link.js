@@ -12,15 +12,15 @@ const FORMAT = 1;
 /** Data is unpacked in pieces of this size, because a browser finishes a piece before it can stop. */
 const PIECE_SIZE = 1024;
 
-const DAMAGED = 'This link is damaged. Copy it again, or ask for the scenario as a file.';
-const NOT_A_SCENARIO = 'This link does not contain a scenario. Scenario links include “#v1.”.';
+const DAMAGED = 'This link is damaged. Copy it again, or ask for the story as a file.';
+const NOT_A_SCENARIO = 'This link does not contain a run. Links to a run include “#v1.”.';
 const TOO_LARGE = 'This link is too large: the limit is 400 kB of text.';
 const NEWER =
-  'This link was created by a newer version of this app. Close the app’s other tabs and reload, or ask for the scenario as a file.';
+  'This link was created by a newer version of this app. Close the app’s other tabs and reload, or ask for the story as a file.';
 const CANNOT_READ =
-  'This browser is too old to open this link. You need at least Safari 16.4 or Firefox 113. Ask for the scenario as a file.';
+  'This browser is too old to open this link. You need at least Safari 16.4 or Firefox 113. Ask for the story as a file.';
 const CANNOT_WRITE =
-  'This browser is too old to create a link. You need at least Safari 16.4 or Firefox 113. Save the scenario as a file instead.';
+  'This browser is too old to create a link. You need at least Safari 16.4 or Firefox 113. Save the story as a file instead.';
 const TOO_LONG = 'This run is too long for a link: the limit is 400 kB of text.';
 
 /**

@@ -13,7 +13,7 @@ const HIDE_AFTER = 1000;
  * @param {(dropped: Dropped) => void} onDrop
  * @param {string} [invitation]
  */
-export function listenToDrops(onDrop, invitation = 'Drop a scenario, a history or a test run to open it') {
+export function listenToDrops(onDrop, invitation = 'Drop a story, a history or a test run to open it') {
   const overlay = document.createElement('p');
   overlay.className = 'drop-overlay';
   overlay.textContent = invitation;

@@ -30,7 +30,7 @@ export function isNewerLecture(text, wasm) {
 export function fetchStories({ part }, fetchStory = fetchScenario) {
   const fetchPart = (/** @type {string} */ scenario, /** @type {number} */ number) =>
     fetchStory(scenario).catch((error) => {
-      throw new Error(`Part ${number} uses the built-in scenario “${scenario}”, but ${errorMessage(error)}`, {
+      throw new Error(`Part ${number} uses the built-in story “${scenario}”, but ${errorMessage(error)}`, {
         cause: error,
       });
     });

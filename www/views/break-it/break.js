@@ -240,7 +240,7 @@ class BreakView {
   #hint() {
     const { length } = this.#search.rules;
     if (this.#mode === 'hand') return 'The switches change this run. Cause the faults yourself.';
-    if (this.#mode === 'here') return 'The search tries all schedules from the moment on the stage.';
+    if (this.#mode === 'here') return 'The search tries all schedules from the moment on screen.';
     if (length === 0) return 'All rules are on.';
     return length === 1 ? 'One rule is off.' : `${length} rules are off.`;
   }

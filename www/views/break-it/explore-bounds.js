@@ -124,7 +124,7 @@ function orderRow(form) {
   const chosen = SEARCH_ORDERS.find(({ name }) => name === search);
   return html`<div class="bound">
     <label>Order ${select(form, 'search', choices)}</label>
-    ${search === 'random' ? html`<label>${numberField(form, 'seed', { max: MAX_SEED })} seed</label>` : nothing}
+    ${search === 'random' ? html`<label>${numberField(form, 'seed', { max: MAX_SEED })} shuffle number</label>` : nothing}
     ${description(form, 'search', chosen?.sentence ?? '')}
   </div>`;
 }

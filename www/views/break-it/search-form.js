@@ -72,7 +72,7 @@ function seedField(search) {
   const change = (/** @type {Event} */ event) => search.chooseSeed(valueOf(event));
   return html`<div class="bound">
     <label
-      >First seed
+      >First run
       <input
         type="number"
         name="first-seed"
@@ -83,6 +83,6 @@ function seedField(search) {
         ?disabled=${search.isRunning}
         @input=${change}
     /></label>
-    <span class="muted">Each seed runs another cluster with random faults.</span>
+    <span class="muted">Each run has its own random faults, and the same number gives the same run.</span>
   </div>`;
 }

@@ -21,7 +21,7 @@ function swarmPhases({ swarm: { status }, isRunning }) {
     const counts = [formatCount(seeds, 'run'), formatCount(steps, 'step'), states && formatCount(states, 'state')];
     return [{ word, rest: `no failure in ${counts.filter(Boolean).join(', ')}` }];
   }
-  const source = found.seed === undefined ? 'by exploring all schedules' : `with seed ${found.seed}`;
+  const source = found.seed === undefined ? 'by exploring all schedules' : `in run ${found.seed}`;
   return [
     { word: 'Found', rest: source, isDone: true },
     found.done
@@ -96,7 +96,7 @@ function swarmFigures({ swarm: { status, elapsed } }) {
     ['runs', seeds.toLocaleString('en')],
     ['per second', rate],
     ['steps', steps.toLocaleString('en')],
-    ['seed', String(seed)],
+    ['run number', String(seed)],
     ['explored', states === undefined ? '' : explored],
   ];
 }

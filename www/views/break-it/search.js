@@ -157,7 +157,7 @@ export class Search {
     const seed = Number(this.seedText);
     const isSeed = this.seedText !== '' && Number.isInteger(seed) && seed >= 0 && seed <= MAX_SEED;
     if (method === 'fuzz' && !isSeed) {
-      this.#seedError = `First seed must be a whole number from 0 to ${MAX_SEED}.`;
+      this.#seedError = `First run must be a whole number from 0 to ${MAX_SEED}.`;
       return this.#onChange();
     }
     this.subject = { method, rules, protocol: this.#protocol, bounds, runId: this.#app.session.runId };

@@ -34,13 +34,13 @@ const GROUPS = {
     redo: 'Redo; also Ctrl+Shift+Z or ⇧⌘Z',
   },
   'Keys of the Lab': {
-    'switch-view': 'Switch between the stage and the Lab',
+    'switch-view': 'Open or leave the Lab',
     'next-key-event': 'Next key event',
     'previous-key-event': 'Previous key event',
     'skip-details': 'Skip details',
     'play-backwards': 'Play backwards',
     seek: 'Go to a time or an event',
-    branches: 'Show and compare branches',
+    branches: 'Show and compare the versions of this run',
     options: 'Change the protocol’s options',
     members: 'Change the members',
     compare: 'Compare protocols side by side',
@@ -107,7 +107,7 @@ export function openHelp(host, app, language) {
       <details @toggle=${() => app.load(loadLegend)}>
         <summary>Legend</summary>
         <div class="legend-host"></div>
-        <p>The manual explains <a href="./docs/page/stage.html#legend">every mark of the stage</a>.</p>
+        <p>The manual explains <a href="./docs/page/stage.html#legend">every symbol in the picture</a>.</p>
       </details>
       <label
         ><input type="checkbox" .checked=${usesCharacters} @change=${toggle} /> Use letters, digits and Space as

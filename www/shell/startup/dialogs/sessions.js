@@ -30,7 +30,7 @@ function describeRun(text, app) {
 function describeSession({ branches, current }, app) {
   const { title, lastStep } = describeRun(branches[current].text, app);
   const names = branches.map(({ name }) => name).join(', ');
-  const parts = [title, branches.length > 1 && `${branches.length} branches: ${names}`, lastStep];
+  const parts = [title, branches.length > 1 && `${branches.length} versions: ${names}`, lastStep];
   return parts.filter(Boolean).join(' · ');
 }
 

@@ -121,7 +121,7 @@ class SharedMoment {
         </p>
       </section>
       <section aria-labelledby="share-text-title">
-        <h3 id="share-text-title">Scenario file</h3>
+        <h3 id="share-text-title">Story file</h3>
         <textarea
           class="scenario-text"
           name="script"
@@ -129,7 +129,7 @@ class SharedMoment {
           readonly
           wrap="off"
           spellcheck="false"
-          aria-label="The scenario’s text"
+          aria-label="The story’s text"
           .value=${this.#script}
         ></textarea>
         <div class="row">
@@ -187,7 +187,7 @@ function openForm(app, body, draw, showsDraft) {
   };
   const submit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
-    if (draft.trim() === '') fail('Paste a scenario or a link first.');
+    if (draft.trim() === '') fail('Paste a story or a link first.');
     else open(await readPastedText(draft));
   };
   const check = (/** @type {import('../../../core/session/panels.js').CheckRequest} */ request) => {
@@ -219,8 +219,8 @@ function openForm(app, body, draw, showsDraft) {
         wrap="off"
         spellcheck="false"
         autocomplete="off"
-        aria-label="A scenario, or a link to a moment"
-        placeholder="Paste a scenario or a link"
+        aria-label="A story, or a link to a moment"
+        placeholder="Paste a story or a link"
         aria-invalid=${error ? 'true' : nothing}
         aria-describedby=${error ? 'share-open-error' : nothing}
         .value=${showsDraft ? draft : ''}
@@ -231,13 +231,7 @@ function openForm(app, body, draw, showsDraft) {
       <div class="row">
         <button type="submit">Open</button>
         <button type="button" @click=${browse}>Open a file…</button>
-        <input
-          type="file"
-          hidden
-          accept=".toml,.txt,text/plain"
-          aria-label="A scenario file"
-          @change=${readChosenFile}
-        />
+        <input type="file" hidden accept=".toml,.txt,text/plain" aria-label="A story file" @change=${readChosenFile} />
         <span class="note">This replaces the current run.</span>
         <button type="button" @click=${() => check({})}>Check a history…</button>
       </div>

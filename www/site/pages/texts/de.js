@@ -55,7 +55,7 @@ export const texts = {
   offers: {
     label: 'Wie geht es weiter?',
     nextStory: 'Nächste Geschichte',
-    nextScenario: 'Nächstes Szenario',
+    nextScenario: 'Nächste Geschichte',
     lesson: (number, minutes) => `Lektion ${number} · ${minutes} Min.`,
     breakIt: 'Schalte eine Regel von Raft ab',
     allStories: 'Wähle eine andere',
@@ -97,8 +97,8 @@ export const texts = {
       'Ein Befehl exportiert viele Varianten jeder Aufgabe, auf Englisch. Dein Kurs zieht für jede Person eine und bewertet sie.',
     quizzesStart: 'Test exportieren',
     lab: 'Ein Programmierpraktikum',
-    labText: (stages) =>
-      `Die Studierenden bauen in ${stages} Stufen einen replizierten Speicher in Rust. Schlägt ein Test fehl, können sie den Lauf ansehen. Die Anleitung ist auf Englisch.`,
+    labText: (parts) =>
+      `Die Studierenden bauen in ${parts} Stufen einen replizierten Speicher in Rust. Schlägt ein Test fehl, können sie den Lauf ansehen. Die Anleitung ist auf Englisch.`,
     labStart: 'Praktikum austeilen',
   },
   front: {

@@ -51,7 +51,7 @@ export const texts = {
   offers: {
     label: 'What next?',
     nextStory: 'Next story',
-    nextScenario: 'Next scenario',
+    nextScenario: 'Next story',
     lesson: (/** @type {number} */ number, /** @type {number} */ minutes) => `Lesson ${number} · ${minutes} min`,
     breakIt: 'Switch off one of Raft’s rules',
     allStories: 'Choose another one',
@@ -91,8 +91,8 @@ export const texts = {
     quizzesText: 'One command exports many variants of each exercise. Your course draws one per student and grades it.',
     quizzesStart: 'Export a quiz',
     lab: 'A programming lab',
-    labText: (/** @type {number} */ stages) =>
-      `Students build a replicated store in Rust, in ${stages} stages with tests. A failed test gives them a run to watch.`,
+    labText: (/** @type {number} */ parts) =>
+      `Students build a replicated store in Rust, in ${parts} parts with tests. A failed test gives them a run to watch.`,
     labStart: 'Hand out the lab',
   },
   front: {

@@ -127,8 +127,8 @@ export const texts = {
   result: {
     title: 'Die Geschichte teilen',
     name: 'Titel',
-    link: { name: 'Link', use: 'öffnet die Bühne bei Szene 1', copy: 'Link kopieren' },
-    file: { name: 'Szenario-Datei', use: 'für die Seite und für raft-playground run', copy: 'Text kopieren' },
+    link: { name: 'Link', use: 'öffnet die Geschichte bei Szene 1', copy: 'Link kopieren' },
+    file: { name: 'Datei der Geschichte', use: 'für die Seite und für raft-playground run', copy: 'Text kopieren' },
     figure: { name: 'Abbildung', use: 'für die eigene Webseite', copy: 'Code kopieren' },
     watch: 'Ansehen',
     save: 'Als Datei speichern',

@@ -143,8 +143,8 @@ export const texts = {
   result: {
     title: 'Share your story',
     name: 'Title',
-    link: { name: 'Link', use: 'opens on the stage, at scene 1', copy: 'Copy the link' },
-    file: { name: 'Scenario file', use: 'for the page and for raft-playground run', copy: 'Copy the text' },
+    link: { name: 'Link', use: 'opens the story at scene 1', copy: 'Copy the link' },
+    file: { name: 'Story file', use: 'for the page and for raft-playground run', copy: 'Copy the text' },
     figure: { name: 'Figure', use: 'for your own web page', copy: 'Copy the code' },
     watch: 'Watch it',
     save: 'Save as a file',

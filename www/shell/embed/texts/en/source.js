@@ -8,13 +8,13 @@ export const texts = {
   errorStatus: (/** @type {string} */ url, /** @type {number} */ status) =>
     `${url} could not be loaded: the server responded with HTTP status ${status}.`,
   checkName: (/** @type {string} */ name) =>
-    `Check the name “${name}”: “raft-playground list” shows all scenarios. For a file, use src.`,
+    `Check the name “${name}”: “raft-playground list” shows all stories. For a file, use src.`,
   checkPath: (/** @type {string} */ page) => `Check the path in src: a relative one starts from this page, ${page}`,
-  ignoredContent: 'The content between the tags is treated as fallback text, because it is not a valid scenario.',
-  cutOff: 'The scenario between the tags is incomplete, probably because Markdown ended it at a blank line.',
-  lostLineBreaks: 'The scenario between the tags has probably lost its line breaks.',
+  ignoredContent: 'The content between the tags is treated as fallback text, because it is not a valid story.',
+  cutOff: 'The story between the tags is incomplete, probably because Markdown ended it at a blank line.',
+  lostLineBreaks: 'The story between the tags has probably lost its line breaks.',
   protectLines:
-    'To keep formatters and Markdown from changing an inline scenario, write <div><raft-playground><pre hidden>…' +
+    'To keep formatters and Markdown from changing an inline story, write <div><raft-playground><pre hidden>…' +
     '</pre></raft-playground></div> without blank lines. Or move it to a file, and use src.',
   noScript: "The steps between the tags need a line script = ''' before them, and a line ''' after them.",
 };

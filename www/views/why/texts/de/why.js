@@ -101,7 +101,7 @@ export const texts = {
   show: 'Zu diesem Moment gehen',
 
   showMe: 'Vorführen',
-  showMeHint: 'Im Labor abspielen, auf einem eigenen Zweig',
+  showMeHint: 'Im Labor abspielen, ohne deinen Lauf zu ändern',
   stop: 'Anhalten',
   branch: (name, step, steps) => `Neuer Zweig „${name}“${steps > 0 ? `, Schritt ${step} von ${steps}` : ''}.`,
   leaveBranch: 'Zurück zu meinem Zweig',

@@ -58,7 +58,7 @@ export const texts = {
   show: 'Go to this moment',
 
   showMe: 'Show me',
-  showMeHint: 'Play this in the Lab, on a branch of its own',
+  showMeHint: 'Play this in the Lab, without changing your run',
   stop: 'Stop',
   /** @type {(name: string, step: number, steps: number) => string} */
   branch: (name, step, steps) => `New branch “${name}”${steps > 0 ? `, step ${step} of ${steps}` : ''}.`,

@@ -1,0 +1,55 @@
+// Outside the Lab, the interface says "story" and "scene". A newcomer need not learn the simulator's other terms.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { transform } from 'esbuild';
+import { sources } from './sources.js';
+
+const WORDS = 'scenarios?|stages?|branch(?:es)?|seeds?|Szenari(?:os?|en)|Bühnen?|Zweig(?:en?|s)?';
+/** One of them beside another word, so that class names, keys, attributes and paths don't count. */
+const IN_PROSE = new RegExp(`[\\p{L}}] (?:${WORDS})(?![\\p{L}=-])|(?<![\\p{L}.-])(?:${WORDS}) \\p{L}|Szenario`, 'iu');
+
+/** Files whose texts may use these words. */
+const EXEMPT = [
+  /^views\/lab\//,
+  // The Lab's dialog for branches.
+  /^core\/dialogs\/branch/,
+  // Console warnings about the attribute `scenario`.
+  /^shell\/embed\/texts\/en\/warnings/,
+];
+
+/** Single texts that may use them. */
+const ALLOWED = [
+  // Only the Lab shows these.
+  'Leave the Lab for the stage',
+  'Vom Labor zur Bühne',
+  'New branch “',
+  'Neuer Zweig „',
+  'Back to my branch',
+  'Zurück zu meinem Zweig',
+  // These name a URL parameter or a script step that the user has typed.
+  'Seed must be a non-negative integer',
+  'aus dem Seed {seed}',
+  // Nobody sees these: lists of classes, attributes and search terms.
+  '"g stage',
+  'scenario src scene',
+  'Raum Szenario Vorlesung',
+];
+
+/** Without comments, and with every name shortened, only the strings of a module still contain words. */
+async function stringsOf(text) {
+  const options = { minify: true, mangleProps: /./, treeShaking: false, charset: 'utf8', format: 'esm' };
+  const { code } = await transform(text, options);
+  return code.replace(/(import|export)\{.*?\}/g, '');
+}
+
+test('no text outside the Lab says scenario, stage, branch or seed', async () => {
+  const found = [];
+  for (const { path, text } of sources) {
+    if (EXEMPT.some((pattern) => pattern.test(path))) continue;
+    const strings = ALLOWED.reduce((rest, allowed) => rest.replaceAll(allowed, ''), await stringsOf(text));
+    const at = strings.search(IN_PROSE);
+    if (at >= 0) found.push(`${path}: ${strings.slice(at, at + 60)}`);
+  }
+  assert.deepEqual(found, []);
+});
