@@ -5,6 +5,7 @@
 
 use super::caption::Caption;
 use super::events::read_command;
+use super::highlights::Telling;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::{entry_of, epoch_of, node_of};
 use crate::playground::view::{DetailedView, View};
@@ -27,11 +28,11 @@ impl Cause {
         events: &[LoggedEvent],
         view: &DetailedView,
         told: &[String],
-        is_brief: bool,
+        telling: Telling,
     ) -> Option<Cause> {
         // Only one node acts in a step.
         let node = events.iter().rev().find_map(LoggedEvent::node)?;
-        let cause = Cause { breach, node, topic: topic(breach, node, view, is_brief) };
+        let cause = Cause { breach, node, topic: topic(breach, node, view, telling) };
         let is_fatal = events.iter().any(|event| event.kind == "violation");
         let is_news = !told.contains(&cause.topic) && !cause.is_harmless(view);
         (is_fatal || is_news).then_some(cause)
@@ -68,13 +69,17 @@ impl Cause {
 }
 
 /// A breach is told once for each topic, until a fault or a new leader changes the circumstances.
-fn topic(Breach { kind, other, slot, .. }: Breach, node: NodeId, view: &DetailedView, is_brief: bool) -> String {
-    // Random requests never end.
-    if view.traffic {
+fn topic(Breach { kind, other, slot, .. }: Breach, node: NodeId, view: &DetailedView, telling: Telling) -> String {
+    // Random requests never end, and those of a burst would each get a scene.
+    if view.traffic || telling == Telling::Burst {
         return kind.to_string();
     }
     let slot = slot.unwrap_or(0);
     // A counterexample is short, and nobody knows which of its nodes will break the guarantee. A reader who plays by
     // hand needs to see only one of the followers that all do the same.
-    if is_brief { format!("{kind} {node} {slot}") } else { format!("{kind} {} {slot}", other.unwrap_or(node)) }
+    if telling == Telling::Brief {
+        format!("{kind} {node} {slot}")
+    } else {
+        format!("{kind} {} {slot}", other.unwrap_or(node))
+    }
 }

@@ -17,6 +17,11 @@ impl LoggedEvent {
         is_retry && view.disconnected_clients.iter().any(|id| self.line.who == Some(Process::Client(*id)))
     }
 
+    /// Whether a client stops waiting, with or without a result.
+    pub(super) fn ends_request(&self) -> bool {
+        matches!(self.kind, "request-answered" | "request-expired" | "request-failed")
+    }
+
     pub(super) fn is_about_message(&self) -> bool {
         matches!(
             self.kind,

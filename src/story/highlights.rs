@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::burst::Tally;
 use super::causes::Cause;
 use super::tracked_write::{Fate, TrackedWrite};
 use crate::playground::Playground;
@@ -72,6 +73,8 @@ pub(super) enum Telling {
     Brief,
     /// Only the answer, because many clients meet the same obstacles at once.
     Crowd,
+    /// Like `Crowd`, and an injected bug only for the first request that meets it.
+    Burst,
 }
 
 /// What a story remembers from scene to scene, so that it tells nothing again and again.
@@ -127,6 +130,15 @@ impl Memory {
     fn set_tracked_write(&mut self, write: Option<TrackedWrite>) {
         self.told.retain(|topic| TrackedWrite::from_topic(topic).is_none());
         self.told.extend(write.as_ref().map(TrackedWrite::topic));
+    }
+
+    pub(super) fn tally(&self) -> Option<Tally> {
+        self.told.iter().find_map(|topic| Tally::from_topic(topic))
+    }
+
+    pub(super) fn set_tally(&mut self, tally: Option<Tally>) {
+        self.told.retain(|topic| Tally::from_topic(topic).is_none());
+        self.told.extend(tally.as_ref().map(Tally::topic));
     }
 
     /// See [`TrackedWrite::choose`].
@@ -187,8 +199,7 @@ impl Highlight {
 
     /// Tells a breach in the step of the event instead, if it is news.
     pub(super) fn with_breach(self, breach: Option<Breach>, memory: &Memory, telling: Telling) -> Highlight {
-        let is_brief = telling == Telling::Brief;
-        let cause = breach.and_then(|breach| Cause::find(breach, &self.events, &self.view, &memory.told, is_brief));
+        let cause = breach.and_then(|breach| Cause::find(breach, &self.events, &self.view, &memory.told, telling));
         let rank = if cause.is_some() { self.rank.max(Rank::Cause) } else { self.rank };
         Highlight { rank, cause, ..self }
     }
@@ -234,7 +245,7 @@ impl Judge<'_> {
             | "read-index-requested"
             | "slot-waiting"
             | "slots-requested"
-                if !self.view.traffic && self.telling != Telling::Crowd =>
+                if !self.view.traffic && matches!(self.telling, Telling::Full | Telling::Brief) =>
             {
                 self.once(Rank::Major, of_subject())
             }
@@ -279,6 +290,8 @@ impl Judge<'_> {
                 Some(SlotKind::Empty) if event.number("first") == event.number("last") => {
                     self.stage(Rank::Major, Rank::BriefNoop)
                 }
+                // A snapshot has swallowed the entry at once, which would end a scene every few requests.
+                None if self.telling == Telling::Burst => Rank::BriefCommit,
                 _ => Rank::Commit,
             },
             "slot-chosen" => self.stage(Rank::Commit, Rank::BriefCommit),

@@ -41,12 +41,14 @@
 //! Cutting knows no clock and draws no random number, so two windows of a lecture get the same scenes. Where the
 //! consequences of an action end decides when the next action happens, and the recorder replays its drafts that way. So
 //! a change of a rank or a bound can change a story that somebody is recording. A master stores the boundaries of its
-//! scenes, and never cuts them again.
+//! scenes, and never cuts them again. Only the stage asks for [`Extent::Burst`], and only after the reader has acted,
+//! so bursts affect neither drafts nor rooms, nor the scene that a link names.
 //!
 //! | file | content |
 //! | --- | --- |
 //! | `scenes` | where a scene ends; begin here |
 //! | `highlights` | the ranks of events, and the memory |
+//! | `burst` | when the answers to many requests share a scene, and their sum |
 //! | `describe` | what to say about a highlight |
 //! | `outcome_captions` | when a split vote, two leaders or the like take over the caption |
 //! | `tracked_write` | whether a write survives the loss of its leader, and why |
@@ -62,6 +64,7 @@
 //! | `hints` | what the front page suggests next |
 //! | `lecture` | reads the file of a lecture, which joins stories |
 
+mod burst;
 mod caption;
 mod causes;
 mod describe;

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::burst::{SUMMARY, Tally, count_answerable};
 use super::describe::Bounds;
 use super::highlights::{Highlight, Memory, Rank, Telling};
 use super::narration::Narration;
@@ -88,6 +89,9 @@ pub(crate) enum Extent {
     Round,
     /// Over the answers to clients, up to the last one: a room sends the writes of many participants at once.
     Batch,
+    /// Like `News`, but if many requests wait, over their answers, which one caption then sums up.
+    #[cfg_attr(not(any(test, target_arch = "wasm32")), allow(dead_code))]
+    Burst,
 }
 
 /// Whether the consequences stop when they solve a task. That suits only a screen which then says so.
@@ -268,6 +272,9 @@ pub(crate) fn cut_future(run: &mut Run, memory: Memory, extent: Extent, at_goal:
         run.end_script();
     }
     let mut draft = Draft::new(run.cluster(), memory);
+    if extent == Extent::Burst {
+        draft.tally = Tally::at_start(&draft.before, draft.memory.tally());
+    }
     let (highlight, ending) = play_on(run, &mut draft, extent, at_goal);
     let place = draft.memory.consequences + 1;
     let ending = ending.or((place >= MAX_CONSEQUENCES).then_some(Ending::Busy));
@@ -294,7 +301,7 @@ pub(crate) fn cut_consequences(run: &mut Run) -> Result<Vec<Scene>, Refused> {
 }
 
 /// Takes the steps of a scene of the future. Returns its highlight and its ending, of which it has at least one unless
-/// a batch of writes is slow.
+/// a batch of writes is slow, or the scene only sums up a burst.
 fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) -> (Option<Highlight>, Option<Ending>) {
     let watches_goal = at_goal == AtGoal::Stop && task::is_open(run);
     let telling = draft.choose_telling(extent);
@@ -302,18 +309,28 @@ fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) ->
     let first_step = draft.before.steps;
     // Timers that start after this moment have started because of routine.
     let last_arrival = run.cluster().last_arrival().map_or(start, |arrival| arrival.max(start));
+    let mut last_answer = None;
+    // An outcome has taken the caption from the last answer of a burst, so the summary gets a short scene of its own.
+    let owes_summary = telling == Telling::Burst && count_answerable(&draft.before) == 0;
     while run.step() {
         let cluster = run.cluster();
         let events = draft.new_events(cluster);
-        let found = draft.find_news(cluster, events, telling);
+        let mut found = draft.find_news(cluster, events, telling);
         if found.as_ref().is_some_and(|found| found.rank == Rank::Violation) {
             return (found, Some(Ending::Broken));
         }
         if watches_goal && !task::is_open(run) {
             return (found.filter(|found| found.rank > Rank::Routine), Some(Ending::Solved));
         }
+        let is_midway = |found: &mut Highlight| found.event.ends_request() && count_answerable(&found.view) > 0;
+        if telling == Telling::Burst {
+            last_answer = found.take_if(is_midway).or(last_answer);
+        }
         if found.as_ref().is_some_and(|found| extent.ends_with(found)) {
             return (found, None);
+        }
+        if owes_summary {
+            return (None, None);
         }
         let steps = cluster.steps() - first_step;
         let is_silent = cluster.last_arrival().is_none();
@@ -326,9 +343,11 @@ fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) ->
             continue;
         }
         let view = story_view(cluster);
-        match outlook(&view, watches_goal) {
+        match outlook(&view, watches_goal, telling) {
             // Participants wait for the writes of a batch, so these get further scenes.
             Outlook::Progress if is_late && extent == Extent::Batch => return (None, None),
+            // A burst that gets answers is not slow, but only too long for one scene.
+            Outlook::Progress if is_late && last_answer.is_some() => return (last_answer, None),
             Outlook::Progress if is_late => return (None, Some(Ending::Slow)),
             _ if is_late => break,
             Outlook::Nothing if are_nodes_at_rest(&view, last_arrival) => break,
@@ -348,8 +367,9 @@ enum Outlook {
     Nothing,
 }
 
-fn outlook(view: &DetailedView, watches_goal: bool) -> Outlook {
-    let has_waiting_client = waiting_client(view).is_some();
+fn outlook(view: &DetailedView, watches_goal: bool, telling: Telling) -> Outlook {
+    // Between two requests of its queue a client seems idle, but a burst is not over before its last answer.
+    let has_waiting_client = telling == Telling::Burst || waiting_client(view).is_some();
     if is_stuck(view) {
         // A task can ask for a client that waits in vain.
         return if has_waiting_client && watches_goal { Outlook::PossibleNews } else { Outlook::Nothing };
@@ -381,12 +401,14 @@ struct Draft {
     event_count: u64,
     /// How many steps the run had after the first one that was no routine.
     first_news: Option<u64>,
+    /// The answers so far, if the scene belongs to a burst.
+    tally: Option<Tally>,
 }
 
 impl Draft {
     fn new(cluster: &Playground, memory: Memory) -> Draft {
         let before = story_view(cluster);
-        Draft { event_count: before.event_count, before, memory, first_news: None }
+        Draft { event_count: before.event_count, before, memory, first_news: None, tally: None }
     }
 
     /// Of several requests in a row only the answers are told, up to the last one, which has no queue behind it any
@@ -398,6 +420,7 @@ impl Draft {
         }
         match extent {
             Extent::Batch => Telling::Crowd,
+            _ if self.tally.is_some() => Telling::Burst,
             _ if self.before.traffic || self.memory.knows(QUEUE) => Telling::Brief,
             _ => Telling::Full,
         }
@@ -418,6 +441,9 @@ impl Draft {
         }
         if events.is_empty() {
             return None;
+        }
+        if let Some(tally) = &mut self.tally {
+            tally.add(&events, cluster);
         }
         let found = Highlight::find(events, story_view(cluster), &self.memory, telling)?;
         let found = found.with_breach(breach, &self.memory, telling);
@@ -456,12 +482,17 @@ impl Draft {
             messages: &picked_messages(cluster, self.before.steps, &in_flight),
         };
         let mut narration = Narration::new(highlight, bounds, &shown);
+        if let Some(summary) = self.tally.and_then(|tally| tally.summary(highlight, after)) {
+            narration = Narration { caption: summary, is_state: false, ..narration };
+        }
         let postponed = narration.name_outcome(highlight, bounds, &shown, &self.memory);
+        let is_burst_over = narration.caption.kind == SUMMARY && count_answerable(after) == 0;
 
         if let Some(highlight) = highlight {
             self.memory.remember(highlight);
         }
         self.memory.set_postponed(&postponed);
+        self.memory.set_tally(if is_burst_over { None } else { self.tally });
         Ok(Scene { first, to, narration, ending: None, bound: None, place: None, memory: self.memory })
     }
 }

@@ -101,6 +101,8 @@ impl Playground {
     /// If `extent` is none of these.
     pub fn cut_future(&mut self, extent: &str, memory: Option<JsMemory>) -> Result<JsScene, JsError> {
         let extent = match extent {
+            // The scenes of a run in which nobody has acted keep their numbers.
+            "news" if self.run.can_undo_action() => Extent::Burst,
             "news" => Extent::News,
             "opening" => Extent::Opening,
             "round" => Extent::Round,

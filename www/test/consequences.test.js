@@ -280,9 +280,19 @@ test('writes in a row say that they wait, have different keys, and are told by t
   assertReadable(scenes.current);
   assert.deepEqual(await act(() => scenes.write('n1')), [
     'Client 1 sends one request at a time, so c=3 must wait.',
-    'Client 1 hears that a=1 is stored. 2 more requests are waiting.',
-    'Client 1 hears that b=2 is stored. One more request is waiting.',
-    'Client 1 hears that c=3 is stored.',
+    'All 3 waiting writes are stored and answered.',
+    'n1 leads, and all logs are equal.',
+  ]);
+  assert.deepEqual(
+    scenes.app.session.view.nodes[0].node.store.filter(([key]) => 'abc'.includes(key)),
+    Object.entries({ a: '1', b: '2', c: '3' }),
+  );
+  scenes.write('n1');
+  await source.whenReady();
+  assert.deepEqual(await act(() => scenes.write('n1')), [
+    'Client 1 sends one request at a time, so e=5 must wait.',
+    'Client 1 hears that d=4 is stored. One more request is waiting.',
+    'Client 1 hears that e=5 is stored.',
     'n1 leads, and all logs are equal.',
   ]);
 });

@@ -35,6 +35,22 @@ function answered({ verb, outcome }) {
 }
 
 /** @param {Values} values */
+function burstAnswered(values) {
+  const { count, of, stored } = values;
+  if (stored === of) return 'Alle {of} wartenden Schreibanfragen sind gespeichert und beantwortet.';
+  const words = {
+    stored: 'gespeichert',
+    deleted: 'gelöscht',
+    read: 'gelesen',
+    refused: 'abgelehnt',
+    unknown: 'ungewiss',
+  };
+  const outcomes = Object.entries(words).filter(([name]) => values[name]);
+  const tally = outcomes.map(([name, word]) => `{${name}} ${word}`).join(', ');
+  return `${count === of ? 'Alle' : '{count} von'} {of} wartenden Anfragen sind beantwortet: ${tally}.`;
+}
+
+/** @param {Values} values */
 function staleRead({ key, found, value }) {
   if (!key)
     return 'Veraltete Antwort: {who} liest den Stand von Eintrag {index}, aber Eintrag {committed} ist schon bestätigt.';
@@ -256,6 +272,7 @@ export const narration = {
   answered: (values) =>
     answered(values) +
     (['', ' Eine weitere Anfrage wartet.'][Number(values.queued)] ?? ' {queued} weitere Anfragen warten.'),
+  'burst-answered': burstAnswered,
   queued: (values) => `{who} sendet eine Anfrage nach der anderen, also muss ${command(values)} warten.`,
   'request-expired': '{who} hört, dass seine Sitzung abgelaufen ist.',
   'request-failed': '{who} hört, dass ein Server nicht mehr auf die Entscheidung über `{command}` wartet.',

@@ -39,6 +39,15 @@ function answered({ verb, outcome }) {
 }
 
 /** @param {Values} values */
+function burstAnswered(values) {
+  const { count, of, stored } = values;
+  if (stored === of) return 'All {of} waiting writes are stored and answered.';
+  const outcomes = ['stored', 'deleted', 'read', 'refused', 'unknown'].filter((name) => values[name]);
+  const tally = outcomes.map((name) => `{${name}} ${name === 'unknown' ? 'in doubt' : name}`).join(', ');
+  return `${count === of ? 'All' : '{count} of'} {of} waiting requests are answered: ${tally}.`;
+}
+
+/** @param {Values} values */
 function staleRead({ key, found, value }) {
   if (!key) return 'Stale read: {who} answers as of entry {index}, but entry {committed} is already committed.';
   const answer = found === false ? 'finds no value' : 'answers {found}';
@@ -299,6 +308,7 @@ export const narration = {
   answered: (values) =>
     answered(values) +
     (['', ' One more request is waiting.'][Number(values.queued)] ?? ' {queued} more requests are waiting.'),
+  'burst-answered': burstAnswered,
   queued: (values) => `{who} sends one request at a time, so ${command(values)} must wait.`,
   'request-expired': '{who} hears that its session has expired.',
   'request-failed': '{who} hears that a server has stopped waiting for `{command}` to be chosen.',
