@@ -1,25 +1,17 @@
 // How long a first visit takes on a slow phone: until the picture moves, until the invited click has crashed the
-// leader, and until another one is elected; and, in visits of their own, until each of the three buttons has answered,
+// leader, and until another one is elected; and, in visits of their own, until each of the three recorded buttons has answered,
 // and until a first action that needs the simulation has happened.
 //
 //   node benches/load.mjs [folder of the built page] [visits] [fast]
 //
-// Chromium loads the page with a processor that is 4 times slower, over "Fast 3G" (1.44 Mbit/s, 562 ms for each
-// request), without a cache; with `fast`, nothing is slowed down. The server compresses with gzip, as hosts do. The
-// visitor clicks as soon as the picture moves. Prints the median of the visits: the seconds, with the goals of the
-// project as peers, and the bytes of all files that have arrived by then.
-import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import { extname, resolve } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { openPage } from '../tools/shared/browsers.js';
-import { TYPES, fileFor } from '../tools/shared/serve.mjs';
+// It uses the phone of slow-phone.mjs; with `fast`, nothing is slowed down. The visitor clicks as soon as the picture
+// moves. Prints the median of the visits: the seconds, with the goals of the project as peers, and the bytes of all
+// files that have arrived by then.
 import { visit } from '../tools/shared/visit.mjs';
+import { compressingServer, openPhone } from './slow-phone.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const VISITS = Number(process.argv[3] ?? (IS_SMOKE ? 1 : 5));
-const NETWORK = { offline: false, latency: 562.5, downloadThroughput: 180_000, uploadThroughput: 84_375 };
-const SLOWDOWN = 4;
 const IS_SLOW = process.argv[4] !== 'fast' && !IS_SMOKE;
 const GOALS = {
   first_moving_picture: 1.5,
@@ -48,17 +40,6 @@ const VISITORS = [
   { goal: 'split_button', clicks: ['button[data-do="split"]'], words: 'splits' },
   { goal: 'invited_click', clicks: ['.stage .head.crown'], words: 'crashes' },
 ];
-
-const base = resolve(process.argv[2] ?? 'dist');
-/** @type {Map<string, Buffer>} */
-const compressed = new Map();
-const server = createServer(async (request, response) => {
-  const file = fileFor(base, request.url ?? '/') ?? '';
-  const body = compressed.get(file) ?? (await readFile(file).then(gzipSync, () => undefined));
-  if (!body) return response.writeHead(404).end();
-  compressed.set(file, body);
-  return response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? '', 'content-encoding': 'gzip' }).end(body);
-});
 
 /**
  * Runs in the page, and sets `window.costs` when the last goal is on screen.
@@ -111,13 +92,7 @@ function pursue(visitor) {
  * @returns {Promise<Record<Goal, Cost>>}
  */
 async function measure(browser, url, visitor) {
-  const page = await openPage(browser, { viewport: { width: 390, height: 844 } });
-  if (IS_SLOW) {
-    const cdp = await page.context().newCDPSession(page);
-    await cdp.send('Network.enable');
-    await cdp.send('Network.emulateNetworkConditions', NETWORK);
-    await cdp.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-  }
+  const page = await openPhone(browser, { isSlow: IS_SLOW });
   await page.addInitScript(pursue, visitor);
   await page.goto(url, { waitUntil: 'commit' });
   const read = () => /** @type {any} */ (window).costs;
@@ -126,7 +101,7 @@ async function measure(browser, url, visitor) {
   return costs;
 }
 
-await visit(server, async (browser, url) => {
+await visit(compressingServer(process.argv[2] ?? 'dist'), async (browser, url) => {
   const visits = [];
   for (let i = 0; i < VISITS; i += 1) {
     const costs = /** @type {Record<Goal, Cost>} */ ({});

@@ -12,6 +12,7 @@ use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::view::lookup::{entry_of, epoch_of, nodes_where};
 use crate::playground::view::{DetailedView, NodeCard, View, WINDOW};
+use crate::protocol::Value;
 use crate::protocol::view::{Retry, Slot};
 use crate::types::NodeId;
 
@@ -123,7 +124,11 @@ impl TrackedWrite {
                     .with("isSkipped", &retry.is_some_and(|retry| retry.is_skipped))
             }
             Fate::Lost => {
-                Caption::new("write-lost").with("isRetried", &committed().any(|entry| self.is_repeated_by(entry)))
+                // A leader that is cut off may have appended it after the election, which then explains nothing.
+                let cut_off = view.running().find(|card| card.is_leader() && epoch_of(&card.node) == Some(self.term));
+                Caption::new("write-lost")
+                    .with("isRetried", &committed().any(|entry| self.is_repeated_by(entry)))
+                    .with_optional("oldLeader", cut_off.map(|card| Value::Process(card.id.into())))
             }
             Fate::Committed | Fate::Open | Fate::Unknown => return None,
         };

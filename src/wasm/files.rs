@@ -9,7 +9,9 @@ use crate::wasm::{JsEntries, Playground, limits, plain, refuse, set};
 /// What errors call the file.
 const NAME: &str = "scenario";
 /// How the web app introduces a syntax error. Its visitors can paste any text, and need not know what TOML is.
-const NOT_A_SCENARIO: &str = "This isn't a scenario or a link";
+const NOT_A_SCENARIO: &str = "This isn't a story or a link";
+/// What the web app calls the file.
+const PAGE_NAME: &str = "story";
 
 pub(super) fn located(error: ScenarioError) -> JsError {
     refuse(error.in_file(NAME))
@@ -28,7 +30,7 @@ impl Playground {
     ) -> Result<Playground, JsValue> {
         let (candidates, warnings) = Scenario::try_read(text, scenario::FORMAT).map_err(|error| {
             let thrown = JsValue::from(located(error.report(text)));
-            let page_message = error.report_with(text, NOT_A_SCENARIO).in_file(NAME);
+            let page_message = error.report_with(text, NOT_A_SCENARIO).in_file(PAGE_NAME);
             set(&thrown, "pageMessage", &page_message.into());
             thrown
         })?;

@@ -66,6 +66,7 @@ async function openInLockstep(page) {
   // With reduced motion, no heartbeats pass until Play.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
+  await page.getByRole('button', { name: 'Hide hints' }).click();
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.evaluate(() => {
     const { stage } = window.raftPlayground;

@@ -1,29 +1,93 @@
-// The hints of the front page end once they are followed.
+// The hints of the front page off their path, and its store and menu. tutorial.spec.js follows the path itself.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { waitUntilReady } from './page.js';
+import { button, chooseInBar, openPage, waitUntilReady } from './page.js';
 
-test('after a write, a hint leads to a paused message, and the leader has a menu', async ({ page }) => {
-  const press = (name) => page.getByRole('button', { name, exact: true }).press('Enter');
-  const hint = page.locator('.hero-hint:visible span');
-  await page.goto('/');
-  await waitUntilReady(page);
-  await press('Pause');
-  await press('Write a value');
-  await expect(hint).toHaveText(/^Pause, then click a message/);
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  const request = page.locator('.stage-figure .message', { hasText: 'client 1→n3' });
-  await expect(request).toHaveAttribute('tabindex', '0');
+const hinted = (page) => page.locator('[data-hinted]');
+const callout = (page) => page.locator('.callout:visible');
+
+/** Opens the front page with captions that need almost no time to be read. */
+async function openFast(page) {
+  await openPage(page);
+  await expect(button(page, 'Hide hints')).toBeVisible();
+  await page.evaluate(() => (window.raftPlayground.stage.speed = 20));
+}
+
+test('the hint follows Undo, Back and a pause, in which servers have their menus', async ({ page }) => {
+  await openFast(page);
+  await button(page, 'Write a value').click();
+  await expect(hinted(page)).toHaveAccessibleName('Crash the leader');
   await expectAccessible(page);
-  await request.press('Enter');
-  await expect(request).toHaveAttribute('data-selected');
-  await page.keyboard.press('Escape');
-  await expect(request).toBeFocused();
-  await expect(request).not.toHaveAttribute('data-selected');
-  await expect(hint).toHaveText(/^Drag a server/);
+  await page.getByText('Crash the leader, and see who takes over').click();
+  await expect(callout(page)).toHaveText('Click n3 to restart it');
+  await callout(page).locator('text').click();
+  await expect(hinted(page)).toHaveAccessibleName('Read a value');
 
-  await press('Undo');
-  await press('Play');
-  await page.locator('.stage-figure .head.crown').press('Enter');
+  await button(page, 'Undo').click();
+  await expect(callout(page)).toHaveText('Click n3 to restart it');
+  await button(page, 'Back').click();
+  await expect(hinted(page)).toHaveAccessibleName('Play');
+  await button(page, 'Play').click();
+  await expect(callout(page)).toHaveText('Click n3 to restart it');
+
+  await button(page, 'Pause').click();
+  await expect(hinted(page)).toHaveAccessibleName('Play');
+  await page.locator('.stage-figure .head.crashed').press('Enter');
   await expect(page.getByRole('menu')).toBeVisible();
+});
+
+test('hidden hints stay away, also on the next visit, and a story has none', async ({ page }) => {
+  await openFast(page);
+  await button(page, 'Hide hints').press('Enter');
+  await expect(callout(page)).toHaveCount(0);
+  await expect(button(page, 'Play')).toBeFocused();
+
+  await page.goto('/?lang=en');
+  await expect(callout(page)).toHaveCount(0);
+  await waitUntilReady(page);
+  await page.locator('.stage-figure .head.crown').click();
+  await expect(page.getByRole('menu')).toBeVisible();
+
+  await page.evaluate(() => localStorage.clear());
+  await page.goto('/?story=election');
+  await waitUntilReady(page);
+  await expect(page.locator('.callout, .hint-bubble, .hide-hints')).toHaveCount(0);
+});
+
+test('a visitor chooses a key, learns why a write is refused, and deletes the key', async ({ page }) => {
+  const dialog = page.getByRole('dialog', { name: 'Choose a key' });
+  const key = dialog.getByRole('textbox', { name: 'Key' });
+  const stores = page.getByRole('table');
+  await openFast(page);
+  await button(page, 'Write, read or delete a key…').click();
+  await expect(key).toHaveValue('a');
+  await key.fill('two words');
+  await key.press('Enter');
+  await expect(dialog.getByRole('alert')).toContainText('Type one word as the key');
+  await key.fill('x');
+  await expect(dialog.getByRole('status')).toContainText('Delete x first, or use a free key such as a');
+  await expectAccessible(page);
+  await key.fill(' color ');
+  await dialog.getByRole('textbox', { name: 'Value' }).fill('red');
+  await key.press('Enter');
+  await expect(page.getByRole('button', { name: /color=red, term 1, committed/ })).toHaveCount(5);
+
+  await chooseInBar(page, 'Write, read or delete a key…');
+  await dialog.getByRole('radio', { name: 'Delete' }).check();
+  await expect(key).toHaveValue('color');
+  await button(dialog, 'Send').click();
+  await expect(stores).toContainText('delete color');
+});
+
+test('the menu has at most eight items, and the keys of the others still work', async ({ page }) => {
+  await openFast(page);
+  await button(page, 'More').click();
+  await expect(page.getByRole('menu')).toBeVisible();
+  expect(await page.getByRole('menuitem').count()).toBeLessThanOrEqual(8);
+  await page.keyboard.press('Escape');
+  await button(page, 'More').blur();
+  await page.keyboard.press('/');
+  await expect(page.getByRole('dialog')).toBeVisible();
 });

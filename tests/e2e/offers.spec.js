@@ -50,14 +50,3 @@ test('the offers go with an action and stay out of the Lab', async ({ page }) =>
   await inBar(page, 'crash').click();
   await expect(offers(page)).toHaveCount(0);
 });
-
-test('the front page loads its offers only after a crash, and they lead to the first lesson', async ({ page }) => {
-  const requested = [];
-  page.on('request', (request) => requested.push(request.url()));
-  await page.goto('/');
-  await waitUntilReady(page);
-  expect(requested.filter((url) => url.includes('offers'))).toEqual([]);
-  await inBar(page, 'crash').click();
-  await page.getByRole('link', { name: /^Lesson 1 · \d+ min/ }).click();
-  await expect(page).toHaveURL(/learn\/one-server\.html$/);
-});

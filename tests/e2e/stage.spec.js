@@ -129,7 +129,7 @@ test('a link opens a scene, which is also a table, a QR code and a moment in the
   await goToPlace(page, 'Lab');
   await expect(page.getByRole('tab', { name: 'State' })).toBeVisible();
   expect(await readView(page, 'hash')).toBe(hash);
-  await chooseInBar(page, 'Leave the Lab for the stage');
+  await chooseInBar(page, 'Leave the Lab');
   await expect(page.getByRole('tab', { name: 'State' })).toBeHidden();
   await page.keyboard.press('w');
   await expect(page.getByRole('tab', { name: 'State' })).toBeVisible();

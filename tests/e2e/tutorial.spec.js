@@ -1,8 +1,9 @@
 // Follows docs/tutorial.md, whose labels and quoted answer must be those on the screen.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from './fixtures.js';
+import { expect, expectAccessible, test } from './fixtures.js';
 import { button, openPage } from './page.js';
+import { holdFiles } from './slow.js';
 
 const tutorial = readFileSync('docs/tutorial.md', 'utf8');
 const labels = [...tutorial.matchAll(/\*([^*]+)\*/g)].map(([, label]) => label.replaceAll('\n', ' '));
@@ -20,35 +21,58 @@ const forAnyServer = (text) =>
 
 test('the tutorial works as written', async ({ page }) => {
   test.slow();
-  const [crash, split, write, why, question, events, heal, ...unchecked] = labels;
+  const [crash, write, read, split, why, question, heal, switchOff, ...unchecked] = labels;
   expect(unchecked).toEqual([]);
   const expectCaption = (text) => expect(page.locator('.sentence')).toHaveText(forAnyServer(text), { timeout: 60_000 });
+  const callout = page.locator('.callout:visible');
+  const count = page.locator('.write-count');
+  const followHint = async (label) => {
+    await expect(button(page, label)).toHaveAttribute('data-hinted');
+    await button(page, label).click();
+  };
   await openPage(page);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4×' });
 
   await button(page, crash).click();
   await expectCaption(captionOf('crash'));
-  await expect(page.locator('.callout:visible')).toHaveText('Click n3 to restart it');
+  await expect(callout).toHaveText('Click n3 to restart it');
   await page
     .locator('.stage')
     .getByRole('button', { name: /^n3, crashed/ })
     .click();
-  await expectCaption('all logs are equal');
+  await followHint(write);
+  await followHint(read);
+  await expectCaption('Client 1 hears that a is 4.');
 
-  await button(page, split).click();
+  await followHint(split);
+  await expect(callout).toHaveText(/^Click n\d to write to the minority$/);
+  const [oldLeader] = /n\d/.exec(await callout.textContent());
+  await page.locator(`.stage-figure [data-key="node ${oldLeader}"]`).press('Enter');
   await expectCaption(captionOf('write'));
-  await button(page, write).click();
-  await expect(page.getByRole('button', { name: /a=4, term \d+, committed/ })).toHaveCount(3, { timeout: 60_000 });
-  await expectCaption(captionOf('write'));
+  await expect(button(page, heal)).toHaveAttribute('data-hinted');
 
   await button(page, why).click();
   const panel = page.getByRole('region', { name: why });
-  await expect(panel.locator('option:checked')).toHaveText('Why are there two leaders?');
   await panel.getByRole('combobox').selectOption({ label: question });
   await expect(panel.getByRole('status').getByRole('listitem')).toContainText(answer.map(forAnyServer));
-  await expect(panel.getByRole('heading', { name: events })).toBeVisible();
-
   await button(panel, 'Close “Why?”').click();
-  await button(page, heal).click();
-  await expectCaption('all logs are equal');
+
+  await followHint(heal);
+  await expect(page.getByText('Can you make Raft lose an acknowledged write?')).toBeVisible();
+  await expect(count).toHaveText(/: 5 · Lost: 0/);
+  await expectAccessible(page);
+
+  // The last step must not wait for the network.
+  await expect(page.getByRole('link', { name: /^Lesson 1 · \d+ min/ })).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const release = await holdFiles(page, /^http/);
+  await page.getByRole('button', { name: switchOff }).click();
+  await expect(page.getByRole('switch', { name: 'Vote only for an up-to-date log' })).not.toBeChecked();
+  await page.getByRole('button', { name: 'Share this run' }).click();
+  await expect(count).toHaveText(/: 3 · Lost: 1/);
+  await expect(page.getByRole('menuitem', { name: /^Copy link/ })).toBeVisible();
+
+  release();
+  await page.goBack();
+  await expect(count).toHaveText(/: 5 · Lost: 0/);
 });

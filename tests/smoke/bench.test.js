@@ -14,7 +14,7 @@ import { PROGRAM } from '../addons/room/e2e/master.js';
 
 const TIME_LIMIT = 600_000;
 /** These are parts of the benchmarks. */
-const MODULES = ['benches/fill-network.mjs', 'benches/measure.mjs', 'benches/smoke.mjs'];
+const MODULES = ['benches/fill-network.mjs', 'benches/measure.mjs', 'benches/slow-phone.mjs', 'benches/smoke.mjs'];
 
 /** The commands of tools/shell/bench.sh, each as a list of words. They are only printed, and get the debug build. */
 function listCommands() {

@@ -24,8 +24,10 @@ const STILL = /^docs\/pictures\/(\w+)\.([\w-]+)\.svg$/;
 const TUTORIAL = {
   crash: 'crash n3',
   restart: 'restart n3',
+  firstWrite: 'put c1 a 4 to n1',
+  read: 'get c1 a to n1',
   split: 'partition n1 n2 | n3 n4 n5',
-  write: 'put c1 a 4 to n3',
+  write: 'put c1 b 5 to n1',
 };
 
 /**

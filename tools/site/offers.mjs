@@ -31,7 +31,7 @@ function lessonOf(lessons, { name }) {
 function storyOffer({ tag, words, translate }, { name, title, scenes }) {
   const isNarrated = scenes > 0;
   return {
-    label: isNarrated ? words.offers.nextStory : words.offers.nextScenario,
+    label: words.offers.nextStory,
     title: translate(title),
     // Only narrated stories are translated.
     lang: isNarrated ? tag : 'en',

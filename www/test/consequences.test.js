@@ -108,7 +108,7 @@ test('where the cluster cannot become calm, the last scene says why', async () =
     (await act('crash n3')).at(-1),
     'Only 2 of 5 servers are running: no majority, so nothing can be committed.',
   );
-  assert.equal((await act('put c1 x 1 to n1')).at(-1), 'n1 still leads, but 2 of 5 servers can’t commit x=1.');
+  assert.equal((await act('put c1 x 1 to n1')).at(-1), 'n1 reaches only 2 of 5 servers, so it can’t commit x=1.');
   assert.equal(scenes.current.ending, 'stuck');
   assert.ok((await act('restart n3')).includes('Client 1 hears that x=1 is stored.'));
   assert.equal((await act('traffic on')).length, 1 + 20);

@@ -340,7 +340,20 @@ function checkRead({ picture, view, history, holds }, { id }) {
   holds('read', `${id}'s read frames ${store?.id}, but came from ${[...nodes]}`, isGet && hasAnswered);
 }
 
-export function checkServers(moment) {
+/** Whatever a leader has committed is solid, even in place of a committed entry that a bug has lost. */
+function withLeadersCommits(view) {
+  const copy = structuredClone(view);
+  for (const { node: leader } of view.nodes.filter(leads)) {
+    for (const slot of copy.nodes.flatMap(({ node }) => node.slots)) {
+      const own = leader.slots.find(({ index }) => index === slot.index);
+      slot.committed ||= slot.index <= leader.committed && own?.digest === slot.digest;
+    }
+  }
+  return copy;
+}
+
+export function checkServers(plainMoment) {
+  const moment = { ...plainMoment, view: withLeadersCommits(plainMoment.view) };
   const { picture, view, same } = moment;
   const idsOf = (things) => things.map(({ id }) => id).sort();
   same('role', 'the heads', idsOf(picture.all('node')), idsOf(view.nodes));

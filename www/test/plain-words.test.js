@@ -21,8 +21,6 @@ const EXEMPT = [
 /** Single texts that may use them. */
 const ALLOWED = [
   // Only the Lab shows these.
-  'Leave the Lab for the stage',
-  'Vom Labor zur Bühne',
   'New branch “',
   'Neuer Zweig „',
   'Back to my branch',

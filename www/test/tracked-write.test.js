@@ -78,7 +78,7 @@ test('it is lost if a server without it wins, and only the retry brings the valu
       'n2 wins term 2 without a=4, because its voters lack that entry, too.',
       'The client sends a=4 again, and n2 appends it as a new entry.',
       'n1 discards the uncommitted a=4 from term 1, where n2’s log differs.',
-      'n2 commits the new a=4. The old one, never committed, is now lost for good.',
+      'n2 commits the retry of a=4. The first attempt can never be committed.',
       'Client 1 hears that a=4 is stored.',
       'The entry a=4 was lost: n2 won without it. Only the client’s retry brought it back.',
     ],
@@ -111,6 +111,17 @@ test('the last sentence agrees with the logs, however many copies arrive and how
   // With the leader, two copies are a majority, so every possible winner has the entry.
   const possible = ['0 write-lost', '1 write-lost', '1 write-survived', '2 write-survived', '4 write-survived'];
   assert.deepEqual([...outcomes].sort(), possible);
+});
+
+test('the election gets no blame for a write that a cut-off leader has taken after it', async () => {
+  const { act, playOn } = await openNarrated(RUN);
+  await act('partition n2 n3');
+  await playOn();
+  await act('put c1 a 4 to n3');
+  assert.match(
+    (await playOn()).at(-1).sentence,
+    /^Without a majority, n3 never committed or acknowledged a=4\. The client’s retry at n[145] succeeded\.$/,
+  );
 });
 
 test('a retry is still tied to its lost entry after the network has healed', async () => {

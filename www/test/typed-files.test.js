@@ -43,7 +43,7 @@ test('a file gives the result of the clean one, or a message with its line', asy
     const message = row.error ?? row.warning ?? row.notice;
     assert.equal(error !== undefined, 'error' in row, context);
     assert.ok(message ? said?.includes(message) : said === undefined, context);
-    if (row.line) assert.ok(said.startsWith(error ? `scenario:${row.line}:` : `Line ${row.line}: `), context);
+    if (row.line) assert.ok(said.startsWith(error ? `story:${row.line}:` : `Line ${row.line}: `), context);
     if (error) continue;
     assert.equal(fails, row.fails ?? false, context);
     // An `expect` at the end can fail in a run that is the same.
@@ -54,7 +54,7 @@ test('a file gives the result of the clean one, or a message with its line', asy
 test('a syntax error mentions TOML to scripts, but not to visitors', async () => {
   const text = 'Dear reader';
   assert.throws(() => wasm.Playground.open_text(text, () => {}), { message: /^scenario:1:\d+: invalid TOML: \w/ });
-  assert.match((await play({ text })).error, /^scenario:1:\d+: This isn't a scenario or a link: \w/);
+  assert.match((await play({ text })).error, /^story:1:\d+: This isn't a story or a link: \w/);
 });
 
 test('spelling that is almost right is repaired, and a wrong word gets a suggestion', async () => {
@@ -66,7 +66,7 @@ test('spelling that is almost right is repaired, and a wrong word gets a suggest
   ]) {
     assert.deepEqual(await play(typed), await play(clean));
   }
-  assert.match((await play(script('crahs n1'))).error, /^scenario:2:1: .*Did you mean `crash`/);
+  assert.match((await play(script('crahs n1'))).error, /^story:2:1: .*Did you mean `crash`/);
 });
 
 test('each line of a file has its own encoding', () => {

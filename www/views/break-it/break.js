@@ -242,7 +242,7 @@ class BreakView {
     if (this.#mode === 'hand') return 'The switches change this run. Cause the faults yourself.';
     if (this.#mode === 'here') return 'The search tries all schedules from the moment on screen.';
     if (length === 0) return 'All rules are on.';
-    return length === 1 ? 'One rule is off.' : `${length} rules are off.`;
+    return length === 1 ? `One rule is off: “${this.#search.rules[0].rule}”` : `${length} rules are off.`;
   }
 
   #switches() {

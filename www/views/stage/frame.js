@@ -176,12 +176,32 @@ const MAX_WAITING = 4;
 const RAFT_COMMIT_WORDS = { committed: 'committed', uncommitted: 'uncommitted', index: 'commitIndex' };
 
 /**
+ * A view marks only the entry that was committed first at each index. After a bug has lost that entry, a leader commits
+ * another one there, which must not look uncommitted.
+ *
+ * @param {View} view
+ * @returns {View}
+ */
+function withRivalCommits(view) {
+  if (!view.violation) return view;
+  const leaders = view.nodes.filter(({ up, node }) => up && node.mark === 'crown');
+  const commits = leaders.flatMap(({ node }) => node.slots.filter(({ index }) => index <= node.committed));
+
+  const markSlot = (/** @type {NodeCard['node']['slots'][number]} */ slot) => {
+    const isRival = commits.some(({ index, digest }) => index === slot.index && digest === slot.digest);
+    return isRival ? { ...slot, committed: true } : slot;
+  };
+  const nodes = view.nodes.map((card) => ({ ...card, node: { ...card.node, slots: card.node.slots.map(markSlot) } }));
+  return { ...view, nodes };
+}
+
+/**
  * @param {View} plainView
  * @param {Pointer[]} [pointers] what its scene points at by now
  * @returns {Frame}
  */
 export function frameOf(plainView, pointers = []) {
-  const view = withEpochColors(plainView);
+  const view = withRivalCommits(withEpochColors(plainView));
   const waitingClients = view.clients.filter(({ running }) => running).length;
   const showsConfigurations = hasMembershipChanged(view);
   const carried = new Map(view.carried_slots?.map(({ message, runs }) => [message, runs]));

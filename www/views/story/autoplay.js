@@ -7,6 +7,8 @@ import { prefersStillness } from '../../core/widgets/motion.js';
 
 /** A sentence that nobody has asked for stays at least this long for each of its letters, in milliseconds. */
 const READING = 42;
+/** Even the shortest one stays this long, because the reader's eyes are on the picture when it appears. */
+const MIN_READING = 2000;
 
 export class Autoplay {
   /**
@@ -46,7 +48,7 @@ export class Autoplay {
    * @param {number} speed
    */
   show(sentence, speed) {
-    this.#readAt = performance.now() + (READING * sentence.length) / speed;
+    this.#readAt = performance.now() + Math.max(MIN_READING, READING * sentence.length) / speed;
   }
 
   /**

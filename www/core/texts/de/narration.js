@@ -84,6 +84,10 @@ function survived(values) {
 
 /** @param {Values} values */
 function lost(values) {
+  if (values.oldLeader) {
+    const retry = values.isRetried ? ' Die Wiederholung bei {who} gelang.' : '';
+    return `Ohne Mehrheit hat {oldLeader} den ${writeEntry(values)} weder bestätigt noch zugesagt.${retry}`;
+  }
   const afterward = values.isRetried
     ? 'Erst die Wiederholung des Clients brachte ihn zurück.'
     : 'Er war nie bestätigt.';
@@ -297,7 +301,7 @@ export const narration = {
   'split-vote': splitVote,
   'two-lead': twoLeaders,
   'cannot-commit': (values) =>
-    `{who} führt noch, kann aber mit {count} von {of} Servern ${commandOrEntry(values)}${values.isRetry ? ' samt Wiederholung' : ''} nicht bestätigen.`,
+    `{who} erreicht nur {count} von {of} Servern und kann ${commandOrEntry(values)}${values.isRetry ? ' samt Wiederholung' : ''} nicht bestätigen.`,
   'uncommitted-on-majority': (values) =>
     values.winner
       ? `{winner} gewinnt Amtszeit {wonTerm}. Eine Mehrheit hat ${commandOrEntry(values)} aus Amtszeit {oldTerm}, aber unbestätigt.`
@@ -332,7 +336,7 @@ export const narration = {
     `{who} bestätigt einen Eintrag seiner Amtszeit {term} und damit auch ${write(values)} aus Amtszeit {oldTerm}.`,
   'write-ruled-out': (values) =>
     values.isRetry
-      ? `{who} bestätigt den neuen ${writeEntry(values)}. Der alte war nie bestätigt und ist nun verloren.`
+      ? `{who} bestätigt den wiederholten ${writeEntry(values)}. Der erste Versuch wird nie bestätigt.`
       : `{who} bestätigt einen Eintrag aus Amtszeit {term}: Der unbestätigte ${writeEntry(values)} ist nun verloren.`,
   'write-survived': survived,
   'write-lost': lost,

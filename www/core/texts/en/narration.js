@@ -83,6 +83,10 @@ function survived(values) {
 
 /** @param {Values} values */
 function lost(values) {
+  if (values.oldLeader) {
+    const retry = values.isRetried ? ' The client’s retry at {who} succeeded.' : '';
+    return `Without a majority, {oldLeader} never committed or acknowledged ${command(values)}.${retry}`;
+  }
   const afterward = values.isRetried ? 'Only the client’s retry brought it back.' : 'It was never committed.';
   return `${writeAsSubject(values)} was lost: {who} won without it. ${afterward}`;
 }
@@ -334,7 +338,7 @@ export const narration = {
   'split-vote': splitVote,
   'two-lead': twoLeaders,
   'cannot-commit': (values) =>
-    `{who} still leads, but {count} of {of} servers can’t commit ${commandOrEntry(values)}${values.isRetry ? ' or its retry' : ''}.`,
+    `{who} reaches only {count} of {of} servers, so it can’t commit ${commandOrEntry(values)}${values.isRetry ? ' or its retry' : ''}.`,
   'uncommitted-on-majority': (values) =>
     values.winner
       ? `{winner} wins term {wonTerm}. A majority stores ${commandOrEntry(values)} from term {oldTerm}, but it isn’t committed.`
@@ -371,7 +375,7 @@ export const narration = {
     `{who} commits an entry of its own term {term}, and with it the ${write(values)} from term {oldTerm}.`,
   'write-ruled-out': (values) =>
     values.isRetry
-      ? `{who} commits the new ${write(values)}. The old one, never committed, is now lost for good.`
+      ? `{who} commits the retry of ${command(values)}. The first attempt can never be committed.`
       : `{who} commits an entry of term {term}, so the ${write(values)} from term {oldTerm} can never be committed.`,
   'write-survived': survived,
   'write-lost': lost,

@@ -36,7 +36,7 @@ export class Challenge {
   #stage;
   #app;
   #words = pathTexts(root.lang).challenge;
-  /** Holds the question and the count. */
+  /** Holds the question or its answer, and the count. */
   #region = document.createElement('div');
   #offers = Object.assign(document.createElement('div'), { className: 'offers' });
   /** @type {import('../../startup/offers.js').Catalog | undefined} */
@@ -86,7 +86,7 @@ export class Challenge {
 
     this.preload();
     const isAsking = stage.scenes.number === this.#questionScene && !stage.tellsEvent && !stage.answer;
-    this.#showCount({ isAsking });
+    this.#showCount(isAsking ? this.#words.question : undefined);
     const breakIt = offerButton(this.#words.breakIt, () => this.#app.load(() => this.#showLostWrite()));
     this.#showOffers(find('front'), breakIt);
   }
@@ -112,13 +112,14 @@ export class Challenge {
         unsubscribe();
         return this.hide();
       }
-      this.#showCount({ isAsking: false });
-      return hasStoryEnded(stage) ? this.#showOffers(find('stage-page'), share) : this.#hideOffers();
+      const hasEnded = hasStoryEnded(stage) && !stage.tellsEvent && !stage.answer;
+      this.#showCount(hasEnded ? this.#words.answer : undefined);
+      return hasEnded ? this.#showOffers(find('stage-page'), share) : this.#hideOffers();
     });
   }
 
-  /** @param {{ isAsking: boolean }} state whether the question stands above the count */
-  #showCount({ isAsking }) {
+  /** @param {string} [headline] takes the place of the caption, above the count */
+  #showCount(headline) {
     const { session } = this.#app;
     // The session is often ahead of the picture, and must not give away how a scene ends.
     const isOnScreen = this.#stage.frame?.step === session.view.steps;
@@ -128,7 +129,7 @@ export class Challenge {
     const { acknowledged, lost } = this.#count;
     const words = this.#words;
     this.#render(
-      html`${isAsking ? html`<p class="challenge-question">${words.question}</p>` : nothing}
+      html`${headline ? html`<p class="challenge-headline">${headline}</p>` : nothing}
         <p class="write-count">
           ${words.acknowledged(acknowledged)} · <b ?data-lost=${lost > 0}>${words.lost(lost)}</b>
         </p>`,
@@ -137,13 +138,13 @@ export class Challenge {
 
   /** @param {unknown} content */
   #render(content) {
+    const textBefore = this.#region.textContent;
     render(content, this.#region);
-    const page = find('stage-page');
-    if (page.hasAttribute('data-count') === this.#isShown) return;
+    if (this.#region.textContent === textBefore) return;
 
-    // The count takes its room from the sentence.
-    page.toggleAttribute('data-count', this.#isShown);
-    for (const text of [find('sentence'), find('challenge-question')]) if (text) fitSentence(text);
+    // The count takes its room from the words above it.
+    find('stage-page').toggleAttribute('data-count', this.#isShown);
+    for (const words of [find('sentence'), find('challenge-headline')]) if (words) fitSentence(words);
   }
 
   /**

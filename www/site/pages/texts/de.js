@@ -55,7 +55,6 @@ export const texts = {
   offers: {
     label: 'Wie geht es weiter?',
     nextStory: 'Nächste Geschichte',
-    nextScenario: 'Nächste Geschichte',
     lesson: (number, minutes) => `Lektion ${number} · ${minutes} Min.`,
     breakIt: 'Schalte eine Regel von Raft ab',
     allStories: 'Wähle eine andere',

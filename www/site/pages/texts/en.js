@@ -51,7 +51,6 @@ export const texts = {
   offers: {
     label: 'What next?',
     nextStory: 'Next story',
-    nextScenario: 'Next story',
     lesson: (/** @type {number} */ number, /** @type {number} */ minutes) => `Lesson ${number} · ${minutes} min`,
     breakIt: 'Switch off one of Raft’s rules',
     allStories: 'Choose another one',
