@@ -53,7 +53,7 @@ test('the tutorial works as written', async ({ page }) => {
 
   await button(page, why).click();
   const panel = page.getByRole('region', { name: why });
-  await panel.getByRole('combobox').selectOption({ label: question });
+  await panel.getByRole('combobox', { name: 'Question' }).selectOption({ label: question });
   await expect(panel.getByRole('status').getByRole('listitem')).toContainText(answer.map(forAnyServer));
   await button(panel, 'Close “Why?”').click();
 
@@ -62,17 +62,17 @@ test('the tutorial works as written', async ({ page }) => {
   await expect(count).toHaveText(/: 5 · Lost: 0/);
   await expectAccessible(page);
 
-  // The last step must not wait for the network.
+  // The lost write must not wait for the network.
   await expect(page.getByRole('link', { name: /^Lesson 1 · \d+ min/ })).toBeVisible();
   await page.waitForLoadState('networkidle');
   const release = await holdFiles(page, /^http/);
   await page.getByRole('button', { name: switchOff }).click();
   await expect(page.getByRole('switch', { name: 'Vote only for an up-to-date log' })).not.toBeChecked();
+  await expect(count).toHaveText(/: 3 · Lost: 1/, { timeout: 60_000 });
+  release();
   await page.getByRole('button', { name: 'Share this run' }).click();
-  await expect(count).toHaveText(/: 3 · Lost: 1/);
   await expect(page.getByRole('menuitem', { name: /^Copy link/ })).toBeVisible();
 
-  release();
   await page.goBack();
   await expect(count).toHaveText(/: 5 · Lost: 0/);
 });

@@ -38,7 +38,7 @@ run_benchmarks() {
   guard 600 node benches/break-it.mjs
   say "frames, in Chromium"
   # lecture.mjs prints nothing for the four minutes in which its figures move.
-  for name in load first-visit frame lecture embed seek cores; do guard 600 node "benches/$name.mjs" dist; done
+  for name in load hints first-visit frame lecture embed seek cores; do guard 600 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
   guard 900 node benches/why.mjs dist
   guard 900 node benches/stalls.mjs dist

@@ -1,5 +1,5 @@
 // What the page offers when a story has ended, and in the challenge of the front page; see
-// www/shell/startup/offers.js.
+// www/core/widgets/offer-links.js.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { figuresOf, readLessons } from '../lessons/lesson-files.mjs';
@@ -9,7 +9,7 @@ import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
 /** @typedef {Edition['stories'][number]} Story */
 /** @typedef {import('../lessons/lesson-files.mjs').Lesson} Lesson */
-/** @typedef {import('../../www/shell/startup/offers.js').Offer} Offer */
+/** @typedef {import('../../www/core/widgets/offer-links.js').Offer} Offer */
 
 /**
  * The first lesson that shows a story in a figure, or else the first that links to it.
@@ -79,7 +79,7 @@ export async function writeOffers(edition, to) {
     // A phone has room for two.
     return lesson ? [onward[0], lessonOffers[lessons.indexOf(lesson)]] : onward;
   };
-  /** @type {import('../../www/shell/startup/offers.js').Catalog} */
+  /** @type {import('../../www/core/widgets/offer-links.js').Catalog} */
   const catalog = {
     label: words.label,
     firstLesson: lessonOffers[0],

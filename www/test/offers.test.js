@@ -10,7 +10,7 @@ import { readRecording } from '../../tools/shared/picture.mjs';
 import { openWasm } from '../../tools/shared/simulation.mjs';
 import { goToUntoldScene } from '../core/session/compat.js';
 import { Session } from '../core/session/session.js';
-import { hasStoryEnded, isAtRest } from '../shell/startup/story-end.js';
+import { hasStoryEnded, isAtRest } from '../views/story/story-end.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
 import { shippedScenarios } from './shipped-scenarios.js';

@@ -121,8 +121,8 @@ test('changes of a recording wait for the live run, and each becomes a scene', a
   source.scenes.goTo(6);
   for (const { change } of suggestChanges(source.scenes.current.frames.at(-1), ENGLISH)) source.whenLive(change, true);
   await source.step(() => {});
-  assert.equal(scenes.number, 6 + 3);
-  assert.match(scenes.app.session.script(), /crash n1\n.*put c1 .*\n.*partition n1 n2 \| n3 n4 n5/);
+  assert.equal(scenes.number, 6 + 4);
+  assert.match(scenes.app.session.script(), /crash n1\n.*put c1 .*\n.*get c\d .*\n.*partition n1 n2 \| n3 n4 n5/);
 });
 
 test('a story that opens while another run is still being filmed has all its scenes', async (context) => {

@@ -28,8 +28,10 @@ function expectedVerdict({ nodes }) {
   const leaders = nodes.filter(({ up, node }) => up && node.mark === 'crown');
   const [{ id, node }] = leaders.sort((a, b) => b.node.epoch.number - a.node.epoch.number);
   const writes = node.slots.filter(({ text, committed }) => text === 'put a 4' && committed);
-  if (writes[0].epoch.number > 1)
-    return `The entry a=4 was lost: ${id} won without it. Only the client’s retry brought it back.`;
+  const isLost = writes[0].epoch.number > 1;
+  if (isLost && leaders.length > 1)
+    return `Without a majority, n3 never committed or acknowledged a=4. The client’s retry at ${id} succeeded.`;
+  if (isLost) return `The entry a=4 was lost: ${id} won without it. Only the client’s retry brought it back.`;
   // With a no-op, the new leader can answer before the client tries again.
   const verdict = `The entry a=4 survived: ${id} had it and won.`;
   if (writes.length === 1) return `${verdict} A later entry got it committed.`;

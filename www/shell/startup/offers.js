@@ -1,52 +1,13 @@
 // Offers the next story and a lesson when a story has ended.
-//
-// tools/site/offers.mjs chooses and words the offers when the site is built.
 
 import { html, nothing, render } from 'lit-html';
 import { FIRST_STORY } from '../../views/story/recording.js';
-import { withOptions } from '../../core/widgets/address.js';
-import { loadLateStyles } from '../../core/widgets/styles.js';
-import { hasStoryEnded } from './story-end.js';
+import { hasStoryEnded } from '../../views/story/story-end.js';
+import { loadCatalog, offerLink } from '../../core/widgets/offer-links.js';
 
-/**
- * @typedef {object} Offer
- * @property {string} label what it is: `Next story`
- * @property {string} title
- * @property {string} lang of the title
- * @property {string} href from the root of the site
- */
-
-/**
- * @typedef {object} Catalog all offers in one language
- * @property {string} label names them for screen readers
- * @property {Offer} firstLesson for the challenge of the front page
- * @property {{ name: string, title: string, offers: Offer[] }[]} stories with their English titles
- */
+/** @import { Catalog } from '../../core/widgets/offer-links.js' */
 
 const root = document.documentElement;
-
-/** @returns {Promise<Catalog>} */
-export async function loadCatalog() {
-  const address = new URL(`./offers-${root.lang}.json`, import.meta.url);
-  const [response] = await Promise.all([fetch(address), loadLateStyles()]);
-  return response.json();
-}
-
-/**
- * A link to this page keeps the language and the theme that the address has chosen.
- *
- * @param {Offer} offer
- */
-function addressOf({ href }) {
-  if (!href.startsWith('?')) return href;
-  const query = new URLSearchParams(location.search);
-  const appearance = { lang: query.get('lang') ?? undefined, theme: query.get('theme') ?? undefined };
-  return withOptions(new URL(href, location.href), appearance).search;
-}
-
-/** @param {Offer} offer */
-export const offerLink = (offer) =>
-  html`<a href=${addressOf(offer)}><small>${offer.label}</small> <b lang=${offer.lang}>${offer.title}</b></a>`;
 
 export class Offers {
   #stage;

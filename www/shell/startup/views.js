@@ -258,6 +258,8 @@ export class Views {
     await this.#app.open('bugs', run, { isPaused: true });
     await this.#stage.whenReady();
     this.#stage.play();
+    // Share is offered at the end of the story, and must not wait for the network then.
+    Promise.allSettled([import('./dialogs/links.js'), import('../../core/widgets/menu.js')]);
   }
 
   async #record() {

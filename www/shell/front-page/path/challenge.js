@@ -2,10 +2,10 @@
 
 import { html, nothing, render } from 'lit-html';
 import { fetchScenario } from '../../../core/session/shipped-scenarios.js';
+import { loadCatalog, offerLink } from '../../../core/widgets/offer-links.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
 import { fitSentence } from '../../../views/story/controls.js';
-import { loadCatalog, offerLink } from '../../startup/offers.js';
-import { hasStoryEnded, isAtRest } from '../../startup/story-end.js';
+import { hasStoryEnded, isAtRest } from '../../../views/story/story-end.js';
 import { pathTexts } from './texts.js';
 
 /** @import { App } from '../../../core/session/app.js' */
@@ -39,7 +39,7 @@ export class Challenge {
   /** Holds the question or its answer, and the count. */
   #region = document.createElement('div');
   #offers = Object.assign(document.createElement('div'), { className: 'offers' });
-  /** @type {import('../../startup/offers.js').Catalog | undefined} */
+  /** @type {import('../../../core/widgets/offer-links.js').Catalog | undefined} */
   #catalog;
   /** @type {Promise<string | undefined> | undefined} */
   #story;
@@ -70,8 +70,6 @@ export class Challenge {
     Promise.allSettled([
       import('../../../views/break-it/break.js'),
       loadBreakStyles(),
-      import('../../startup/dialogs/links.js'),
-      import('../../../core/widgets/menu.js'),
       loadCatalog().then((catalog) => (this.#catalog = catalog)),
     ]).then(() => this.#app.update());
   }

@@ -5,7 +5,7 @@
 
 import { html, render } from 'lit-html';
 import { savePreference } from '../../../core/widgets/preferences.js';
-import { isAtRest } from '../../startup/story-end.js';
+import { isAtRest } from '../../../views/story/story-end.js';
 import { Bubble } from './bubble.js';
 import { Challenge } from './challenge.js';
 import { pathTexts } from './texts.js';

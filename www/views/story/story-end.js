@@ -1,6 +1,6 @@
 // Recognizes the moments at which the page suggests something: the end of a story, or of an action's consequences.
 
-/** @typedef {Pick<import('../../views/story/player.js').StoryPlayer, 'scenes' | 'isMoving' | 'isSettled'>} Stage */
+/** @typedef {Pick<import('./player.js').StoryPlayer, 'scenes' | 'isMoving' | 'isSettled'>} Stage */
 
 /**
  * Whether the stage has shown all of a story that the reader has not changed, with or without narration.
