@@ -53,7 +53,7 @@ test('where the diagram leaves little room, the buttons stay in one row inside t
   await openPage(page, '?story=election&scene=6');
   await chooseInBar(page, 'Show the diagram');
   await expect(findDiagram(page)).toBeVisible();
-  await expect(page.locator('.bar-actions button:visible')).toHaveCount(3);
+  await expect(page.locator('.bar-actions button:visible')).toHaveCount(5);
   const bar = await page.locator('.action-bar').boundingBox();
   const boxes = await Promise.all((await page.locator('.action-bar button').all()).map((each) => each.boundingBox()));
   for (const { x, y, width } of boxes) {

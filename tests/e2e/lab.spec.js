@@ -155,6 +155,7 @@ test('keys and the way from Break it keep the columns, and a comparison asks for
   await openPage(page, '?view=break&protocol=multi_paxos');
   await page.getByRole('link', { name: 'Lab', exact: true }).click();
   await expect(lab).toHaveAttribute('data-picture', 'columns');
+  await expect(page).toHaveURL(/picture=columns/);
   await page.reload();
   await expect(lab).toHaveAttribute('data-picture', 'columns');
 

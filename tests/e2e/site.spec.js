@@ -273,6 +273,7 @@ test(
     finishDownload();
     await page.locator('.reload-offer').getByRole('button', { name: 'Reload' }).click();
     await expect(version()).toHaveAttribute('content', 'Newest');
+    await expect(page.locator('html')).toHaveAttribute('data-ready', 'true');
 
     await stopServer();
     // The Lab needs files that the visits before have not used.
