@@ -75,4 +75,8 @@ test('the tutorial works as written', async ({ page }) => {
 
   await page.goBack();
   await expect(count).toHaveText(/: 5 · Lost: 0/);
+
+  // A phone on its side has no row below the bar.
+  await page.setViewportSize({ width: 844, height: 390 });
+  await expect(page.getByRole('button', { name: switchOff })).toBeInViewport({ ratio: 1 });
 });

@@ -11,7 +11,7 @@ export const texts = {
     write: () => 'Schreibe: Der Leader verteilt den Wert',
     read: () => 'Lies ihn wieder: Auch das kommt ins Log',
     split: () => 'Trenne den Leader von der Mehrheit',
-    'write-to-minority': ({ isTouch, node }) => `${click(isTouch)}: Schreibe an die Minderheit (${node})`,
+    'write-to-minority': ({ node }) => `Schreibe an die Minderheit: ${node}`,
     heal: () => 'Verbinde alle und achte auf die Logs',
     play: ({ isTouch }) => `Spiele weiter oder ${isTouch ? 'tippe' : 'klicke'} etwas an`,
   },
