@@ -1,6 +1,6 @@
 // How long a first visit takes on a slow phone: until the picture moves, until the invited click has crashed the
-// leader, and until another one is elected; and, in visits of their own, until each of the three recorded buttons has answered,
-// and until a first action that needs the simulation has happened.
+// leader, and until another one is elected; and, in visits of their own, until each of the three recorded buttons
+// has answered, and until a first action that needs the simulation has happened.
 //
 //   node benches/load.mjs [folder of the built page] [visits] [fast]
 //
