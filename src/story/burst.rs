@@ -1,7 +1,6 @@
 //! A burst: many requests that wait at once, as after a reader's quick clicks. One caption sums up their answers.
 
 use super::caption::Caption;
-use super::highlights::Highlight;
 use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
@@ -79,10 +78,10 @@ impl Tally {
         self.stored + self.deleted + self.read + self.refused + self.unknown
     }
 
-    /// The summary, if the scene has no greater news. `after` is the cluster at its end.
-    pub(super) fn summary(&self, highlight: Option<&Highlight>, after: &DetailedView) -> Option<Caption> {
-        let is_due = match highlight {
-            Some(told) => told.event.ends_request(),
+    /// The summary, if the scene has no greater `news`. `after` is the cluster at its end.
+    pub(super) fn summary(&self, news: Option<&LoggedEvent>, after: &DetailedView) -> Option<Caption> {
+        let is_due = match news {
+            Some(event) => event.ends_request(),
             None => count_answerable(after) == 0,
         };
         (is_due && self.total() > 1).then(|| self.caption(after))

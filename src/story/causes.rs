@@ -5,7 +5,7 @@
 
 use super::caption::Caption;
 use super::events::read_command;
-use super::highlights::Telling;
+use super::telling::Telling;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::{entry_of, epoch_of, node_of};
 use crate::playground::view::{DetailedView, View};

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::burst::Tally;
 use super::causes::Cause;
+use super::telling::Telling;
 use super::tracked_write::{Fate, TrackedWrite};
 use crate::playground::Playground;
 use crate::playground::outcomes::Outcome;
@@ -62,19 +63,6 @@ pub(super) enum Rank {
     /// What an injected bug makes a node do. It is the reason for which the run is shown.
     Cause,
     Violation,
-}
-
-/// How much of a request is told.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Telling {
-    /// A scene each for the request, the entry, the commit and the answer.
-    Full,
-    /// Only the answer, and the first obstacle of each client.
-    Brief,
-    /// Only the answer, because many clients meet the same obstacles at once.
-    Crowd,
-    /// Like `Crowd`, and an injected bug only for the first request that meets it.
-    Burst,
 }
 
 /// What a story remembers from scene to scene, so that it tells nothing again and again.

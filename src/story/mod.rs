@@ -47,7 +47,7 @@
 //! | file | content |
 //! | --- | --- |
 //! | `scenes` | where a scene ends; begin here |
-//! | `highlights` | the ranks of events, and the memory |
+//! | `highlights`, `telling` | the ranks of events, the memory, and how much of a request is told |
 //! | `burst` | when the answers to many requests share a scene, and their sum |
 //! | `describe` | what to say about a highlight |
 //! | `outcome_captions` | when a split vote, two leaders or the like take over the caption |
@@ -77,6 +77,7 @@ mod pointing;
 mod scenes;
 mod situation;
 mod task;
+mod telling;
 mod tracked_write;
 
 #[cfg(any(test, target_arch = "wasm32"))]

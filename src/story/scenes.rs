@@ -4,11 +4,12 @@ use serde::Serialize;
 
 use super::burst::{SUMMARY, Tally, count_answerable};
 use super::describe::Bounds;
-use super::highlights::{Highlight, Memory, Rank, Telling};
+use super::highlights::{Highlight, Memory, Rank};
 use super::narration::Narration;
 use super::payload::picked_messages;
 use super::situation::{are_nodes_at_rest, has_hopeful_candidate, is_stuck, story_view, waiting_client};
 use super::task;
+use super::telling::Telling;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, MessageCard};
@@ -482,7 +483,8 @@ impl Draft {
             messages: &picked_messages(cluster, self.before.steps, &in_flight),
         };
         let mut narration = Narration::new(highlight, bounds, &shown);
-        if let Some(summary) = self.tally.and_then(|tally| tally.summary(highlight, after)) {
+        let news = highlight.map(|highlight| &highlight.event);
+        if let Some(summary) = self.tally.and_then(|tally| tally.summary(news, after)) {
             narration = Narration { caption: summary, is_state: false, ..narration };
         }
         let postponed = narration.name_outcome(highlight, bounds, &shown, &self.memory);

@@ -4,9 +4,10 @@ use serde::Serialize;
 
 use super::caption::Caption;
 use super::describe::Bounds;
-use super::highlights::{Highlight, Memory, Rank, Telling};
+use super::highlights::{Highlight, Memory, Rank};
 use super::payload::picked_messages;
 use super::situation::story_view;
+use super::telling::Telling;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::DetailedView;

@@ -4,11 +4,12 @@ use serde::Serialize;
 
 use super::caption::Caption;
 use super::describe::{Bounds, silent_steps};
-use super::highlights::{Highlight, Memory, Telling};
+use super::highlights::{Highlight, Memory};
 use super::outcome_captions::News;
 use super::payload::name_payload;
 use super::situation::story_view;
 use super::step_captions::{StepCaptions, describe_step};
+use super::telling::Telling;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{DetailedView, MessageCard};
