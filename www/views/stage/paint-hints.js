@@ -12,6 +12,8 @@ import { LANDING_MS } from './timing.js';
 const LABEL_FADE_MS = 200;
 /** It stands beside this share of the heartbeat's route. */
 const LABEL_SHARE = 0.75;
+/** On a phone that place belongs to the client, so the label stands further down. */
+const LABEL_SHARE_ON_TALL_STAGE = 0.93;
 
 // The bubble of the invitation, in units.
 const BUBBLE_TEXT = 3.6;
@@ -132,7 +134,7 @@ function labelHeartbeat(canvas) {
   const untilGone = leftmost.end + LANDING_MS - time;
   const opacity = round(ease(clamp(Math.min(sinceStart, untilGone) / LABEL_FADE_MS)));
   // The word is centered, so it moves left by about half its width to be clear of the route.
-  const { x, y } = pointAt(route, LABEL_SHARE);
+  const { x, y } = pointAt(route, layout.isTall ? LABEL_SHARE_ON_TALL_STAGE : LABEL_SHARE);
   paintLabel(canvas, 'heartbeat', { x: x - 3.4 * smallSize(pen) * layout.u, y: y - 1.2 * layout.u, opacity });
 }
 

@@ -150,7 +150,8 @@ function chooseLines(store, importantKeys, strip, pen) {
 
   const { lines, omitted } = best;
   const notes = [say(pen, omitted === 1 ? '1 more key' : `${omitted} more keys`), say(pen, `${omitted} more`), '…'];
-  return [...lines, [{ text: fit(notes, size, strip.width - WORD_GAP * size, pen).text }]];
+  // The note may take the whole width: with dots alone, readers think that keys are lost.
+  return [...lines, [{ text: fit(notes, size, strip.width, pen).text }]];
 }
 
 /**
