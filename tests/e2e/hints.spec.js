@@ -66,6 +66,9 @@ test('a visitor chooses a key, learns why a write is refused, and deletes the ke
   await key.fill('two words');
   await key.press('Enter');
   await expect(dialog.getByRole('alert')).toContainText('Type one word as the key');
+  await key.fill('ü'.repeat(33));
+  await key.press('Enter');
+  await expect(dialog.getByRole('alert')).toContainText('up to 64 bytes');
   await key.fill('x');
   await expect(dialog.getByRole('status')).toContainText('Delete x first, or use a free key such as a');
   await expectAccessible(page);

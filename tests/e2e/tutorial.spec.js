@@ -19,7 +19,7 @@ const forAnyServer = (text) =>
       .replace(/\b\d[\d\\.]* s\b/g, '[\\d.]+\\ss'),
   );
 
-test('the tutorial works as written', async ({ page }) => {
+test('the tutorial works as written', async ({ page, context }) => {
   test.slow();
   const [crash, write, read, split, why, question, heal, switchOff, ...unchecked] = labels;
   expect(unchecked).toEqual([]);
@@ -72,6 +72,13 @@ test('the tutorial works as written', async ({ page }) => {
   release();
   await page.getByRole('button', { name: 'Share this run' }).click();
   await expect(page.getByRole('menuitem', { name: /^Copy link/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /z=3, term 2, committed/ })).toHaveCount(3);
+
+  // The address names the story, so whoever gets it can go through all of its scenes.
+  const recipient = await context.newPage();
+  await openPage(recipient, new URL(page.url()).search);
+  await expect(recipient.locator('.bar-position')).toHaveText('7 of 7');
+  await recipient.close();
 
   await page.goBack();
   await expect(count).toHaveText(/: 5 · Lost: 0/);

@@ -6,6 +6,7 @@ import { jointTallies } from './membership.js';
 import { messageHeading, messageName, messageState } from './message-words.js';
 import { isDisconnected } from './clients.js';
 import { clientName, routeLabel, reword } from './names.js';
+import { withRivalCommits } from './rival-commits.js';
 import { displayName, tracksCommits } from './selectors.js';
 
 /** @typedef {import('./types.js').View} View */
@@ -137,7 +138,7 @@ export function thingLabel(thing, view, vocabulary) {
  * @param {Vocabulary | undefined} vocabulary
  */
 function entryLabel({ id, index }, view, vocabulary) {
-  const node = view.nodes.find((card) => card.id === id)?.node;
+  const node = withRivalCommits(view).nodes.find((card) => card.id === id)?.node;
   const slot = node?.slots.find((each) => each.index === index);
   if (!slot) return '';
   const state = slot.committed ? 'committed' : 'not committed';

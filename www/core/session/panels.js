@@ -62,7 +62,7 @@
  * @typedef {{
  *   stage: undefined,
  *   lab: undefined,
- *   break: { run: string, onOpen: (value?: unknown) => void },
+ *   break: { name: string, text: string, onOpen: (value?: unknown) => void },
  *   'switch-view': undefined,
  *   scenarios: undefined,
  *   'start-over': undefined,

@@ -129,6 +129,7 @@ export class Place {
     // A changed story keeps the last scene that its address can name. Only links from Share name an event.
     if (story)
       url = withOptions(url, { story: story.name, event: undefined, ...(story.scene && { scene: story.scene }) });
+    else if (view === 'break' && runId !== this.#runId) url = withOptions(url, { story: undefined, scene: undefined });
     this.#runId = runId;
     this.#view = view;
     replaceAddress(url, { id: this.#id, isFresh });

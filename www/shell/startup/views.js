@@ -81,7 +81,7 @@ export class Views {
     const app = this.#app;
     app.addPanel('stage', () => app.load(() => this.#show('stage')));
     app.addPanel('lab', () => app.load(() => this.#show('lab')));
-    app.addPanel('break', ({ run, onOpen }) => app.load(() => this.#playInBreakIt(run).then(onOpen)));
+    app.addPanel('break', ({ name, text, onOpen }) => app.load(() => this.#playInBreakIt(name, text).then(onOpen)));
     // Unless the Lab has this panel itself, Break it searches from its moment.
     app.addPanel('find', (request) => app.load(() => this.#show('break').then(() => app.show('search', request))));
     // The Lab has this panel itself while it is visible.
@@ -159,13 +159,13 @@ export class Views {
     const story = this.#query.get('story');
     if (this.#stage.scenes !== this.#scenes) return this.#continueRecording(story ?? FIRST_STORY);
     const view = this.#current;
-    if (view === 'break' || (view === 'lab' && !(isFresh && story))) return this.#show(view);
+    if (view !== 'stage' && !(isFresh && story)) return this.#show(view);
     const [lecture, presenter, projector] = LECTURE_OPTIONS.map((name) => this.#query.get(name));
     if (lecture ?? presenter ?? projector) return this.#openLecture({ name: lecture, presenter, projector });
     // After a reload the run is at its own moment.
     const scene = isFresh || this.#app.session.view.steps === 0 ? this.#query.get('scene') : null;
     if (isFresh) await this.#app.load(() => this.#openStory(story ?? FIRST_STORY));
-    // The stage finds the moment of a scene, also for the Lab.
+    // The stage finds the moment of a scene, also for the other views.
     if (view === 'stage' || scene) await this.#goToScene(scene);
     if (view === 'lab' && scene && !this.#stage.isPaused) this.#stage.finishMotion();
     return this.#show(view);
@@ -251,11 +251,14 @@ export class Views {
     openRequest(find('dialogs'), this.#app, this.#current === 'stage' ? this.#stage.language : ENGLISH);
   }
 
-  /** @param {string} run a scenario with an injected bug */
-  async #playInBreakIt(run) {
+  /**
+   * @param {string} name of a shipped story with an injected bug
+   * @param {string} text its file
+   */
+  async #playInBreakIt(name, text) {
     // The view comes first, so that the browser's Back returns to the run that was open before.
     await this.#show('break');
-    await this.#app.open('bugs', run, { isPaused: true });
+    if (await this.#app.open('bugs', text, { isPaused: true })) this.#story = { name, runId: this.#app.session.runId };
     await this.#stage.whenReady();
     this.#stage.play();
     // Share is offered at the end of the story, and must not wait for the network then.
@@ -345,10 +348,10 @@ export class Views {
 
   /** The scene on screen, if a link to a shipped story shows the same. */
   get #shippedScene() {
-    if (this.#current !== 'stage') return undefined;
+    if (this.#current === 'lab') return undefined;
     const story = this.#visibleStory;
     const ofStory = story ? { story, scene: this.#scenes.id } : undefined;
-    const shipped = this.#lecture ? this.#lecture.shippedScene : ofStory;
+    const shipped = this.#lecture && this.#current === 'stage' ? this.#lecture.shippedScene : ofStory;
     return shipped && { ...shipped, event: this.#pausedEvent };
   }
 
@@ -420,7 +423,9 @@ export class Views {
     const name = this.#story?.runId === this.#app.session.runId ? this.#story.name : undefined;
     const scene = this.#visibleStory && this.#scenes.current?.hasLines ? this.#scenes.id : undefined;
     const isUnchanged = isFrontPage ? !this.#frontPage?.isChanged : scene !== undefined;
-    const isFresh = hasUnreadLink || (view === 'stage' && isUnchanged);
+    // The address of Break it names a story, but not the front page's run.
+    const isInAddress = view === 'stage' || (view === 'break' && !isFrontPage);
+    const isFresh = hasUnreadLink || (isInAddress && isUnchanged);
     return { view, isFrontPage, story: name ? { name, scene } : undefined, isFresh };
   }
 

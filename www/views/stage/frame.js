@@ -5,6 +5,7 @@
 
 import { withEpochColors } from '../../core/model/epoch-colors.js';
 import { findObserver, hasMembershipChanged, markJoiningNodes, quorumsOf } from '../../core/model/membership.js';
+import { withRivalCommits } from '../../core/model/rival-commits.js';
 import { tracksCommits } from '../../core/model/selectors.js';
 import { wordsOf } from './frame-words.js';
 
@@ -174,26 +175,6 @@ const MAX_WAITING = 4;
 
 /** For the views that have no words of their own. @type {CommitWords} */
 const RAFT_COMMIT_WORDS = { committed: 'committed', uncommitted: 'uncommitted', index: 'commitIndex' };
-
-/**
- * A view marks only the entry that was committed first at each index. After a bug has lost that entry, a leader commits
- * another one there, which must not look uncommitted.
- *
- * @param {View} view
- * @returns {View}
- */
-function withRivalCommits(view) {
-  if (!view.violation) return view;
-  const leaders = view.nodes.filter(({ up, node }) => up && node.mark === 'crown');
-  const commits = leaders.flatMap(({ node }) => node.slots.filter(({ index }) => index <= node.committed));
-
-  const markSlot = (/** @type {NodeCard['node']['slots'][number]} */ slot) => {
-    const isRival = commits.some(({ index, digest }) => index === slot.index && digest === slot.digest);
-    return isRival ? { ...slot, committed: true } : slot;
-  };
-  const nodes = view.nodes.map((card) => ({ ...card, node: { ...card.node, slots: card.node.slots.map(markSlot) } }));
-  return { ...view, nodes };
-}
 
 /**
  * @param {View} plainView

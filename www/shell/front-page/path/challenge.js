@@ -59,7 +59,7 @@ export class Challenge {
     find('sentence').after(this.#region);
   }
 
-  get #isShown() {
+  get isShown() {
     return this.#count !== undefined;
   }
 
@@ -77,7 +77,7 @@ export class Challenge {
   /** Call this whenever the stage of the front page has changed. The question first waits for the cluster to rest. */
   show() {
     const stage = this.#stage;
-    if (!this.#isShown) {
+    if (!this.isShown) {
       if (!isAtRest(stage)) return;
       this.#questionScene = stage.scenes.number;
     }
@@ -90,7 +90,7 @@ export class Challenge {
   }
 
   hide() {
-    if (!this.#isShown) return;
+    if (!this.isShown) return;
     this.#count = undefined;
     this.#render(nothing);
     this.#hideOffers();
@@ -100,8 +100,8 @@ export class Challenge {
   async #showLostWrite() {
     const stage = this.#stage;
     const app = this.#app;
-    const story = (await this.#story) ?? (await fetchScenario(LOST_WRITE_STORY));
-    await new Promise((done) => app.show('break', { run: story, onOpen: done }));
+    const text = (await this.#story) ?? (await fetchScenario(LOST_WRITE_STORY));
+    await new Promise((done) => app.show('break', { name: LOST_WRITE_STORY, text, onOpen: done }));
 
     const { runId } = app.session;
     const share = offerButton(this.#words.share, (button) => app.show('share-menu', { button }));
@@ -141,7 +141,7 @@ export class Challenge {
     if (this.#region.textContent === textBefore) return;
 
     // The count takes its room from the words above it.
-    find('stage-page').toggleAttribute('data-count', this.#isShown);
+    find('stage-page').toggleAttribute('data-count', this.isShown);
     for (const words of [find('sentence'), find('challenge-headline')]) if (words) fitSentence(words);
   }
 

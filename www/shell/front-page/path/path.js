@@ -34,7 +34,6 @@ const root = document.documentElement;
  * @returns {DueHint | undefined}
  */
 function dueHint(stage, hint) {
-  if (hint.kind === 'challenge') return undefined;
   // Undo pauses too, but only until the next action.
   const hasPaused = stage.isPaused && !stage.playhead.isPausedBySeek;
   if (isAtRest(stage) && !hasPaused) return hint;
@@ -89,9 +88,9 @@ export class Path {
     if (!hint) return;
 
     this.#hideButton.hidden = false;
-    this.#show(hasFirstCallout ? undefined : dueHint(stage, hint));
     if (hint.kind === 'challenge') this.#challenge.show();
     else this.#challenge.hide();
+    this.#show(hasFirstCallout || this.#challenge.isShown ? undefined : dueHint(stage, hint));
     // That is half a minute before the challenge, so a slow network has time enough.
     if (hint.kind === 'write-to-minority' || hint.kind === 'heal') this.#challenge.preload();
   }
@@ -99,11 +98,11 @@ export class Path {
   /** @param {DueHint | undefined} hint */
   #show(hint) {
     this.callout = undefined;
-    if (!hint) return this.#bubble.hide();
+    if (!hint || hint.kind === 'challenge') return this.#bubble.hide();
 
     const isTouch = matchMedia('(pointer: coarse)').matches;
     const { kind, node = '' } = hint;
-    const text = this.#words.hints[/** @type {Exclude<DueHint['kind'], 'challenge'>} */ (kind)]({ isTouch, node });
+    const text = this.#words.hints[kind]({ isTouch, node });
     if (!node) return this.#bubble.pointAt(kind, text);
 
     const { app } = this.#live;

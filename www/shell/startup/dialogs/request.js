@@ -12,6 +12,8 @@ import { dialogTexts } from './texts.js';
 
 /** @type {Operation[]} */
 const OPERATIONS = ['put', 'get', 'delete'];
+/** `MAX_TEXT` of src/kv.rs, which would refuse a longer word too, but only in English. */
+const MAX_WORD_BYTES = 64;
 
 class RequestDialog {
   #app;
@@ -91,6 +93,8 @@ class RequestDialog {
     const value = operation === 'put' ? this.#value.trim() : undefined;
     if (!/^\S+$/.test(key)) return this.#words.keyIsNoWord;
     if (value !== undefined && !/^\S+$/.test(value)) return this.#words.valueIsNoWord;
+    const isTooLong = [key, value ?? ''].some((word) => new Blob([word]).size > MAX_WORD_BYTES);
+    if (isTooLong) return this.#words.tooLong(MAX_WORD_BYTES);
 
     if (app.submit({ ...this.#suggestion, operation, key, value })) return '';
     const refusal = app.feedback('clients');

@@ -29,5 +29,6 @@ export const texts = {
       `Dieser Speicher überschreibt nichts und lehnt daher einen zweiten Wert für ${key} ab. Lösche ${key} zuerst oder nimm einen freien Schlüssel wie ${free}.`,
     keyIsNoWord: 'Gib als Schlüssel ein einzelnes Wort ein, etwa `farbe`.',
     valueIsNoWord: 'Gib als Wert ein einzelnes Wort ein, etwa `rot`.',
+    tooLong: (bytes) => `Gib ein kürzeres Wort ein: Schlüssel und Wert dürfen je ${bytes} Bytes lang sein.`,
   },
 };

@@ -27,5 +27,6 @@ export const texts = {
       `This store never overwrites, so it will refuse another value for ${key}. Delete ${key} first, or use a free key such as ${free}.`,
     keyIsNoWord: 'Type one word as the key, such as `color`.',
     valueIsNoWord: 'Type one word as the value, such as `red`.',
+    tooLong: (/** @type {number} */ bytes) => `Type a shorter word: a key or a value can have up to ${bytes} bytes.`,
   },
 };
