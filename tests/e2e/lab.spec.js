@@ -160,7 +160,13 @@ test('keys and the way from Break it keep the columns, and a comparison asks for
   await expect(lab).toHaveAttribute('data-picture', 'columns');
 
   await openPage(page, '?view=lab');
-  for (const key of ['1', 'c', 'p', 'k', 'j', 'i']) await press(page, 'Escape', key);
+  await press(page, '1', 'Escape');
+  for (const key of ['c', 'p', 'k', 'j']) {
+    await press(page, key);
+    // A section loads before it takes the focus, and would then get the next key as text.
+    await page.locator('.section :focus').blur();
+  }
+  await press(page, 'i');
   await expect(button(page, 'Compare protocols in the Ring')).toBeFocused();
   await expect(lab).toHaveAttribute('data-picture', 'columns');
   await page.keyboard.press('Enter');

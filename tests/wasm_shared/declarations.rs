@@ -273,6 +273,10 @@ fn check_stories(declarations: &mut Declarations) {
     let cluster = playground("{ protocol: 'raft', seed: 1 }");
     declarations.check_call(&cluster, "cut_future", &["opening".into()], "Scene");
     declarations.check_call(&cluster, "cut_consequences", &[], "Array<Scene>");
+    declarations.check_call(&cluster, "count_writes", &[], "WriteCount");
+    call(&cluster, "apply", &["crash n2".into()]);
+    let hint = declarations.check_call(&cluster, "next_hint", &[], "Hint");
+    assert_eq!(get(&hint, "node"), "n2");
 
     let script = "say \"n1 leads.\"\\ntimeout n1\\nsettle\\npoint entry 1 on n1\\npoint server n2";
     let cluster = try_open(&format!("[['script', '{script}', true]]")).unwrap_or_else(|why| panic!("{why:?}"));
