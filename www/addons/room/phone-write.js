@@ -2,23 +2,12 @@
 
 import { html } from 'lit-html';
 import { errorMessage } from '../../core/model/errors.js';
+import { problemOf } from '../../core/model/key-value-rules.js';
 import { textAt } from '../../views/stage/text.js';
 import { phoneTexts } from './texts/phone.js';
 import { onSubmit } from './on-submit.js';
 
 /** @import { Language } from '../../core/texts/languages.js' */
-
-/** The rules of src/addons/room/writes.rs, so that a phone can say in its own language what is wrong. */
-const MAX_BYTES = 64;
-const HIDDEN = /[\p{Cc}\p{Cs}\p{Bidi_Control}]/u;
-
-/** @param {string} word a key or a value */
-export function problemOf(word) {
-  if (word === '') return 'empty';
-  if (/\s/.test(word)) return 'spaces';
-  if (HIDDEN.test(word)) return 'hidden';
-  return new TextEncoder().encode(word).length > MAX_BYTES ? 'long' : undefined;
-}
 
 export class PhoneWrite {
   #master;

@@ -126,10 +126,14 @@ export class Place {
       if (scenario.lines.length > 0) this.#push(url);
       else writeSettings(url, settings);
     } else if (runId !== this.#runId) url.hash = '';
+
+    // Break it keeps its address from run to run, but that must not name a story that it has left.
+    if (view === 'break' && runId !== this.#runId && !story)
+      url = withOptions(url, { story: undefined, scene: undefined });
     // A changed story keeps the last scene that its address can name. Only links from Share name an event.
     if (story)
       url = withOptions(url, { story: story.name, event: undefined, ...(story.scene && { scene: story.scene }) });
-    else if (view === 'break' && runId !== this.#runId) url = withOptions(url, { story: undefined, scene: undefined });
+
     this.#runId = runId;
     this.#view = view;
     replaceAddress(url, { id: this.#id, isFresh });

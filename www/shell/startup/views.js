@@ -258,7 +258,10 @@ export class Views {
   async #playInBreakIt(name, text) {
     // The view comes first, so that the browser's Back returns to the run that was open before.
     await this.#show('break');
-    if (await this.#app.open('bugs', text, { isPaused: true })) this.#story = { name, runId: this.#app.session.runId };
+    const hasOpened = await this.#app.open('bugs', text, { isPaused: true });
+    // With its name, the address and Share can link to the story and its scenes.
+    if (hasOpened) this.#story = { name, runId: this.#app.session.runId };
+
     await this.#stage.whenReady();
     this.#stage.play();
     // Share is offered at the end of the story, and must not wait for the network then.

@@ -1,6 +1,7 @@
 // The dialog in which a visitor chooses the key and the value of a request.
 
 import { html, render } from 'lit-html';
+import { MAX_WORD_BYTES, problemOf } from '../../../core/model/key-value-rules.js';
 import { findLeader, overwrites } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
@@ -12,8 +13,6 @@ import { dialogTexts } from './texts.js';
 
 /** @type {Operation[]} */
 const OPERATIONS = ['put', 'get', 'delete'];
-/** `MAX_TEXT` of src/kv.rs, which would refuse a longer word too, but only in English. */
-const MAX_WORD_BYTES = 64;
 
 class RequestDialog {
   #app;
@@ -91,15 +90,26 @@ class RequestDialog {
     const operation = this.#operation;
     const key = this.#key.trim();
     const value = operation === 'put' ? this.#value.trim() : undefined;
-    if (!/^\S+$/.test(key)) return this.#words.keyIsNoWord;
-    if (value !== undefined && !/^\S+$/.test(value)) return this.#words.valueIsNoWord;
-    const isTooLong = [key, value ?? ''].some((word) => new Blob([word]).size > MAX_WORD_BYTES);
-    if (isTooLong) return this.#words.tooLong(MAX_WORD_BYTES);
+
+    const keyError = this.#checkWord(key, this.#words.keyIsNoWord);
+    const valueError = value === undefined ? '' : this.#checkWord(value, this.#words.valueIsNoWord);
+    if (keyError || valueError) return keyError || valueError;
 
     if (app.submit({ ...this.#suggestion, operation, key, value })) return '';
     const refusal = app.feedback('clients');
     app.clearFeedback('clients');
     return this.#language.translate(refusal, app.session.refusalOf(refusal));
+  }
+
+  /**
+   * @param {string} word a key or a value
+   * @param {string} isNoWord the error for anything but a single word
+   * @returns {string} the error, or nothing. Hidden characters are left to the store, which allows more than a room.
+   */
+  #checkWord(word, isNoWord) {
+    const problem = problemOf(word);
+    if (problem === 'empty' || problem === 'spaces') return isNoWord;
+    return problem === 'long' ? this.#words.tooLong(MAX_WORD_BYTES) : '';
   }
 
   /**
