@@ -5,9 +5,10 @@ import { slowMo } from './slow.js';
 
 /**
  * Waits until the cluster is visible. Playwright would look only twice a second, while the page paints in every frame.
+ * A new window has no root element until its HTML begins to arrive.
  */
 export const waitUntilReady = (page) =>
-  page.waitForFunction(() => document.documentElement.dataset.ready === 'true', undefined, { polling: 20 });
+  page.waitForFunction(() => document.documentElement?.dataset.ready === 'true', undefined, { polling: 20 });
 
 export async function openPage(page, query = '') {
   await page.goto(`/${query}`);
