@@ -729,7 +729,7 @@ export interface LectureFilePart {
   question?: Array<LectureQuestion>;
 }
 
-/** A question of a lecture. A master stores this. */
+/** A question of a lecture. A room server stores this. */
 export interface LectureQuestion {
   /** The question. */
   text: string;
@@ -1394,7 +1394,7 @@ export type Shape = 'triangle' | 'square' | 'dot' | 'diamond' | 'block' | 'tag';
 /** Whether a reply says yes or no. Drawn as + or −. */
 export type Sign = 'plus' | 'minus';
 
-/** What a slide has besides the title of its part. A master stores this. */
+/** What a slide has besides the title of its part. A room server stores this. */
 export interface Slide {
   /** Its lines, without empty ones and without indentation. */
   text: string;

@@ -89,7 +89,7 @@ pub(crate) struct LecturePart {
     pub(crate) changes: SceneChanges,
     pub(crate) questions: Vec<LectureQuestion>,
     /// The story's questions that `skip` spoils, for [`remove_questions`]. [`LecturePart::edit`] finds them, but leaves
-    /// them in the script, because a master derives the ID of a revision from that.
+    /// them in the script, because a room server derives the ID of a revision from that.
     pub(crate) spoiled_questions: Vec<usize>,
     /// The lecture names neither its format nor an inserted scene, so its numbers mean scenes as they were before any
     /// was split.

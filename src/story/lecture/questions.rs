@@ -9,7 +9,7 @@ use super::values::{Value, items, scalar};
 
 const KEYS: [&str; 5] = ["text", "choices", "right", "why", "scene"];
 
-/// A question of a lecture. A master stores this.
+/// A question of a lecture. A room server stores this.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(serde::Deserialize))]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -14,7 +14,7 @@ const BULLET: &str = "- ";
 const MAX_LINES: usize = 12;
 const MAX_CHARACTERS: usize = 800;
 
-/// What a slide has besides the title of its part. A master stores this.
+/// What a slide has besides the title of its part. A room server stores this.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(serde::Deserialize))]
 #[cfg_attr(test, derive(ts_rs::TS))]
