@@ -45,7 +45,7 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
     details.splice(..0, account.details.iter().cloned());
 
     let mut claims = wording::claims(run, &account.opening);
-    claims.extend_from_slice(&results.verdict);
+    claims.extend_from_slice(&results.main_claims);
     let essential = claims.len();
     claims.extend(wording::claims(run, &mechanism));
     claims.extend(results.advice.clone());

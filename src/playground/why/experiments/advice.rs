@@ -18,7 +18,7 @@ const TIMEOUT_FACTORS: [u64; 2] = [3, 10];
 
 pub(super) struct Advice {
     pub remedy: Remedy,
-    pub finding: Evidence,
+    pub evidence: Evidence,
 }
 
 pub(super) enum Remedy {
@@ -53,10 +53,10 @@ impl Remedy {
 
     /// `None` unless it clearly helps. `from` is as in [`Change`].
     pub(super) fn test(self, runner: &mut Runner<'_>, from: Option<u64>) -> Option<Advice> {
-        let finding = runner.compare(&Change { from, steps: self.steps(), ..Change::default() })?;
+        let evidence = runner.compare(&Change { from, steps: self.steps(), ..Change::default() })?;
         // Any change shifts the timing, so it would pass for a cure of what happens only now and then.
-        let is_usually_bad = finding.failing + 1 >= SCHEDULES;
-        (finding.is_clear() && is_usually_bad).then_some(Advice { remedy: self, finding })
+        let is_usually_bad = evidence.failing + 1 >= SCHEDULES;
+        (evidence.is_clear() && is_usually_bad).then_some(Advice { remedy: self, evidence })
     }
 }
 

@@ -3,7 +3,7 @@
 use super::advice::{Advice, Remedy};
 use super::faults::Fault;
 use super::runner::{Evidence, SCHEDULES};
-use super::search::Cause;
+use super::search::TestedCause;
 use crate::playground::why::claim::rounded_time;
 use crate::protocol::{Sentence, claim, listed};
 use crate::sim::Step;
@@ -98,8 +98,8 @@ impl Naming {
 }
 
 /// Names all causes, and the repair of the `first` one if it has any.
-pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> Sentence {
-    let Evidence { agreed, failing, is_replay, .. } = first.finding;
+pub(super) fn causes_sentence(first: &TestedCause, naming: &Naming, place: Place) -> Sentence {
+    let Evidence { agreed, failing, is_replay, .. } = first.evidence;
     let schedules = SCHEDULES;
     let doubtful = first.is_doubtful();
     let causes = naming.text(doubtful);
@@ -112,7 +112,7 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
         );
     }
 
-    let within = first.finding.example.deadline.since(first.finding.example.start);
+    let within = first.evidence.example.deadline.since(first.evidence.example.start);
     let repair = repair_steps(&first.faults);
     let steps = repair.join(", ");
     let how = match (repair.len() <= MAX_LISTED, suffices) {
@@ -140,9 +140,9 @@ pub(super) fn causes_sentence(first: &Cause, naming: &Naming, place: Place) -> S
 }
 
 /// Reports the experiment of a cause that an earlier sentence has named.
-pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
-    let Evidence { agreed, failing, is_replay, .. } = cause.finding;
-    let frozen = cause.finding.first_omitted.is_some();
+pub(super) fn further_cause_sentence(cause: &TestedCause, place: Place) -> Sentence {
+    let Evidence { agreed, failing, is_replay, .. } = cause.evidence;
+    let frozen = cause.evidence.first_omitted.is_some();
     let (cutoff_step, cutoff) = cutoff_of(cause).unwrap_or_default();
     let schedules = SCHEDULES;
     let steps = changed_steps(cause).join(", ");
@@ -194,9 +194,9 @@ pub(super) fn further_cause_sentence(cause: &Cause, place: Place) -> Sentence {
 }
 
 /// Reports the experiment of the first cause.
-pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
-    let Evidence { agreed, failing, is_replay: omitted, .. } = cause.finding;
-    let frozen = cause.finding.first_omitted.is_some();
+pub(super) fn agreement_sentence(cause: &TestedCause) -> Sentence {
+    let Evidence { agreed, failing, is_replay: omitted, .. } = cause.evidence;
+    let frozen = cause.evidence.first_omitted.is_some();
     let (cutoff_step, cutoff) = cutoff_of(cause).unwrap_or_default();
     let schedules = SCHEDULES;
     let steps = changed_steps(cause).join(", ");
@@ -220,8 +220,8 @@ pub(super) fn agreement_sentence(cause: &Cause) -> Sentence {
 }
 
 /// What the experiment of a cause changes, and in how many schedules that helps, unless it does in all.
-fn describe_experiment(cause: &Cause) -> (String, String) {
-    let Evidence { agreed, is_replay, .. } = cause.finding;
+fn describe_experiment(cause: &TestedCause) -> (String, String) {
+    let Evidence { agreed, is_replay, .. } = cause.evidence;
     let steps = quoted(&changed_steps(cause));
     let later_steps = match cutoff_of(cause) {
         Some((step, at)) => format!(" (and without `{step}` at {at} or any later step)"),
@@ -240,24 +240,28 @@ fn describe_experiment(cause: &Cause) -> (String, String) {
 }
 
 /// If a replay leaves out the end of the script: the first step of that end, and its time.
-fn cutoff_of(cause: &Cause) -> Option<(String, String)> {
-    let first = cause.finding.first_omitted.as_ref()?;
+fn cutoff_of(cause: &TestedCause) -> Option<(String, String)> {
+    let first = cause.evidence.first_omitted.as_ref()?;
     Some((first.step.to_string(), rounded_time(first.when.at).to_string()))
 }
 
 /// A fault from before the start of a replay can only be repaired there. This is the time of that start.
-fn repaired_at(cause: &Cause) -> Option<Time> {
-    let Evidence { is_replay, ref example, .. } = cause.finding;
+fn repaired_at(cause: &TestedCause) -> Option<Time> {
+    let Evidence { is_replay, ref example, .. } = cause.evidence;
     (is_replay && example.start_steps > 0 && cause.faults.iter().any(Fault::is_repaired)).then_some(example.start)
 }
 
 /// The steps that an experiment leaves out of the script, or else adds to it.
-fn changed_steps(cause: &Cause) -> Vec<String> {
-    if cause.finding.is_replay { cause.faults.iter().map(omitted_words).collect() } else { repair_steps(&cause.faults) }
+fn changed_steps(cause: &TestedCause) -> Vec<String> {
+    if cause.evidence.is_replay {
+        cause.faults.iter().map(omitted_words).collect()
+    } else {
+        repair_steps(&cause.faults)
+    }
 }
 
-pub(super) fn advice_sentence(Advice { remedy, finding }: &Advice, place: Place) -> Sentence {
-    let Evidence { agreed, failing, is_replay: replayed, .. } = *finding;
+pub(super) fn advice_sentence(Advice { remedy, evidence }: &Advice, place: Place) -> Sentence {
+    let Evidence { agreed, failing, is_replay: replayed, .. } = *evidence;
     let schedules = SCHEDULES;
     match remedy {
         Remedy::Option { name, value } if place == Place::Further => claim!(
@@ -298,8 +302,8 @@ fn quoted(steps: &[String]) -> String {
 }
 
 /// In how many schedules a remedy helps.
-pub(super) fn remedy_agreement_sentence(Advice { remedy, finding }: &Advice) -> Sentence {
-    let Evidence { agreed, failing, .. } = *finding;
+pub(super) fn remedy_agreement_sentence(Advice { remedy, evidence }: &Advice) -> Sentence {
+    let Evidence { agreed, failing, .. } = *evidence;
     let steps: Vec<String> = remedy.steps().iter().map(|(_, step)| step.to_string()).collect();
     claim!(
         "schedules-agree"(steps = steps.join(", "), omitted = false, agreed, failing, schedules = SCHEDULES),

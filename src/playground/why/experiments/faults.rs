@@ -67,7 +67,7 @@ pub(super) fn undoing(faults: &[&Fault]) -> Change {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Class {
     /// The guarantees assume that it does not happen.
-    Breach,
+    BrokenAssumption,
     /// A node, a link, a disk or a clock does not work as it should.
     Failure,
     /// Someone has dropped, copied or delayed one message.
@@ -90,11 +90,11 @@ pub(super) enum Class {
 impl Class {
     /// Lower for a class that explains a missed goal better.
     pub(super) fn rank(self, goal: Goal) -> usize {
-        use Class::{Background, Breach, Failure, Message, Mode, NodeOption, Operator, Size, Timing};
+        use Class::{Background, BrokenAssumption, Failure, Message, Mode, NodeOption, Operator, Size, Timing};
         // A failure may stop a cluster, but is no excuse for a wrong result: it only exposes what is set up unsafely.
         let order = match goal.is_about_correctness() {
-            true => [Breach, NodeOption, Mode, Failure, Message, Timing, Operator, Size, Background],
-            false => [Breach, Failure, Message, Operator, NodeOption, Timing, Mode, Size, Background],
+            true => [BrokenAssumption, NodeOption, Mode, Failure, Message, Timing, Operator, Size, Background],
+            false => [BrokenAssumption, Failure, Message, Operator, NodeOption, Timing, Mode, Size, Background],
         };
         order.iter().take_while(|class| **class != self).count()
     }
@@ -158,15 +158,17 @@ impl Normal<'_> {
     fn class_of(&self, step: &Step) -> Option<Class> {
         let usual = LinkRules::default();
         Some(match step {
-            Step::Set(name, value) if &**name == BUG && &**value != NO_BUG => Class::Breach,
+            Step::Set(name, value) if &**name == BUG && &**value != NO_BUG => Class::BrokenAssumption,
             Step::Set(name, value) => self.class_of_option(name, value)?,
             Step::SetOn(_, name, value, _) => match self.class_of_option(name, value)? {
-                Class::Breach => Class::Breach,
+                Class::BrokenAssumption => Class::BrokenAssumption,
                 _ => Class::NodeOption,
             },
             Step::ChangeDisk(_, DiskOp::Wipe | DiskOp::Restore, _)
-            | Step::AdminCommand(_, AdminCommand::ForceNewCluster(_)) => Class::Breach,
-            Step::Drift(_, drift) if self.drift_bound.is_some_and(|bound| drift.exceeds(bound)) => Class::Breach,
+            | Step::AdminCommand(_, AdminCommand::ForceNewCluster(_)) => Class::BrokenAssumption,
+            Step::Drift(_, drift) if self.drift_bound.is_some_and(|bound| drift.exceeds(bound)) => {
+                Class::BrokenAssumption
+            }
             Step::Drift(_, drift) if drift.is_off() => Class::Failure,
             Step::Rule(_, Rule::Latency(latency)) if latency.max <= usual.latency.max => return None,
             Step::Rule(_, rule) if !rules(usual).contains(rule) => Class::Failure,
@@ -196,7 +198,7 @@ impl Normal<'_> {
 
     fn class_of_option(&self, name: &str, value: &str) -> Option<Class> {
         Some(match self.option(name).filter(|normal| normal.value != value)? {
-            OptionCard { safety: true, .. } => Class::Breach,
+            OptionCard { safety: true, .. } => Class::BrokenAssumption,
             OptionCard { kind: Kind::Span | Kind::Spread, .. } => Class::Timing,
             OptionCard { kind: Kind::Word(_), .. } => Class::Mode,
             OptionCard { kind: Kind::Switch, .. } if value == "false" => Class::Mode,

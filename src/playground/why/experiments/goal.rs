@@ -95,7 +95,7 @@ pub(super) enum RequestId {
 
 /// How a copy has ended.
 #[derive(Clone)]
-pub(super) enum Verdict {
+pub(super) enum TrialOutcome {
     Good(Success),
     Bad,
     /// The get of [`Demand::Fresh`] has missed its write.

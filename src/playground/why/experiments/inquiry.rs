@@ -6,11 +6,11 @@ use super::advice::{Advice, Remedy, helpful_options};
 use super::budget::Budget;
 use super::designer::Designer;
 use super::faults::{Class, Fault, Normal, undoing};
-use super::goal::{Goal, LastingProblem, Verdict};
+use super::goal::{Goal, LastingProblem, TrialOutcome};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES};
-use super::search::{Cause, Suspects, find_combination, find_suspects, worth_naming};
-use super::trial::Trial;
+use super::search::{Suspects, TestedCause, find_combination, find_suspects, worth_naming};
+use super::trial::TrialRun;
 use crate::playground::why::mechanisms::progress::not_member;
 use crate::playground::why::request_log::Stamp;
 use crate::playground::why::subject::Situation;
@@ -21,9 +21,9 @@ const MAX_FAULTS: usize = 40;
 
 /// What the experiments have shown about a subject.
 #[derive(Default)]
-pub(super) struct Diagnosis {
+pub(super) struct Conclusions {
     /// The most telling one first.
-    pub causes: Vec<Cause>,
+    pub causes: Vec<TestedCause>,
     /// The steps that have removed a leader. They are named with the causes, but have no experiment.
     pub leader_faults: Vec<Fault>,
     /// If some causes came after the subject had begun: the faults without which it would not have arisen, if known.
@@ -36,7 +36,7 @@ pub(super) struct Diagnosis {
     pub course: Option<Course>,
 }
 
-impl Diagnosis {
+impl Conclusions {
     /// All faults that an answer names, each once, in the order in which the run got them.
     pub(super) fn named_faults(&self) -> Vec<&Fault> {
         let tested = self.causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins));
@@ -61,7 +61,7 @@ impl Diagnosis {
 /// What happens in copies that run on unchanged.
 pub(super) enum Course {
     /// The trouble passes by itself in so many schedules, such as in this one.
-    Passes { agreed: u64, example: Box<Trial> },
+    Passes { agreed: u64, example: Box<TrialRun> },
     /// It lasts in most schedules. Only some goals can be described as a [`LastingProblem`].
     Lasts(Option<LastingProblem>),
 }
@@ -81,69 +81,70 @@ struct BadReplay<'a> {
 
 impl<'a> Inquiry<'a> {
     /// Finds what keeps the subject going, if it is a present problem, and then what began it.
-    pub(super) fn diagnose(&self) -> Diagnosis {
-        let mut diagnosis = self.diagnose_present().unwrap_or_default();
+    pub(super) fn investigate(&self) -> Conclusions {
+        let mut conclusions = self.investigate_present().unwrap_or_default();
         let began = self.designer.began;
-        let has_later_fault = diagnosis.named_faults().iter().any(|fault| fault.is_after(began));
-        if !has_later_fault && diagnosis.causes.iter().any(|cause| !cause.is_doubtful()) {
-            return diagnosis;
+        let has_later_fault = conclusions.named_faults().iter().any(|fault| fault.is_after(began));
+        if !has_later_fault && conclusions.causes.iter().any(|cause| !cause.is_doubtful()) {
+            return conclusions;
         }
 
         // If it takes a later fault to keep the subject going, the earlier ones need not be what began it.
-        let origin = self.diagnose_past(&|start| self.designer.prevention(start));
-        let mut origins = origin.as_ref().map(Diagnosis::named_faults).unwrap_or_default();
+        let origin = self.investigate_past(&|start| self.designer.prevention(start));
+        let mut origins = origin.as_ref().map(Conclusions::named_faults).unwrap_or_default();
         origins.retain(|fault| !fault.is_after(began));
-        diagnosis.origins = (has_later_fault && !origins.is_empty()).then(|| origins.into_iter().cloned().collect());
-        let Some(mut origin) = origin else { return diagnosis };
+        conclusions.origins = (has_later_fault && !origins.is_empty()).then(|| origins.into_iter().cloned().collect());
+        let Some(mut origin) = origin else { return conclusions };
 
-        let is_known =
-            |cause: &Cause| diagnosis.causes.iter().any(|known| !known.is_doubtful() && known.has_faults_of(cause));
+        let is_known = |cause: &TestedCause| {
+            conclusions.causes.iter().any(|known| !known.is_doubtful() && known.has_faults_of(cause))
+        };
         origin.causes.retain(|cause| !is_known(cause));
-        diagnosis.causes.append(&mut origin.causes);
-        diagnosis.causes = worth_naming(diagnosis.causes);
-        match diagnosis.course {
+        conclusions.causes.append(&mut origin.causes);
+        conclusions.causes = worth_naming(conclusions.causes);
+        match conclusions.course {
             // An option that would have prevented a problem need not end it.
-            Some(Course::Lasts(_)) => diagnosis,
-            _ if diagnosis.tried > 0 && !diagnosis.advice.is_empty() => diagnosis,
-            _ => Diagnosis {
+            Some(Course::Lasts(_)) => conclusions,
+            _ if conclusions.tried > 0 && !conclusions.advice.is_empty() => conclusions,
+            _ => Conclusions {
                 advice: origin.advice,
                 tried: origin.tried,
                 examined_since: origin.examined_since,
-                ..diagnosis
+                ..conclusions
             },
         }
     }
 
     /// `None` if the subject is over, or turns out to be no problem.
-    fn diagnose_present(&self) -> Option<Diagnosis> {
+    fn investigate_present(&self) -> Option<Conclusions> {
         let original = self.designer.original;
         let mut ahead = Runner::new(original, &self.designer.recovery(None)?, original.present, self.budget)?;
         let failing = ahead.failing();
         if 2 * failing > SCHEDULES {
-            return self.diagnose_lasting(&mut ahead);
+            return self.investigate_lasting(&mut ahead);
         }
 
         // It passes by itself, so no repair is needed, and what has prolonged it is in the past.
         let example = ahead.into_controls().into_iter().find(|control| control.success().is_some())?;
-        let diagnosis = self.diagnose_past(&|start| self.designer.earlier_end(example.success(), start));
+        let conclusions = self.investigate_past(&|start| self.designer.earlier_end(example.success(), start));
         let course = Some(Course::Passes { agreed: SCHEDULES - failing, example: Box::new(example) });
-        Some(Diagnosis { course, ..diagnosis.unwrap_or_default() })
+        Some(Conclusions { course, ..conclusions.unwrap_or_default() })
     }
 
     /// Replays the run for one goal after another, until there is a cause beyond doubt. It goes further back only if it
     /// finds none at all. `designs` gives those that begin at a step.
-    fn diagnose_past(&self, designs: &dyn Fn(u64) -> Vec<Design>) -> Option<Diagnosis> {
-        let mut best: Option<Diagnosis> = None;
-        let has_cause = |best: &Option<Diagnosis>| best.as_ref().is_some_and(|best| !best.causes.is_empty());
+    fn investigate_past(&self, designs: &dyn Fn(u64) -> Vec<Design>) -> Option<Conclusions> {
+        let mut best: Option<Conclusions> = None;
+        let has_cause = |best: &Option<Conclusions>| best.as_ref().is_some_and(|best| !best.causes.is_empty());
         for start in self.designer.starts() {
             for design in designs(start) {
                 let Some(replay) = self.bad_replay(&design) else { continue };
-                let diagnosis = self.diagnose_replay(&design, replay);
-                if diagnosis.causes.iter().any(|cause| !cause.is_doubtful()) {
-                    return Some(diagnosis);
+                let conclusions = self.investigate_replay(&design, replay);
+                if conclusions.causes.iter().any(|cause| !cause.is_doubtful()) {
+                    return Some(conclusions);
                 }
                 if !has_cause(&best) {
-                    best = Some(diagnosis);
+                    best = Some(conclusions);
                 }
             }
             // If the run reaches these goals from here, it also does from an earlier start.
@@ -154,62 +155,63 @@ impl<'a> Inquiry<'a> {
         best
     }
 
-    fn diagnose_replay(&self, design: &Design, BadReplay { mut runner, faults }: BadReplay<'_>) -> Diagnosis {
+    fn investigate_replay(&self, design: &Design, BadReplay { mut runner, faults }: BadReplay<'_>) -> Conclusions {
         let singles = find_suspects(&mut runner, &faults).test(&mut runner);
         let mut causes = or_combination(singles, &mut runner, &faults);
         if design.goal.is_about_correctness() {
             causes = with_joint_breaches(causes, &mut runner, &faults);
         }
 
-        let mut diagnosis =
-            Diagnosis { tried: faults.len(), examined_since: runner.late_start(), ..Diagnosis::default() };
+        let mut conclusions =
+            Conclusions { tried: faults.len(), examined_since: runner.late_start(), ..Conclusions::default() };
         // No option makes up for a wrong result.
         if !design.goal.is_about_correctness() {
             // An option is set where the first cause begins, so that the run is the same until then.
             let from = undoing(&Vec::from_iter(causes.iter().flat_map(|cause| &cause.faults))).from;
-            diagnosis.advice = helpful_options(&mut runner, from, self.designer.original.present, self.normal.options);
+            conclusions.advice =
+                helpful_options(&mut runner, from, self.designer.original.present, self.normal.options);
         }
-        Diagnosis { causes, ..diagnosis }
+        Conclusions { causes, ..conclusions }
     }
 
     /// Repairs what is in force. Since the real cause may lie further back, it also replays the run.
-    fn diagnose_lasting(&self, ahead: &mut Runner<'_>) -> Option<Diagnosis> {
+    fn investigate_lasting(&self, ahead: &mut Runner<'_>) -> Option<Conclusions> {
         let original = self.designer.original;
         let in_force = most_suspect(self.normal.in_force(original.present, original.script), ahead.own_control().goal);
         let mut causes = Suspects { faults: in_force.iter().collect(), are_essential: false }.test(ahead);
         causes.retain(|cause| !cause.is_doubtful());
 
         let course = Some(Course::Lasts(ahead.lasting_problem()));
-        let mut diagnosis = Diagnosis { tried: in_force.len(), course, ..Diagnosis::default() };
+        let mut conclusions = Conclusions { tried: in_force.len(), course, ..Conclusions::default() };
         for (round, start) in self.designer.starts().into_iter().enumerate() {
             let mut replay = self.designer.recovery(Some(start)).and_then(|design| self.bad_replay(&design));
             if let Some(replay) = &mut replay {
                 causes = check_by_replay(causes, replay);
             }
-            if round == 0 && causes.iter().all(|cause| cause.is_doubtful() || cause.finding.is_replay) {
+            if round == 0 && causes.iter().all(|cause| cause.is_doubtful() || cause.evidence.is_replay) {
                 causes = with_joint_repair(causes, ahead, &in_force);
             }
             if let Some(BadReplay { runner, faults }) = &mut replay {
                 causes = or_combination(causes, runner, faults);
-                diagnosis.tried = diagnosis.tried.max(faults.len());
-                diagnosis.examined_since = runner.late_start();
+                conclusions.tried = conclusions.tried.max(faults.len());
+                conclusions.examined_since = runner.late_start();
             }
             if !causes.is_empty() {
                 break;
             }
         }
-        if !causes.iter().all(Cause::is_background) {
+        if !causes.iter().all(TestedCause::is_background) {
             causes.retain(|cause| !cause.is_background());
         }
 
         let advice = self.advise_now(ahead, &causes);
         let is_problem = self.designer.is_goal_expected() || !causes.is_empty() || !advice.is_empty();
-        is_problem.then_some(Diagnosis { causes, advice, ..diagnosis })
+        is_problem.then_some(Conclusions { causes, advice, ..conclusions })
     }
 
-    fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[Cause]) -> Vec<Advice> {
+    fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[TestedCause]) -> Vec<Advice> {
         let present = self.designer.original.present;
-        let is_repair = |cause: &Cause| !cause.finding.is_replay && !cause.is_background();
+        let is_repair = |cause: &TestedCause| !cause.evidence.is_replay && !cause.is_background();
         let mut advice = Vec::new();
         if let Situation::Behind { node, .. } | Situation::Campaigning { node } = self.designer.situation
             && let Some(leader) = present.leader().map(|leader| leader.node)
@@ -224,7 +226,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// For a write that may be lost: the copy in which a get that is sent now misses it, if there is one.
-    pub(super) fn missed_by_new_read(&self) -> Option<Trial> {
+    pub(super) fn missed_by_new_read(&self) -> Option<TrialRun> {
         let design = self.designer.prevention(self.designer.earliest_start()).pop()?;
         self.bad_replay(&design)?.runner.into_controls().pop()
     }
@@ -235,11 +237,11 @@ impl<'a> Inquiry<'a> {
         let original = self.designer.original;
         let start = (original.after_steps)(window.start)?;
         let runner = Runner::new(original, design, &*start, self.budget)?;
-        let is_bad = match runner.own_control().verdict {
-            Some(Verdict::Missed { .. }) => true,
+        let is_bad = match runner.own_control().outcome {
+            Some(TrialOutcome::Missed { .. }) => true,
             // A get without an answer does not show that a write is lost.
-            Some(Verdict::Bad) => !matches!(self.designer.situation, Situation::LostWrite(_)),
-            Some(Verdict::Good(_)) | None => false,
+            Some(TrialOutcome::Bad) => !matches!(self.designer.situation, Situation::LostWrite(_)),
+            Some(TrialOutcome::Good(_)) | None => false,
         };
         if !is_bad {
             return None;
@@ -253,7 +255,7 @@ impl<'a> Inquiry<'a> {
 }
 
 /// Puts faults first that end the problem if they are repaired together, in place of the causes that they include.
-fn with_joint_repair(mut causes: Vec<Cause>, ahead: &mut Runner<'_>, in_force: &[Fault]) -> Vec<Cause> {
+fn with_joint_repair(mut causes: Vec<TestedCause>, ahead: &mut Runner<'_>, in_force: &[Fault]) -> Vec<TestedCause> {
     let Some(joint) = find_combination(ahead, in_force).filter(|cause| !cause.is_doubtful()) else { return causes };
     let is_included = |fault: &Fault| joint.faults.iter().any(|other| other.is_same(fault));
     // A cause that no repair can undo, such as a wiped disk, explains more than a repair that helps by accident.
@@ -267,8 +269,8 @@ fn with_joint_repair(mut causes: Vec<Cause>, ahead: &mut Runner<'_>, in_force: &
 }
 
 /// Looks for a combination of faults, unless these causes are more than guesses.
-fn or_combination(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<Cause> {
-    if causes.iter().any(Cause::is_credible) {
+fn or_combination(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<TestedCause> {
+    if causes.iter().any(TestedCause::is_credible) {
         return causes;
     }
     causes.extend(find_combination(runner, faults));
@@ -277,8 +279,8 @@ fn or_combination(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fau
 
 /// If each of several breaches is enough for a wrong result, none is a cause alone, and the failure that exposed them
 /// would get all the blame. So this tries them together.
-fn with_joint_breaches(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<Cause> {
-    let is_breach = |fault: &&Fault| fault.class == Class::Breach;
+fn with_joint_breaches(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<TestedCause> {
+    let is_breach = |fault: &&Fault| fault.class == Class::BrokenAssumption;
     if causes.iter().flat_map(|cause| &cause.faults).any(|fault| is_breach(&fault)) {
         return causes;
     }
@@ -286,9 +288,9 @@ fn with_joint_breaches(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: 
     let joint = find_combination(runner, &breaches);
 
     // Without a crash there is no wipe either. If the wipes are a cause, such a crash is none of its own.
-    if joint.as_ref().is_some_and(Cause::is_credible) {
+    if joint.as_ref().is_some_and(TestedCause::is_credible) {
         let is_breach_step = |step: &u64| breaches.iter().any(|breach| breach.undo.from == Some(*step));
-        causes.retain(|cause| !cause.finding.example.skipped.iter().any(is_breach_step));
+        causes.retain(|cause| !cause.evidence.example.skipped.iter().any(is_breach_step));
     }
     worth_naming(joint.into_iter().chain(causes).collect())
 }
@@ -298,21 +300,24 @@ fn with_joint_breaches(mut causes: Vec<Cause>, runner: &mut Runner<'_>, faults: 
 ///
 /// A repair can also help by accident, for example because a restart leads to a new election. So if the replay shows a
 /// real cause, faults without which the run would have gone wrong all the same are dropped.
-fn check_by_replay(mut repairable: Vec<Cause>, BadReplay { runner, faults }: &mut BadReplay<'_>) -> Vec<Cause> {
+fn check_by_replay(
+    mut repairable: Vec<TestedCause>,
+    BadReplay { runner, faults }: &mut BadReplay<'_>,
+) -> Vec<TestedCause> {
     let suspects = find_suspects(runner, faults);
     let mut not_repairable = suspects.faults.clone();
     not_repairable.retain(|fault| !repairable.iter().any(|cause| cause.faults[0].is_same(fault)));
     let mut past_causes = Suspects { faults: not_repairable, ..suspects }.test(runner);
 
-    let is_suspect = |cause: &Cause| suspects.faults.iter().any(|fault| fault.is_same(&cause.faults[0]));
-    let is_real = |cause: &Cause| is_suspect(cause) && !cause.is_doubtful() && !cause.is_background();
+    let is_suspect = |cause: &TestedCause| suspects.faults.iter().any(|fault| fault.is_same(&cause.faults[0]));
+    let is_real = |cause: &TestedCause| is_suspect(cause) && !cause.is_doubtful() && !cause.is_background();
     if repairable.iter().chain(&past_causes).any(is_real) {
         repairable.retain(is_suspect);
     }
     let mut causes = repairable;
     causes.append(&mut past_causes);
     if let [_, others @ ..] = &mut causes[..] {
-        others.sort_by_key(|cause| cause.faults[0].class.rank(cause.finding.example.goal));
+        others.sort_by_key(|cause| cause.faults[0].class.rank(cause.evidence.example.goal));
     }
     worth_naming(causes)
 }

@@ -13,10 +13,11 @@
 //! | `conditions.rs`, `faults.rs`, `overcome.rs` | what can be undone |
 //! | `inquiry.rs`, `search.rs`, `advice.rs` | which experiments to run, and what to conclude |
 //! | `runner.rs`, `budget.rs` | one experiment: a change in several schedules |
-//! | `trial.rs`, `plan.rs`, `trigger.rs`, `swap.rs`, `watch/`, `cluster.rs` | one copy in one schedule |
+//! | `trial.rs`, `plan.rs`, `awaited_event.rs`, `swap.rs`, `watch/`, `cluster.rs` | one copy in one schedule |
 //! | `report.rs`, `cause_text.rs`, `fault_text.rs`, `result_text.rs` | the sentences |
 
 mod advice;
+mod awaited_event;
 mod budget;
 mod cause_text;
 mod cluster;
@@ -34,7 +35,6 @@ mod runner;
 mod search;
 mod swap;
 mod trial;
-mod trigger;
 mod watch;
 
 pub(crate) use cluster::ExperimentCluster;
@@ -90,16 +90,16 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
         return None;
     }
     inquire(run, account.situation, account.began, original, |inquiry, mut report| {
-        let mut diagnosis = inquiry.diagnose();
-        if !diagnosis.causes.is_empty() {
+        let mut conclusions = inquiry.investigate();
+        if !conclusions.causes.is_empty() {
             let fault_in = |event: &usize| original.fault_at(run.event(*event).steps);
-            diagnosis.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
+            conclusions.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
         }
         let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
-        if is_in_time && diagnosis.causes.is_empty() && matches!(diagnosis.course, Some(Course::Passes { .. })) {
+        if is_in_time && conclusions.causes.is_empty() && matches!(conclusions.course, Some(Course::Passes { .. })) {
             return None;
         }
-        report.add_diagnosis(&diagnosis);
+        report.add_conclusions(&conclusions);
         if inquiry.budget.has_run_out() {
             report.add_budget_spent();
         }

@@ -1,9 +1,9 @@
 //! The steps that the copies of an experiment get from outside, and what an experiment changes about them.
 
 use super::Original;
+use super::awaited_event::{AwaitedEvent, LeaderAndAnswers};
 use super::cluster::ExperimentCluster;
 use super::goal::Goal;
-use super::trigger::{Progress, Trigger};
 use crate::kv::Command;
 use crate::playground::timeline::{Moment, RecordedStep};
 use crate::sim::{Links, Roles, Step};
@@ -45,7 +45,7 @@ pub(super) struct PlannedStep {
     same_request: Option<Step>,
     /// The step as it was written, if that names a role: `crash leader`.
     role_text: Option<Text>,
-    pub trigger: Option<Trigger>,
+    pub awaited: Option<AwaitedEvent>,
     /// The leader at this moment of the run.
     pub leader: Option<NodeId>,
     /// The message that the step concerned in the run.
@@ -68,7 +68,7 @@ impl PlannedStep {
             is_scheduled: false,
             same_request: None,
             role_text: None,
-            trigger: None,
+            awaited: None,
             leader: None,
             message: None,
         }
@@ -156,10 +156,10 @@ fn note_circumstances(plan: &mut [PlannedStep], start: &dyn ExperimentCluster) {
         // Stop one step short, to see what the last step before the planned one changes.
         while copy.steps() + 1 < planned.before && copy.step_until(planned.when.at) {}
         if copy.steps() < planned.before {
-            let earlier = Progress::of(&*copy);
+            let earlier = LeaderAndAnswers::of(&*copy);
             copy.step_until(planned.when.at);
             if copy.now() == planned.when.at {
-                planned.trigger = Trigger::since(&earlier, &*copy);
+                planned.awaited = AwaitedEvent::since(&earlier, &*copy);
             }
         }
 

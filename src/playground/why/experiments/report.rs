@@ -1,4 +1,4 @@
-//! Turns a diagnosis into claims, and says how important each one is.
+//! Turns the conclusions of the experiments into claims, and says how important each one is.
 
 use super::Original;
 use super::advice::{Advice, Remedy};
@@ -9,12 +9,12 @@ use super::cause_text::{
 };
 use super::fault_text::{FaultText, describes};
 use super::faults::Fault;
-use super::goal::{LastingProblem, Verdict};
-use super::inquiry::{Course, Diagnosis};
+use super::goal::{LastingProblem, TrialOutcome};
+use super::inquiry::{Conclusions, Course};
 use super::result_text::tell_success;
 use super::runner::{Evidence, SCHEDULES};
-use super::search::Cause;
-use super::trial::Trial;
+use super::search::TestedCause;
+use super::trial::TrialRun;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{Claim, Experiment};
 use crate::playground::why::finding::Finding;
@@ -27,7 +27,7 @@ use crate::protocol::{Sentence, claim};
 #[derive(Default)]
 pub(crate) struct Results {
     /// The causes and their repair, or else a remedy, or else that there is no result.
-    pub verdict: Vec<Claim>,
+    pub main_claims: Vec<Claim>,
     /// It ends the main part if there is room.
     pub advice: Option<Claim>,
     pub details: Vec<Claim>,
@@ -35,7 +35,7 @@ pub(crate) struct Results {
     pub other_agreements: Vec<Claim>,
     /// For the claim `persists`, which only programs get.
     pub lasting_problem: Option<LastingProblem>,
-    /// The faults that the verdict names.
+    /// The faults that the main claims name.
     causes: Vec<Fault>,
 }
 
@@ -67,25 +67,25 @@ pub(super) struct Report<'a> {
 }
 
 impl Report<'_> {
-    pub(super) fn add_diagnosis(&mut self, diagnosis: &Diagnosis) {
-        let Diagnosis { causes, advice, course, .. } = diagnosis;
-        self.add_causes(diagnosis);
+    pub(super) fn add_conclusions(&mut self, conclusions: &Conclusions) {
+        let Conclusions { causes, advice, course, .. } = conclusions;
+        self.add_causes(conclusions);
         for (index, advice) in advice.iter().enumerate() {
-            let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.finding);
+            let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.evidence);
             self.results.other_agreements.extend(agreement);
             match index {
-                0 if causes.is_empty() => self.results.verdict.extend(self.advice_claim(advice, Place::Main)),
+                0 if causes.is_empty() => self.results.main_claims.extend(self.advice_claim(advice, Place::Main)),
                 // A change of members is the repair of what a replay has found.
                 0 if !matches!(advice.remedy, Remedy::Option { .. }) => {
-                    self.results.verdict.extend(self.advice_claim(advice, Place::Further));
+                    self.results.main_claims.extend(self.advice_claim(advice, Place::Further));
                 }
                 // Next to a repair, an option that would also help is a detail.
-                0 if advice.finding.is_replay => self.results.advice = self.advice_claim(advice, Place::Further),
+                0 if advice.evidence.is_replay => self.results.advice = self.advice_claim(advice, Place::Further),
                 _ => self.results.details.extend(self.advice_claim(advice, Place::Further)),
             }
         }
         if causes.is_empty() {
-            self.add_no_cause(diagnosis);
+            self.add_no_cause(conclusions);
         }
         match course {
             Some(Course::Passes { agreed, example }) => self.add_passing(*agreed, example),
@@ -95,16 +95,16 @@ impl Report<'_> {
     }
 
     /// One sentence names all causes, with the experiment of the first. The other experiments are details.
-    fn add_causes(&mut self, diagnosis: &Diagnosis) {
-        let causes = &diagnosis.causes[..];
+    fn add_causes(&mut self, conclusions: &Conclusions) {
+        let causes = &conclusions.causes[..];
         let [first, further @ ..] = causes else { return };
-        let named = diagnosis.named_faults();
+        let named = conclusions.named_faults();
         self.results.causes = named.iter().copied().cloned().collect();
 
         let began = self.began;
-        let only_sustains = |fault: &Fault| diagnosis.only_sustains(fault, began);
+        let only_sustains = |fault: &Fault| conclusions.only_sustains(fault, began);
         let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| only_sustains(fault));
-        let lasts = matches!(diagnosis.course, Some(Course::Lasts(_)));
+        let lasts = matches!(conclusions.course, Some(Course::Lasts(_)));
         let recurs = matches!(self.situation, Situation::Takeover { .. });
         let naming = Naming {
             origins: self.text.noun_phrase(&origins),
@@ -115,26 +115,27 @@ impl Report<'_> {
             lasts,
             recurs,
             delays_commit: matches!(self.situation, Situation::Uncommitted(_)),
-            has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.finding.is_replay),
+            has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.evidence.is_replay),
         };
-        let mut main = self.cause_claim(diagnosis, first, causes_sentence(first, &naming, Place::of(0, causes.len())));
+        let mut main =
+            self.cause_claim(conclusions, first, causes_sentence(first, &naming, Place::of(0, causes.len())));
         if let Some(experiment) = main.as_mut().and_then(|claim| claim.experiment.as_mut()) {
             let others = named.iter().filter(|fault| !first.faults.iter().any(|own| own.is_same(fault)));
-            experiment.other_faults = others.map(|fault| self.fault_claim(diagnosis, fault)).collect();
+            experiment.other_faults = others.map(|fault| self.fault_claim(conclusions, fault)).collect();
         }
-        self.results.verdict.extend(main);
+        self.results.main_claims.extend(main);
 
         // A repair is told with its result, so only a replay or a doubt is left to tell.
-        let agreement = self.agreement_claim(agreement_sentence(first), &first.finding);
-        if first.finding.is_replay || first.finding.agreed < SCHEDULES {
+        let agreement = self.agreement_claim(agreement_sentence(first), &first.evidence);
+        if first.evidence.is_replay || first.evidence.agreed < SCHEDULES {
             self.results.details.extend(agreement);
         } else {
             self.results.other_agreements.extend(agreement);
         }
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
-            self.results.details.extend(self.cause_claim(diagnosis, cause, sentence));
-            self.results.other_agreements.extend(self.agreement_claim(agreement_sentence(cause), &cause.finding));
+            self.results.details.extend(self.cause_claim(conclusions, cause, sentence));
+            self.results.other_agreements.extend(self.agreement_claim(agreement_sentence(cause), &cause.evidence));
         }
     }
 
@@ -150,10 +151,10 @@ impl Report<'_> {
         ));
         // Without a cause, the result is in doubt.
         let results = &mut self.results;
-        if results.verdict.iter().any(|claim| claim.experiment.is_some()) {
+        if results.main_claims.iter().any(|claim| claim.experiment.is_some()) {
             results.details.push(claim);
         } else {
-            results.verdict = vec![claim];
+            results.main_claims = vec![claim];
         }
     }
 
@@ -162,7 +163,7 @@ impl Report<'_> {
     }
 
     /// A claim whose value `why` is how a trial has reached its goal, even if the sentence is too brief to say so.
-    fn claim_with_result(&self, sentence: Sentence, trial: &Trial, is_replay: bool) -> Option<Claim> {
+    fn claim_with_result(&self, sentence: Sentence, trial: &TrialRun, is_replay: bool) -> Option<Claim> {
         let result = tell_success(trial, is_replay, self.run)?;
         let (kind, values, _) = result.write(self.text.name);
         let experiment = Some(self.experiment(trial, trial.shared_steps));
@@ -173,7 +174,7 @@ impl Report<'_> {
     }
 
     /// The script of a trial that is the same as the run for `shared_steps`.
-    fn experiment(&self, trial: &Trial, shared_steps: u64) -> Experiment {
+    fn experiment(&self, trial: &TrialRun, shared_steps: u64) -> Experiment {
         let shared = self.original.script.iter().take_while(|recorded| recorded.before < shared_steps);
         let own = trial.script.iter().filter(|(when, _)| when.steps >= Some(shared_steps));
         let mut script: Vec<String> =
@@ -183,30 +184,30 @@ impl Report<'_> {
         Experiment { script, shared_steps, faults: Vec::new(), other_faults: Vec::new() }
     }
 
-    fn fault_claim(&self, diagnosis: &Diagnosis, fault: &Fault) -> Claim {
+    fn fault_claim(&self, conclusions: &Conclusions, fault: &Fault) -> Claim {
         let mut claim = self.text.claim(fault);
         claim.values.add("later", &fault.is_after(self.began));
-        claim.values.add("sustains", &diagnosis.only_sustains(fault, self.began));
+        claim.values.add("sustains", &conclusions.only_sustains(fault, self.began));
         claim
     }
 
-    fn cause_claim(&self, diagnosis: &Diagnosis, cause: &Cause, sentence: Sentence) -> Option<Claim> {
-        let Cause { faults, finding, .. } = cause;
-        let mut claim = self.claim_with_result(sentence, &finding.example, finding.is_replay)?;
-        let told: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(diagnosis, fault)).collect();
+    fn cause_claim(&self, conclusions: &Conclusions, cause: &TestedCause, sentence: Sentence) -> Option<Claim> {
+        let TestedCause { faults, evidence, .. } = cause;
+        let mut claim = self.claim_with_result(sentence, &evidence.example, evidence.is_replay)?;
+        let told: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(conclusions, fault)).collect();
         claim.section = told.iter().map(|fault| fault.section).find(|section| !section.is_empty()).unwrap_or("");
         claim.experiment.as_mut()?.faults = told;
         Some(claim)
     }
 
     fn advice_claim(&self, advice: &Advice, place: Place) -> Option<Claim> {
-        let Advice { remedy, finding } = advice;
+        let Advice { remedy, evidence } = advice;
         let section = if let Remedy::Option { name, .. } = remedy { self.text.section_of(name) } else { "" };
-        let claim = self.claim_with_result(advice_sentence(advice, place), &finding.example, finding.is_replay)?;
+        let claim = self.claim_with_result(advice_sentence(advice, place), &evidence.example, evidence.is_replay)?;
         Some(Claim { section, ..claim })
     }
 
-    fn add_no_cause(&mut self, Diagnosis { advice, tried, examined_since, course, .. }: &Diagnosis) {
+    fn add_no_cause(&mut self, Conclusions { advice, tried, examined_since, course, .. }: &Conclusions) {
         let tried = *tried as u64;
         let is_lasting = matches!(course, Some(Course::Lasts(_)));
         // Without any fault, a delay such as the first election is nothing unusual, and a remedy speaks for itself.
@@ -225,21 +226,21 @@ impl Report<'_> {
         // The answer about an entry has just said why it is safe or not, which this would seem to take back.
         let has_own_reason = matches!(self.situation, Situation::Uncommitted(_));
         if is_unexplained && !has_own_reason {
-            self.results.verdict.push(claim);
+            self.results.main_claims.push(claim);
         } else {
             self.results.details.push(claim);
         }
     }
 
-    fn add_passing(&mut self, agreed: u64, example: &Trial) {
+    fn add_passing(&mut self, agreed: u64, example: &TrialRun) {
         let schedules = SCHEDULES;
         let share = if agreed < schedules { format!(" (in {agreed} of {schedules} schedules)") } else { String::new() };
         let sentence = claim!("passes"(agreed, schedules), "In an unchanged copy of the run, {why}{}.", share);
         self.results.details.extend(self.claim_with_result(sentence, example, false));
     }
 
-    pub(super) fn lost_write_claim(&self, trial: &Trial) -> Option<Claim> {
-        let Some(Verdict::Missed { read, write }) = &trial.verdict else { return None };
+    pub(super) fn lost_write_claim(&self, trial: &TrialRun) -> Option<Claim> {
+        let Some(TrialOutcome::Missed { read, write }) = &trial.outcome else { return None };
         let LoggedRequest { client, seq, ref request, .. } = *write;
         let (outcome, _) = read.result()?;
         let exists = outcome.is_ok();

@@ -1,7 +1,7 @@
 //! Words how a copy has ended, as the clause for the `{why}` of a claim.
 
 use super::goal::{Demand, Goal, GoodState, Leadership, Success};
-use super::trial::Trial;
+use super::trial::TrialRun;
 use crate::kv::outcome_text;
 use crate::playground::why::claim::{rounded, rounded_time};
 use crate::playground::why::request_log::LoggedRequest;
@@ -11,7 +11,7 @@ use crate::types::{NodeId, Time};
 
 /// How a copy has reached its goal. A replay gives times, and other copies the time since the moment of the
 /// question.
-pub(super) fn tell_success(trial: &Trial, is_replay: bool, run: &Run<'_>) -> Option<Sentence> {
+pub(super) fn tell_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>) -> Option<Sentence> {
     let now = run.view.now;
     Some(match (trial.success()?, trial.goal) {
         (&Success::Leads { node, elected }, Goal::Leadership(goal)) if is_replay => {
@@ -69,7 +69,7 @@ fn how_soon(at: Time, now: Time) -> String {
     if at == now { "at once".to_string() } else { format!("{} later", rounded(at.since(now))) }
 }
 
-fn tell_replayed_leadership(trial: &Trial, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
+fn tell_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
     // A node can lead from the start of a run, but one that leads where a later replay starts was elected before.
     let since = elected.or((trial.start_steps == 0).then_some(Time::START));
     let end = trial.moment().at;

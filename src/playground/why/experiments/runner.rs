@@ -7,7 +7,7 @@ use super::budget::Budget;
 use super::cluster::ExperimentCluster;
 use super::goal::{LastingProblem, UnmetGoal};
 use super::plan::{Change, Design, PlannedStep, make_plan};
-use super::trial::{Reseed, Trial};
+use super::trial::{Reseed, TrialRun};
 use crate::playground::timeline::RecordedStep;
 use crate::types::Time;
 
@@ -23,7 +23,7 @@ pub(super) struct Evidence {
     /// How many schedules end well with it.
     pub good: u64,
     /// One of those that agree.
-    pub example: Trial,
+    pub example: TrialRun,
     pub is_replay: bool,
     /// If the replay lacks the steps that the run got after its outcome: the first of them.
     pub first_omitted: Option<RecordedStep>,
@@ -47,7 +47,7 @@ impl Evidence {
 struct Checkpoint {
     /// An index into the plan; `None` for the start.
     next_step: Option<usize>,
-    trial: Trial,
+    trial: TrialRun,
 }
 
 /// The experiments of one design.
@@ -62,7 +62,7 @@ pub(super) struct Runner<'a> {
     checkpoints: Vec<Checkpoint>,
     /// The controls, which are the schedules without a change. A replay keeps only the first one here, because its
     /// other schedules depend on the change.
-    controls: Vec<Trial>,
+    controls: Vec<TrialRun>,
 }
 
 impl<'a> Runner<'a> {
@@ -81,7 +81,7 @@ impl<'a> Runner<'a> {
             is_replay,
             first_omitted,
             seed: original.seed,
-            checkpoints: vec![Checkpoint { next_step: None, trial: Trial::new(design, start) }],
+            checkpoints: vec![Checkpoint { next_step: None, trial: TrialRun::new(design, start) }],
             controls: Vec::new(),
         };
         for schedule in 0..if is_replay { 1 } else { SCHEDULES } {
@@ -91,13 +91,13 @@ impl<'a> Runner<'a> {
         Some(runner)
     }
 
-    pub(super) fn into_controls(self) -> Vec<Trial> {
+    pub(super) fn into_controls(self) -> Vec<TrialRun> {
         self.controls
     }
 
     /// When the copies start, if the run has had steps before.
     pub(super) fn late_start(&self) -> Option<Time> {
-        let Trial { start, start_steps, .. } = *self.own_control();
+        let TrialRun { start, start_steps, .. } = *self.own_control();
         (start_steps > 0).then_some(start)
     }
 
@@ -107,19 +107,19 @@ impl<'a> Runner<'a> {
     }
 
     pub(super) fn lasting_problem(&self) -> Option<LastingProblem> {
-        let unmet: Vec<UnmetGoal> = self.controls.iter().filter_map(Trial::unmet_goal).collect();
+        let unmet: Vec<UnmetGoal> = self.controls.iter().filter_map(TrialRun::unmet_goal).collect();
         let failing = unmet.len() as u64;
-        let Trial { start, deadline, .. } = *self.own_control();
+        let TrialRun { start, deadline, .. } = *self.own_control();
         (2 * failing > SCHEDULES).then(|| LastingProblem { goal: unmet[0], failing, within: deadline.since(start) })
     }
 
     /// The run's own schedule without a change.
-    pub(super) fn own_control(&self) -> &Trial {
+    pub(super) fn own_control(&self) -> &TrialRun {
         &self.controls[0]
     }
 
     /// The run's own schedule with a change.
-    pub(super) fn try_once(&mut self, change: &Change) -> Option<Trial> {
+    pub(super) fn try_once(&mut self, change: &Change) -> Option<TrialRun> {
         self.run(change, None)
     }
 
@@ -169,7 +169,7 @@ impl<'a> Runner<'a> {
         (schedule > 0).then_some(Reseed { after, seed: schedule + u64::from(has_passed_own_seed) })
     }
 
-    fn run(&mut self, change: &Change, reseed: Option<Reseed>) -> Option<Trial> {
+    fn run(&mut self, change: &Change, reseed: Option<Reseed>) -> Option<TrialRun> {
         let next_step = change.from.map(|from| self.plan.partition_point(|planned| planned.before < from));
         let mut trial = self.checkpoint(next_step)?.fork();
         trial.begin(change, reseed, self.budget).ok()?;
@@ -179,7 +179,7 @@ impl<'a> Runner<'a> {
     }
 
     /// Finds a checkpoint, or makes it from the one before.
-    fn checkpoint(&mut self, next_step: Option<usize>) -> Option<&Trial> {
+    fn checkpoint(&mut self, next_step: Option<usize>) -> Option<&TrialRun> {
         let place = self.checkpoints.partition_point(|checkpoint| checkpoint.next_step < next_step);
         let exists = self.checkpoints.get(place).is_some_and(|checkpoint| checkpoint.next_step == next_step);
         if !exists && let Some(index) = next_step {

@@ -11,32 +11,32 @@ const MAX_CAUSES: usize = 5;
 const MAX_PAIRED: usize = 8;
 
 /// One fault, or several that have to be undone together.
-pub(super) struct Cause {
+pub(super) struct TestedCause {
     /// In the order in which the run got them.
     pub faults: Vec<Fault>,
-    pub finding: Evidence,
+    pub evidence: Evidence,
     /// Whether it is among the fewest faults that make the run go wrong when all others are left out.
     pub is_essential: bool,
     /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
     pub stand_ins: Vec<Fault>,
 }
 
-impl Cause {
+impl TestedCause {
     /// Undoes these faults in all schedules. `None` unless the run's own schedule then ends well.
-    fn test(runner: &mut Runner<'_>, faults: &[&Fault]) -> Option<Cause> {
+    fn test(runner: &mut Runner<'_>, faults: &[&Fault]) -> Option<TestedCause> {
         let mut faults = faults.to_vec();
         faults.sort_by_key(|fault| fault.when.map(|when| when.steps));
-        let finding = runner.compare(&undoing(&faults))?;
-        Some(Cause {
+        let evidence = runner.compare(&undoing(&faults))?;
+        Some(TestedCause {
             faults: faults.into_iter().cloned().collect(),
-            finding,
+            evidence,
             is_essential: false,
             stand_ins: Vec::new(),
         })
     }
 
     /// Adds those of the `others` with which the run's own schedule also ends well, in place of its last fault.
-    pub(super) fn with_stand_ins(mut self, runner: &mut Runner<'_>, others: &[Fault]) -> Cause {
+    pub(super) fn with_stand_ins(mut self, runner: &mut Runner<'_>, others: &[Fault]) -> TestedCause {
         let kept = &self.faults[..self.faults.len() - 1];
         for other in others.iter().filter(|other| !self.faults.iter().any(|fault| fault.is_same(other))) {
             let faults: Vec<&Fault> = kept.iter().chain([other]).collect();
@@ -47,7 +47,7 @@ impl Cause {
         self
     }
 
-    pub(super) fn has_faults_of(&self, other: &Cause) -> bool {
+    pub(super) fn has_faults_of(&self, other: &TestedCause) -> bool {
         other.faults.iter().all(|fault| self.faults.iter().any(|own| own.is_same(fault)))
     }
 
@@ -63,48 +63,50 @@ impl Cause {
     /// Whether the other schedules do not speak against it. An unsafe setting can be exposed in many ways, so for a
     /// wrong result it is enough if most of them end well.
     fn is_unrefuted(&self) -> bool {
-        let Evidence { good, ref example, .. } = self.finding;
+        let Evidence { good, ref example, .. } = self.evidence;
         if example.goal.is_about_correctness() { 2 * good > SCHEDULES } else { good == SCHEDULES }
     }
 
     /// Whether the change may have helped only by shifting the timing.
     pub(super) fn is_doubtful(&self) -> bool {
-        let Evidence { agreed, good, ref example, .. } = self.finding;
+        let Evidence { agreed, good, ref example, .. } = self.evidence;
         // A guarantee holds in every schedule unless its assumptions are broken, so one schedule is proof enough.
-        let is_breach = self.faults.iter().all(|fault| fault.class == Class::Breach);
+        let is_breach = self.faults.iter().all(|fault| fault.class == Class::BrokenAssumption);
         let restores_guarantee = matches!(example.goal, Goal::Safe) && is_breach && good == SCHEDULES;
         // Other faults may spoil some schedules, but that does not clear one that is harmful by itself.
         let mostly_helps = self.is_essential && 2 * agreed > SCHEDULES;
-        !self.finding.is_clear() && !restores_guarantee && !mostly_helps
+        !self.evidence.is_clear() && !restores_guarantee && !mostly_helps
     }
 }
 
 /// Faults that may be causes, in the order of their rank.
 pub(super) struct Suspects<'f> {
     pub faults: Vec<&'f Fault>,
-    /// See [`Cause::is_essential`].
+    /// See [`TestedCause::is_essential`].
     pub are_essential: bool,
 }
 
 impl Suspects<'_> {
     /// Tests them one by one, until there are enough causes.
-    pub(super) fn test(&self, runner: &mut Runner<'_>) -> Vec<Cause> {
-        let mut causes: Vec<Cause> = Vec::new();
+    pub(super) fn test(&self, runner: &mut Runner<'_>) -> Vec<TestedCause> {
+        let mut causes: Vec<TestedCause> = Vec::new();
         for fault in &self.faults {
             let wanted = if fault.class == Class::Background { 1 } else { MAX_CAUSES };
             if causes.iter().filter(|cause| cause.is_credible()).count() >= wanted {
                 break;
             }
-            causes
-                .extend(Cause::test(runner, &[fault]).map(|cause| Cause { is_essential: self.are_essential, ..cause }));
+            causes.extend(
+                TestedCause::test(runner, &[fault])
+                    .map(|cause| TestedCause { is_essential: self.are_essential, ..cause }),
+            );
         }
         worth_naming(causes)
     }
 }
 
 /// The best cause, even if it is in doubt, and then those that add to it.
-pub(super) fn worth_naming(mut causes: Vec<Cause>) -> Vec<Cause> {
-    causes.retain(|cause| cause.is_credible() || cause.finding.good == SCHEDULES);
+pub(super) fn worth_naming(mut causes: Vec<TestedCause>) -> Vec<TestedCause> {
+    causes.retain(|cause| cause.is_credible() || cause.evidence.good == SCHEDULES);
     causes.sort_by_key(|cause| (cause.is_doubtful(), !cause.is_credible()));
     let mut others = causes.split_off(causes.len().min(1));
     others.retain(|cause| !cause.is_doubtful() || (cause.is_essential && cause.is_unrefuted()));
@@ -201,11 +203,12 @@ fn shrink(mut faults: Vec<&Fault>, mut holds: impl FnMut(&[&Fault]) -> bool) -> 
 }
 
 /// Looks for faults that are a cause only together, because each of them is enough to spoil the outcome.
-pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Option<Cause> {
+pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Option<TestedCause> {
     let all: Vec<&Fault> = faults.iter().collect();
     let budget = runner.budget;
-    let is_clear = |cause: &Cause| !cause.is_doubtful();
-    let pair = budget.with_half(|| pairs(&all).iter().find_map(|pair| Cause::test(runner, pair).filter(is_clear)));
+    let is_clear = |cause: &TestedCause| !cause.is_doubtful();
+    let pair =
+        budget.with_half(|| pairs(&all).iter().find_map(|pair| TestedCause::test(runner, pair).filter(is_clear)));
     if pair.is_some() || all.len() < 2 {
         return pair;
     }
@@ -220,7 +223,7 @@ pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Opt
     if fewest.len() < 2 {
         return None;
     }
-    Cause::test(runner, &fewest)
+    TestedCause::test(runner, &fewest)
 }
 
 /// The pairs of the first few faults, those of the earliest first.

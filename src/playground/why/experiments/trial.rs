@@ -2,7 +2,7 @@
 
 use super::budget::{Budget, OutOfSteps};
 use super::cluster::ExperimentCluster;
-use super::goal::{Goal, Leadership, Success, UnmetGoal, Verdict};
+use super::goal::{Goal, Leadership, Success, TrialOutcome, UnmetGoal};
 use super::plan::{Change, Design, PlannedStep};
 use super::swap::Swap;
 use super::watch::Watch;
@@ -10,7 +10,7 @@ use crate::playground::timeline::Moment;
 use crate::sim::{SEED, Step};
 use crate::types::{Span, Time};
 
-/// The steps of a replay wait at most so long in all for their triggers, which may never come.
+/// The steps of a replay wait at most so long in all for their awaited events, which may never come.
 const MAX_DELAY: Span = Span::secs(1);
 
 /// Makes another schedule: the copy goes on with this seed after so many steps of the schedule.
@@ -20,13 +20,13 @@ pub(super) struct Reseed {
     pub seed: u64,
 }
 
-pub(super) struct Trial {
+pub(super) struct TrialRun {
     copy: Box<dyn ExperimentCluster>,
     watch: Watch,
     pub goal: Goal,
     pub deadline: Time,
     /// `None` while the outcome is open.
-    pub verdict: Option<Verdict>,
+    pub outcome: Option<TrialOutcome>,
     /// The moment of the run at which it starts.
     pub start: Time,
     pub start_steps: u64,
@@ -44,21 +44,21 @@ pub(super) struct Trial {
     planned_until: u64,
     /// The length of `timing` at that point.
     scheduled_until_then: usize,
-    /// How much later than in the run the steps of the plan come, because they have waited for triggers.
+    /// How much later than in the run the steps of the plan come, because they have waited for events.
     delay: Span,
     is_changed: bool,
     reseed: Option<Reseed>,
     swap: Option<Swap>,
 }
 
-impl Trial {
-    pub(super) fn new(design: &Design, start: &dyn ExperimentCluster) -> Trial {
-        Trial {
+impl TrialRun {
+    pub(super) fn new(design: &Design, start: &dyn ExperimentCluster) -> TrialRun {
+        TrialRun {
             copy: start.fork(),
             watch: Watch::new(design.goal, design.deadline, start),
             goal: design.goal,
             deadline: design.deadline,
-            verdict: None,
+            outcome: None,
             start: start.now(),
             start_steps: start.steps(),
             shared_steps: start.steps(),
@@ -75,11 +75,11 @@ impl Trial {
         }
     }
 
-    pub(super) fn fork(&self) -> Trial {
-        Trial {
+    pub(super) fn fork(&self) -> TrialRun {
+        TrialRun {
             copy: self.copy.fork(),
             watch: self.watch.clone(),
-            verdict: self.verdict.clone(),
+            outcome: self.outcome.clone(),
             script: self.script.clone(),
             skipped: self.skipped.clone(),
             timing: self.timing.clone(),
@@ -106,8 +106,8 @@ impl Trial {
     }
 
     pub(super) fn success(&self) -> Option<&Success> {
-        match &self.verdict {
-            Some(Verdict::Good(success)) => Some(success),
+        match &self.outcome {
+            Some(TrialOutcome::Good(success)) => Some(success),
             _ => None,
         }
     }
@@ -117,7 +117,7 @@ impl Trial {
     /// They keep the run's randomness for as long as the change leaves its timing alone. Until then nothing can be
     /// luck, and an earlier seed would only spoil what the script has timed by hand. But a restart draws the timeouts
     /// that decide the next election, so the seed comes before that.
-    pub(super) fn reseed_point(&self, control: &Trial) -> usize {
+    pub(super) fn reseed_point(&self, control: &TrialRun) -> usize {
         let same_timing = self.timing.iter().zip(&control.timing).take_while(|(own, other)| own == other).count();
         self.restarts.iter().copied().rfind(|restart| *restart <= same_timing).unwrap_or(same_timing)
     }
@@ -136,7 +136,7 @@ impl Trial {
             if self.take(step) {
                 self.observe();
             } else {
-                self.verdict = Some(Verdict::Bad);
+                self.outcome = Some(TrialOutcome::Bad);
             }
         }
         Ok(())
@@ -154,14 +154,14 @@ impl Trial {
     }
 
     /// Keeps the order of events on which a wrong result depends. Other goals are about time, so their steps stay put.
-    fn wait_for_trigger(&mut self, planned: &PlannedStep, budget: &Budget) -> Result<(), OutOfSteps> {
-        let Some(trigger) = planned.trigger else { return Ok(()) };
+    fn wait_for_event(&mut self, planned: &PlannedStep, budget: &Budget) -> Result<(), OutOfSteps> {
+        let Some(awaited) = planned.awaited else { return Ok(()) };
         if !self.is_changed || !self.goal.is_about_correctness() {
             return Ok(());
         }
         let due = self.copy.now();
         let latest = (planned.when.at + MAX_DELAY).min(self.watch.limit());
-        while self.verdict.is_none() && !trigger.has_happened(&*self.copy) {
+        while self.outcome.is_none() && !awaited.has_happened(&*self.copy) {
             let has_stepped = self.step_schedule(latest, budget)?;
             if !has_stepped {
                 break;
@@ -177,8 +177,8 @@ impl Trial {
     pub(super) fn play(&mut self, plan: &[PlannedStep], change: &Change, budget: &Budget) -> Result<(), OutOfSteps> {
         for planned in plan {
             self.wait_for(planned, budget)?;
-            self.wait_for_trigger(planned, budget)?;
-            if self.verdict.is_some() {
+            self.wait_for_event(planned, budget)?;
+            if self.outcome.is_some() {
                 // The message that such a step is timed for has come earlier here, so the step would miss it.
                 if planned.message.is_some() {
                     self.skipped.push(planned.before);
@@ -245,7 +245,7 @@ impl Trial {
     /// Returns whether the step was possible.
     fn take(&mut self, step: &Step) -> bool {
         let moment = self.moment();
-        let is_taken = self.verdict.is_none() && self.copy.take(step);
+        let is_taken = self.outcome.is_none() && self.copy.take(step);
         if is_taken {
             self.script.push((moment, step.clone()));
         }
@@ -253,7 +253,7 @@ impl Trial {
     }
 
     fn observe(&mut self) {
-        self.verdict = self.watch.observe(&*self.copy);
+        self.outcome = self.watch.observe(&*self.copy);
     }
 
     fn reseed_if_due(&mut self) {
@@ -279,7 +279,7 @@ impl Trial {
     /// Follows the schedule to the time `at`, or until the outcome is known. Steps that are due at this very time are
     /// taken only until the schedule has had `max_scheduled` in all.
     fn run_to(&mut self, at: Time, max_scheduled: usize, budget: &Budget) -> Result<(), OutOfSteps> {
-        while self.verdict.is_none() {
+        while self.outcome.is_none() {
             let limit = self.watch.limit();
             let has_enough = self.timing.len() >= max_scheduled;
             let last_due = if has_enough { at.0.checked_sub(1).map(Time) } else { Some(at) };
@@ -292,7 +292,7 @@ impl Trial {
             if at <= limit {
                 break;
             }
-            self.verdict = self.watch.reach_limit(&*self.copy);
+            self.outcome = self.watch.reach_limit(&*self.copy);
         }
         Ok(())
     }

@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 use std::ops::Range;
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{CALM, MAX_LAG, Success, Verdict};
+use crate::playground::why::experiments::goal::{CALM, MAX_LAG, Success, TrialOutcome};
 use crate::types::{NodeId, Time};
 
 /// The commit of a slot, or the moment at which the node knew of it.
 #[derive(Clone, Copy)]
-struct Commit {
+struct TimedSlot {
     slot: u64,
     at: Time,
 }
@@ -24,9 +24,9 @@ pub(crate) struct LagWatch {
     /// The node is behind unless it knows of this slot.
     overdue: u64,
     /// The later commits, which the node may still lack, oldest first.
-    recent: VecDeque<Commit>,
+    recent: VecDeque<TimedSlot>,
     /// Since when in the period the node has kept up, and what it knew then.
-    caught_up: Option<Commit>,
+    caught_up: Option<TimedSlot>,
 }
 
 impl LagWatch {
@@ -39,12 +39,12 @@ impl LagWatch {
         self.caught_up.map_or(self.period.end, |caught_up| caught_up.at + CALM)
     }
 
-    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let now = copy.now();
         let committed = highest_commit(copy);
         if committed > self.committed {
             self.committed = committed;
-            self.recent.push_back(Commit { slot: committed, at: now });
+            self.recent.push_back(TimedSlot { slot: committed, at: now });
         }
         while let Some(oldest) = self.recent.front().filter(|oldest| oldest.at + MAX_LAG < now) {
             self.overdue = oldest.slot;
@@ -55,18 +55,19 @@ impl LagWatch {
         let known = if self.node.0 <= copy.count() { copy.machine(self.node).committed } else { 0 };
         if known < self.overdue {
             self.caught_up = None;
-            return (now > self.period.end).then_some(Verdict::Bad);
+            return (now > self.period.end).then_some(TrialOutcome::Bad);
         }
         if self.caught_up.is_none() || now <= self.period.start {
-            self.caught_up = Some(Commit { slot: known, at: now.max(self.period.start) });
+            self.caught_up = Some(TimedSlot { slot: known, at: now.max(self.period.start) });
         }
         None
     }
 
-    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Verdict {
+    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> TrialOutcome {
         // Time has passed since the last step, so a commit may have become overdue.
         self.observe(copy);
-        self.caught_up.map_or(Verdict::Bad, |Commit { slot, at }| Verdict::Good(Success::CaughtUp { slot, at }))
+        self.caught_up
+            .map_or(TrialOutcome::Bad, |TimedSlot { slot, at }| TrialOutcome::Good(Success::CaughtUp { slot, at }))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Watches whether a copy has a stable leader.
 
 use crate::playground::why::experiments::cluster::{ExperimentCluster, Leader};
-use crate::playground::why::experiments::goal::{CALM, Leadership, Success, Verdict};
+use crate::playground::why::experiments::goal::{CALM, Leadership, Success, TrialOutcome};
 use crate::protocol::AdminCommand;
 use crate::sim::Step;
 use crate::types::{NodeId, Span, Time};
@@ -67,7 +67,7 @@ impl LeaderWatch {
         }
     }
 
-    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let leader = copy.leader();
         if leader == self.leader {
             return None;
@@ -89,12 +89,12 @@ impl LeaderWatch {
             }
             Leadership::Steady { since, .. } => had_leader && now >= since && !is_transfer,
         };
-        is_missed.then_some(Verdict::Bad)
+        is_missed.then_some(TrialOutcome::Bad)
     }
 
-    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let (Some(Leader { node, .. }), Some(calm_from)) = (self.leader, self.calm_from()) else {
-            return Some(Verdict::Bad);
+            return Some(TrialOutcome::Bad);
         };
         let is_paused = copy.machine(node).paused;
         let longest_timeout = copy.nodes().map(|id| copy.machine(id).timeout.0).max().unwrap_or(0);
@@ -105,6 +105,10 @@ impl LeaderWatch {
             return None;
         }
         let can_commit = !is_paused && copy.reaches_majority(node);
-        Some(if can_commit { Verdict::Good(Success::Leads { node, elected: self.changed }) } else { Verdict::Bad })
+        Some(if can_commit {
+            TrialOutcome::Good(Success::Leads { node, elected: self.changed })
+        } else {
+            TrialOutcome::Bad
+        })
     }
 }

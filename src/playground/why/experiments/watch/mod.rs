@@ -6,7 +6,7 @@ mod request;
 mod state;
 
 use super::cluster::ExperimentCluster;
-use super::goal::{Goal, Success, Verdict};
+use super::goal::{Goal, Success, TrialOutcome};
 use crate::playground::why::subject::EntryName;
 use crate::sim::Step;
 use crate::types::{Span, Time};
@@ -65,40 +65,40 @@ impl Watch {
     }
 
     /// Call it after every step. Returns `None` while the outcome is open.
-    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         match self {
             Watch::Leader(watch) => watch.observe(copy),
             Watch::Lag(watch) => watch.observe(copy),
             Watch::State(watch) => watch.observe(copy),
             Watch::Commit { entry, .. } => judge_commit(entry, copy),
             Watch::Request(watch) => watch.observe(copy),
-            Watch::Safety { .. } => copy.is_broken().then_some(Verdict::Bad),
+            Watch::Safety { .. } => copy.is_broken().then_some(TrialOutcome::Bad),
         }
     }
 
     /// Call it when the copy has come to [`Watch::limit`]. Returns `None` if that has moved.
-    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         match self {
             Watch::Leader(watch) => watch.reach_limit(copy),
             Watch::Lag(watch) => Some(watch.reach_limit(copy)),
             Watch::State(watch) => Some(watch.reach_limit(copy)),
-            Watch::Commit { .. } | Watch::Request(_) => Some(Verdict::Bad),
-            Watch::Safety { .. } => Some(Verdict::Good(Success::Unbroken)),
+            Watch::Commit { .. } | Watch::Request(_) => Some(TrialOutcome::Bad),
+            Watch::Safety { .. } => Some(TrialOutcome::Good(Success::Unbroken)),
         }
     }
 }
 
 /// `None` until the entry or one of a later epoch is committed. In a replay, other requests can overtake that of the
 /// entry, so `awaited` moves on to the next slot whenever another entry is committed in its own.
-fn judge_commit(awaited: &mut EntryName, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+fn judge_commit(awaited: &mut EntryName, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
     loop {
         let node = copy.nodes().find(|id| copy.machine(*id).committed >= awaited.slot)?;
         match copy.entry_in(node, awaited.slot) {
             Some(entry) if entry == *awaited => {
-                return Some(Verdict::Good(Success::Committed { slot: entry.slot, at: copy.now() }));
+                return Some(TrialOutcome::Good(Success::Committed { slot: entry.slot, at: copy.now() }));
             }
             Some(entry) if entry.epoch <= awaited.epoch => awaited.slot += 1,
-            _ => return Some(Verdict::Bad),
+            _ => return Some(TrialOutcome::Bad),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Watches what a client of a copy gets for its request.
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{Demand, RequestId, Success, UnmetGoal, Verdict};
+use crate::playground::why::experiments::goal::{Demand, RequestId, Success, TrialOutcome, UnmetGoal};
 use crate::playground::why::request_log::{LoggedRequest, RequestLog, Stamp};
 use crate::playground::why::subject::RequestName;
 use crate::types::{Span, Time};
@@ -41,13 +41,13 @@ impl RequestWatch {
         }
     }
 
-    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         self.log.observe(copy.clients(), Stamp { at: copy.now(), steps: copy.steps() });
         let RequestId::Numbered { client, seq } = self.request else { return None };
         if copy.clients()[client.index()].answered < seq {
             return None;
         }
-        Some(self.log.find(client, seq).map_or(Verdict::Bad, |request| self.judge(request, copy)))
+        Some(self.log.find(client, seq).map_or(TrialOutcome::Bad, |request| self.judge(request, copy)))
     }
 
     /// Call it only if the copy has ended badly.
@@ -64,8 +64,8 @@ impl RequestWatch {
         }
     }
 
-    fn judge(&self, request: &LoggedRequest, copy: &dyn ExperimentCluster) -> Verdict {
-        let Some((outcome, _)) = request.result() else { return Verdict::Bad };
+    fn judge(&self, request: &LoggedRequest, copy: &dyn ExperimentCluster) -> TrialOutcome {
+        let Some((outcome, _)) = request.result() else { return TrialOutcome::Bad };
         let is_good = match self.demand {
             Demand::Result => true,
             Demand::Service { leader } => !copy.is_stranded_leader(leader),
@@ -74,7 +74,7 @@ impl RequestWatch {
             Demand::Sooner(limit) => request.duration().is_some_and(|duration| duration <= limit),
             Demand::Fresh { write } => return self.judge_read(request, write),
         };
-        if is_good { Verdict::Good(Success::Answered(request.clone())) } else { Verdict::Bad }
+        if is_good { TrialOutcome::Good(Success::Answered(request.clone())) } else { TrialOutcome::Bad }
     }
 
     /// Then the trouble is still there, and has only hit the request before this one.
@@ -83,14 +83,18 @@ impl RequestWatch {
         has_queued && self.log.find(request.client, request.seq - 1).is_some_and(|earlier| earlier.is_late(limit))
     }
 
-    fn judge_read(&self, read: &LoggedRequest, write: RequestId) -> Verdict {
-        let RequestId::Numbered { client, seq } = write else { return Verdict::Bad };
+    fn judge_read(&self, read: &LoggedRequest, write: RequestId) -> TrialOutcome {
+        let RequestId::Numbered { client, seq } = write else { return TrialOutcome::Bad };
         // A get that overlaps the write may return either value, so it would prove nothing.
-        let Some(write) = self.log.find(client, seq).filter(|write| write.precedes(read)) else { return Verdict::Bad };
+        let Some(write) = self.log.find(client, seq).filter(|write| write.precedes(read)) else {
+            return TrialOutcome::Bad;
+        };
         match self.log.missed_write(read) {
-            None => Verdict::Good(Success::Answered(read.clone())),
-            Some(missed) if missed.sent == write.sent => Verdict::Missed { read: read.clone(), write: write.clone() },
-            Some(_) => Verdict::Bad,
+            None => TrialOutcome::Good(Success::Answered(read.clone())),
+            Some(missed) if missed.sent == write.sent => {
+                TrialOutcome::Missed { read: read.clone(), write: write.clone() }
+            }
+            Some(_) => TrialOutcome::Bad,
         }
     }
 }

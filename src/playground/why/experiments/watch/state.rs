@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{CALM, GoodState, Success, Verdict};
+use crate::playground::why::experiments::goal::{CALM, GoodState, Success, TrialOutcome};
 use crate::types::{NodeId, Time};
 
 #[derive(Clone)]
@@ -26,7 +26,7 @@ impl StateWatch {
         self.reached.map_or(self.period.end, |(since, _)| since + CALM)
     }
 
-    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<Verdict> {
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let now = copy.now();
         self.last_test = copy.leader().map(|leader| (leader.node, self.holds_under(leader.node, copy)));
         let leader = self.last_test.and_then(|(leader, holds)| holds.then_some(leader));
@@ -34,7 +34,7 @@ impl StateWatch {
             return None;
         }
         self.reached = leader.map(|leader| (now.max(self.period.start), leader));
-        (now > self.period.end).then_some(Verdict::Bad)
+        (now > self.period.end).then_some(TrialOutcome::Bad)
     }
 
     fn holds_under(&self, leader: NodeId, copy: &dyn ExperimentCluster) -> bool {
@@ -50,10 +50,10 @@ impl StateWatch {
         }
     }
 
-    pub(super) fn reach_limit(&self, copy: &dyn ExperimentCluster) -> Verdict {
+    pub(super) fn reach_limit(&self, copy: &dyn ExperimentCluster) -> TrialOutcome {
         match self.reached.filter(|(_, leader)| copy.reaches_majority(*leader)) {
-            Some((at, leader)) => Verdict::Good(Success::Holds { leader, at }),
-            None => Verdict::Bad,
+            Some((at, leader)) => TrialOutcome::Good(Success::Holds { leader, at }),
+            None => TrialOutcome::Bad,
         }
     }
 }

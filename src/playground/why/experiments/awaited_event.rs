@@ -8,7 +8,7 @@ use crate::types::ClientId;
 
 /// What happened in the run right before a step, and at the same time.
 #[derive(Clone, Copy)]
-pub(super) enum Trigger {
+pub(super) enum AwaitedEvent {
     Answer(ClientId),
     /// `deposed` is the node that still led before.
     Election {
@@ -16,32 +16,36 @@ pub(super) enum Trigger {
     },
 }
 
-/// All that a trigger can change in a cluster.
-pub(super) struct Progress {
+/// All that an [`AwaitedEvent`] can change in a cluster.
+pub(super) struct LeaderAndAnswers {
     leader: Option<Leader>,
+    /// For each client, how many of its requests were answered.
     answered: Vec<u64>,
 }
 
-impl Progress {
-    pub(super) fn of(copy: &dyn ExperimentCluster) -> Progress {
-        Progress { leader: copy.leader(), answered: copy.clients().iter().map(|client| client.answered).collect() }
+impl LeaderAndAnswers {
+    pub(super) fn of(copy: &dyn ExperimentCluster) -> LeaderAndAnswers {
+        LeaderAndAnswers {
+            leader: copy.leader(),
+            answered: copy.clients().iter().map(|client| client.answered).collect(),
+        }
     }
 }
 
-impl Trigger {
-    /// What has happened in a copy since it had made this progress.
-    pub(super) fn since(earlier: &Progress, copy: &dyn ExperimentCluster) -> Option<Trigger> {
+impl AwaitedEvent {
+    /// What has happened in a copy since it was in the `earlier` state.
+    pub(super) fn since(earlier: &LeaderAndAnswers, copy: &dyn ExperimentCluster) -> Option<AwaitedEvent> {
         if copy.leader() > earlier.leader {
-            return Some(Trigger::Election { deposed: earlier.leader });
+            return Some(AwaitedEvent::Election { deposed: earlier.leader });
         }
         let answered = copy.clients().iter().find(|client| client.answered > earlier.answered[client.id.index()])?;
-        Some(Trigger::Answer(answered.id))
+        Some(AwaitedEvent::Answer(answered.id))
     }
 
     pub(super) fn has_happened(self, copy: &dyn ExperimentCluster) -> bool {
         match self {
-            Trigger::Answer(client) => copy.clients()[client.index()].pending.is_none(),
-            Trigger::Election { deposed } => copy.leader() > deposed,
+            AwaitedEvent::Answer(client) => copy.clients()[client.index()].pending.is_none(),
+            AwaitedEvent::Election { deposed } => copy.leader() > deposed,
         }
     }
 }
