@@ -13,7 +13,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { WebSocketServer } from 'ws';
-import { Client, Master, openSocket, parse } from '../tests/addons/room/e2e/master.js';
+import { Client, RoomServer, openSocket, parse } from '../tests/addons/room/e2e/room-server.js';
 import { IS_SMOKE } from './smoke.mjs';
 
 const [PROGRAM = 'target/release-lto/raft-playground', ...counts] = process.argv.slice(2);
@@ -21,7 +21,7 @@ const [PARTICIPANTS = IS_SMOKE ? 2 : 500, WRITES = IS_SMOKE ? 6 : 300] = counts.
 /** Milliseconds between two steps, in which the participants read the rest of the last one. */
 const PAUSE = IS_SMOKE ? 0 : 30;
 const TIME_LIMIT = 30_000;
-/** The master drops a stalled participant after 20 seconds, so a new one comes before that. */
+/** The room server drops a stalled participant after 20 seconds, so a new one comes before that. */
 const STALL = 19_000;
 /** A participant may send 50 messages at once: the answers stay below that, and a flood does not. */
 const [ROUNDS_OF_ANSWERS, FLOOD] = [IS_SMOKE ? 1 : 20, 1000];
@@ -129,8 +129,8 @@ class Hall {
 }
 
 /**
- * One participant that never reads, and one that floods the master just before each command, and comes back if it is
- * dropped.
+ * One participant that never reads, and one that floods the room server just before each command, and comes back if it
+ * is dropped.
  */
 class Trouble {
   dropped = 0;
@@ -168,16 +168,16 @@ class Trouble {
 /**
  * Plays a lecture to its end, or injects writes into the cluster of the class.
  *
- * @param {Master} master
+ * @param {RoomServer} roomServer
  * @param {string | undefined} lecture
  * @param {boolean} hasTrouble
  */
-async function playRoom(master, lecture, hasTrouble) {
-  const overview = await master.presenter();
+async function playRoom(roomServer, lecture, hasTrouble) {
+  const overview = await roomServer.presenter();
   const { code } = await overview.send({ do: 'start', definition: lecture });
   overview.socket.terminate();
-  const [presenter, hall] = [await master.presenter(code), await new Hall().fill(master.port, code)];
-  const trouble = new Trouble(master.port, code);
+  const [presenter, hall] = [await roomServer.presenter(code), await new Hall().fill(roomServer.port, code)];
+  const trouble = new Trouble(roomServer.port, code);
   const before = async () => void (hasTrouble && (await trouble.flood()));
   const { latest } = presenter;
   const steps = [];
@@ -203,7 +203,7 @@ async function playRoom(master, lecture, hasTrouble) {
     bytesOfAnswers += hall.bytes;
     if (IS_SMOKE) break;
   }
-  const entries = lecture ? 0 : await longestLog(master, code);
+  const entries = lecture ? 0 : await longestLog(roomServer, code);
   await presenter.send({ do: 'stop' });
   for (const group of [hall, trouble]) group.leave();
   presenter.socket.terminate();
@@ -211,11 +211,11 @@ async function playRoom(master, lecture, hasTrouble) {
 }
 
 /**
- * @param {Master} master
+ * @param {RoomServer} roomServer
  * @param {string} code
  */
-async function longestLog(master, code) {
-  const { latest, socket } = await master.presenter();
+async function longestLog(roomServer, code) {
+  const { latest, socket } = await roomServer.presenter();
   socket.terminate();
   const { nodes } = latest.overview.rooms.find((/** @type {any} */ room) => room.code === code);
   return Math.max(...nodes.map((/** @type {any} */ node) => node.last));
@@ -272,12 +272,13 @@ function report(name, times) {
 }
 
 /**
- * @param {Master} master
+ * @param {RoomServer} roomServer
  * @param {boolean} hasTrouble
  */
-async function playAll(master, hasTrouble) {
+async function playAll(roomServer, hasTrouble) {
   const rooms = [];
-  for (const name of ['ten_minutes', 'in_practice', undefined]) rooms.push(await playRoom(master, name, hasTrouble));
+  for (const name of ['ten_minutes', 'in_practice', undefined])
+    rooms.push(await playRoom(roomServer, name, hasTrouble));
   const [first, second, open] = rooms;
   const timesOf = (/** @type {{ time: number }[]} */ steps) => steps.map(({ time }) => time);
   const steps = rooms.flatMap((room) => room.steps);
@@ -289,27 +290,27 @@ async function playAll(master, hasTrouble) {
 }
 
 async function main() {
-  const master = new Master([], PROGRAM);
+  const roomServer = new RoomServer([], PROGRAM);
   try {
-    await master.start();
+    await roomServer.start();
     console.log(
-      `${`${PARTICIPANTS} participants; milliseconds`.padEnd(58)} count      p50      p99      max\nthe master`,
+      `${`${PARTICIPANTS} participants; milliseconds`.padEnd(58)} count      p50      p99      max\nthe room server`,
     );
-    const { steps, first, second } = await playAll(master, false);
-    console.log('the master, with a stalled and a flooding participant');
-    const { dropped } = await playAll(master, true);
-    const memory = peakMemory(master.process?.pid);
-    await master.kill();
+    const { steps, first, second } = await playAll(roomServer, false);
+    console.log('the room server, with a stalled and a flooding participant');
+    const { dropped } = await playAll(roomServer, true);
+    const memory = peakMemory(roomServer.process?.pid);
+    await roomServer.kill();
     console.log('a bare ws server, with the same messages');
     const peer = await playPeer(steps);
     report('  a step reaches the last participant', peer.times);
     report('  all answer at once, until the last acknowledgement', peer.answers);
-    console.log(`\nThe master dropped the flooding participant ${dropped} times.`);
-    console.log(`Peak resident memory: master ${memory}, bare server ${peer.memory}.`);
+    console.log(`\nThe room server dropped the flooding participant ${dropped} times.`);
+    console.log(`Peak resident memory: room server ${memory}, bare server ${peer.memory}.`);
     const [one, two] = [first, second].map(({ bytes }) => `${(bytes / 1000).toFixed(0)} KB`);
     console.log(`A phone receives ${one} for ten_minutes and ${two} for in_practice, without its page and the polls.`);
   } finally {
-    await master.remove();
+    await roomServer.remove();
   }
 }
 

@@ -7,7 +7,7 @@ use std::collections::btree_map::Entry;
 
 use ts_rs::{Config, TS, TypeVisitor};
 
-use crate::addons::tester::referee::show::{TestOutline, TestScene};
+use crate::addons::tester::checker::show::{TestOutline, TestScene};
 use crate::bug_search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 use crate::check::WriteCount;
 use crate::exercise::{AnyKind, Exercise};

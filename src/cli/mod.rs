@@ -34,7 +34,7 @@ use std::process::ExitCode;
 use std::str::FromStr;
 
 #[cfg(feature = "room")]
-use crate::addons::room::{apply, master, steer};
+use crate::addons::room::{apply, server, steer};
 #[cfg(feature = "cluster")]
 use crate::addons::server::{cluster, node};
 use crate::addons::{history, tester};
@@ -112,7 +112,7 @@ enum Command {
     Exercise(exercise::ExerciseCommand),
     /// Start the room server, whose live rooms students join from their phones
     #[cfg(feature = "room")]
-    Master(master::Master),
+    Master(server::Master),
     /// Upload scenarios and lectures to a running room server
     #[cfg(feature = "room")]
     Apply(apply::Apply),

@@ -29,7 +29,7 @@ pub(crate) enum FileKind {
     MoodleQuiz,
     QtiQuiz,
     PollResults,
-    MasterState,
+    RoomServerState,
     NodeState,
     OtherJson,
 }
@@ -78,7 +78,7 @@ impl FileKind {
         if text.trim_start().starts_with('{') && has(&["raft-playground-test"]) {
             FileKind::TestRun
         } else if has(&["sha256", "state"]) {
-            FileKind::MasterState
+            FileKind::RoomServerState
         } else if has(&["cause", "changed"]) {
             FileKind::Trace
         } else if has(&["nodes", "term", "allow"]) {
@@ -122,7 +122,7 @@ impl FileKind {
             FileKind::MoodleQuiz => "a Moodle XML quiz",
             FileKind::QtiQuiz => "a QTI quiz",
             FileKind::PollResults => "a table of poll results",
-            FileKind::MasterState => "a room server's state file",
+            FileKind::RoomServerState => "a room server's state file",
             FileKind::NodeState => "a real node's data file",
             FileKind::OtherJson => "JSON",
         }
@@ -147,7 +147,7 @@ impl FileKind {
             FileKind::MoodleQuiz => "import it into Moodle's question bank".to_string(),
             FileKind::QtiQuiz => "import the zip file into Canvas or a similar system".to_string(),
             FileKind::PollResults => "open it in a spreadsheet".to_string(),
-            FileKind::MasterState => format!("pass the whole state directory to `{program} master --state`"),
+            FileKind::RoomServerState => format!("pass the whole state directory to `{program} master --state`"),
             FileKind::NodeState => format!("pass its directory to `{program} node --data`"),
             FileKind::OtherJson => format!("expected TOML, like the file that `{program} new` creates"),
         }

@@ -11,7 +11,7 @@
 //! A user's file enters through [`input`], which knows the usual encodings and has a limit for each kind of file. Text
 //! and result files leave through [`output`], which never writes over an input, and replaces a file completely or not
 //! at all. A test in `tests/native/cli/printing.rs` lists the few files that write in another way: those that keep the
-//! state of a master or a node, build the page or write a new crate, and `steer`, which takes over the terminal.
+//! state of a room server or a node, build the page or write a new crate, and `steer`, which takes over the terminal.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -22,7 +22,7 @@
 //! | `limits.rs`, `memory.rs` | stops a run that takes too long; how much memory this process has and may get |
 //! | `stop.rs`, `amounts.rs` | ends a search at Ctrl-C or at its memory limit; reads flags such as `--max-memory` |
 //! | `private_files.rs` | durable files that only their owner can read, and locks |
-//! | `net.rs` | listening, accepting, signals and secrets, for the master and for nodes |
+//! | `net.rs` | listening, accepting, signals and secrets, for the room server and for nodes |
 //! | `site/` | finds or builds the page, and hands out its files |
 //! | `source.rs` | the source of this program, for the page and for new crates |
 

@@ -1,4 +1,5 @@
-//! What the master and real nodes share as servers: listening, a bounded number of connections, signals and secrets.
+//! What the room server and real nodes share as servers: listening, a bounded number of connections, signals and
+//! secrets.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;

@@ -1,8 +1,9 @@
 //! Files that are private, durable and locked, on each system.
 //!
-//! The folders of a master and of a node hold secrets, must survive a power cut, and must never serve two processes at
-//! once. A file is therefore written beside its place, synced and renamed, and then its folder is synced, since the new
-//! name is a write of its own. Locks are those of the system, which end with their process and so are never stale.
+//! The folders of a room server and of a node hold secrets, must survive a power cut, and must never serve two
+//! processes at once. A file is therefore written beside its place, synced and renamed, and then its folder is synced,
+//! since the new name is a write of its own. Locks are those of the system, which end with their process and so are
+//! never stale.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Write};
@@ -78,7 +79,7 @@ pub(crate) fn remove(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Removes what a killed master was writing.
+/// Removes what a killed room server was writing.
 pub(crate) fn remove_partial(folder: &Path) {
     list(folder)
         .unwrap_or_default()

@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::{JsView, add_node_details, old_fields, plain, refuse, set};
-use crate::addons::tester::referee::{Record, show};
+use crate::addons::tester::checker::{Record, show};
 use crate::playground::view::{NodeCard, NodeDetails};
 use crate::protocol::view::{CommitWords, Quorum};
 

@@ -10,7 +10,7 @@ import { test } from 'node:test';
 import { findMissing, listNpmPackage } from '../../tools/compat/public-names.mjs';
 import { listAnswers } from '../../tools/compat/routes.mjs';
 import { releasedFiles } from '../../www/test/released-files.js';
-import { PROGRAM } from '../addons/room/e2e/master.js';
+import { PROGRAM } from '../addons/room/e2e/room-server.js';
 
 for (const { release, text } of releasedFiles('routes.json', '.')) {
   for (const [server, recorded] of Object.entries(JSON.parse(text))) {

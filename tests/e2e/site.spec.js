@@ -145,7 +145,10 @@ test('the zip works on a local server, and says so when it is opened from a fold
   await expect(page.locator('.failure')).toContainText('This page needs a web server');
 });
 
-test('the page of a room says that it needs a master, and is not stored for later', async ({ page, pageErrors }) => {
+test('the page of a room says that it needs a room server, and is not stored for later', async ({
+  page,
+  pageErrors,
+}) => {
   pageErrors.allow(/WebSocket|api\/ping/);
   await page.goto(`${url}room/`);
   await page.getByLabel('Enter the code').fill(' kq 7m');

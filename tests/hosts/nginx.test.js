@@ -1,5 +1,5 @@
-// A master behind nginx with TLS and under a path, with the configuration of docs/classroom/administration.md, and the
-// hosted site with that of docs/hosting.md.
+// A room server behind nginx with TLS and under a path, with the configuration of docs/classroom/administration.md, and
+// the hosted site with that of docs/hosting.md.
 //
 //   ./build.sh test hosts
 import { chromium } from '@playwright/test';
@@ -13,7 +13,7 @@ import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { browsers, openPage } from '../../tools/shared/browsers.js';
 import { makeSite } from '../../tools/site/site.mjs';
-import { Master, PROGRAM } from '../addons/room/e2e/master.js';
+import { RoomServer, PROGRAM } from '../addons/room/e2e/room-server.js';
 import { LIMIT, writeProject } from './host.js';
 
 const [, RECIPE] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/classroom/administration.md', 'utf8')) ?? [];
@@ -53,19 +53,22 @@ for (const [name, recipe] of [
   test(`nginx ${name}`, { timeout: LIMIT }, async (context) => {
     const port = await freePort();
     const url = `https://127.0.0.1:${port}/raft/`;
-    const master = new Master(['--url', url]);
-    context.after(() => master.remove());
-    await master.start();
-    const server = recipe.replace('8090', `${master.port}`).replace('listen 443', `listen 127.0.0.1:${port}`);
-    const nginx = await startNginx(master.folder, server.replaceAll(/\/etc\/ssl\/(private\/)?/g, ''));
+    const roomServer = new RoomServer(['--url', url]);
+    context.after(() => roomServer.remove());
+    await roomServer.start();
+    const server = recipe.replace('8090', `${roomServer.port}`).replace('listen 443', `listen 127.0.0.1:${port}`);
+    const nginx = await startNginx(roomServer.folder, server.replaceAll(/\/etc\/ssl\/(private\/)?/g, ''));
     context.after(() => nginx.kill('SIGKILL'));
 
-    writeFileSync(join(master.folder, 'mine.toml'), `title = 'Through the proxy'\nscript = 'say "It has arrived."'`);
-    const env = { ...master.env, SSL_CERT_FILE: 'example.org.pem', RAFT_PLAYGROUND_KEY: master.key };
-    const applied = execFileSync(PROGRAM, ['apply', 'mine.toml', '--master', url], { cwd: master.folder, env });
+    writeFileSync(
+      join(roomServer.folder, 'mine.toml'),
+      `title = 'Through the proxy'\nscript = 'say "It has arrived."'`,
+    );
+    const env = { ...roomServer.env, SSL_CERT_FILE: 'example.org.pem', RAFT_PLAYGROUND_KEY: roomServer.key };
+    const applied = execFileSync(PROGRAM, ['apply', 'mine.toml', '--master', url], { cwd: roomServer.folder, env });
     assert.equal(String(applied), '1 created, 0 updated, 0 unchanged\n');
 
-    const presenter = await master.presenter();
+    const presenter = await roomServer.presenter();
     const { code } = await presenter.send({ do: 'start', definition: 'mine' });
     const browser = await chromium.launch(browsers.chromium.launchOptions);
     context.after(() => browser.close());

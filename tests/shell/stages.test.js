@@ -203,11 +203,11 @@ test('native-rest runs exactly what native-main leaves out, in each test target 
 test("native-main does not even compile the library's unit tests or the add-ons' targets", async (t) => {
   const { stdout } = await runNative(t, 'native-main', 'echo "$@"');
   assert.match(stdout, /^test --locked( --test \w+)+ -- .*\n$/);
-  assert.doesNotMatch(stdout, /--test (cluster|referee|room)/);
+  assert.doesNotMatch(stdout, /--test (cluster|room|tester)/);
 });
 
 test('native-rest fails if any of its groups of tests fails', async (t) => {
-  for (const failing of ['referee', 'native', '--lib', '--doc']) {
+  for (const failing of ['tester', 'native', '--lib', '--doc']) {
     const cargo = `[[ $* != *${failing}* ]] || { echo broken; exit 101; }`;
     const { status, stdout } = await runNative(t, 'native-rest', cargo);
     assert.deepEqual([status, stdout], [101, 'broken\n'], failing);

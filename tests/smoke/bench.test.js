@@ -10,7 +10,7 @@ import { createInterface } from 'node:readline';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { PROGRAM } from '../addons/room/e2e/master.js';
+import { PROGRAM } from '../addons/room/e2e/room-server.js';
 
 const TIME_LIMIT = 600_000;
 /** These are parts of the benchmarks. */

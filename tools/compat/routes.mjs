@@ -135,7 +135,7 @@ export async function listAnswers(program, name, requests, site = 'dist') {
   const { command, address } = SERVERS[name];
   const cwd = mkdtempSync(join(tmpdir(), 'routes-'));
   writeFileSync(join(cwd, 'story.toml'), `script = '''\nsay "One."\ntimeout n1\n'''\n`);
-  // A master announces itself in the user's data folder, and a node would demand the user's secret.
+  // A room server announces itself in the user's data folder, and a node would demand the user's secret.
   const env = { ...process.env, XDG_DATA_HOME: cwd, RAFT_PLAYGROUND_KEY: undefined, RAFT_PLAYGROUND_SECRET: undefined };
   const options = { cwd, env, timeout: TIME_LIMIT };
   const words = command.split(' ').map((word) => (word === 'SITE' ? resolve(site) : word));

@@ -196,7 +196,7 @@ stage_native-rest() {
   check_native_filters
   # The tests with real processes mostly wait for timeouts, so the others run beside them. Those get a lower priority, or
   # their simulations would delay the heartbeats.
-  cargo test --locked --test cluster --test referee --test room >"$TEST_RUN/waiting.log" 2>&1 &
+  cargo test --locked --test cluster --test room --test tester >"$TEST_RUN/waiting.log" 2>&1 &
   # A failure in the foreground ends them, so that its message is the last thing in the log.
   trap 'end_tree $(jobs -rp) 2>/dev/null' EXIT
   nice -n 5 cargo test --locked --lib

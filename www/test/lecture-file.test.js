@@ -166,8 +166,8 @@ test('a shipped or a stored lecture gets no warning', async () => {
 
 const rightLetters = ({ choices }) => choices.flatMap((choice) => (choice.is_right ? choice.id : [])).join('');
 
-// src/addons/room/definitions_tests.rs gives the same files to the master.
-test('the page reads a lecture as the master does', async () => {
+// src/addons/room/definitions_tests.rs gives the same files to the room server.
+test('the page reads a lecture as the room server does', async () => {
   const { story, cases } = JSON.parse(read('../tests/lecture-files.json'));
   for (const { text, error, ...expected } of cases) {
     const loading = load(text.replaceAll('STORY', story));

@@ -1,7 +1,7 @@
-//! `raft-playground apply`: gives a master scenarios and lectures, all or none of them.
+//! `raft-playground apply`: gives a room server scenarios and lectures, all or none of them.
 //!
-//! The files are checked here first, so that a mistake in one shows even if no master is running. The master checks
-//! them again, and also looks up the scenarios that a lecture names.
+//! The files are checked here first, so that a mistake in one shows even if no room server is running. The room server
+//! checks them again, and also looks up the scenarios that a lecture names.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -9,9 +9,9 @@ use std::process::ExitCode;
 use clap::Args;
 use serde_json::json;
 
-use crate::addons::room::client::MasterArgs;
+use crate::addons::room::client::ServerArgs;
 use crate::addons::room::definitions::Definitions;
-use crate::addons::room::master;
+use crate::addons::room::server;
 use crate::addons::room::wire::{Applied, Command};
 use crate::host::input;
 use crate::sim::Refused;
@@ -19,7 +19,7 @@ use crate::sim::Refused;
 const EXAMPLES: &str = "\
 Examples:
   raft-playground apply week_1.toml my_story.toml
-  raft-playground apply *.toml --master https://example.org/raft/ --key-file presenter.key
+  raft-playground apply *.toml --server https://example.org/raft/ --key-file presenter.key
 
 Each scenario or lecture is named after its file, without `.toml`. Applying a changed file creates
 a new revision, but running rooms keep the revision that they started with. If any file is invalid,
@@ -32,7 +32,7 @@ pub(crate) struct Apply {
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    master: MasterArgs,
+    server: ServerArgs,
     /// Print the counts and warnings as JSON
     #[arg(long)]
     json: bool,
@@ -46,14 +46,14 @@ impl Apply {
                     .to_string(),
             ));
         }
-        let (files, warnings) = master::read_definitions(self.files.iter())?;
+        let (files, warnings) = server::read_definitions(self.files.iter())?;
         Definitions::check(&files).map_err(Refused)?;
-        let mut applied: Applied = self.master.connect()?.request(Command::Apply { files })?;
+        let mut applied: Applied = self.server.connect()?.request(Command::Apply { files })?;
         applied.warnings.splice(..0, warnings);
         if self.json {
             println!("{}", json!(applied));
         } else {
-            master::print_applied(&applied);
+            server::print_applied(&applied);
         }
         Ok(ExitCode::SUCCESS)
     }

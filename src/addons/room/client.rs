@@ -1,8 +1,8 @@
-//! How `apply` and `steer` find a master and talk to it. `wire/` has the messages.
+//! How `apply` and `steer` find a room server and talk to it. `wire/` has the messages.
 //!
-//! A master of this user on this computer needs no options: it has announced its address and its folder, where the key
-//! is. Any other is named with `--master`, and gets only a key that the user names, too. So a mistyped address never
-//! receives the key of a local master.
+//! A room server of this user on this computer needs no options: it has announced its address and its folder, where the
+//! key is. Any other is named with `--master`, and gets only a key that the user names, too. So a mistyped address
+//! never receives the key of a local room server.
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -18,7 +18,7 @@ use tungstenite::http::Uri;
 use tungstenite::stream::MaybeTlsStream;
 use tungstenite::{ClientRequestBuilder, Error, HandshakeError, Message, WebSocket};
 
-use crate::addons::room::master::store::{Address, KEY_FILE};
+use crate::addons::room::server::store::{Address, KEY_FILE};
 use crate::addons::room::wire::{Bye, ByeReason, Command, PROTOCOL, Received, Request};
 use crate::host::output::quoted_path;
 use crate::host::{input, program};
@@ -30,14 +30,15 @@ const KEY_INPUT: input::Kind = input::Kind { expected: "the room server's presen
 const KEY_VARIABLE: &str = "RAFT_PLAYGROUND_KEY";
 /// For each stage of connecting, and for sending.
 const NETWORK_TIME: Duration = Duration::from_secs(10);
-/// Longer than a master waits for a room, so that its own error arrives first. An `apply` also plays all its scripts.
+/// Longer than a room server waits for a room, so that its own error arrives first. An `apply` also plays all its
+/// scripts.
 const REPLY_TIME: Duration = Duration::from_secs(120);
 /// Of a message after zlib, which could otherwise fill the memory from a few bytes.
 const MAX_MESSAGE_BYTES: u64 = 64 << 20;
 
 // No doc comment: clap would use it as the description of each command that has these arguments.
 #[derive(Args, Clone)]
-pub(super) struct MasterArgs {
+pub(super) struct ServerArgs {
     /// URL of a room server on another computer
     #[arg(long, value_name = "URL")]
     master: Option<String>,
@@ -54,17 +55,17 @@ pub(super) struct Connection {
     socket: WebSocket<MaybeTlsStream<TcpStream>>,
     /// The same socket, to set its time limits.
     stream: TcpStream,
-    /// Of the master, for people.
+    /// Of the room server, for people.
     pub(super) url: String,
     last_id: u64,
     /// Messages that `receive` has yet to return.
     waiting: VecDeque<Received>,
 }
 
-/// Why talking to a master failed. Its `Display` form only states the problem, which suits `steer` while it reconnects
-/// by itself. A command that gives up converts it to [`Refused`], which adds the advice to try again.
+/// Why talking to a room server failed. Its `Display` form only states the problem, which suits `steer` while it
+/// reconnects by itself. A command that gives up converts it to [`Refused`], which adds the advice to try again.
 pub(super) enum ConnectionError {
-    /// The socket to the master at `url` broke.
+    /// The socket to the room server at `url` broke.
     Lost { url: String },
     /// Any other problem, as a complete message.
     Other(Refused),
@@ -94,8 +95,8 @@ impl From<ConnectionError> for Refused {
     }
 }
 
-impl MasterArgs {
-    /// Looks for the master anew, since it may have another port after a restart.
+impl ServerArgs {
+    /// Looks for the room server anew, since it may have another port after a restart.
     pub(super) fn connect(&self) -> Result<Connection, ConnectionError> {
         let (url, folder) = self.find()?;
         let variable = std::env::var(KEY_VARIABLE).ok().filter(|key| !key.is_empty());
@@ -121,11 +122,12 @@ impl MasterArgs {
             Some(Received::Bye(Bye { reason: ByeReason::WrongKey, .. })) => Err(wrong_key().into()),
             Some(Received::Bye(Bye { reason: ByeReason::Version, .. })) => Err(other_version(&url).into()),
             Some(Received::Bye(bye)) => Err(connection.bye(bye).into()),
-            _ => Err(no_master(&url, "it sent no greeting").into()),
+            _ => Err(not_a_room_server(&url, "it sent no greeting").into()),
         }
     }
 
-    /// The address, and the folder if the master is one of this user. Only such a master gets a key from its folder.
+    /// The address, and the folder if the room server is one of this user. Only such a room server gets a key from its
+    /// folder.
     fn find(&self) -> Result<(String, Option<PathBuf>), Refused> {
         let mut running = match &self.state {
             Some(folder) => Vec::from_iter(Address::in_folder(folder)),
@@ -187,7 +189,7 @@ fn site_url(typed: &str) -> Result<String, Refused> {
     })
 }
 
-fn no_master(url: &str, why: &str) -> Refused {
+fn not_a_room_server(url: &str, why: &str) -> Refused {
     Refused(format!("{url} is not a room server ({why}): use the URL that `{} master` prints", program()))
 }
 
@@ -207,7 +209,7 @@ impl Connection {
         };
         let uri: Uri = format!("ws{}api/socket", &url["http".len()..])
             .parse()
-            .map_err(|_| no_master(url, "the URL is too long"))?;
+            .map_err(|_| not_a_room_server(url, "the URL is too long"))?;
         let host = uri.host().unwrap_or_default().trim_matches(['[', ']']);
         let port = uri.port_u16().unwrap_or(if url.starts_with("https") { 443 } else { 80 });
         let mut stream = Err(ErrorKind::NotFound.into());
@@ -237,10 +239,10 @@ impl Connection {
                         Refused(format!("{url} rejected the connection: {}", excerpt(body.trim())))
                     }
                     status if status.is_server_error() => unreachable(io::Error::other(status.to_string())),
-                    status => no_master(url, &format!("it responded with `{status}`")),
+                    status => not_a_room_server(url, &format!("it responded with `{status}`")),
                 }
             }
-            HandshakeError::Failure(_) => no_master(url, "the WebSocket handshake failed"),
+            HandshakeError::Failure(_) => not_a_room_server(url, "the WebSocket handshake failed"),
         })?;
         Ok(Connection { socket, stream, url: url.to_string(), last_id: 0, waiting: VecDeque::new() })
     }
@@ -286,7 +288,7 @@ impl Connection {
         loop {
             // A time of 0 would mean no limit.
             let time = end.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
-            // On macOS this fails once the master has closed, although its last messages can still be read.
+            // On macOS this fails once the room server has closed, although its last messages can still be read.
             let _ = self.stream.set_read_timeout(Some(time));
             let message = match self.socket.read() {
                 Ok(Message::Text(text)) => serde_json::from_str(&text),
@@ -306,7 +308,7 @@ impl Connection {
                 Err(why) if why.is_data() => {
                     Refused(format!("the room server at {} sent a message from a different version ({why})", self.url))
                 }
-                Err(_) => no_master(&self.url, "it does not send JSON"),
+                Err(_) => not_a_room_server(&self.url, "it does not send JSON"),
             };
             return Err(problem.into());
         }

@@ -1,4 +1,4 @@
-//! The scenarios and lectures that were applied to a master, each with all its revisions.
+//! The scenarios and lectures that were applied to a room server, each with all its revisions.
 //!
 //! The ID of a revision is the SHA-256 of its canonical form. For a scenario that is the file as this version prints
 //! it, and for a lecture a file that contains all its scenarios in this form. So a revision never depends on another
@@ -102,7 +102,7 @@ enum Content {
 }
 
 impl Definitions {
-    /// Finds the errors that do not depend on what a master has.
+    /// Finds the errors that do not depend on what a room server has.
     pub(crate) fn check(files: &[File]) -> Result<(), String> {
         Definitions::default().parse_all(files, &mut Vec::new()).map(drop)
     }
@@ -418,7 +418,7 @@ impl Definitions {
         Ok((Source { name, revision, id: found.id.clone() }, found))
     }
 
-    /// The definitions for the overview. All are pending, since only the master knows their rooms.
+    /// The definitions for the overview. All are pending, since only the room server knows their rooms.
     pub(crate) fn list(&self) -> Vec<wire::Definition> {
         let summary = |(each, revision): (&Arc<Revision>, u64)| wire::Revision {
             revision,
@@ -438,7 +438,7 @@ impl Definitions {
 
     /// The shipped definitions for the overview.
     pub(crate) fn shipped() -> Vec<Shipped> {
-        // To check all scripts would delay the start of the master.
+        // To check all scripts would delay the start of the room server.
         let summary = |(name, text): (&str, &str)| {
             let table = DeTable::parse(text).ok()?.into_inner();
             let kind = if table.contains_key("part") { Kind::Lecture } else { Kind::Scenario };

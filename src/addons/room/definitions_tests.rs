@@ -423,7 +423,7 @@ fn every_change_of_meaning_changes_the_id() {
 
 /// `www/test/lecture-file.test.js` gives the same files to the page.
 #[test]
-fn the_master_reads_a_lecture_as_the_page_does() {
+fn the_room_server_reads_a_lecture_as_the_page_does() {
     let table = table("tests/lecture-files.json");
     for case in table["cases"].as_array().unwrap() {
         let result = read(&case["text"].as_str().unwrap().replace("STORY", table["story"].as_str().unwrap()));

@@ -3,8 +3,8 @@
 //! A participant is known only by a *token*, which the phone makes up and keeps. So nobody needs an account, and a
 //! phone that reloads finds its answer, its write and its team again.
 //!
-//! Each change raises a version, by which the master sees whether there is anything to save. Who is connected is not a
-//! part of that state, since no connection outlives the master.
+//! Each change raises a version, by which the room server sees whether there is anything to save. Who is connected is
+//! not a part of that state, since no connection outlives the room server.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,8 +24,8 @@ use super::writes::Writes;
 use crate::scenario::Scenario;
 use crate::scenario::input_warnings;
 
-/// The most participants that a room knows: as many as the master has connections for. Each has at most one answer and
-/// one write that waits, so this also bounds the file that each command saves.
+/// The most participants that a room knows: as many as the room server has connections for. Each has at most one answer
+/// and one write that waits, so this also bounds the file that each command saves.
 pub(super) const MAX_PARTICIPANTS: usize = 2_000;
 
 #[derive(Clone, Copy)]

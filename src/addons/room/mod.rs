@@ -3,8 +3,8 @@
 //!
 //! # One simulation
 //!
-//! Only the master simulates. It sends each scene as views, and the pages make pictures and sentences of them with the
-//! code of the stage. So a phone loads no wasm, and no phone can drift away from the others.
+//! Only the room server simulates. It sends each scene as views, and the pages make pictures and sentences of them with
+//! the code of the stage. So a phone loads no wasm, and no phone can drift away from the others.
 //!
 //! A room plays a *program*: the parts of a lecture, each of which is a scenario or a slide. It is at the title page,
 //! in a part, at the end, or at the *cluster of the class*, which has no script and takes the writes of participants.
@@ -19,7 +19,7 @@
 //! # Logic without I/O
 //!
 //! [`Room`] is a state machine without clock, threads or I/O. It takes a command and changes its state; if it wants to
-//! play on by itself, it says after how long. The messages for its clients are functions of that state. `master/` adds
+//! play on by itself, it says after how long. The messages for its clients are functions of that state. `server/` adds
 //! the sockets, the threads, the time and the disk, so the tests of the logic need none of them.
 //!
 //! The stored state, [`SavedRoom`], is not a list of commands. It has ordinary saved runs with the boundaries of their
@@ -45,8 +45,8 @@
 //! | `teams.rs`, `teams/`, `decisions.rs` | seats and rounds; which decisions a round asks; what a node knows and has to decide |
 //! | `requests.rs`, `other_runs.rs`, `left_runs.rs` | the simulated clients and their messages, for `steer`; those of the runs that are not on screen |
 //! | `pushes.rs`, `wire/` | makes the messages; declares them, for both ends |
-//! | `master/` | the command `master`, which serves rooms |
-//! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a master, and their connection |
+//! | `server/` | the command `master`, which serves rooms |
+//! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a room server, and their connection |
 
 mod decisions;
 mod definitions;
@@ -69,7 +69,7 @@ mod writes;
 // The commands.
 pub(crate) mod apply;
 mod client;
-pub(crate) mod master;
+pub(crate) mod server;
 pub(crate) mod steer;
 
 pub(crate) use definitions::lecture_warnings;

@@ -1,6 +1,6 @@
 //! What a room tells its clients, as the messages of `wire/`.
 //!
-//! Each message is computed anew from the state, and the master sends those that differ from the last ones. What a
+//! Each message is computed anew from the state, and the room server sends those that differ from the last ones. What a
 //! client must not know yet is left out here, and not hidden by its page: the solution of an open poll, the presenter's
 //! notes, and the sentence of a scene in which a team still has to decide.
 

@@ -31,8 +31,8 @@ use std::process::ExitCode;
 
 use clap::Args;
 
-use crate::addons::tester::referee::Record;
-use crate::addons::tester::referee::show::TestRun;
+use crate::addons::tester::checker::Record;
+use crate::addons::tester::checker::show::TestRun;
 use crate::host::file_kind::FileKind;
 use crate::host::output;
 use crate::host::scenario_file::read_scenario;

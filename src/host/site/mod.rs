@@ -1,4 +1,4 @@
-//! The site that `serve`, the master and `cluster` hand to browsers.
+//! The site that `serve`, the room server and `cluster` hand to browsers.
 //!
 //! Each of them holds all files of `dist/` in memory, so no path in a request can lead outside the site, and a later
 //! build cannot change files under a running server.

@@ -1,4 +1,4 @@
-//! `raft-playground apply`, and how it finds its master.
+//! `raft-playground apply`, and how it finds its room server.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
@@ -7,31 +7,31 @@ use std::thread::{self, JoinHandle};
 use serde_json::{Value, json};
 use tungstenite::handshake::server::{Request, Response};
 
-use crate::common::{Master, PROGRAM};
+use crate::common::{PROGRAM, RoomServer};
 
 const STORY: &str = "title = \"Für drei\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ntimeout n1\n'''\n";
 const TALK: &str = "title = \"Talk\"\n[[part]]\nscenario = \"mine\"\n";
 
-fn with_files(master: Master) -> Master {
-    master.write("mine.toml", STORY);
-    master.write("talk.toml", TALK);
-    master
+fn with_files(server: RoomServer) -> RoomServer {
+    server.write("mine.toml", STORY);
+    server.write("talk.toml", TALK);
+    server
 }
 
-fn apply(master: &Master, arguments: &[&str]) -> String {
-    let (status, printed, said) = master.run(&[&["apply"], arguments].concat());
+fn apply(server: &RoomServer, arguments: &[&str]) -> String {
+    let (status, printed, said) = server.run(&[&["apply"], arguments].concat());
     assert_eq!((status, said.as_str()), (0, ""));
     printed.trim_end().to_string()
 }
 
 #[track_caller]
-fn assert_refused(master: &Master, arguments: &[&str], expected: &str) {
-    let (status, printed, said) = master.run(&[&["apply"], arguments].concat());
+fn assert_refused(server: &RoomServer, arguments: &[&str], expected: &str) {
+    let (status, printed, said) = server.run(&[&["apply"], arguments].concat());
     assert!(status == 2 && printed.is_empty() && said.contains(expected), "{status} {printed} {said}");
 }
 
-fn definitions(master: &Master) -> Value {
-    master.overview().wait_for("overview", |_| true)["definitions"].clone()
+fn definitions(server: &RoomServer) -> Value {
+    server.overview().wait_for("overview", |_| true)["definitions"].clone()
 }
 
 /// A server for one connection. Returns its address.
@@ -43,31 +43,31 @@ fn serve_once<T: Send + 'static>(answer: impl FnOnce(TcpStream) -> T + Send + 's
 
 #[test]
 fn apply_warns_about_a_guessed_encoding() {
-    let master = Master::start(&[]);
-    std::fs::write(master.path("old.toml"), b"seed = 2\ntitle = \"\xc2\xfb\xe1\xee\xf0\"").unwrap();
-    let (status, _, said) = master.run(&["apply", "old.toml"]);
+    let server = RoomServer::start(&[]);
+    std::fs::write(server.path("old.toml"), b"seed = 2\ntitle = \"\xc2\xfb\xe1\xee\xf0\"").unwrap();
+    let (status, _, said) = server.run(&["apply", "old.toml"]);
     assert!(status == 0 && said.contains("warning: old.toml:2: this line is not UTF-8"), "{said}");
 }
 
 #[test]
 fn apply_counts_revisions_and_a_running_room_keeps_its_own() {
-    let master = with_files(Master::start(&[]));
-    let mut overview = master.overview();
-    assert_eq!(apply(&master, &["talk.toml", "mine.toml"]), "2 created, 0 updated, 0 unchanged");
+    let server = with_files(RoomServer::start(&[]));
+    let mut overview = server.overview();
+    assert_eq!(apply(&server, &["talk.toml", "mine.toml"]), "2 created, 0 updated, 0 unchanged");
     overview.wait_for("overview", |overview| overview["definitions"][1]["name"] == "talk");
-    let code = master.start_room(Some("mine"));
+    let code = server.start_room(Some("mine"));
 
     let typed = format!("\u{feff}# As Windows saves it\n{STORY}").replace('\n', "\r\n");
-    std::fs::write(master.path("Mine.txt"), typed.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>())
+    std::fs::write(server.path("Mine.txt"), typed.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>())
         .unwrap();
-    assert_eq!(apply(&master, &["Mine.txt", "talk.toml"]), "0 created, 0 updated, 2 unchanged");
+    assert_eq!(apply(&server, &["Mine.txt", "talk.toml"]), "0 created, 0 updated, 2 unchanged");
 
-    master.write("mine.toml", &STORY.replace("One.", "Changed."));
-    let printed: Value = serde_json::from_str(&apply(&master, &["mine.toml", "talk.toml", "--json"])).unwrap();
+    server.write("mine.toml", &STORY.replace("One.", "Changed."));
+    let printed: Value = serde_json::from_str(&apply(&server, &["mine.toml", "talk.toml", "--json"])).unwrap();
     assert_eq!(printed, json!({ "created": 0, "updated": 2, "unchanged": 0, "warnings": [] }));
     assert_eq!(overview.ok(json!({ "do": "definition", "name": "mine", "revision": 1 })), STORY);
-    for (code, sentence) in [(code, "One."), (master.start_room(Some("talk")), "Changed.")] {
-        let mut presenter = master.presenter(&code);
+    for (code, sentence) in [(code, "One."), (server.start_room(Some("talk")), "Changed.")] {
+        let mut presenter = server.presenter(&code);
         presenter.ok(json!({ "do": "open", "part": 0 }));
         assert_eq!(presenter.latest["scene"]["sentence"], sentence);
     }
@@ -75,22 +75,22 @@ fn apply_counts_revisions_and_a_running_room_keeps_its_own() {
 
 #[test]
 fn one_wrong_file_applies_nothing_and_a_warning_does_not_stop_the_others() {
-    let master = with_files(Master::start(&[]));
-    master.write("talk.toml", &TALK.replace("mine", "mien"));
-    assert_refused(&master, &["mine.toml", "talk.toml"], "talk.toml:3:12: unknown scenario `mien`");
-    assert_eq!(definitions(&master), json!([]));
+    let server = with_files(RoomServer::start(&[]));
+    server.write("talk.toml", &TALK.replace("mine", "mien"));
+    assert_refused(&server, &["mine.toml", "talk.toml"], "talk.toml:3:12: unknown scenario `mien`");
+    assert_eq!(definitions(&server), json!([]));
 
-    master.write("talk.toml", &format!("{TALK}\"\\u001b[2Jnotes\" = 1"));
-    let (status, printed, said) = master.run(&["apply", "mine.toml", "talk.toml"]);
+    server.write("talk.toml", &format!("{TALK}\"\\u001b[2Jnotes\" = 1"));
+    let (status, printed, said) = server.run(&["apply", "mine.toml", "talk.toml"]);
     assert_eq!((status, printed.as_str()), (0, "2 created, 0 updated, 0 unchanged\n"));
     assert!(said.starts_with("raft-playground: warning: talk.toml:4:") && !said.contains('\x1b'), "{said}");
 }
 
 #[test]
-fn files_are_checked_before_the_master_is_looked_for() {
-    let master = with_files(Master::prepare());
-    master.write("wrong.toml", "seed = 1\nnum_nodes = 99\n");
-    master.write("large.toml", &"#".repeat(2 << 20));
+fn files_are_checked_before_the_room_server_is_looked_for() {
+    let server = with_files(RoomServer::prepare());
+    server.write("wrong.toml", "seed = 1\nnum_nodes = 99\n");
+    server.write("large.toml", &"#".repeat(2 << 20));
     for (file, expected) in [
         ("wrong.toml", "wrong.toml:2:13: `num_nodes = 99` is out of range"),
         ("missing.toml", "cannot read missing.toml: no such file"),
@@ -98,13 +98,13 @@ fn files_are_checked_before_the_master_is_looked_for() {
         ("-", "cannot apply standard input"),
         ("talk.toml", "no room server is running on this computer: start one with `raft-playground master`"),
     ] {
-        assert_refused(&master, &["mine.toml", file], expected);
+        assert_refused(&server, &["mine.toml", file], expected);
     }
 }
 
 #[test]
-fn of_several_masters_one_is_chosen_and_a_killed_one_is_forgotten() {
-    let (first, mut second) = (with_files(Master::start(&[])), Master::prepare());
+fn of_several_room_servers_one_is_chosen_and_a_killed_one_is_forgotten() {
+    let (first, mut second) = (with_files(RoomServer::start(&[])), RoomServer::prepare());
     second.prelude =
         format!("export XDG_DATA_HOME='{}' HOME='{}'", first.path("data").display(), first.path("home").display());
     second.launch(&[]);
@@ -122,8 +122,8 @@ fn of_several_masters_one_is_chosen_and_a_killed_one_is_forgotten() {
 }
 
 #[test]
-fn another_master_needs_its_own_key_and_never_gets_the_local_one() {
-    let (local, other) = (with_files(Master::start(&[])), Master::start(&[]));
+fn another_room_server_needs_its_own_key_and_never_gets_the_local_one() {
+    let (local, other) = (with_files(RoomServer::start(&[])), RoomServer::start(&[]));
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let stranger = listener.local_addr().unwrap().to_string();
     assert_refused(&local, &["mine.toml", "--master", &stranger], "requires the presenter key");
@@ -143,8 +143,8 @@ fn another_master_needs_its_own_key_and_never_gets_the_local_one() {
 }
 
 #[test]
-fn a_server_that_is_no_master_is_named() {
-    let user = with_files(Master::prepare());
+fn a_server_that_is_no_room_server_is_named() {
+    let user = with_files(RoomServer::prepare());
     user.write("key", "abc");
     for (response, expected) in [
         ("HTTP/1.1 404 Not Found\r\n\r\n", "is not a room server (it responded with `404 Not Found`)"),
@@ -166,8 +166,8 @@ fn a_server_that_is_no_master_is_named() {
 
 #[test]
 #[allow(clippy::result_large_err, reason = "tungstenite prescribes the type")]
-fn a_master_of_another_version_or_one_that_leaves_is_named() {
-    let user = with_files(Master::prepare());
+fn a_room_server_of_another_version_or_one_that_leaves_is_named() {
+    let user = with_files(RoomServer::prepare());
     user.write("key", "abc");
     let hello = json!({ "type": "hello" });
     for (protocol, first, expected) in [

@@ -1,4 +1,4 @@
-//! A master in a temporary folder, and a client for its sockets.
+//! A room server in a temporary folder, and a client for its sockets.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -29,8 +29,8 @@ pub(crate) fn eventually<T>(what: &str, mut check: impl FnMut() -> Option<T>) ->
     }
 }
 
-/// A master with its folders `state`, `data` and `site`. Dropping it kills the process.
-pub(crate) struct Master {
+/// A room server with its folders `state`, `data` and `site`. Dropping it kills the process.
+pub(crate) struct RoomServer {
     folder: TempDir,
     process: Option<Child>,
     /// Shell commands that run before each start, such as `ulimit -n 200`.
@@ -42,20 +42,20 @@ pub(crate) struct Master {
     pub key: String,
 }
 
-impl Master {
+impl RoomServer {
     /// Only the folders.
-    pub(crate) fn prepare() -> Master {
+    pub(crate) fn prepare() -> RoomServer {
         let [prelude, printed, address, key] = Default::default();
-        let master = Master { folder: TempDir::new().unwrap(), process: None, prelude, printed, address, key };
-        master.write("site/index.html", "<h1>The site</h1>");
-        master.write("site/room/index.html", "<h1>The room</h1>");
-        master
+        let server = RoomServer { folder: TempDir::new().unwrap(), process: None, prelude, printed, address, key };
+        server.write("site/index.html", "<h1>The site</h1>");
+        server.write("site/room/index.html", "<h1>The room</h1>");
+        server
     }
 
-    pub(crate) fn start(arguments: &[&str]) -> Master {
-        let mut master = Master::prepare();
-        master.launch(arguments);
-        master
+    pub(crate) fn start(arguments: &[&str]) -> RoomServer {
+        let mut server = RoomServer::prepare();
+        server.launch(arguments);
+        server
     }
 
     pub(crate) fn path(&self, name: &str) -> PathBuf {
@@ -68,7 +68,7 @@ impl Master {
         fs::write(self.path(name), text).unwrap();
     }
 
-    /// A program that finds this master, and no other.
+    /// A program that finds this room server, and no other.
     pub(crate) fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
         command.current_dir(self.folder.path()).env("XDG_DATA_HOME", self.path("data")).env("HOME", self.path("home"));
@@ -97,7 +97,7 @@ impl Master {
         self.printed.clear();
         while !self.printed.contains("Ctrl-C") {
             if stdout.read_line(&mut self.printed).unwrap() == 0 {
-                panic!("the master has ended: {}", self.warnings());
+                panic!("the room server has ended: {}", self.warnings());
             }
         }
         self.address = self.printed_after("listens at http://").trim_end_matches('/').to_string();
@@ -141,7 +141,7 @@ impl Master {
     /// Sends a signal such as `TERM`, and waits for the end.
     pub(crate) fn stop(&mut self, signal: &str) -> ExitStatus {
         assert!(Command::new("sh").args(["-c", &format!("kill -{signal} {}", self.id())]).status().unwrap().success());
-        let status = eventually("the end of the master", || self.process.as_mut().unwrap().try_wait().unwrap());
+        let status = eventually("the end of the room server", || self.process.as_mut().unwrap().try_wait().unwrap());
         self.process = None;
         status
     }
@@ -212,7 +212,7 @@ impl Master {
     }
 }
 
-impl Drop for Master {
+impl Drop for RoomServer {
     fn drop(&mut self) {
         self.kill();
     }
@@ -289,7 +289,7 @@ impl Client {
         self.request(command.clone()).unwrap_or_else(|error| panic!("{command}: {error}"))
     }
 
-    /// Receives all that the master has published so far.
+    /// Receives all that the room server has published so far.
     pub(crate) fn sync(&mut self) {
         self.ok(json!({ "do": "ping" }));
     }

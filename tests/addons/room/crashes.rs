@@ -1,4 +1,5 @@
-//! A busy master is killed at random moments. `KILLS=100 cargo test --test room crashes -- --nocapture` tries more.
+//! A busy room server is killed at random moments. `KILLS=100 cargo test --test room crashes -- --nocapture` tries
+//! more.
 
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
@@ -8,10 +9,10 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::common::{Client, Master, eventually};
+use crate::common::{Client, RoomServer, eventually};
 
-/// Then a new master follows, so that the state stays small.
-const KILLS_PER_MASTER: u64 = 5;
+/// Then a new room server follows, so that the state stays small.
+const KILLS_PER_SERVER: u64 = 5;
 /// How many participants answer, and how many write, before each kill.
 const PARTICIPANTS: usize = 8;
 /// How many commands lead through the first scenes of a story, before they start again.
@@ -22,7 +23,7 @@ fn pause(most_millis: u64) {
     thread::sleep(Duration::from_micros(RandomState::new().hash_one(0) % (most_millis * 1000)));
 }
 
-/// Sends the commands from `done` on until the master dies. Returns the number of the first without a reply.
+/// Sends the commands from `done` on until the room server dies. Returns the number of the first without a reply.
 /// `busy` grows by one after the first reply.
 fn until_killed(mut client: Client, done: usize, command: impl Fn(usize) -> Value, busy: &AtomicUsize) -> usize {
     client.ok(command(done));
@@ -71,18 +72,18 @@ fn survivors(acknowledged: usize, is_state_after: impl Fn(usize) -> bool) -> usi
 
 /// Adds to `counts` how many commands of each kind were acknowledged.
 fn kill_repeatedly(kills: u64, counts: &mut BTreeMap<&str, usize>) {
-    let mut master = Master::start(&[]);
-    let [story, asking] = [(); 2].map(|()| master.start_room(Some("election")));
-    let [steering, writing] = [(); 2].map(|()| master.start_room(None));
-    master.presenter(&writing).ok(json!({ "do": "set", "writes": true, "freeText": true }));
-    let mut presenter = master.presenter(&story);
+    let mut server = RoomServer::start(&[]);
+    let [story, asking] = [(); 2].map(|()| server.start_room(Some("election")));
+    let [steering, writing] = [(); 2].map(|()| server.start_room(None));
+    server.presenter(&writing).ok(json!({ "do": "set", "writes": true, "freeText": true }));
+    let mut presenter = server.presenter(&story);
     let mut play = |number| {
         presenter.ok(turn(number));
         position(&mut presenter)
     };
     let positions: Vec<Value> = (0..CYCLE).map(&mut play).collect();
     assert!(positions.windows(2).all(|pair| pair[0] != pair[1]));
-    let mut presenter = master.presenter(&asking);
+    let mut presenter = server.presenter(&asking);
     while presenter.latest["room"]["hasQuestion"] != true {
         presenter.ok(json!({ "do": "next" }));
     }
@@ -95,10 +96,10 @@ fn kill_repeatedly(kills: u64, counts: &mut BTreeMap<&str, usize>) {
     for kill in 0..kills {
         let join = |code| {
             let tokens = (0..PARTICIPANTS).map(|number| format!("p{kill}x{number}"));
-            tokens.map(|token| (token.clone(), master.participant(code, &token))).collect()
+            tokens.map(|token| (token.clone(), server.participant(code, &token))).collect()
         };
         let (answerers, writers) = (join(&asking), join(&writing));
-        let [applier, turner, stepper] = ["", &story, &steering].map(|code| master.presenter(code));
+        let [applier, turner, stepper] = ["", &story, &steering].map(|code| server.presenter(code));
         let (before, busy) = ([applies, turns, steps], AtomicUsize::new(0));
         thread::scope(|scope| {
             let presenters = [
@@ -112,33 +113,33 @@ fn kill_repeatedly(kills: u64, counts: &mut BTreeMap<&str, usize>) {
             let answered = scope.spawn(move || each_once(answerers, answer));
             let written = scope.spawn(|| each_once(writers, |key| json!({ "do": "write", "key": key, "value": "v" })));
             pause(200);
-            master.kill();
+            server.kill();
             [applies, turns, steps] = presenters.map(|thread| thread.join().unwrap());
             answers.extend(answered.join().unwrap());
             writes.extend(written.join().unwrap());
         });
         let acknowledged = [applies, turns, steps];
-        master.launch(&[]);
-        assert_eq!(master.warnings(), "");
+        server.launch(&[]);
+        assert_eq!(server.warnings(), "");
 
-        let definitions = master.overview().wait_for("overview", |_| true)["definitions"].clone();
+        let definitions = server.overview().wait_for("overview", |_| true)["definitions"].clone();
         assert_eq!(definitions[0]["revisions"], definitions[1]["revisions"], "an apply is half there");
         let titles: Vec<&Value> =
             definitions[0]["revisions"].as_array().into_iter().flatten().map(|each| &each["title"]).collect();
         applies = survivors(applies, |count| {
             titles.iter().copied().cloned().eq((0..count).map(|number| json!(number.to_string())))
         });
-        let found = position(&mut master.presenter(&story));
+        let found = position(&mut server.presenter(&story));
         turns = survivors(turns, |count| found == positions[(count - 1) % CYCLE]);
-        let last = master.presenter(&steering).latest["room"]["steps"].as_array().unwrap().last().cloned();
+        let last = server.presenter(&steering).latest["room"]["steps"].as_array().unwrap().last().cloned();
         steps = survivors(steps, |count| {
             last == count.checked_sub(1).map(|number| json!({ "number": count, "text": step(number)["step"] }))
         });
         for token in &answers {
-            assert_eq!(master.participant(&asking, token).latest["you"]["answer"], choices);
+            assert_eq!(server.participant(&asking, token).latest["you"]["answer"], choices);
         }
         for token in &writes {
-            assert_eq!(master.participant(&writing, token).latest["you"]["write"]["key"], *token);
+            assert_eq!(server.participant(&writing, token).latest["you"]["write"]["key"], *token);
         }
         for (at, kind) in ["applies", "scenes", "steps"].into_iter().enumerate() {
             *counts.entry(kind).or_default() += acknowledged[at] - before[at];
@@ -153,8 +154,8 @@ fn kill_repeatedly(kills: u64, counts: &mut BTreeMap<&str, usize>) {
 fn whatever_was_acknowledged_survives_kill_9() {
     let kills = std::env::var("KILLS").map_or(4, |kills| kills.parse().expect("KILLS is a number"));
     let mut counts = BTreeMap::new();
-    for done in (0..kills).filter(|done: &u64| done.is_multiple_of(KILLS_PER_MASTER)) {
-        kill_repeatedly(KILLS_PER_MASTER.min(kills - done), &mut counts);
+    for done in (0..kills).filter(|done: &u64| done.is_multiple_of(KILLS_PER_SERVER)) {
+        kill_repeatedly(KILLS_PER_SERVER.min(kills - done), &mut counts);
     }
     println!("{kills} kills, and nothing was lost: {counts:?}");
 }

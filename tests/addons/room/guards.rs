@@ -1,27 +1,27 @@
-//! Who may do what, and the master's limits. Its time limits are tested in src/addons/room/master/tests.rs.
+//! Who may do what, and the room server's limits. Its time limits are tested in src/addons/room/server/tests.rs.
 
 use std::io::{Read, Write};
 
 use serde_json::json;
 use tungstenite::Message;
 
-use crate::common::{Client, Master, eventually};
+use crate::common::{Client, RoomServer, eventually};
 
 #[test]
 fn other_hosts_and_origins_are_refused() {
-    let master = Master::start(&["ten_minutes", "--url", "https://class.test/"]);
+    let server = RoomServer::start(&["ten_minutes", "--url", "https://class.test/"]);
     for (host, status) in
         [("localhost:1", " 200 "), ("class.test", " 200 "), ("other.test", " 403 "), ("127.0.0.9", " 403 ")]
     {
-        assert!(master.get("/", &[&format!("Host: {host}")]).0.contains(status), "{host}");
+        assert!(server.get("/", &[&format!("Host: {host}")]).0.contains(status), "{host}");
     }
     let open = |host: &str, origin: &str| {
-        let path = format!("/api/socket?room={}", master.code());
-        master.open(&path, "raft-room-1", &[("host", host), ("origin", origin)]).err()
+        let path = format!("/api/socket?room={}", server.code());
+        server.open(&path, "raft-room-1", &[("host", host), ("origin", origin)]).err()
     };
-    assert_eq!(open(&master.address, &format!("http://{}", master.address)), None);
+    assert_eq!(open(&server.address, &format!("http://{}", server.address)), None);
     for origin in ["http://other.test", "null", "http://127.0.0.1:1", "https://class.test:444", "http://class.test"] {
-        assert_eq!([open(&master.address, origin), open("class.test", origin)], [Some(403); 2], "{origin}");
+        assert_eq!([open(&server.address, origin), open("class.test", origin)], [Some(403); 2], "{origin}");
     }
     assert_eq!(open("other.test", "http://other.test"), Some(403));
 }
@@ -30,40 +30,40 @@ fn other_hosts_and_origins_are_refused() {
 #[cfg(target_os = "linux")]
 #[test]
 fn with_listen_it_answers_at_its_own_address() {
-    let master = Master::start(&["--listen", "127.0.0.2"]);
-    assert!(master.printed.contains("join at http://127.0.0.2:"), "{}", master.printed);
-    assert!(master.get("/", &[]).0.contains(" 200 "));
+    let server = RoomServer::start(&["--listen", "127.0.0.2"]);
+    assert!(server.printed.contains("join at http://127.0.0.2:"), "{}", server.printed);
+    assert!(server.get("/", &[]).0.contains(" 200 "));
 }
 
 #[test]
 fn a_ticket_works_once_and_the_printed_one_only_here() {
-    let master = Master::start(&["ten_minutes"]);
+    let server = RoomServer::start(&["ten_minutes"]);
     let redeem = |ticket: &str, headers: &[(&str, &str)]| {
-        let mut client = master.open("/api/socket", &format!("raft-room-1, ticket.{ticket}"), headers).unwrap();
-        client.receive().unwrap()["key"] == master.key
+        let mut client = server.open("/api/socket", &format!("raft-room-1, ticket.{ticket}"), headers).unwrap();
+        client.receive().unwrap()["key"] == server.key
     };
-    let (printed, elsewhere) = (master.printed_after("#ticket="), [("x-forwarded-for", "127.0.0.2")]);
+    let (printed, elsewhere) = (server.printed_after("#ticket="), [("x-forwarded-for", "127.0.0.2")]);
     assert_eq!([redeem(printed, &elsewhere), redeem(printed, &[]), redeem(printed, &[])], [false, true, false]);
-    let link = master.overview().ok(json!({ "do": "link" }));
+    let link = server.overview().ok(json!({ "do": "link" }));
     let (page, ticket) = link.as_str().unwrap().split_once("#ticket=").unwrap();
-    assert_eq!(page, format!("http://{}/room/steer.html", master.address));
+    assert_eq!(page, format!("http://{}/room/steer.html", server.address));
     assert_eq!([redeem("", &[]), redeem(ticket, &elsewhere), redeem(ticket, &[])], [false, true, false]);
 }
 
 #[test]
 fn a_client_that_is_refused_learns_why() {
-    let master = Master::start(&["ten_minutes"]);
-    let (code, short_key) = (master.code(), format!("key.{}", &master.key[1..]));
+    let server = RoomServer::start(&["ten_minutes"]);
+    let (code, short_key) = (server.code(), format!("key.{}", &server.key[1..]));
     for (code, credential) in [("", ""), ("", "participant.anna"), ("", "key."), (&code, &short_key)] {
-        let mut client = master.connect(code, credential);
+        let mut client = server.connect(code, credential);
         assert!(client.bye() == "wrong-key" && client.received.len() == 1, "{credential}");
     }
-    assert_eq!(master.connect("AAAA", "").bye(), "no-room");
-    assert_eq!(master.open("/api/socket", "raft-room-2", &[]).unwrap().bye(), "version");
-    let _anna = master.participant(&code, "anna");
-    master.presenter(&code).ok(json!({ "do": "set", "admits": false }));
-    assert_eq!(master.connect(&code, "participant.ben").bye(), "closed");
-    master.participant(&code, "anna");
+    assert_eq!(server.connect("AAAA", "").bye(), "no-room");
+    assert_eq!(server.open("/api/socket", "raft-room-2", &[]).unwrap().bye(), "version");
+    let _anna = server.participant(&code, "anna");
+    server.presenter(&code).ok(json!({ "do": "set", "admits": false }));
+    assert_eq!(server.connect(&code, "participant.ben").bye(), "closed");
+    server.participant(&code, "anna");
 }
 
 /// Whether a message has a field or a type named `runs`, other than in the picture's `carried_slots`.
@@ -79,10 +79,10 @@ fn has_runs(value: &serde_json::Value) -> bool {
 
 #[test]
 fn guests_cannot_steer_and_get_no_secrets() {
-    let master = Master::start(&["ten_minutes"]);
-    let code = master.code();
+    let server = RoomServer::start(&["ten_minutes"]);
+    let code = server.code();
     let (mut presenter, mut guests) =
-        (master.presenter(&code), [master.screen(&code), master.participant(&code, "anna")]);
+        (server.presenter(&code), [server.screen(&code), server.participant(&code, "anna")]);
     for _ in 0..100 {
         if presenter.latest["room"]["hasQuestion"] == true {
             break;
@@ -103,7 +103,7 @@ fn guests_cannot_steer_and_get_no_secrets() {
         }
         assert_eq!(guest.latest["room"], presenter.latest["room"]);
         let heard = json!(guest.received).to_string();
-        for secret in [&master.key, "\"notes\"", "\"overview\"", "\"graded\"", "\"counts\""] {
+        for secret in [&server.key, "\"notes\"", "\"overview\"", "\"graded\"", "\"counts\""] {
             assert!(!heard.contains(secret), "{secret}");
         }
         // The entries that a message carries are also called `runs`, but they are part of the picture.
@@ -116,20 +116,20 @@ fn guests_cannot_steer_and_get_no_secrets() {
 
 #[test]
 fn nonsense_gets_an_error_and_a_flood_ends_only_its_own_connection() {
-    let master = Master::start(&["ten_minutes"]);
-    let code = master.code();
-    let (mut presenter, mut anna) = (master.presenter(&code), master.participant(&code, "anna"));
+    let server = RoomServer::start(&["ten_minutes"]);
+    let code = server.code();
+    let (mut presenter, mut anna) = (server.presenter(&code), server.participant(&code, "anna"));
     for text in ["", "{", "[]", "7", r#"{"do":"dance"}"#, r#"{"do":"answer"}"#, &"[".repeat(4000)] {
         anna.socket.send(Message::text(text)).unwrap();
         assert!(anna.receive().unwrap()["error"].as_str().unwrap().contains("invalid command"), "{text}");
     }
     let padded = |bytes: usize| json!({ "do": "ping", "padding": "x".repeat(bytes) });
-    let mut large = master.participant(&code, "large");
+    let mut large = server.participant(&code, "large");
     large.send(padded(4096));
     assert_eq!(large.bye(), "flood");
     presenter.ok(padded(4 << 20));
     for message in [Message::text(r#"{"do":"ping"}"#), Message::Pong(Default::default())] {
-        let mut flood = master.participant(&code, "flood");
+        let mut flood = server.participant(&code, "flood");
         (0..2000).for_each(|_| drop(flood.socket.write(message.clone())));
         drop(flood.socket.flush());
         presenter.ok(json!({ "do": "next" }));
@@ -137,49 +137,49 @@ fn nonsense_gets_an_error_and_a_flood_ends_only_its_own_connection() {
     }
     anna.wait_for("room", |room| *room == presenter.latest["room"]);
 
-    let (mut stream, mut status) = (master.stream(), [0; 12]);
+    let (mut stream, mut status) = (server.stream(), [0; 12]);
     drop(stream.write_all(format!("GET / HTTP/1.1\r\nCookie: {}", "x".repeat(100_000)).as_bytes()));
     assert!(stream.read_exact(&mut status).is_err() || status == *b"HTTP/1.1 431");
 }
 
 #[test]
-fn the_presenter_gets_into_a_full_master() {
-    let mut master = Master::prepare();
-    master.prelude = "ulimit -n 168".to_string();
-    master.launch(&["ten_minutes"]);
-    eventually("the warning", || master.warnings().find("allows only 30 participants"));
-    let code = master.code();
-    let mut guests: Vec<Client> = (0..30).map(|_| master.screen(&code)).collect();
-    assert_eq!(master.connect(&code, "participant.late").bye(), "full");
-    let _idle: Vec<_> = (0..200).map(|_| master.stream()).collect();
-    assert!(master.get("/", &[]).0.contains(" 200 "));
-    master.presenter(&code).ok(json!({ "do": "next" }));
+fn the_presenter_gets_into_a_full_room_server() {
+    let mut server = RoomServer::prepare();
+    server.prelude = "ulimit -n 168".to_string();
+    server.launch(&["ten_minutes"]);
+    eventually("the warning", || server.warnings().find("allows only 30 participants"));
+    let code = server.code();
+    let mut guests: Vec<Client> = (0..30).map(|_| server.screen(&code)).collect();
+    assert_eq!(server.connect(&code, "participant.late").bye(), "full");
+    let _idle: Vec<_> = (0..200).map(|_| server.stream()).collect();
+    assert!(server.get("/", &[]).0.contains(" 200 "));
+    server.presenter(&code).ok(json!({ "do": "next" }));
     guests.pop().unwrap().wait_for("room", |room| room["part"] == 0);
     eventually("a free place", || {
-        master.connect(&code, "participant.late").receive().filter(|first| first["type"] == "hello")
+        server.connect(&code, "participant.late").receive().filter(|first| first["type"] == "hello")
     });
 }
 
 #[test]
 fn screens_cannot_take_the_places_of_participants() {
-    let master = Master::start(&["ten_minutes"]);
-    let code = master.code();
-    let _screens: Vec<Client> = (0..100).map(|_| master.screen(&code)).collect();
-    assert_eq!(master.connect(&code, "").bye(), "full");
-    master.participant(&code, "anna");
-    master.presenter(&code);
+    let server = RoomServer::start(&["ten_minutes"]);
+    let code = server.code();
+    let _screens: Vec<Client> = (0..100).map(|_| server.screen(&code)).collect();
+    assert_eq!(server.connect(&code, "").bye(), "full");
+    server.participant(&code, "anna");
+    server.presenter(&code);
 }
 
 #[test]
 fn a_thousand_participants_fit_whatever_the_soft_limit_of_open_files_is() {
     assert!(rlimit::increase_nofile_limit(4096).unwrap() >= 2048, "this test needs more open files");
-    let mut master = Master::prepare();
-    master.prelude = "ulimit -S -n 256".to_string();
-    master.launch(&["ten_minutes"]);
-    let code = master.code();
+    let mut server = RoomServer::prepare();
+    server.prelude = "ulimit -S -n 256".to_string();
+    server.launch(&["ten_minutes"]);
+    let code = server.code();
     let mut phones: Vec<Client> =
-        (0..1000).map(|number| master.connect(&code, &format!("participant.{number}"))).collect();
-    let mut presenter = master.presenter(&code);
+        (0..1000).map(|number| server.connect(&code, &format!("participant.{number}"))).collect();
+    let mut presenter = server.presenter(&code);
     presenter.wait_for("tally", |tally| tally["joined"] == 1000);
     presenter.ok(json!({ "do": "next" }));
     phones.iter_mut().for_each(|phone| drop(phone.wait_for("room", |room| room["part"] == 0)));

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{Master, PATIENCE, PROGRAM};
+use crate::common::{PATIENCE, PROGRAM, RoomServer};
 
 /// A tmux server of its own, with a window for each `steer`.
 struct Tmux {
@@ -10,8 +10,8 @@ struct Tmux {
 }
 
 impl Tmux {
-    fn new(master: &Master) -> Tmux {
-        let (template, socket) = (master.command("tmux"), master.path("tmux"));
+    fn new(server: &RoomServer) -> Tmux {
+        let (template, socket) = (server.command("tmux"), server.path("tmux"));
         let command = move || {
             let mut command = std::process::Command::new("tmux");
             command.envs(template.get_envs().filter_map(|(name, value)| Some((name, value?))));
@@ -74,15 +74,15 @@ impl Drop for Tmux {
 }
 
 #[test]
-fn two_terminals_steer_one_room_through_a_resize_and_a_lost_master() {
-    let mut master = Master::start(&[]);
-    let tmux = Tmux::new(&master);
+fn two_terminals_steer_one_room_through_a_resize_and_a_lost_room_server() {
+    let mut server = RoomServer::start(&[]);
+    let tmux = Tmux::new(&server);
     tmux.open("anna", "");
     tmux.open("ben", "NO_COLOR=1");
     tmux.wait_for("anna", &["Definitions (0)"]);
     tmux.keys("anna", &["s", "Enter"]);
     tmux.wait_for("anna", &["Inject a step into", "c9", "To present it"]);
-    let mut overview = master.overview();
+    let mut overview = server.overview();
     let code = overview.wait_for("overview", |all| all["rooms"][0].is_object())["rooms"][0]["code"].clone();
     let code = code.as_str().unwrap();
     // Only the steps below are to move the room.
@@ -113,11 +113,11 @@ fn two_terminals_steer_one_room_through_a_resize_and_a_lost_master() {
     tmux.keys("anna", &["n", "n", "n", "n", "n", "n", "i"]);
     tmux.wait_for("ben", &["put answer 42 → OK", "AppendEntries: term 1", "waits: n3 is paused"]);
 
-    master.kill();
+    server.kill();
     tmux.wait_for("anna", &["Disconnected; reconnecting", "Esc close"]);
     tmux.keys("anna", &["resume n3", "Enter"]);
     tmux.wait_for("anna", &["resume n3: not sent"]);
-    master.restart();
+    server.restart();
     tmux.wait_until("anna", |screen| screen.starts_with('┌'));
     tmux.keys("anna", &["Enter"]);
     tmux.wait_for("ben", &["Step 3: resume n3", "Request 1 of c1"]);
@@ -127,24 +127,24 @@ fn two_terminals_steer_one_room_through_a_resize_and_a_lost_master() {
     // The screen from before the start names the process.
     let before = tmux.run(&["capture-pane", "-a", "-p", "-t", "ben"]);
     let process = before.split_whitespace().nth(1).unwrap();
-    assert!(master.command("sh").args(["-c", &format!("kill -TERM {process}")]).status().unwrap().success());
+    assert!(server.command("sh").args(["-c", &format!("kill -TERM {process}")]).status().unwrap().success());
     tmux.wait_for("ben", &["status 2\nrestored"]);
 }
 
 #[test]
-fn without_a_master_or_a_terminal_there_is_one_sentence_but_a_link_needs_no_terminal() {
-    let mut master = Master::prepare();
-    let refusal = |master: &Master| {
-        let (status, stdout, stderr) = master.run(&["steer"]);
+fn without_a_room_server_or_a_terminal_there_is_one_sentence_but_a_link_needs_no_terminal() {
+    let mut server = RoomServer::prepare();
+    let refusal = |server: &RoomServer| {
+        let (status, stdout, stderr) = server.run(&["steer"]);
         assert_eq!((status, stdout.as_str(), stderr.lines().count()), (2, "", 1), "{stderr}");
         stderr
     };
-    assert!(refusal(&master).contains("no room server is running"));
-    master.launch(&[]);
-    assert!(refusal(&master).contains("`steer` needs an interactive terminal"));
-    let (status, link, _) = master.run(&["steer", "--link"]);
+    assert!(refusal(&server).contains("no room server is running"));
+    server.launch(&[]);
+    assert!(refusal(&server).contains("`steer` needs an interactive terminal"));
+    let (status, link, _) = server.run(&["steer", "--link"]);
     let (page, ticket) = link.trim().split_once("#ticket=").unwrap();
     assert_eq!((status, page.ends_with("/room/steer.html")), (0, true), "{link}");
-    let enter = || master.connect("", &format!("ticket.{ticket}")).receive().unwrap();
+    let enter = || server.connect("", &format!("ticket.{ticket}")).receive().unwrap();
     assert_eq!((&enter()["role"], &enter()["reason"]), (&json!("presenter"), &json!("wrong-key")));
 }

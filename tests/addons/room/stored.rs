@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::common::{Client, Master};
+use crate::common::{Client, RoomServer};
 
 const STORY: &str =
     "# The first revision\ntitle = \"Für drei\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ntimeout n1\n'''\n";
@@ -30,12 +30,12 @@ fn copy_state(from: &Path, to: &Path) {
 }
 
 /// What must last: the IDs of all revisions, and for each room its code, its place and the hashes of its runs.
-fn summary(master: &Master) -> Value {
-    let overview = master.overview().wait_for("overview", |overview| overview["rooms"].as_array().unwrap().len() == 3);
+fn summary(server: &RoomServer) -> Value {
+    let overview = server.overview().wait_for("overview", |overview| overview["rooms"].as_array().unwrap().len() == 3);
     let each =
         |list: &Value, part: &dyn Fn(&Value) -> Value| list.as_array().unwrap().iter().map(part).collect::<Value>();
     let room = |summary: &Value| {
-        let mut presenter = master.presenter(summary["code"].as_str().unwrap());
+        let mut presenter = server.presenter(summary["code"].as_str().unwrap());
         let hash =
             |run: &Value| json!(run["text"].as_str().unwrap().lines().find(|line| line.contains("hash = ")).unwrap());
         let hashes = each(&presenter.ok(json!({ "do": "runs" })), &hash);
@@ -48,16 +48,16 @@ fn summary(master: &Master) -> Value {
     json!({ "ids": ids, "rooms": rooms.collect::<Value>() })
 }
 
-/// Starts a master on a copy of this state, and checks it against the stored summary, which it also returns.
-fn open_copy(folder: &Path) -> (Master, Value) {
-    let mut master = Master::prepare();
-    copy_state(folder, &master.path("state"));
-    master.launch(&[]);
-    assert_eq!(master.warnings(), "");
-    assert_eq!(master.key, fs::read_to_string(folder.join("presenter.key")).unwrap().trim());
+/// Starts a room server on a copy of this state, and checks it against the stored summary, which it also returns.
+fn open_copy(folder: &Path) -> (RoomServer, Value) {
+    let mut server = RoomServer::prepare();
+    copy_state(folder, &server.path("state"));
+    server.launch(&[]);
+    assert_eq!(server.warnings(), "");
+    assert_eq!(server.key, fs::read_to_string(folder.join("presenter.key")).unwrap().trim());
     let expected: Value = serde_json::from_slice(&fs::read(folder.join("summary.json")).unwrap()).unwrap();
-    assert_eq!(summary(&master), expected);
-    (master, expected)
+    assert_eq!(summary(&server), expected);
+    (server, expected)
 }
 
 fn next(presenter: &mut Client) -> Value {
@@ -71,28 +71,28 @@ fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
     let folders: Vec<PathBuf> = folders.take_while(|folder| folder.exists()).collect();
     assert!(!folders.is_empty());
     for folder in folders {
-        let (master, expected) = open_copy(&folder);
-        assert_eq!(master.overview().ok(json!({ "do": "definition", "name": "mine", "revision": 1 })), STORY);
+        let (server, expected) = open_copy(&folder);
+        assert_eq!(server.overview().ok(json!({ "do": "definition", "name": "mine", "revision": 1 })), STORY);
         let code = |name: &str| expected["rooms"][name]["code"].as_str().unwrap();
 
-        let mut presenter = master.presenter(code("lecture"));
+        let mut presenter = server.presenter(code("lecture"));
         let first_choice = &presenter.latest["room"]["poll"]["choices"][0];
-        assert_eq!(master.participant(code("lecture"), "anna").latest["you"]["answer"][0], *first_choice);
+        assert_eq!(server.participant(code("lecture"), "anna").latest["you"]["answer"][0], *first_choice);
         assert_eq!(next(&mut presenter)["poll"]["votes"][0]["counts"][0], 2);
         assert_eq!(next(&mut presenter)["poll"]["phase"], "revealed");
         assert!(next(&mut presenter)["number"].as_u64() > expected["rooms"]["lecture"]["place"][3].as_u64());
 
-        let [anna, ben] = ["anna", "ben"].map(|token| master.participant(code("class"), token));
+        let [anna, ben] = ["anna", "ben"].map(|token| server.participant(code("class"), token));
         assert_eq!(anna.latest["you"]["write"]["isOk"], true);
         assert_eq!(
             (&ben.latest["you"]["write"]["key"], &ben.latest["you"]["write"]["place"]),
             (&json!("ben"), &json!(1))
         );
         assert_eq!(ben.latest["you"]["team"]["yes"], true);
-        assert_eq!(next(&mut master.presenter(code("class")))["round"]["phase"], "resolved");
+        assert_eq!(next(&mut server.presenter(code("class")))["round"]["phase"], "resolved");
 
-        assert_eq!(master.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
-        master.start_room(Some("talk"));
+        assert_eq!(server.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
+        server.start_room(Some("talk"));
     }
 }
 
@@ -103,14 +103,14 @@ fn the_state_of_each_release_opens_whole_and_its_rooms_go_on() {
     let folders: Vec<PathBuf> = folders.filter(|folder| folder.exists()).collect();
     assert!(!folders.is_empty());
     for folder in folders {
-        let (master, expected) = open_copy(&folder);
+        let (server, expected) = open_copy(&folder);
         let code = |name: &str| expected["rooms"][name]["code"].as_str().unwrap();
         let results = fs::read_to_string(folder.join("results.csv")).unwrap();
-        finish_second_vote(&master, code("lecture"), &results);
-        show_slides(&master, code("lecture"), &folder);
-        continue_class(&master, code("class"));
-        assert_eq!(master.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
-        master.start_room(Some("talk"));
+        finish_second_vote(&server, code("lecture"), &results);
+        show_slides(&server, code("lecture"), &folder);
+        continue_class(&server, code("class"));
+        assert_eq!(server.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
+        server.start_room(Some("talk"));
     }
 }
 
@@ -121,25 +121,25 @@ fn applying_the_files_of_each_stored_state_again_changes_nothing() {
     let folders: Vec<PathBuf> = folders.filter(|folder| folder.join("definitions.json").exists()).collect();
     assert!(folders.len() >= 2);
     for folder in folders {
-        let (mut master, expected) = open_copy(&folder);
+        let (mut server, expected) = open_copy(&folder);
         for name in ["mine", "talk"] {
-            let text = master.overview().ok(json!({ "do": "definition", "name": name }));
-            master.write(&format!("{name}.toml"), text.as_str().unwrap());
+            let text = server.overview().ok(json!({ "do": "definition", "name": name }));
+            server.write(&format!("{name}.toml"), text.as_str().unwrap());
         }
-        let (_, printed, warnings) = master.run(&["apply", "mine.toml", "talk.toml", "--state", "state"]);
+        let (_, printed, warnings) = server.run(&["apply", "mine.toml", "talk.toml", "--state", "state"]);
         assert_eq!(printed + &warnings, "0 created, 0 updated, 2 unchanged\n");
-        assert_eq!(summary(&master), expected);
+        assert_eq!(summary(&server), expected);
 
         // In `state-1`, the user has edited a file since the room began.
         let lecture = &expected["rooms"]["lecture"];
         let latest_id = expected["ids"][1].as_array().unwrap().last().unwrap();
         if lecture["definition"]["id"] == *latest_id {
-            master.kill();
-            master.launch(&["mine.toml", "talk.toml"]);
-            assert_eq!(lecture["code"], master.code());
-            assert_eq!(summary(&master), expected);
+            server.kill();
+            server.launch(&["mine.toml", "talk.toml"]);
+            assert_eq!(lecture["code"], server.code());
+            assert_eq!(summary(&server), expected);
         }
-        let definitions = fs::read(master.path("state/definitions.json")).unwrap();
+        let definitions = fs::read(server.path("state/definitions.json")).unwrap();
         assert_eq!(definitions, fs::read(folder.join("definitions.json")).unwrap());
     }
 }
@@ -147,22 +147,22 @@ fn applying_the_files_of_each_stored_state_again_changes_nothing() {
 /// `tests/released/94e6b0bd/master-without-format/README.md` describes the files, whose script fails in format 7.
 #[test]
 fn a_file_without_a_format_line_keeps_the_rules_under_which_it_was_stored() {
-    let mut master = Master::prepare();
-    copy_state(&released().join("94e6b0bd/master-without-format"), &master.path("state"));
-    master.launch(&[]);
+    let mut server = RoomServer::prepare();
+    copy_state(&released().join("94e6b0bd/master-without-format"), &server.path("state"));
+    server.launch(&[]);
     for name in ["given", "talk"] {
-        let text = master.overview().ok(json!({ "do": "definition", "name": name }));
-        master.write(&format!("{name}.toml"), text.as_str().unwrap());
+        let text = server.overview().ok(json!({ "do": "definition", "name": name }));
+        server.write(&format!("{name}.toml"), text.as_str().unwrap());
     }
-    let (_, printed, warnings) = master.run(&["apply", "given.toml", "talk.toml", "--state", "state"]);
+    let (_, printed, warnings) = server.run(&["apply", "given.toml", "talk.toml", "--state", "state"]);
     assert_eq!(printed, "0 created, 0 updated, 2 unchanged\n");
     assert!(!warnings.contains("fails when played"), "{warnings}");
 
-    let overview = master.overview().wait_for("overview", |overview| overview["rooms"][0].is_object());
+    let overview = server.overview().wait_for("overview", |overview| overview["rooms"][0].is_object());
     let running_room = overview["rooms"][0]["code"].as_str().unwrap().to_string();
-    let rooms = [(running_room, 6), (master.start_room(Some("given")), 3), (master.start_room(Some("talk")), 6)];
+    let rooms = [(running_room, 6), (server.start_room(Some("given")), 3), (server.start_room(Some("talk")), 6)];
     for (code, scene_count) in rooms {
-        let mut presenter = master.presenter(&code);
+        let mut presenter = server.presenter(&code);
         for _ in 0..scene_count {
             let room = next(&mut presenter);
             assert_eq!((&room["place"], room.get("failure")), (&json!("part"), None), "{room}");
@@ -212,48 +212,48 @@ fn backdate_programs(value: &mut Value) {
 #[test]
 fn a_room_outlasts_an_upgrade_that_changes_our_captions_and_the_default_format() {
     for arguments in [&["mine.toml", "talk.toml"][..], &["election"], &["ten_minutes"]] {
-        let mut master = Master::prepare();
-        master.write("mine.toml", STORY);
-        master.write("talk.toml", TALK);
-        master.launch(arguments);
-        let code = master.code();
-        let mut presenter = master.presenter(&code);
+        let mut server = RoomServer::prepare();
+        server.write("mine.toml", STORY);
+        server.write("talk.toml", TALK);
+        server.launch(arguments);
+        let code = server.code();
+        let mut presenter = server.presenter(&code);
         while next(&mut presenter)["hasQuestion"] != true {}
         presenter.ok(json!({ "do": "ask" }));
         let before = presenter.latest["room"].clone();
         let answer = json!([before["poll"]["choices"][0]]);
-        master
+        server
             .participant(&code, "anna")
             .ok(json!({ "do": "answer", "poll": before["poll"]["id"], "choices": answer }));
-        master.kill();
+        server.kill();
         let room_file = format!("state/rooms/{code}.json");
-        let stored = [master.path(&room_file), master.path("state/definitions.json")];
+        let stored = [server.path(&room_file), server.path("state/definitions.json")];
         stored.iter().filter(|path| path.exists()).for_each(|path| backdate(path));
 
-        master.launch(arguments);
-        assert_eq!(master.warnings(), "");
-        assert_eq!(master.code(), code, "{}", master.printed);
-        assert_eq!(master.printed.contains("0 updated, 2 unchanged"), arguments.len() == 2, "{}", master.printed);
-        let after = master.presenter(&code).latest["room"].clone();
+        server.launch(arguments);
+        assert_eq!(server.warnings(), "");
+        assert_eq!(server.code(), code, "{}", server.printed);
+        assert_eq!(server.printed.contains("0 updated, 2 unchanged"), arguments.len() == 2, "{}", server.printed);
+        let after = server.presenter(&code).latest["room"].clone();
         for key in ["part", "number", "poll"] {
             assert_eq!(after[key], before[key], "{key} of {arguments:?}");
         }
-        assert_eq!(master.participant(&code, "anna").latest["you"]["answer"], answer);
-        assert!(fs::read_to_string(master.path(&room_file)).unwrap().contains(EARLIER_CAPTION));
+        assert_eq!(server.participant(&code, "anna").latest["you"]["answer"], answer);
+        assert!(fs::read_to_string(server.path(&room_file)).unwrap().contains(EARLIER_CAPTION));
 
         // The next room has the captions of this release.
-        master.presenter(&code).ok(json!({ "do": "stop" }));
-        master.kill();
-        master.launch(arguments);
-        assert_ne!(master.code(), code);
-        let new_room = fs::read_to_string(master.path(&format!("state/rooms/{}.json", master.code()))).unwrap();
+        server.presenter(&code).ok(json!({ "do": "stop" }));
+        server.kill();
+        server.launch(arguments);
+        assert_ne!(server.code(), code);
+        let new_room = fs::read_to_string(server.path(&format!("state/rooms/{}.json", server.code()))).unwrap();
         assert!(!new_room.contains(EARLIER_CAPTION));
     }
 }
 
 /// The class has discussed the lecturer's second question, and only Cleo has yet to vote again.
-fn finish_second_vote(master: &Master, code: &str, stored_results: &str) {
-    let mut presenter = master.presenter(code);
+fn finish_second_vote(server: &RoomServer, code: &str, stored_results: &str) {
+    let mut presenter = server.presenter(code);
     let poll = presenter.latest["room"]["poll"].clone();
     assert_eq!(poll["text"], "Which sets are majorities of five?");
     assert_eq!(poll["labels"], json!(["n1 n2 n3", "n4 n5", "n2 n3 n4 n5"]));
@@ -267,8 +267,8 @@ fn finish_second_vote(master: &Master, code: &str, stored_results: &str) {
         assert!(row.starts_with(stored), "expected {stored}, not {row}");
     }
 
-    assert_eq!(master.participant(code, "ben").latest["you"]["answer"], json!(["A", "C"]));
-    master.participant(code, "cleo").ok(json!({ "do": "answer", "poll": poll["id"], "choices": ["C"] }));
+    assert_eq!(server.participant(code, "ben").latest["you"]["answer"], json!(["A", "C"]));
+    server.participant(code, "cleo").ok(json!({ "do": "answer", "poll": poll["id"], "choices": ["C"] }));
     assert_eq!(next(&mut presenter)["poll"]["phase"], "closed");
     let revealed = next(&mut presenter);
     let votes = &revealed["poll"]["votes"];
@@ -279,10 +279,10 @@ fn finish_second_vote(master: &Master, code: &str, stored_results: &str) {
 }
 
 /// `slides.json` has what the release showed for each slide of the lecture. Releases before 0.1.4 had no slides.
-fn show_slides(master: &Master, code: &str, folder: &Path) {
+fn show_slides(server: &RoomServer, code: &str, folder: &Path) {
     let Ok(stored) = fs::read(folder.join("slides.json")) else { return };
     let slides: Vec<Value> = serde_json::from_slice(&stored).unwrap();
-    let mut presenter = master.presenter(code);
+    let mut presenter = server.presenter(code);
     for slide in slides {
         presenter.ok(json!({ "do": "open", "part": slide["part"] }));
         assert_eq!(presenter.latest["room"]["slide"], slide["lines"]);
@@ -295,35 +295,35 @@ fn show_slides(master: &Master, code: &str, folder: &Path) {
 }
 
 /// The teams are deciding on a vote, and Anna's second write waits for them.
-fn continue_class(master: &Master, code: &str) {
-    let mut presenter = master.presenter(code);
+fn continue_class(server: &RoomServer, code: &str) {
+    let mut presenter = server.presenter(code);
     assert_eq!(presenter.latest["room"]["freeText"], false);
     assert!(presenter.latest["scene"]["narration"]["saying"]["kind"].is_string());
 
-    let mut ben = master.participant(code, "ben");
+    let mut ben = server.participant(code, "ben");
     assert_eq!(ben.latest["you"]["team"]["yes"], true);
     // Ben has not written yet, so he goes first.
     let program = &presenter.latest["program"];
     ben.ok(json!({ "do": "write", "key": program["keys"][0], "value": program["values"][0] }));
     assert_eq!(ben.latest["you"]["write"]["place"], 1);
-    assert_eq!(master.participant(code, "anna").latest["you"]["write"]["place"], 2);
+    assert_eq!(server.participant(code, "anna").latest["you"]["write"]["place"], 2);
     assert_eq!(next(&mut presenter)["round"]["phase"], "resolved");
 }
 
 #[test]
 #[ignore = "for a new format: cargo test --test room write_the_state -- --ignored"]
 fn write_the_state_of_this_format() {
-    let mut master = Master::start(&[]);
-    let mut overview = master.overview();
+    let mut server = RoomServer::start(&[]);
+    let mut overview = server.overview();
     let mut apply = |story: &str| {
         overview.ok(
             json!({ "do": "apply", "files": [{ "name": "mine", "text": story }, { "name": "talk", "text": TALK }] }),
         );
     };
     let start = |name: &str, definition: Option<&str>| {
-        let started = master.overview().ok(json!({ "do": "start", "name": name, "definition": definition }));
+        let started = server.overview().ok(json!({ "do": "start", "name": name, "definition": definition }));
         let code = started["code"].as_str().unwrap();
-        (master.presenter(code), ["anna", "ben"].map(|token| master.participant(code, token)))
+        (server.presenter(code), ["anna", "ben"].map(|token| server.participant(code, token)))
     };
     apply(STORY);
     let (mut presenter, participants) = start("lecture", Some("talk"));
@@ -349,11 +349,11 @@ fn write_the_state_of_this_format() {
     ben.ok(json!({ "do": "decide", "round": round, "yes": true }));
     ben.ok(json!({ "do": "write", "key": "ben", "value": "2" }));
 
-    let summary = summary(&master);
-    master.kill();
-    let definitions: Value = serde_json::from_slice(&fs::read(master.path("state/definitions.json")).unwrap()).unwrap();
+    let summary = summary(&server);
+    server.kill();
+    let definitions: Value = serde_json::from_slice(&fs::read(server.path("state/definitions.json")).unwrap()).unwrap();
     let folder = released().join(format!("state-{}", definitions["format"]));
     fs::create_dir(&folder).expect("a format gets its folder only once");
-    copy_state(&master.path("state"), &folder);
+    copy_state(&server.path("state"), &folder);
     fs::write(folder.join("summary.json"), format!("{summary:#}\n")).unwrap();
 }

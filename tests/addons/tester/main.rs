@@ -1,4 +1,4 @@
-//! `raft-playground test` with real processes. The rules themselves are tested in `src/addons/tester/referee/tests/`.
+//! `raft-playground test` with real processes. The rules themselves are tested in `src/addons/tester/checker/tests/`.
 //!
 //! These tests wait for election timeouts, so they have a program of their own, which can get priority over simulations.
 //!

@@ -147,12 +147,13 @@ fn bash_completes_the_options_of_a_command() {
 #[test]
 fn no_command_prints_or_writes_past_the_output_module() {
     let forbidden = "::stdout ::stderr Stdout Stderr std::print std::eprint eprint! dbg! fs::write fs::rename File::create OpenOptions";
-    // These fill folders that are new or temporary, the cache, and the folders of a master and of a node. `steer` takes over the terminal.
+    // These fill folders that are new or temporary, the cache, and the folders of a room server and of a node. `steer`
+    // takes over the terminal.
     let exempt = [
         "output/",
         "source.rs",
         "page.rs",
-        "master/store/",
+        "room/server/store/",
         "private_files.rs",
         "node/folder.rs",
         "steer/mod.rs",

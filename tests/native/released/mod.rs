@@ -17,7 +17,8 @@ fn releases() -> Vec<(String, PathBuf)> {
         fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")).expect("the folder exists");
     let folders = entries.map(|entry| entry.expect("an entry")).filter(|entry| entry.path().is_dir());
     let mut releases: Vec<_> = folders.map(|entry| (entry.file_name().display().to_string(), entry.path())).collect();
-    // tests/addons/room/stored.rs opens the states of masters, and tests/addons/server/disk.rs the folders of nodes.
+    // tests/addons/room/stored.rs opens the states of room servers, and tests/addons/server/disk.rs the folders of
+    // nodes.
     releases.retain(|(name, _)| !name.starts_with("state-") && !name.starts_with("node-"));
     releases.sort();
     assert!(releases.len() >= 2, "a release is missing");

@@ -1,9 +1,9 @@
-// The connection of a page to its master: the latest state, commands with their replies, and a new socket after each
-// loss.
+// The connection of a page to its room server: the latest state, commands with their replies, and a new socket after
+// each loss.
 //
-// The master runs the simulation and owns the state of a room, and a page only shows it. Each message of the master
-// replaces what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone that has
-// slept needs no history: it connects again, and shows the end of the newest scene.
+// The room server runs the simulation and owns the state of a room, and a page only shows it. Each message of the room
+// server replaces what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone
+// that has slept needs no history: it connects again, and shows the end of the newest scene.
 //
 // Losing the socket is ordinary, since phones lock their screens and change networks. One timer drives the whole cycle:
 //
@@ -29,12 +29,13 @@ const NOTHING_HIDDEN = { title: false, verdicts: false, roles: false };
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
 const FINAL_REASONS = ['no-room', 'wrong-key', 'version', 'replaced'];
 /**
- * The pause before an attempt doubles from `first` to `longest`. A master that has refused gets the longest at once.
+ * The pause before an attempt doubles from `first` to `longest`. A room server that has refused gets the longest at
+ * once.
  */
 const BACKOFF = { first: 500, longest: 8000 };
 /** A socket can die without an event. So it gets a ping after a silence, which is shorter while the user waits. */
 const SILENCE = { idle: 15_000, waiting: 2000 };
-/** How long the master has to say anything, after a ping or to a new socket. All times are milliseconds. */
+/** How long the room server has to say anything, after a ping or to a new socket. All times are milliseconds. */
 const RESPONSE_TIMEOUT = 10_000;
 const KEY = 'key';
 
@@ -42,8 +43,8 @@ const KEY = 'key';
 export class Disconnected extends Error {}
 
 /**
- * Reads a secret, writes it, or with `null` removes it. Its name has the path of the site, because several masters can
- * share an origin. A browser that forbids `localStorage` may still let a tab remember it.
+ * Reads a secret, writes it, or with `null` removes it. Its name has the path of the site, because several room servers
+ * can share an origin. A browser that forbids `localStorage` may still let a tab remember it.
  */
 function storedSecret(/** @type {string} */ name, /** @type {string | null | undefined} */ value = undefined) {
   const item = `raft-playground.room ${location.pathname.replace(/room\/[^/]*$/, '')} ${name}`;
@@ -85,7 +86,7 @@ export class Connection {
   /** @type {Notes | undefined} */ notes;
   /** @type {Overview | undefined} */ overview;
   /** Once the room has stopped. @type {{ runs: SavedRun[] } | undefined} */ runs;
-  /** Why the master has ended the connection, until it accepts a new one. @type {Bye | undefined} */ bye;
+  /** Why the room server has ended the connection, until it accepts a new one. @type {Bye | undefined} */ bye;
   isOnline = false;
 
   #code;
@@ -95,10 +96,10 @@ export class Connection {
   /** @type {string | undefined} */ #ticket;
   /** @type {WebSocket | undefined} */ #socket;
   /** @type {RoomScene | undefined} */ #newestScene;
-  /** Whether the master still sends what has happened before this socket. */
+  /** Whether the room server still sends what has happened before this socket. */
   #isCatchingUp = false;
   #failures = 0;
-  /** Why this page has never had a socket. @type {'unreachable' | 'noMaster' | 'blocked' | undefined} */
+  /** Why this page has never had a socket. @type {'unreachable' | 'noRoomServer' | 'blocked' | undefined} */
   #obstacle;
   /** For the next attempt, or for the silence of the socket. */
   #timer = 0;
@@ -148,7 +149,7 @@ export class Connection {
    * A command is never repeated, because it may have had its effect.
    *
    * @param {{ do: string } & Record<string, unknown>} command
-   * @returns {Promise<any>} its result. It fails with the master's sentence, or with `Disconnected`.
+   * @returns {Promise<any>} its result. It fails with the room server's sentence, or with `Disconnected`.
    */
   send(command) {
     if (!this.isOnline) return Promise.reject(new Disconnected(roomTexts().notSent));
@@ -186,7 +187,7 @@ export class Connection {
     const secrets = { participant: this.#token, ticket: this.#ticket, key: this.#key };
     const offer = Object.entries(secrets).find(([, secret]) => secret);
     this.#setTimer(RESPONSE_TIMEOUT, () => this.#handleLoss());
-    // A page that was opened as a file has no master.
+    // A page that was opened as a file has no room server.
     if (!url.protocol.startsWith('http')) return;
     const socket = new WebSocket(url.href.replace('http', 'ws'), offer ? [PROTOCOL, offer.join('.')] : [PROTOCOL]);
     socket.binaryType = 'arraybuffer';
@@ -221,7 +222,7 @@ export class Connection {
       }
       case 'room':
         this.#isCatchingUp = false;
-        // After a rollback, this page may reconnect to a master of a release that hides nothing.
+        // After a rollback, this page may reconnect to a room server of a release that hides nothing.
         this.room = { ...this.program, ...message, hidden: message.hidden ?? NOTHING_HIDDEN };
         break;
       default:
@@ -233,7 +234,7 @@ export class Connection {
     this.#update();
   }
 
-  /** The master sends the claims of a question with IDs, and the names of the servers with the scene. */
+  /** The room server sends the claims of a question with IDs, and the names of the servers with the scene. */
   #nameServersInReasons() {
     const { room, notes, scene } = this;
     const view = scene?.views.at(-1);
@@ -262,7 +263,8 @@ export class Connection {
   }
 
   /**
-   * Pings the master unless a message arrives first, and gives up on the socket if the ping gets no response either.
+   * Pings the room server unless a message arrives first, and gives up on the socket if the ping gets no response
+   * either.
    *
    * @param {number} silence in milliseconds
    */
@@ -299,7 +301,7 @@ export class Connection {
       if (this.#key === storedSecret(KEY)) storedSecret(KEY, null);
       this.#key = undefined;
     }
-    // That the master has shut down stays true while nobody answers.
+    // That the room server has shut down stays true while nobody answers.
     this.bye = bye ?? (this.bye?.reason === 'shutdown' ? this.bye : undefined);
     const wasRefused = bye && bye.reason !== 'shutdown';
     const backoff = wasRefused ? BACKOFF.longest : Math.min(BACKOFF.longest, BACKOFF.first * 2 ** this.#failures);
@@ -311,16 +313,16 @@ export class Connection {
     return this.#update();
   }
 
-  /** A browser does not tell why a socket has failed. An ordinary request to the same master does. */
+  /** A browser does not tell why a socket has failed. An ordinary request to the same room server does. */
   async #findObstacle() {
     // The request of the last failure still hangs.
     if (this.#failures > 1) this.#obstacle ??= 'unreachable';
     const reply = await fetch(new URL('../api/ping', location.href)).catch(() => undefined);
     const isLost = reply ? reply.status >= 500 : location.protocol !== 'file:';
-    // A master answers a ping with 204. If it does, then something between it and this page blocks only sockets.
+    // A room server answers a ping with 204. If it does, then something between it and this page blocks only sockets.
     if (isLost) this.#obstacle = 'unreachable';
     else if (reply?.status === 204) this.#obstacle = 'blocked';
-    else this.#obstacle = 'noMaster';
+    else this.#obstacle = 'noRoomServer';
     this.#update();
   }
 

@@ -1,4 +1,5 @@
-// A poll on a phone. Each tap is sent, so nobody can forget to submit, and it is sent again until the master has it.
+// A poll on a phone. Each tap is sent, so nobody can forget to submit, and it is sent again until the room server has
+// it.
 
 import { html, nothing } from 'lit-html';
 import { withInlineCode } from '../../teaching/lecture/inline-code.js';
@@ -16,11 +17,11 @@ import { Disconnected } from './connection.js';
  */
 
 export class PhonePoll {
-  #master;
+  #connection;
   #onChange;
   /** @type {number | undefined} */
   #id;
-  /** What the user has chosen, until the master has confirmed it. @type {{ choices?: string[] } | undefined} */
+  /** What the user has chosen, until the room server has confirmed it. @type {{ choices?: string[] } | undefined} */
   #pending;
   #isSending = false;
   #refusal = '';
@@ -28,16 +29,16 @@ export class PhonePoll {
   #explained = '';
 
   /**
-   * @param {Pick<import('./connection.js').Connection, 'room' | 'you' | 'isOnline' | 'send'>} master
+   * @param {Pick<import('./connection.js').Connection, 'room' | 'you' | 'isOnline' | 'send'>} connection
    * @param {() => void} onChange
    */
-  constructor(master, onChange) {
-    this.#master = master;
+  constructor(connection, onChange) {
+    this.#connection = connection;
     this.#onChange = onChange;
   }
 
   get #poll() {
-    return this.#master.room?.poll;
+    return this.#connection.room?.poll;
   }
 
   /**
@@ -46,7 +47,7 @@ export class PhonePoll {
    * @returns {string[] | undefined}
    */
   get chosen() {
-    return this.#poll?.phase === 'open' && this.#pending ? this.#pending.choices : this.#master.you?.answer;
+    return this.#poll?.phase === 'open' && this.#pending ? this.#pending.choices : this.#connection.you?.answer;
   }
 
   get #takesOne() {
@@ -78,7 +79,7 @@ export class PhonePoll {
       this.#refusal = '';
       this.#explained = '';
     }
-    const canSend = poll?.phase === 'open' && this.#master.isOnline && !this.#isSending;
+    const canSend = poll?.phase === 'open' && this.#connection.isOnline && !this.#isSending;
     if (canSend && this.#pending) this.#send(this.#pending);
   }
 
@@ -86,7 +87,7 @@ export class PhonePoll {
   async #send(answer) {
     this.#isSending = true;
     try {
-      await this.#master.send({ do: 'answer', poll: this.#id, ...answer });
+      await this.#connection.send({ do: 'answer', poll: this.#id, ...answer });
       if (this.#pending === answer) this.#pending = undefined;
     } catch (error) {
       // After a lost connection, `update` sends the answer again. After the poll has closed, `status` calls it late.
@@ -154,8 +155,9 @@ export class PhonePoll {
   #statusWhileOpen(language) {
     const texts = phoneTexts(language.tag).poll;
     if (this.#refusal) return { text: texts.refused(this.#refusal), tone: 'failed' };
-    if (this.#pending) return this.#master.isOnline ? { text: texts.sending } : { text: texts.waiting, tone: 'failed' };
-    if (this.#master.you?.answer) return { text: texts.arrived, tone: 'ok' };
+    if (this.#pending)
+      return this.#connection.isOnline ? { text: texts.sending } : { text: texts.waiting, tone: 'failed' };
+    if (this.#connection.you?.answer) return { text: texts.arrived, tone: 'ok' };
     const instruction = this.#takesOne ? texts.chooseOne : texts.chooseAll;
     const isSecondVote = this.#poll?.vote === 2;
     return { text: isSecondVote ? `${texts.discuss} ${instruction}` : instruction };
@@ -169,7 +171,7 @@ export class PhonePoll {
    */
   #statusAfterClosing(language) {
     const texts = phoneTexts(language.tag).poll;
-    const countedAnswer = this.#master.you?.answer;
+    const countedAnswer = this.#connection.you?.answer;
     const isLastTapLate =
       this.#pending !== undefined && JSON.stringify(this.#pending.choices) !== JSON.stringify(countedAnswer);
     if (!countedAnswer) return isLastTapLate ? { text: texts.late, tone: 'failed' } : { text: texts.noAnswer };

@@ -10,7 +10,7 @@ import { onSubmit } from './on-submit.js';
 /** @import { Language } from '../../core/texts/languages.js' */
 
 export class PhoneWrite {
-  #master;
+  #connection;
   #onChange;
   #isSending = false;
   /**
@@ -26,16 +26,16 @@ export class PhoneWrite {
   #start = { key: Math.random(), value: Math.random() };
 
   /**
-   * @param {Pick<import('./connection.js').Connection, 'room' | 'scene' | 'you' | 'isOnline' | 'send'>} master
+   * @param {Pick<import('./connection.js').Connection, 'room' | 'scene' | 'you' | 'isOnline' | 'send'>} connection
    * @param {() => void} onChange
    */
-  constructor(master, onChange) {
-    this.#master = master;
+  constructor(connection, onChange) {
+    this.#connection = connection;
     this.#onChange = onChange;
   }
 
   get #isWaiting() {
-    const write = this.#master.you?.write;
+    const write = this.#connection.you?.write;
     return this.#isSending || (write !== undefined && write.answer === undefined);
   }
 
@@ -52,19 +52,19 @@ export class PhoneWrite {
     this.#onChange();
     if (field) return input(field).focus();
     try {
-      await this.#master.send({ do: 'write', ...words });
-      if (this.#master.room?.freeText && input('value').value.trim() === words.value) input('value').value = '';
+      await this.#connection.send({ do: 'write', ...words });
+      if (this.#connection.room?.freeText && input('value').value.trim() === words.value) input('value').value = '';
       // The keyboard of a phone would hide the picture, in which the write now travels.
       if (matchMedia('(pointer: coarse)').matches) form.querySelector('button')?.focus();
     } catch (error) {
-      this.#error = { text: () => errorMessage(error), isOffline: !this.#master.isOnline };
+      this.#error = { text: () => errorMessage(error), isOffline: !this.#connection.isOnline };
     }
     this.#isSending = false;
     this.#onChange();
   }
 
   /**
-   * The master knows the answer before the picture has shown it, so it waits for the end of that motion.
+   * The room server knows the answer before the picture has shown it, so it waits for the end of that motion.
    *
    * @param {Language} language
    * @param {{ isMoving: boolean }} picture
@@ -72,17 +72,17 @@ export class PhoneWrite {
    */
   status(language, { isMoving }) {
     const texts = phoneTexts(language.tag).write;
-    const write = this.#master.you?.write;
-    // The master then tells whether the write has arrived.
-    if (this.#error?.isOffline && this.#master.isOnline) this.#error = undefined;
+    const write = this.#connection.you?.write;
+    // The room server then tells whether the write has arrived.
+    if (this.#error?.isOffline && this.#connection.isOnline) this.#error = undefined;
     // The field that was wrong has gone.
-    if (this.#error?.field && !this.#master.room?.freeText) this.#error = undefined;
+    if (this.#error?.field && !this.#connection.room?.freeText) this.#error = undefined;
     if (this.#error) return { text: this.#error.text(texts), tone: 'failed' };
     if (this.#isSending) return { text: texts.sending };
-    if (!write) return { text: this.#master.room?.freeText ? texts.invitation : texts.choose };
+    if (!write) return { text: this.#connection.room?.freeText ? texts.invitation : texts.choose };
     const what = `${write.key}=${write.value}`;
     const clientNumber = write.client?.slice(1);
-    const isAnswerStillPlaying = clientNumber && isMoving && this.#master.scene?.id === this.#scene;
+    const isAnswerStillPlaying = clientNumber && isMoving && this.#connection.scene?.id === this.#scene;
     if (write.answer === undefined || isAnswerStillPlaying) {
       return { text: clientNumber ? texts.sent(what, clientNumber) : texts.queued(what, write.place ?? 1) };
     }
@@ -98,8 +98,8 @@ export class PhoneWrite {
    * @param {Language} language
    */
   look(language) {
-    const { client, answer } = this.#master.you?.write ?? {};
-    const { scene } = this.#master;
+    const { client, answer } = this.#connection.you?.write ?? {};
+    const { scene } = this.#connection;
     if (answer === undefined) this.#scene = scene?.id;
     if (!client || scene?.id !== this.#scene || (answer !== undefined && scene?.isFinished)) return undefined;
     const word = phoneTexts(language.tag).write.you;
@@ -118,7 +118,7 @@ export class PhoneWrite {
   template(language, { isOpen, isMoving }) {
     const texts = phoneTexts(language.tag).write;
     const status = this.status(language, { isMoving });
-    const { freeText, keys = [], values = [] } = this.#master.room ?? {};
+    const { freeText, keys = [], values = [] } = this.#connection.room ?? {};
     const input = (/** @type {'key' | 'value'} */ name) =>
       html`<input
         id="write-${name}"

@@ -1,12 +1,12 @@
 // The page of a participant: it asks for a code, follows the room, and lets its user answer, write and play a node.
 //
 // A phone has no simulation, because a whole class loads this page at once over one network. It gets finished scenes
-// from the master and draws them with the stage (room-stage.js). The page of a team and the translations load only
+// from the room server and draws them with the stage (room-stage.js). The page of a team and the translations load only
 // where they are needed.
 //
-// Every change, from the master or from the user, ends in `update`, which draws the whole page from the connection's
-// state. phone-poll.js and phone-write.js keep only what the master does not know yet, such as an answer that is on its
-// way.
+// Every change, from the room server or from the user, ends in `update`, which draws the whole page from the
+// connection's state. phone-poll.js and phone-write.js keep only what the room server does not know yet, such as an
+// answer that is on its way.
 
 import { html, nothing, render } from 'lit-html';
 import { LANGUAGES } from '#languages';
@@ -46,19 +46,19 @@ let stage;
 /** @type {typeof import('./team.js').teamTemplate | 'loading' | 'failed' | undefined} */
 let teamTemplate;
 
-const master = code ? new Connection({ code, as: 'participant', onChange: update }) : undefined;
-const poll = master && new PhonePoll(master, update);
-const write = master && new PhoneWrite(master, update);
+const connection = code ? new Connection({ code, as: 'participant', onChange: update }) : undefined;
+const poll = connection && new PhonePoll(connection, update);
+const write = connection && new PhoneWrite(connection, update);
 
 /** @param {string} tag */
 async function useLanguage(tag) {
   language = (await loadPhoneLanguage(tag, update).catch(() => showLoadError('translation'))) ?? language;
   document.documentElement.lang = language.tag;
-  showBanner(master?.problem);
+  showBanner(connection?.problem);
   const isSwitch = stage !== undefined;
   stage?.remove();
   stage = new RoomStage(figure, { language, onChange: update, handlers: { onSelect: (thing) => poll?.select(thing) } });
-  if (isSwitch) stage.show(master?.scene, master?.room, { isFinished: true });
+  if (isSwitch) stage.show(connection?.scene, connection?.room, { isFinished: true });
   update();
 }
 
@@ -112,16 +112,16 @@ const reloadButton = () =>
 function coverTemplate() {
   const texts = phoneTexts(language.tag);
   const { translate } = language;
-  const room = master?.room;
-  if (master && room?.state === 'stopped')
+  const room = connection?.room;
+  if (connection && room?.state === 'stopped')
     return cover(
       roomTexts().stopped,
       html`<h3>${texts.takeHome}</h3>
-        ${takeHome(master, translate)}`,
+        ${takeHome(connection, translate)}`,
     );
-  if (!master || master.bye?.reason === 'no-room') return codeForm();
-  if (master.hasGivenUp) return cover(texts.room(code), reloadButton());
-  if (!room) return cover(texts.room(code), html`<p role="status">${master.problem ? '' : texts.joining}</p>`);
+  if (!connection || connection.bye?.reason === 'no-room') return codeForm();
+  if (connection.hasGivenUp) return cover(texts.room(code), reloadButton());
+  if (!room) return cover(texts.room(code), html`<p role="status">${connection.problem ? '' : texts.joining}</p>`);
   if (room.place === 'title')
     return cover(
       translate(room.title),
@@ -130,9 +130,9 @@ function coverTemplate() {
     );
   if (room.place === 'end') return cover(translate(room.end || room.title), html`<p>${texts.stay}</p>`);
   if (room.slide && !room.poll) return slideTemplate(room.parts[room.part].title, room.slide, language);
-  if (!master.you?.team || room.poll) return undefined;
+  if (!connection.you?.team || room.poll) return undefined;
   if (teamTemplate === 'failed') return cover(texts.notLoaded, reloadButton());
-  return typeof teamTemplate === 'function' ? teamTemplate(master, language) : cover(language.texts.wait);
+  return typeof teamTemplate === 'function' ? teamTemplate(connection, language) : cover(language.texts.wait);
 }
 
 /** @param {Room | undefined} room */
@@ -158,10 +158,10 @@ function loadTeamPage() {
 function update() {
   // `useLanguage` creates the stage, and then updates.
   if (!stage) return;
-  const room = master?.room;
+  const room = connection?.room;
   if (room?.teams && !teamTemplate) loadTeamPage();
   if (room) language.loadStories?.(room);
-  loadFormerSentences(JSON.stringify([room, master?.scene?.sentence]))?.then(update);
+  loadFormerSentences(JSON.stringify([room, connection?.scene?.sentence]))?.then(update);
   poll?.update();
   const covering = coverTemplate();
   updateFigure(stage, { isCovered: covering !== undefined });
@@ -174,13 +174,13 @@ function update() {
  * @param {{ isCovered: boolean }} state whether something else takes the place of the picture
  */
 function updateFigure(stage, { isCovered }) {
-  const room = master?.room;
+  const room = connection?.room;
   const roomPoll = room?.poll;
-  figure.hidden = isCovered || !master?.scene || Boolean(roomPoll?.coversFigure);
+  figure.hidden = isCovered || !connection?.scene || Boolean(roomPoll?.coversFigure);
   // Only a lecturer's own question has labels. The class `asks` hides the sentence of the scene.
   const hidesSentence = roomPoll !== undefined && (!roomPoll.graded || 'labels' in roomPoll);
   figure.classList.toggle('asks', hidesSentence);
-  stage.show(master?.scene, room, { look: write?.look(language) });
+  stage.show(connection?.scene, room, { look: write?.look(language) });
   stage.setTicks(poll?.ticks);
 }
 
@@ -201,9 +201,9 @@ function headerTemplate(room) {
  * @param {RoomStage} stage
  */
 function mainTemplate(covering, stage) {
-  const room = master?.room;
-  const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
-  const hasToAnswer = Boolean(room?.poll) || Boolean(master?.you?.team?.question);
+  const room = connection?.room;
+  const isActive = room !== undefined && room.state !== 'stopped' && !connection?.hasGivenUp;
+  const hasToAnswer = Boolean(room?.poll) || Boolean(connection?.you?.team?.question);
   const canWrite = isActive && room.writes && !hasToAnswer;
   return html`<main>
     ${covering} ${figure}

@@ -1,4 +1,4 @@
-// The sentence and the moving picture of the scene that the master has sent.
+// The sentence and the moving picture of the scene that the room server has sent.
 
 import { frameOf } from '../../views/stage/frame.js';
 import { keptAnswers } from '../../views/stage/kept-answers.js';
@@ -108,7 +108,7 @@ export class RoomStage {
     const pointers = room?.scene === scene.id ? room.pointers : undefined;
     const hasOtherPointers = JSON.stringify(pointers) !== JSON.stringify(this.#pointers);
     this.#pointers = pointers;
-    // The master holds them back until a question is answered.
+    // The room server holds them back until a question is answered.
     if (!isNew && hasOtherPointers)
       this.#player.show(this.#framesOf(scene), scene.epoch, { isFinished: !this.isMoving, look: fitted });
     if (isNew)
@@ -122,7 +122,7 @@ export class RoomStage {
 
   /**
    * When the presenter stops a room that plays by itself, the picture freezes until it plays again or another scene
-   * comes. The master is already at the end of the scene, so actions apply there.
+   * comes. The room server is already at the end of the scene, so actions apply there.
    *
    * @param {boolean} isPlaying
    * @param {boolean} isNewScene

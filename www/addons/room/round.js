@@ -9,32 +9,32 @@ import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
 /** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
 /**
- * @param {Connection} master
+ * @param {Connection} connection
  * @param {{ tag: string }} language
  */
-export function roundTemplate(master, language) {
-  const { round } = master.room ?? {};
+export function roundTemplate(connection, language) {
+  const { round } = connection.room ?? {};
   if (!round) return nothing;
   const texts = teamTexts(language.tag);
   const { decisions } = round;
   return html`<section class="round is-${round.phase} ${decisions.length > 4 ? 'is-crowded' : ''}">
-    ${round.phase === 'open' ? progress(master, decisions, texts) : outcomes(decisions, texts)}
+    ${round.phase === 'open' ? progress(connection, decisions, texts) : outcomes(decisions, texts)}
   </section>`;
 }
 
 /**
  * It does not tell how a team leans, or the others would copy.
  *
- * @param {Connection} master
+ * @param {Connection} connection
  * @param {Decision[]} decisions
  * @param {TeamTexts} texts
  */
-function progress(master, decisions, texts) {
+function progress(connection, decisions, texts) {
   const row = (/** @type {Decision} */ { node, isSkipped }) => {
-    const { size = 0, decided = 0 } = master.tally?.teams[node] ?? {};
-    // If this fails, the round is over or the banner tells of the lost master.
-    const skip = () => master.send({ do: 'skip', node }).catch(() => {});
-    const canSkip = master.hello?.role === 'presenter' && !isSkipped && decided < size;
+    const { size = 0, decided = 0 } = connection.tally?.teams[node] ?? {};
+    // If this fails, the round is over or the banner tells of the lost room server.
+    const skip = () => connection.send({ do: 'skip', node }).catch(() => {});
+    const canSkip = connection.hello?.role === 'presenter' && !isSkipped && decided < size;
     return html`<li>
       <b>${node}</b>
       <span>${texts.rules.words.of(decided, size)}</span>

@@ -4,8 +4,8 @@
 //   screen.html?code=KQ7M&view=notes    the presenter's window
 //
 // Both windows are this script, each with its own connection. Whatever the class must share, such as the scene or a
-// poll, is a command to the master, and shows only when the master has answered. The keys, the presenter's panel and
-// what concerns only the projector are those of every lecture; see teaching/lecture/windows.js.
+// poll, is a command to the room server, and shows only when the room server has answered. The keys, the presenter's
+// panel and what concerns only the projector are those of every lecture; see teaching/lecture/windows.js.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../../core/model/errors.js';
@@ -55,7 +55,7 @@ class RoomScreen {
   #overlay = document.createElement('div');
   #language;
   #isPresenter;
-  #master;
+  #connection;
   #stage;
   #window;
   /** Until the room moves between a page and a scene. @type {CodeSize | undefined} */
@@ -79,7 +79,7 @@ class RoomScreen {
   constructor(code, language, { isPresenter }) {
     this.#language = language;
     this.#isPresenter = isPresenter;
-    this.#master = new Connection({ code, as: 'presenter', onChange: () => this.#update() });
+    this.#connection = new Connection({ code, as: 'presenter', onChange: () => this.#update() });
     this.#stage = new RoomStage(this.#page, { language, handlers: this.#handlers(), onChange: () => this.#render() });
     this.#page.append(this.#overlay);
     const { signal } = new AbortController();
@@ -102,7 +102,8 @@ class RoomScreen {
       send: (command) => this.#send(command),
       locals: {
         stop: () => this.#confirmStop(),
-        home: () => render(takeHome(this.#master, translate), openDialog(document.body, screenTexts(tag).home, 'home')),
+        home: () =>
+          render(takeHome(this.#connection, translate), openDialog(document.body, screenTexts(tag).home, 'home')),
         results: async () => {
           const reply = await this.#send({ do: 'results', spreadsheet: true });
           if (reply) saveFile(`answers-${code}.csv`, String(reply.result));
@@ -123,7 +124,7 @@ class RoomScreen {
 
   /** @returns {import('../../teaching/lecture/windows.js').Shown<Command> | undefined} */
   get #forWindow() {
-    const { room, notes } = this.#master;
+    const { room, notes } = this.#connection;
     if (!room) return undefined;
     const maySteer = this.#maySteer;
     const { tag } = this.#language;
@@ -143,7 +144,7 @@ class RoomScreen {
   }
 
   get #maySteer() {
-    return this.#master.hello?.role === 'presenter';
+    return this.#connection.hello?.role === 'presenter';
   }
 
   /** @returns {CodeSize} */
@@ -164,7 +165,7 @@ class RoomScreen {
 
   /** @param {Room} room */
   #forwardAction(room) {
-    const { notes, tally } = this.#master;
+    const { notes, tally } = this.#connection;
     return forwardAction(room, notes?.question?.after !== undefined || Boolean(tally?.joined), this.#language);
   }
 
@@ -177,7 +178,7 @@ class RoomScreen {
       labelOf: (thing) => {
         const { view } = this.#stage;
         const vocabulary = /** @type {import('../../core/model/types.js').Vocabulary} */ ({
-          epoch: this.#master.scene?.epoch,
+          epoch: this.#connection.scene?.epoch,
         });
         return view ? this.#language.translate(thingLabel(thing, view, vocabulary)) : '';
       },
@@ -219,7 +220,7 @@ class RoomScreen {
     const now = performance.now();
     /** @returns {unknown} */
     const press = () => {
-      const { room, tally } = this.#master;
+      const { room, tally } = this.#connection;
       if (!room) return undefined;
       const showsScene = !isPage(room) && !room.slide;
       if (this.#stage.isMoving && showsScene) return this.#window.share({ finishes: true });
@@ -241,7 +242,7 @@ class RoomScreen {
     if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
     if (command.do === 'ask' || command.do === 'again') this.#askedAt = performance.now();
     try {
-      const result = await this.#master.send(command);
+      const result = await this.#connection.send(command);
       const warning = command.do === 'step' && result;
       this.#say(warning ? String(warning) : '');
       return { result };
@@ -289,7 +290,7 @@ class RoomScreen {
    * @returns the answer, once the scene has shown it
    */
   #showScene(room) {
-    const { scene } = this.#master;
+    const { scene } = this.#connection;
     const { poll } = room;
     // Whether the scene moves is known only once it is on the stage.
     this.#stage.show(scene, room, { look: this.#bars.look });
@@ -305,17 +306,17 @@ class RoomScreen {
   }
 
   #update() {
-    const { room, scene, notes } = this.#master;
+    const { room, scene, notes } = this.#connection;
     loadFormerSentences(JSON.stringify([room, scene?.sentence, notes]))?.then(() => this.#render());
 
-    // With a used ticket, or the key of another master, the audience should still see the room.
-    if (this.#master.bye?.reason !== 'wrong-key') return this.#render();
-    this.#master.reconnect();
+    // With a used ticket, or the key of another room server, the audience should still see the room.
+    if (this.#connection.bye?.reason !== 'wrong-key') return this.#render();
+    this.#connection.reconnect();
     return this.#say(screenTexts(this.#language.tag).watches);
   }
 
   #render() {
-    const { room, hello } = this.#master;
+    const { room, hello } = this.#connection;
     if (!room || !hello) return;
     const language = this.#language;
     this.#setShown(room);
@@ -384,19 +385,19 @@ class RoomScreen {
    * Everything around the figure.
    *
    * @param {Room} room
-   * @param {string} site the address at which phones reach the master
+   * @param {string} site the address at which phones reach the room server
    * @param {unknown} question the template of the poll, if there is one
    */
   #overlayTemplate(room, site, question) {
     const language = this.#language;
     const { tag, texts } = language;
-    const { tally } = this.#master;
+    const { tally } = this.#connection;
     const { poll, round, failure } = room;
     const openHelp = () => this.#window.run({ local: 'help' });
     const slide = room.slide && slideTemplate(room.parts[room.part].title, room.slide, language);
     return html`<div class="slide-area" aria-live="polite">${slide}</div>
       ${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
-      ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#master, language)}</div>` : nothing}
+      ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#connection, language)}</div>` : nothing}
       <div class="room-side">${joinTemplate(site, room, tally?.joined ?? 0, language)}</div>
       ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language)}</p>` : nothing}
       <div class="room-footer">

@@ -7,15 +7,15 @@ import { withCode } from '../../core/widgets/code.js';
 export class Actions {
   /** @type {{ place: string, text: string, isError: boolean } | undefined} */
   #outcome;
-  /** The places that wait for the master. There, a double click acts once. @type {Set<string>} */
+  /** The places that wait for the room server. There, a double click acts once. @type {Set<string>} */
   #busy = new Set();
 
   /**
-   * @param {import('./connection.js').Connection} master
+   * @param {import('./connection.js').Connection} connection
    * @param {() => void} draw
    */
-  constructor(master, draw) {
-    this.master = master;
+  constructor(connection, draw) {
+    this.connection = connection;
     this.draw = draw;
   }
 

@@ -55,11 +55,11 @@ export class Detail {
   /** @param {Row} row */
   template(row) {
     const { room } = row;
-    const { master } = this.#actions;
+    const { connection } = this.#actions;
     const inject = (/** @type {HTMLInputElement} */ field) =>
       this.#actions.run(`step ${room.code}`, async () => {
         const step = field.value;
-        const warning = await master.send({ do: 'step', room: room.code, step });
+        const warning = await connection.send({ do: 'step', room: room.code, step });
         if (field.value === step) field.value = '';
         return warning;
       });
@@ -98,26 +98,26 @@ export class Detail {
 
   /** @param {RoomSummary} room */
   #room({ code, name, title, state, definition, joined, place, sentence, now, nodes, failure, epoch: word = 'epoch' }) {
-    const { master } = this.#actions;
+    const { connection } = this.#actions;
     /**
      * @param {string} label
      * @param {() => Promise<unknown>} action
      */
     const button = (label, action) => html`<button @click=${() => this.#actions.run(code, action)}>${label}</button>`;
     const send = (/** @type {'next' | 'back' | 'stop' | 'remove' | 'runs'} */ command) =>
-      master.send({ do: command, room: code });
+      connection.send({ do: command, room: code });
     const showRuns = () => {
       // The overview names no scene, and a new number fetches the runs anew.
       const source = { send: () => send('runs'), room: { code, state, scene: performance.now() } };
       render(takeHome(source), openDialog(document.body, `The runs of ${code}`, 'runs'));
     };
     const saveCounts = async () => {
-      const csv = await master.send({ do: 'results', room: code, spreadsheet: true });
+      const csv = await connection.send({ do: 'results', room: code, spreadsheet: true });
       saveFile(`answers-${code}.csv`, String(csv));
     };
     const stop = async () => confirm(`Stop ${code} for everybody? A stopped room cannot be restarted.`) && send('stop');
     const remove = async () => confirm(`Remove ${code} with its runs and its counts?`) && send('remove');
-    const address = new URL(code, master.hello?.url).href;
+    const address = new URL(code, connection.hello?.url).href;
     return html`<h3>${code}: ${title || name}</h3>
       <p>${state} · ${joined} joined · ${place}</p>
       <p class="row">
@@ -208,15 +208,15 @@ export class Detail {
    * @param {number} request
    */
   async #load({ id, room, run }, client, request) {
-    const { master, draw } = this.#actions;
+    const { connection, draw } = this.#actions;
     const state = JSON.stringify(run ?? [room.now, room.place, room.steps, room.nodes]);
-    if (this.#isLoading || !master.isOnline || (this.#history.id === id && this.#history.state === state)) return;
+    if (this.#isLoading || !connection.isOnline || (this.#history.id === id && this.#history.state === state)) return;
     this.#isLoading = true;
     try {
-      const messages = await master.send({ do: 'messages', room: room.code, run: run?.name, client, request });
+      const messages = await connection.send({ do: 'messages', room: room.code, run: run?.name, client, request });
       this.#history = { id, state, error: '', messages };
     } catch (error) {
-      this.#history = { id, state: master.isOnline ? state : '', error: errorMessage(error), messages: [] };
+      this.#history = { id, state: connection.isOnline ? state : '', error: errorMessage(error), messages: [] };
     }
     this.#isLoading = false;
     draw();

@@ -9,7 +9,7 @@ import { openDialog } from '../../core/widgets/dialog.js';
 /** @typedef {import('./protocol.d.ts').Overview} Overview */
 /** @typedef {import('./steer-actions.js').Actions} Actions */
 
-/** The master's limit. Much larger files would end the connection. */
+/** The room server's limit. Much larger files would end the connection. */
 const MAX_BYTES = 2 * 2 ** 20;
 
 /**
@@ -34,7 +34,7 @@ export const applyFiles = (actions, chosen) =>
     };
     const files = await Promise.all(chosen.map(read));
     const applied = /** @type {import('./protocol.d.ts').Applied} */ (
-      await actions.master.send({ do: 'apply', files })
+      await actions.connection.send({ do: 'apply', files })
     );
     const { created, updated, unchanged, warnings } = applied;
     return [`${created} created, ${updated} updated, ${unchanged} unchanged`, ...guesses, ...warnings].join('\n');
@@ -101,7 +101,7 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
  */
 function programRow(actions, { title, about, source, isPrimary = false }, onStart) {
   const start = async () => {
-    const { code } = /** @type {{ code: string }} */ (await actions.master.send({ do: 'start', ...source }));
+    const { code } = /** @type {{ code: string }} */ (await actions.connection.send({ do: 'start', ...source }));
     return onStart(code);
   };
   return html`<div class="program">
@@ -151,7 +151,7 @@ function definitionItem(actions, { name, kind, state, revisions }, row) {
  */
 const showDefinition = (actions, name, revision) =>
   actions.run('apply', async () => {
-    const text = await actions.master.send({ do: 'definition', name, revision });
+    const text = await actions.connection.send({ do: 'definition', name, revision });
     const body = openDialog(document.body, `${name}, revision ${revision}`, 'definition');
     body.tabIndex = 0;
     render(html`<pre>${text}</pre>`, body);
@@ -165,7 +165,7 @@ const removeDefinition = (actions, name) =>
   actions.run('apply', async () => {
     if (!confirm(`Remove ${name} and all its revisions? Rooms that use it keep their own copy and stay open.`))
       return undefined;
-    await actions.master.send({ do: 'delete', name });
+    await actions.connection.send({ do: 'delete', name });
     // The button that had the focus has gone.
     document.getElementById('apply')?.focus();
     return `${name} is removed.`;

@@ -11,7 +11,7 @@ import { clientName } from '../../core/model/names.js';
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./protocol.d.ts').ClientSummary} Client */
 /**
- * `run` is one that is not on screen. `isOld` says that the master no longer lists the request.
+ * `run` is one that is not on screen. `isOld` says that the room server no longer lists the request.
  *
  * @typedef {{ room: RoomSummary, run?: RoomSummary['otherRuns'][0], client?: Client, request?: Client['latest'][0],
  *   isOld?: boolean }} Subject

@@ -12,17 +12,17 @@ import { applyFiles, programsTemplate } from './steer-programs.js';
 import { Tree } from './steer-tree.js';
 
 const host = /** @type {HTMLElement} */ (document.querySelector('main'));
-const master = new Connection({ as: 'presenter', onChange: draw });
-const actions = new Actions(master, draw);
+const connection = new Connection({ as: 'presenter', onChange: draw });
+const actions = new Actions(connection, draw);
 const tree = new Tree();
 const detail = new Detail(actions);
 /** A room that was started here. Its reply can come before the overview that has it. */
 let started = '';
 
 function draw() {
-  const { overview } = master;
+  const { overview } = connection;
   tree.update(overview?.rooms ?? []);
-  const needsKey = master.bye?.reason === 'wrong-key' || (!overview && host.querySelector('.entrance'));
+  const needsKey = connection.bye?.reason === 'wrong-key' || (!overview && host.querySelector('.entrance'));
   if (needsKey) render(entranceTemplate(), host);
   else render(overview ? overviewTemplate(overview) : nothing, host);
   if (tree.selected?.id === started) {
@@ -32,7 +32,7 @@ function draw() {
 }
 
 function entranceTemplate() {
-  return html`<form class="entrance" @submit=${onSubmit((field) => master.useKey(field.value))}>
+  return html`<form class="entrance" @submit=${onSubmit((field) => connection.useKey(field.value))}>
     <h2>This page is for the presenter</h2>
     <p>
       On the room server’s computer, run <code>raft-playground steer --link</code>, and open the link that it prints.
@@ -83,4 +83,7 @@ function overviewTemplate(overview) {
 }
 
 applyTheme(undefined);
-listenToDrops(({ files }) => master.overview && applyFiles(actions, files), 'Drop lectures and stories to apply them');
+listenToDrops(
+  ({ files }) => connection.overview && applyFiles(actions, files),
+  'Drop lectures and stories to apply them',
+);

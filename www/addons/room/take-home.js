@@ -10,20 +10,20 @@ import { saveFile } from '../../core/widgets/save-file.js';
 /** @import { Room, SavedRun } from './protocol.js' */
 /**
  * @typedef {{ send(command: { do: 'runs' }): Promise<any>, runs?: { runs: SavedRun[] }, room?: Pick<Room, 'code' |
- *   'state' | 'scene'> }} Master
+ *   'state' | 'scene'> }} RoomConnection
  */
 
 /**
- * The runs stay here after the master has gone.
+ * The runs stay here after the room server has gone.
  *
  * @type {{ key: string, runs: Promise<(SavedRun & { link?: string })[]> } | undefined}
  */
 let fetched;
 
-/** @param {Master} master */
-async function fetchRuns(master) {
+/** @param {RoomConnection} connection */
+async function fetchRuns(connection) {
   /** @type {SavedRun[]} */
-  const runs = master.runs?.runs ?? (await master.send({ do: 'runs' }));
+  const runs = connection.runs?.runs ?? (await connection.send({ do: 'runs' }));
   // A long run fits no link, and an old browser can make none.
   return Promise.all(runs.map(async (run) => ({ ...run, link: await encodeLink(run.text).catch(() => undefined) })));
 }
@@ -40,14 +40,14 @@ export function fileName(code, run, now = new Date()) {
 }
 
 /**
- * Asks the master when it first renders, and after a failure with each render.
+ * Asks the room server when it first renders, and after a failure with each render.
  *
- * @param {Master} master
+ * @param {RoomConnection} connection
  */
-export function takeHome(master, translate = (/** @type {string} */ title) => title) {
+export function takeHome(connection, translate = (/** @type {string} */ title) => title) {
   const { home } = roomTexts();
-  const key = `${master.room?.code} ${master.room?.state} ${master.room?.scene}`;
-  if (fetched?.key !== key) fetched = { key, runs: fetchRuns(master) };
+  const key = `${connection.room?.code} ${connection.room?.state} ${connection.room?.scene}`;
+  if (fetched?.key !== key) fetched = { key, runs: fetchRuns(connection) };
   const page = `../?view=stage&lang=${document.documentElement.lang}`;
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
@@ -56,7 +56,7 @@ export function takeHome(master, translate = (/** @type {string} */ title) => ti
         <button
           type="button"
           aria-describedby="run-${at}"
-          @click=${() => saveFile(fileName(master.room?.code, name), text)}
+          @click=${() => saveFile(fileName(connection.room?.code, name), text)}
         >
           ${home.save}
         </button>

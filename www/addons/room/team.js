@@ -20,15 +20,15 @@ const MESSAGES = { vote: 'RequestVote', append: 'AppendEntries', commit: 'succes
 const MARKS = ['M8 8l8 8m0-8l-8 8', 'M7 12.5l3.5 3.5L17 8.5'];
 
 /**
- * @param {Connection} master
+ * @param {Connection} connection
  * @param {{ tag: string }} language
  */
-export function teamTemplate(master, language) {
-  const team = master.you?.team;
+export function teamTemplate(connection, language) {
+  const team = connection.you?.team;
   if (!team) return nothing;
   const texts = teamTexts(language.tag);
   const { question, decidesFor: node = team.node } = team;
-  const { round } = master.room ?? {};
+  const { round } = connection.room ?? {};
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
   return html`<section class="team stage-marks ${question ? '' : 'is-alone'}">
     ${headingTemplate(team, node, texts)}
@@ -40,7 +40,7 @@ export function teamTemplate(master, language) {
       question &&
       (decision?.outcome
         ? outcomeTemplate(team, decision, texts)
-        : choiceTemplate(master, team, question, decision, texts))
+        : choiceTemplate(connection, team, question, decision, texts))
     }
   </section>`;
 }
@@ -161,13 +161,13 @@ function matchIndexTemplate({ voters, matchIndex }, group, question, texts) {
 }
 
 /**
- * @param {Connection} master
+ * @param {Connection} connection
  * @param {Team} team
  * @param {Question} question
  * @param {Decision | undefined} decision
  * @param {TeamTexts} texts
  */
-function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, decision, texts) {
+function choiceTemplate(connection, { round = 0, yes: chosen, card }, { kind }, decision, texts) {
   /**
    * @param {boolean} yes
    * @param {Event} event
@@ -177,7 +177,7 @@ function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, deci
     const alert = /** @type {Element} */ (button.parentElement?.querySelector('[role=alert]'));
     alert.textContent = '';
     button.setAttribute('aria-busy', 'true');
-    await master.send({ do: 'decide', round, yes }).catch(() => (alert.textContent = texts.notSent));
+    await connection.send({ do: 'decide', round, yes }).catch(() => (alert.textContent = texts.notSent));
     button.removeAttribute('aria-busy');
   };
   const button = (/** @type {boolean} */ yes) =>

@@ -3,7 +3,7 @@
 import { wordScene } from '../../views/story/words.js';
 
 /**
- * The sentence of the script, or else the words for what the master has chosen to say.
+ * The sentence of the script, or else the words for what the room server has chosen to say.
  *
  * @param {Pick<import('./protocol.js').RoomScene, 'sentence' | 'narration' | 'views'>} scene
  * @returns {ReturnType<typeof wordScene>}

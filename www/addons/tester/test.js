@@ -1,6 +1,6 @@
 // The page that plays a run which `raft-playground test` has saved: the user's own program, and the rule that it broke.
 //
-// src/addons/tester/referee/show/ makes views and scenes of the file, and the story player, the diagram and the rules
+// src/addons/tester/checker/show/ makes views and scenes of the file, and the story player, the diagram and the rules
 // show them as they show a simulation. That code is only in the package of the workers, so this is a page of its own.
 //
 // `?run=NAME` opens the file that `serve` offers, and `?dropped=ID` the one that was dropped on another page.

@@ -25,7 +25,7 @@ const PART_KEYS = '1234567890ABCDEFGHIJKLMNOPQRSTUVWXYZ';
  */
 
 /**
- * What both a master and a lecture without one understand.
+ * What both a room server and a lecture without one understand.
  *
  * @typedef {{ do: 'ask' | 'again' | 'pass' | 'return' } | { do: 'open', part: number }} TalkCommand
  */

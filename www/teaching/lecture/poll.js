@@ -12,7 +12,7 @@ import { lectureTexts } from './texts/lecture.js';
 /** @import { Reason, Vote } from './poll-reasons.js' */
 
 /**
- * What the class may know of a question. In a room, the master sends this.
+ * What the class may know of a question. In a room, the room server sends this.
  *
  * @typedef {object} Poll
  * @property {'open' | 'closed' | 'revealed'} phase

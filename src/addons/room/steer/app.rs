@@ -1,4 +1,4 @@
-//! The state of the interface, and how keys and the master change it. It has no input or output of its own.
+//! The state of the interface, and how keys and the room server change it. It has no input or output of its own.
 
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
 use serde::Deserialize;
@@ -9,7 +9,7 @@ use crate::addons::room::wire::{
     Command, Definition, Overview, Request, RequestMessage, RoomState, RoomSummary, Started,
 };
 
-/// In bytes. Text that was pasted by mistake must not become a message for which the master ends the connection.
+/// In bytes. Text that was pasted by mistake must not become a message for which the room server ends the connection.
 const MAX_INPUT: usize = 1_000;
 
 /// What the connection reports.
@@ -137,7 +137,7 @@ impl App {
         self.notice = Some(result.map(|_| format!("Done: {what}{hint}")).map_err(|why| format!("{what}: {why}")));
     }
 
-    /// Nothing waits for a lost master, because the room may be somewhere else by the time it is back.
+    /// Nothing waits for a lost room server, because the room may be somewhere else by the time it is back.
     fn send(&mut self, command: Request) {
         match self.banner {
             Some(_) => self.report(&command, Err("not sent, because the server is unreachable".to_string())),

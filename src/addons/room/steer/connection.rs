@@ -1,36 +1,36 @@
-//! Talks to the master on a thread of its own, so that the keyboard works whatever the network does.
+//! Talks to the room server on a thread of its own, so that the keyboard works whatever the network does.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
 use super::app::News;
-use crate::addons::room::client::{Connection, ConnectionError, MasterArgs};
+use crate::addons::room::client::{Connection, ConnectionError, ServerArgs};
 use crate::addons::room::wire::{Command, Received, Request};
 use crate::sim::Refused;
 
 /// How long a command may wait for its turn to be sent.
 const POLL: Duration = Duration::from_millis(30);
-/// After this much silence the master gets a ping.
+/// After this much silence the room server gets a ping.
 const SILENCE: Duration = Duration::from_secs(2);
 /// Without an answer in this time it counts as lost. A ping waits for the commands before it.
 const PING_TIME: Duration = Duration::from_secs(8);
 
-/// The time before each attempt to connect again. It starts short for a master that only restarts, and stops growing so
-/// that one which comes back later is still found soon.
+/// The time before each attempt to connect again. It starts short for a room server that only restarts, and stops
+/// growing so that one which comes back later is still found soon.
 fn backoff() -> impl Iterator<Item = Duration> {
     [250, 500, 1_000, 2_000].into_iter().chain(std::iter::repeat(4_000)).map(Duration::from_millis)
 }
 
-/// Passes commands to the master and its messages back, and reconnects whenever the master is lost. Runs until nobody
-/// reads the news.
-pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &Receiver<Request>, news: &Sender<News>) {
+/// Passes commands to the room server and its messages back, and reconnects whenever the room server is lost. Runs
+/// until nobody reads the news.
+pub(super) fn keep(server: &ServerArgs, mut connection: Connection, commands: &Receiver<Request>, news: &Sender<News>) {
     let mut waits = backoff();
     loop {
         let mut unanswered = BTreeMap::new();
         let start = Instant::now();
         let Err(mut error) = exchange(connection, commands, news, &mut unanswered) else { return };
-        // A master that accepts a connection only to end it must not be asked ever faster.
+        // A room server that accepts a connection only to end it must not be asked ever faster.
         if start.elapsed() > SILENCE {
             waits = backoff();
         }
@@ -44,7 +44,7 @@ pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &R
                 let why = "the server did not respond, so the command may or may not have taken effect";
                 drop(news.send(News::Reply(command, Err(why.to_string()))));
             }
-            match master.connect() {
+            match server.connect() {
                 Ok(connection) => break connection,
                 Err(latest) => error = latest,
             }
@@ -52,7 +52,7 @@ pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &R
     }
 }
 
-/// Passes commands and news on, until the master is lost or nobody reads the news.
+/// Passes commands and news on, until the room server is lost or nobody reads the news.
 fn exchange(
     mut connection: Connection,
     commands: &Receiver<Request>,

@@ -1,17 +1,18 @@
-//! The command `steer`: a terminal interface to the rooms of a master.
+//! The command `steer`: a terminal interface to the rooms of a room server.
 //!
-//! It shows the master's overview as a tree of rooms, clients and requests, and sends commands to the selected room. It
-//! keeps no state of its own beyond the selection, so several presenters can steer at once.
+//! It shows the room server's overview as a tree of rooms, clients and requests, and sends commands to the selected
+//! room. It keeps no state of its own beyond the selection, so several presenters can steer at once.
 //!
 //! [`App`] turns keys and news into a new state and into commands, without input or output, which lets the tests press
-//! keys without a terminal or a master. The loop in this file draws that state, and another thread owns the connection.
+//! keys without a terminal or a room server. The loop in this file draws that state, and another thread owns the
+//! connection.
 //!
 //! | file | content |
 //! | --- | --- |
 //! | `app.rs` | the state, and what each key does |
 //! | `tree.rs`, `detail.rs` | the rows on the left; the text on the right |
 //! | `draw.rs` | the layout, for any size of terminal |
-//! | `connection.rs` | the thread that talks to the master, and connects again |
+//! | `connection.rs` | the thread that talks to the room server, and connects again |
 
 mod app;
 mod connection;
@@ -31,13 +32,13 @@ use clap::Args;
 use ratatui::crossterm::{self, event};
 use ratatui::widgets::ListState;
 
-use crate::addons::room::client::MasterArgs;
+use crate::addons::room::client::ServerArgs;
 use crate::addons::room::wire::{Command, Request};
 use crate::host::net;
 use crate::sim::Refused;
 use app::{App, News};
 
-/// How long news of the master may wait to be drawn.
+/// How long news of the room server may wait to be drawn.
 const POLL: Duration = Duration::from_millis(30);
 /// The least time between two requests for a history, each of which makes a room replay its past.
 const HISTORY_EVERY: Duration = Duration::from_millis(300);
@@ -45,7 +46,7 @@ const HISTORY_EVERY: Duration = Duration::from_millis(300);
 #[derive(Args)]
 pub(crate) struct Steer {
     #[command(flatten)]
-    master: MasterArgs,
+    server: ServerArgs,
     /// Print a single-use link that signs a browser in as the presenter, then exit
     #[arg(long)]
     link: bool,
@@ -53,7 +54,7 @@ pub(crate) struct Steer {
 
 impl Steer {
     pub(crate) fn run(self) -> Result<ExitCode, Refused> {
-        let mut connection = self.master.connect()?;
+        let mut connection = self.server.connect()?;
         if self.link {
             println!("{}", connection.request::<String>(Command::Link)?);
             return Ok(ExitCode::SUCCESS);
@@ -70,7 +71,7 @@ impl Steer {
         }
         let (commands, outbox) = mpsc::channel();
         let (inbox, news) = mpsc::channel();
-        let thread = std::thread::spawn(move || connection::keep(&self.master, connection, &outbox, &inbox));
+        let thread = std::thread::spawn(move || connection::keep(&self.server, connection, &outbox, &inbox));
         let result = watch_signals().and_then(|signals| show(&commands, &news, &[thread, signals]));
         drop(ratatui::try_restore());
         result.map_err(|why| Refused(format!("cannot use the terminal: {why}")))

@@ -1,4 +1,4 @@
-//! The keys and the drawing of `steer`, without a terminal or a master. tests/addons/room/steer.rs has both.
+//! The keys and the drawing of `steer`, without a terminal or a room server. tests/addons/room/steer.rs has both.
 
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
@@ -213,7 +213,7 @@ fn an_applied_definition_is_removed_after_a_question() {
 }
 
 #[test]
-fn without_a_master_there_is_a_banner_and_nothing_is_kept_for_later() {
+fn without_a_room_server_there_is_a_banner_and_nothing_is_kept_for_later() {
     let mut app = App::with_room();
     app.hear(News::Lost("Disconnected".to_string()));
     app.keys(&[Down]).types("n").shows(&["Disconnected", "Client c1", "next: not sent"]);

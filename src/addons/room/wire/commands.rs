@@ -1,4 +1,4 @@
-//! What a client can ask of a master, and the results that are more than a text.
+//! What a client can ask of a room server, and the results that are more than a text.
 
 use serde::{Deserialize, Serialize};
 
@@ -102,7 +102,7 @@ pub(crate) enum Command {
     /// Ends the room for good.
     Stop,
 
-    // Of a presenter, for the master.
+    // Of a presenter, for the room server.
     /// Returns [`Applied`].
     Apply { files: Vec<File> },
     /// Returns [`Started`]. `definition` is an applied or a shipped one; without it the room has only the cluster of

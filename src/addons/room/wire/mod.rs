@@ -1,17 +1,17 @@
-//! What a master and its clients say to each other. It is no public interface: the master serves the page that speaks
-//! it, and refuses a client with another version.
+//! What a room server and its clients say to each other. It is no public interface: the room server serves the page
+//! that speaks it, and refuses a client with another version.
 //!
 //! A client opens the WebSocket `api/socket?room=CODE`, or `api/socket` for the overview of all rooms. It offers the
 //! subprotocol [`PROTOCOL`], and as a second one `participant.TOKEN`, `key.KEY` or `ticket.TICKET`. Without a second
 //! one it is a screen, which only watches. Text messages are JSON, and so are binary ones after zlib. A missing value
 //! is left out.
 //!
-//! A client sends [`Request`]s, and the master sends [`Push`]es. These are states, not changes, so a client that was
-//! away needs only the latest message of each type.
+//! A client sends [`Request`]s, and the room server sends [`Push`]es. These are states, not changes, so a client that
+//! was away needs only the latest message of each type.
 //!
-//! The master writes these types, `apply` and `steer` read them, and a test makes `www/addons/room/protocol.d.ts` of
-//! them for the pages. A few are also a part of a master's stored state, and say so: they can only get fields with a
-//! default.
+//! The room server writes these types, `apply` and `steer` read them, and a test makes `www/addons/room/protocol.d.ts`
+//! of them for the pages. A few are also a part of a room server's stored state, and say so: they can only get fields
+//! with a default.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -42,7 +42,7 @@ pub(crate) use teams::*;
 /// phone that is open during an upgrade, so don't raise it for a field that an older page can ignore.
 pub(crate) const PROTOCOL: &str = "raft-room-1";
 
-/// A message of the master. On connecting, a client gets `hello`, and then the latest states in this order.
+/// A message of the room server. On connecting, a client gets `hello`, and then the latest states in this order.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "lowercase")]
@@ -85,7 +85,7 @@ pub(crate) struct Hello {
     pub key: Option<String>,
 }
 
-/// What the master takes a client for.
+/// What the room server takes a client for.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -146,7 +146,7 @@ impl Bye {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum ByeReason {
     Shutdown,
-    /// The master has no place for another connection.
+    /// The room server has no place for another connection.
     Full,
     /// The room does not admit this participant.
     Closed,

@@ -1,4 +1,5 @@
-//! What presenters see of the whole master, in `steer` and in its page. Times are virtual microseconds, rounded down.
+//! What presenters see of the whole room server, in `steer` and in its page. Times are virtual microseconds, rounded
+//! down.
 
 use std::fmt;
 
@@ -18,7 +19,7 @@ pub(crate) struct Overview {
     pub warnings: Vec<String>,
 }
 
-/// What a file defines. The master stores this.
+/// What a file defines. The room server stores this.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -65,7 +66,7 @@ pub(crate) struct Shipped {
     pub title: String,
 }
 
-/// The revision that a room plays. The master stores this.
+/// The revision that a room plays. The room server stores this.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Source {

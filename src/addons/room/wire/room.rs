@@ -108,7 +108,7 @@ pub(crate) struct Hidden {
     pub roles: bool,
 }
 
-/// A room is pending until the presenter does something. The master stores this.
+/// A room is pending until the presenter does something. The room server stores this.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -171,7 +171,7 @@ pub(crate) struct Poll {
     pub graded: Option<Value>,
 }
 
-/// What a class has answered. The master stores this.
+/// What a class has answered. The room server stores this.
 #[derive(Clone, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Vote {
@@ -185,7 +185,7 @@ pub(crate) struct Vote {
     pub right: Option<usize>,
 }
 
-/// A poll takes answers, then shows their counts, and then the solution. The master stores this.
+/// A poll takes answers, then shows their counts, and then the solution. The room server stores this.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]

@@ -25,7 +25,7 @@ pub(crate) struct RoomScene {
     pub narration: Option<Value>,
     /// Whether to show the end without a motion, as after `back`.
     pub is_finished: bool,
-    /// Milliseconds until the master plays on by itself.
+    /// Milliseconds until the room server plays on by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rest: Option<u128>,
 }

@@ -35,7 +35,7 @@ pub(crate) struct Decision {
     pub outcome: Option<RoundOutcome>,
 }
 
-/// Whether to grant a vote, to accept entries, or to commit. The master stores this.
+/// Whether to grant a vote, to accept entries, or to commit. The room server stores this.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -87,7 +87,7 @@ pub(crate) struct Team {
     pub yes: Option<bool>,
 }
 
-/// An entry of a log. The master stores this.
+/// An entry of a log. The room server stores this.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct LogEntry {
@@ -97,7 +97,7 @@ pub(crate) struct LogEntry {
     pub text: String,
 }
 
-/// What one node knows. The master stores this.
+/// What one node knows. The room server stores this.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -119,7 +119,7 @@ pub(crate) struct Card {
     pub match_index: BTreeMap<String, u64>,
 }
 
-/// A RequestVote, an AppendEntries or its reply. A field that the message lacks is 0. The master stores this.
+/// A RequestVote, an AppendEntries or its reply. A field that the message lacks is 0. The room server stores this.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::setup::Stop;
-use crate::addons::tester::referee::{Finding, Kind, Rule};
+use crate::addons::tester::checker::{Finding, Kind, Rule};
 
 const SNAPSHOT_BLOCKS: &str = "A call of Snapshot has not returned. It comes from the goroutine that reads applyCh, \
     so it waits forever if Raft holds its lock while it sends on applyCh. Release the lock before each send.";

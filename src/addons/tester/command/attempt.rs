@@ -12,7 +12,7 @@ use super::random;
 use super::result::{Observations, TestResult, Verdict};
 use super::setup::{Patience, Setup, Stop};
 use super::steps::INIT_TIMEOUT;
-use crate::addons::tester::referee::{Happening, HistoryVerdict, Kind, Rule, judge_history};
+use crate::addons::tester::checker::{Happening, HistoryVerdict, Kind, Rule, judge_history};
 use crate::host::stop;
 
 /// How many lines of a node's output the report shows.
@@ -58,18 +58,18 @@ pub(super) fn run(
     let verdict = conclude(&mut network, end);
     let doubt = setup
         .usual_flags
-        .doubt_about_finding(&network.record, &network.referee)
+        .doubt_about_finding(&network.record, &network.checker)
         .or_else(|| network.doubt_about_progress());
 
     let unknown_statuses = unknown_statuses(&network);
     // An InstallSnapshot may look like an AppendEntries.
-    let has_unreadable_entries = network.referee.recognition.are_logs_unknown && !network.referee.has_snapshots();
+    let has_unreadable_entries = network.checker.recognition.are_logs_unknown && !network.checker.has_snapshots();
 
-    let Network { referee, record, oddities, nodes, folder, .. } = network;
+    let Network { checker, record, oddities, nodes, folder, .. } = network;
     let observed = Observations {
-        judged: referee.judged,
-        kinds: referee.recognition.requests,
-        unknown_types: referee.recognition.unknown.into_keys().collect(),
+        judged: checker.judged,
+        kinds: checker.recognition.requests,
+        unknown_types: checker.recognition.unknown.into_keys().collect(),
         has_unreadable_entries,
         unknown_statuses,
         oddities,
@@ -92,7 +92,7 @@ fn unknown_statuses(network: &Network<'_>) -> BTreeSet<String> {
     let mut values = BTreeSet::new();
     for event in &network.record.events {
         let Happening::Send { id, body, .. } = &event.what else { continue };
-        let meaning = network.referee.meaning(*id);
+        let meaning = network.checker.meaning(*id);
         let is_checked = matches!(meaning.kind, Kind::Vote | Kind::Append);
         if is_checked && meaning.reply_to.is_some_and(|reply| !reply.is_understood) {
             values.extend(network.record.dialect.unknown_status_values(body));
@@ -129,7 +129,7 @@ fn play(case: Case, network: &mut Network<'_>, lessons: &mut Lessons) -> Result<
 /// The clients' history is checked even if the test stopped early, unless it or another test has a finding. A
 /// lack of progress is the exception: a busy machine can fake that, so a wrong answer takes precedence.
 fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(), Stop> {
-    let mut count_checks = |rule, count| *network.referee.judged.entry(rule).or_default() += count;
+    let mut count_checks = |rule, count| *network.checker.judged.entry(rule).or_default() += count;
     if end.is_ok() {
         count_checks(Rule::Progress, 1);
         count_checks(Rule::KeepRunning, 1);
@@ -147,7 +147,7 @@ fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(
             count_checks(Rule::Linearizable, answers);
             end
         }
-        HistoryVerdict::Violation(finding) => Err(Stop::Found(Box::new(network.referee.explain_wrong_state(*finding)))),
+        HistoryVerdict::Violation(finding) => Err(Stop::Found(Box::new(network.checker.explain_wrong_state(*finding)))),
         HistoryVerdict::Undecided => {
             // A test that stopped early keeps its own reason. One that reached its end must not count as passed.
             end?;
@@ -160,14 +160,14 @@ fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(
 fn conclude(network: &mut Network<'_>, end: Result<(), Stop>) -> Verdict {
     match end {
         Ok(()) => Verdict::Passed,
-        // The referee never reports an ignored rule, but an exit or a lack of progress stops a test regardless.
+        // The checker never reports an ignored rule, but an exit or a lack of progress stops a test regardless.
         Err(Stop::Found(finding)) if network.setup.ignored.contains(&finding.rule) => {
             Verdict::Missed(format!("a run that keeps the rule {}", finding.rule.name()))
         }
         Err(Stop::Found(mut finding)) => {
             // What the node prints about this moment may still be in the pipe.
             thread::sleep(Duration::from_millis(20));
-            let node = finding.node.as_ref().and_then(|name| network.referee.node(name));
+            let node = finding.node.as_ref().and_then(|name| network.checker.node(name));
             finding.output = node.map(|node| network.nodes[node].output.last(OUTPUT_LINES)).unwrap_or_default();
             network.record.findings.push(*finding);
             Verdict::Failed

@@ -10,7 +10,7 @@ use super::steps::KEY;
 use super::timeout::{await_first_message, cut_off_until_it_campaigns};
 use super::usual_flags::UsualFlags;
 use super::{gap_search, probe};
-use crate::addons::tester::referee::Kind;
+use crate::addons::tester::checker::Kind;
 
 /// What the calm test has learned about the program. If the test fails, this holds what it had learned by then.
 #[derive(Default)]
@@ -29,7 +29,7 @@ pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(
     lessons.timeout = Some(network.timeout);
     let all = network.all();
     // A leader may stay silent until it gets a request, and its messages may not be understood.
-    network.run_while(network.timeout * 2, |network| network.referee.leader().is_none())?;
+    network.run_while(network.timeout * 2, |network| network.checker.leader().is_none())?;
     await_quiet(network)?;
     network.await_success(&all, ClientOp::Write)?;
     for node in &all {
@@ -44,7 +44,7 @@ pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(
     gap_search::check_requests_are_recognized(network, Kind::Append)?;
     lessons.gaps = gap_search::find_gaps(network);
     // The checks that a gap rules out would be guesses for the rest of this run, too.
-    network.referee.ignored.extend(lessons.gaps.iter().flat_map(Gap::rules_left_out));
+    network.checker.ignored.extend(lessons.gaps.iter().flat_map(Gap::rules_left_out));
     if !lessons.gaps.is_empty() && network.setup.inference.is_none() {
         let probe = probe::run(network)?;
         lessons.inference = Some(inference::study(&network.record, &probe));
@@ -58,7 +58,7 @@ pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(
     network.commit(&network.others(lonely))?;
     // Some programs appoint their first leader, so this may have been the first RequestVote.
     lessons.gaps = gap_search::find_gaps(network);
-    lessons.usual_flags = UsualFlags::of(&network.record, &network.referee, &network.packets);
+    lessons.usual_flags = UsualFlags::of(&network.record, &network.checker, &network.packets);
     Ok(())
 }
 

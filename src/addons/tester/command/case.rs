@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::gap::{Gap, Part};
 use super::network::Network;
 use super::setup::{DEFAULT_SECONDS, Search, Setup, Stop};
-use crate::addons::tester::referee::{Kind, Record};
+use crate::addons::tester::checker::{Kind, Record};
 
 #[derive(Clone, Copy)]
 pub(super) enum Steps {
@@ -20,9 +20,9 @@ pub(super) enum Steps {
 pub(super) enum Need {
     /// Crashes are enabled.
     Crashes,
-    /// The referee can tell a granted vote from a refused one.
+    /// The checker can tell a granted vote from a refused one.
     Votes,
-    /// The referee can read the entries in an AppendEntries, and whether the follower accepts them.
+    /// The checker can read the entries in an AppendEntries, and whether the follower accepts them.
     Entries,
     /// The program is a solution of MIT's course, so the test can have the adapter call it.
     Adapter,

@@ -1,6 +1,6 @@
 //! The option `--field`, with which a user says what the program's own names and values mean.
 
-use crate::addons::tester::referee::{Dialect, Field, FieldNames, Happening, Record, Status};
+use crate::addons::tester::checker::{Dialect, Field, FieldNames, Happening, Record, Status};
 use crate::sim::Refused;
 use crate::types::did_you_mean;
 

@@ -1,8 +1,8 @@
-//! A part of a program's messages that the referee can't read.
+//! A part of a program's messages that the checker can't read.
 
-use crate::addons::tester::referee::{Kind, Rule};
+use crate::addons::tester::checker::{Kind, Rule};
 
-/// Something that the referee can't read. The tests go on without it, but their result is at best inconclusive.
+/// Something that the checker can't read. The tests go on without it, but their result is at best inconclusive.
 #[derive(Clone)]
 pub(super) struct Gap {
     pub(super) part: Part,
@@ -33,7 +33,7 @@ impl Gap {
         }
     }
 
-    /// The rules whose checks would be unsound. With the other gaps, the referee widens its bounds by itself.
+    /// The rules whose checks would be unsound. With the other gaps, the checker widens its bounds by itself.
     pub(super) fn rules_left_out(&self) -> Vec<Rule> {
         if self.part != Part::Entries {
             return Vec::new();

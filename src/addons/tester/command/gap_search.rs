@@ -1,4 +1,4 @@
-//! Finds the parts of a program's messages that the referee can't read, and advises which `--field` would help.
+//! Finds the parts of a program's messages that the checker can't read, and advises which `--field` would help.
 
 use serde_json::Value;
 
@@ -7,17 +7,17 @@ use super::network::Network;
 use super::packet::Packet;
 use super::proof::indented;
 use super::setup::Stop;
-use crate::addons::tester::referee::{Dialect, Kind, NO_TERM};
+use crate::addons::tester::checker::{Dialect, Kind, NO_TERM};
 
 /// The advice for entries that no `--field` can describe, such as serialized ones, or a command whose term is just
 /// another field of the request.
 const CHANGE_FORM_OF_ENTRIES: &str = "change your program to send `entries` as a list of objects that each have a \
     `term`, even if a request carries only one entry";
 
-/// Stops the tests if the program must have sent requests of this kind, `Vote` or `Append`, but the referee has seen
+/// Stops the tests if the program must have sent requests of this kind, `Vote` or `Append`, but the checker has seen
 /// unknown messages instead. Without these requests, a test can't even tell which node leads.
 pub(super) fn check_requests_are_recognized(network: &Network<'_>, kind: Kind) -> Result<(), Stop> {
-    let recognition = &network.referee.recognition;
+    let recognition = &network.checker.recognition;
     let has_pre_vote_instead = kind == Kind::Vote && recognition.requests.contains(&Kind::PreVote);
     if recognition.requests.contains(&kind) || has_pre_vote_instead || recognition.is_complete() {
         return Ok(());
@@ -31,7 +31,7 @@ pub(super) fn check_requests_are_recognized(network: &Network<'_>, kind: Kind) -
 
 /// The gaps that a run shows. Writes must have succeeded in it, so that entries must have been sent and accepted.
 pub(super) fn find_gaps(network: &Network<'_>) -> Vec<Gap> {
-    let recognition = &network.referee.recognition;
+    let recognition = &network.checker.recognition;
     let mut gaps = Vec::new();
     let request_gap = |part, kind, bodies: Vec<&Value>| Gap {
         part,
@@ -70,7 +70,7 @@ pub(super) fn find_gaps(network: &Network<'_>) -> Vec<Gap> {
     gaps
 }
 
-/// Whether some request has entries in a form that the referee can read once their fields are named.
+/// Whether some request has entries in a form that the checker can read once their fields are named.
 fn may_option_reveal_entries(network: &Network<'_>) -> bool {
     let may_be_append = |packet: &&Packet| packet.is_request(Kind::Append) || packet.is_request(Kind::Other);
     let mut requests = network.packets.iter().filter(may_be_append).filter(|packet| packet.meaning.term != NO_TERM);
@@ -102,7 +102,7 @@ fn contains_entries(fields: &Value, term: i64, dialect: &Dialect) -> bool {
 
 /// The gap for the replies to requests of this kind, if some have been delivered and none has been seen to say yes.
 fn reply_gap(network: &Network<'_>, kind: Kind) -> Option<Gap> {
-    let recognition = &network.referee.recognition;
+    let recognition = &network.checker.recognition;
     // Votes need not have been granted if the first leader was appointed.
     let must_have_said_yes = kind == Kind::Append || has_elected_leader(&network.packets);
     if !must_have_said_yes || recognition.positive_replies.contains(&kind) {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::report::{Report, gap_text, lesson};
 use super::result::{TestResult, Verdict};
-use crate::addons::tester::referee::{Chronology, CitedMessage, Event, Finding, Happening, Record};
+use crate::addons::tester::checker::{Chronology, CitedMessage, Event, Finding, Happening, Record};
 
 impl Report {
     pub(super) fn json(&self) -> Value {

@@ -8,7 +8,7 @@ use super::network::{ClientOp, Network};
 use super::packet::Packet;
 use super::setup::Stop;
 use super::steps::KEY;
-use crate::addons::tester::referee::{ClientAnswer, Event, Finding, Happening, Kind, Rule};
+use crate::addons::tester::checker::{ClientAnswer, Event, Finding, Happening, Kind, Rule};
 
 impl Network<'_> {
     /// Sends client requests to these nodes until one succeeds. The nodes must be a connected majority, so if none
@@ -30,9 +30,9 @@ impl Network<'_> {
             if start.elapsed() > limit {
                 return Err(self.stop_for_no_progress(among, op, limit, first_packet));
             }
-            // Normally it is best to wait until a leader shows itself. But the referee may not understand the leader's
+            // Normally it is best to wait until a leader shows itself. But the checker may not understand the leader's
             // messages, or the leader may stay silent until it gets a request. Then the nodes are asked in turn.
-            let should_guess = !self.referee.recognition.is_complete() || start.elapsed() > timeout * 4;
+            let should_guess = !self.checker.recognition.is_complete() || start.elapsed() > timeout * 4;
             let target = match self.leader_among(among) {
                 Some(leader) => Some(leader.node),
                 None if should_guess => Some(among[turn % among.len()]),
@@ -144,7 +144,7 @@ impl Network<'_> {
                 Some("error") => body["code"] != NOT_SUPPORTED && body["code"] != MALFORMED_REQUEST,
                 _ => false,
             };
-            let is_for_client = self.referee.node(to).is_none();
+            let is_for_client = self.checker.node(to).is_none();
             (is_for_client && !is_in_protocol).then_some(body)
         })
     }

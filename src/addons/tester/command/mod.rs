@@ -1,4 +1,4 @@
-//! `raft-playground test`: starts copies of a user's Raft, plays the network between them, and lets `referee` judge.
+//! `raft-playground test`: starts copies of a user's Raft, plays the network between them, and lets `checker` judge.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -63,7 +63,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
 
-use crate::addons::tester::referee::{Dialect, Record, Rule};
+use crate::addons::tester::checker::{Dialect, Record, Rule};
 use crate::host::output::{self, OutputFile, Outputs, quoted, quoted_path};
 use crate::host::{amounts, stop};
 use crate::sim::Refused;

@@ -1,4 +1,4 @@
-//! Plays the network between the nodes of one test, and shows every event to the referee.
+//! Plays the network between the nodes of one test, and shows every event to the checker.
 //!
 //! It only loses, delays or repeats a node's messages, and never invents or alters one. So every run could also have
 //! happened on a real network.
@@ -15,7 +15,7 @@ use super::deadline::Deadline;
 use super::packet::{Delivery, Packet};
 use super::process::{Line, Output, Process, plain_excerpt};
 use super::setup::{Patience, Setup, Stop};
-use crate::addons::tester::referee::{ClientAnswer, Event, Finding, Happening, Kind, Record, Referee, Rule};
+use crate::addons::tester::checker::{ClientAnswer, Event, Finding, Happening, Kind, MessageChecker, Record, Rule};
 use crate::types::excerpt;
 
 /// The limit on the total size of one test's messages, in megabytes.
@@ -106,7 +106,7 @@ pub(super) struct Network<'a> {
     pub(super) patience: Patience,
     deadline: Deadline,
     pub(super) nodes: Vec<Node>,
-    pub(super) referee: Referee,
+    pub(super) checker: MessageChecker,
     pub(super) record: Record,
     /// All messages from one node to another so far.
     pub(super) packets: Vec<Packet>,
@@ -144,9 +144,9 @@ impl<'a> Network<'a> {
         patience: Patience,
         deadline: Deadline,
     ) -> Self {
-        let mut referee = Referee::new(&record.nodes, record.dialect.clone());
-        referee.ignored.clone_from(&setup.ignored);
-        referee.ignores_commit_index = setup.ignores_commit_index;
+        let mut checker = MessageChecker::new(&record.nodes, record.dialect.clone());
+        checker.ignored.clone_from(&setup.ignored);
+        checker.ignores_commit_index = setup.ignores_commit_index;
         let (line_sender, line_receiver) = sync_channel(16);
         Network {
             setup,
@@ -154,7 +154,7 @@ impl<'a> Network<'a> {
             patience,
             deadline,
             nodes: record.nodes.iter().map(|_| Node::default()).collect(),
-            referee,
+            checker,
             record,
             packets: Vec::new(),
             answers: BTreeMap::new(),
@@ -436,15 +436,15 @@ impl<'a> Network<'a> {
         let dest = message["dest"].as_str().unwrap_or_default().to_string();
         let mut body = message["body"].clone();
         // The Go adapter sends the arguments a second time, in an encoding that only Go reads. The receiver needs that
-        // copy, but the referee and the saved run don't.
+        // copy, but the checker and the saved run don't.
         let mut carries_snapshot = false;
         if let Some(fields) = body.as_object_mut() {
             fields.remove("gob");
             // It also marks the messages that contain one of its snapshots, whatever their fields are called.
             carries_snapshot = self.setup.is_mit && fields.remove("carries_snapshot").is_some();
         }
-        let Some(to) = self.referee.node(&dest) else { return self.send_to_client(from, dest, body) };
-        if self.referee.is_request(&body) && !self.admit_request(from, to) {
+        let Some(to) = self.checker.node(&dest) else { return self.send_to_client(from, dest, body) };
+        if self.checker.is_request(&body) && !self.admit_request(from, to) {
             self.fail_call(from, to, &body);
             return Ok(());
         }
@@ -453,7 +453,7 @@ impl<'a> Network<'a> {
         self.record_event(Happening::Send { id, from: self.name(from), to: dest, body })?;
         // Maelstrom numbers each message, and some programs insist on that.
         message["id"] = id.into();
-        let mut packet = Packet { id, from, to, meaning: self.referee.meaning(id) };
+        let mut packet = Packet { id, from, to, meaning: self.checker.meaning(id) };
         if carries_snapshot && packet.meaning.kind != Kind::Append {
             packet.meaning.kind = Kind::Snapshot;
         }
@@ -566,7 +566,7 @@ impl<'a> Network<'a> {
     }
 
     /// Hands a message to its receiver. Raft's requests go through a queue and are delivered one at a time, so that the
-    /// referee can tell what a node knew when it replied.
+    /// checker can tell what a node knew when it replied.
     fn arrive(&mut self, flight: Flight) -> Result<(), Stop> {
         let Packet { to, meaning, .. } = flight.packet;
         let is_raft_request = !meaning.is_reply() && meaning.kind != Kind::Other;
@@ -620,14 +620,14 @@ impl<'a> Network<'a> {
         id
     }
 
-    /// Adds an event to the run and shows it to the referee. Stops the test if it breaks a rule, or shows that the
+    /// Adds an event to the run and shows it to the checker. Stops the test if it breaks a rule, or shows that the
     /// program can't be tested.
     pub(super) fn record_event(&mut self, what: Happening) -> Result<(), Stop> {
         let event = Event { at: u64::try_from(self.start.elapsed().as_micros()).unwrap_or(u64::MAX), what };
-        let finding = self.referee.observe(&event);
+        let finding = self.checker.observe(&event);
         self.record.events.push(event);
         // An InstallSnapshot may look like another request, but no message is judged once there are snapshots.
-        if !self.referee.has_snapshots() {
+        if !self.checker.has_snapshots() {
             self.check_program_is_understood()?;
         }
         match finding {
@@ -636,16 +636,16 @@ impl<'a> Network<'a> {
         }
     }
 
-    /// Stops the test if the referee has misread the program, which takes precedence over any finding.
+    /// Stops the test if the checker has misread the program, which takes precedence over any finding.
     fn check_program_is_understood(&self) -> Result<(), Stop> {
-        if self.referee.began_with_entries() {
+        if self.checker.began_with_entries() {
             return Err(Stop::Unusable(
                 "a node started with the log of an earlier run: keep its files in its working directory, which is \
                  empty at the start of each test"
                     .to_string(),
             ));
         }
-        if let [one, other, ..] = Vec::from_iter(&self.referee.recognition.vote_types)[..] {
+        if let [one, other, ..] = Vec::from_iter(&self.checker.recognition.vote_types)[..] {
             return Err(Stop::Unusable(format!(
                 "the message types `{one}` and `{other}` both look like RequestVote: specify which one is the \
                  pre-vote with `--field TYPE=preVote`"

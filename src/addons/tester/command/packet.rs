@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::addons::tester::referee::{Kind, Meaning, NO_TERM};
+use crate::addons::tester::checker::{Kind, Meaning, NO_TERM};
 
 /// A message between two nodes.
 #[derive(Clone, Copy, Debug)]
@@ -25,7 +25,7 @@ impl Packet {
     }
 
     /// Whether it may be a request from a leader to a follower. That includes unknown messages with a term, because a
-    /// program may have heartbeats that the referee doesn't recognize.
+    /// program may have heartbeats that the checker doesn't recognize.
     pub(super) fn may_be_from_leader(&self) -> bool {
         let is_unknown_with_term = self.is_request(Kind::Other) && self.meaning.term != NO_TERM;
         self.is_request(Kind::Append) || self.is_request(Kind::Snapshot) || is_unknown_with_term

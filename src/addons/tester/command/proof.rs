@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::addons::tester::referee::{Chronology, CitedMessage, Fate, Finding, Happening, Lateness, Record};
+use crate::addons::tester::checker::{Chronology, CitedMessage, Fate, Finding, Happening, Lateness, Record};
 use crate::host::output::shortened;
 
 /// A longer value is abbreviated, so that it doesn't bury the rest of its line.
@@ -136,7 +136,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::addons::tester::referee::{Dialect, Rule};
+    use crate::addons::tester::checker::{Dialect, Rule};
 
     #[test]
     fn a_late_message_is_listed_where_it_arrives_and_says_when_it_was_sent() {

@@ -55,7 +55,7 @@ pub(super) fn random(network: &mut Network<'_>, time: Duration) -> Result<(), St
     let start = Instant::now();
     let mut next_fault = Instant::now();
     while start.elapsed() < time {
-        let leader = network.referee.leader().map_or(0, |leader| leader.node);
+        let leader = network.checker.leader().map_or(0, |leader| leader.node);
         if Instant::now() >= next_fault {
             inject_fault(network, &mut dice, leader)?;
             next_fault = Instant::now() + timeout + dice.part_of(timeout * 3);

@@ -8,7 +8,7 @@ use super::gap::Gap;
 use super::proof::{indented, one_line, proof};
 use super::result::{TestResult, Verdict};
 use super::setup::Setup;
-use crate::addons::tester::referee::{Finding, Rule};
+use crate::addons::tester::checker::{Finding, Rule};
 use crate::host::output::quoted_path;
 use crate::host::stop::Signal;
 

@@ -8,7 +8,7 @@ use super::attempt::attempt;
 use super::case::Steps;
 use super::result::{TestResult, Verdict};
 use super::setup::{Patience, Search, Setup};
-use crate::addons::tester::referee::Rule;
+use crate::addons::tester::checker::Rule;
 
 /// How often a test that has failed is run again, to see whether it fails every time.
 const TRIALS: usize = 3;

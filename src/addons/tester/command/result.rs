@@ -7,7 +7,7 @@ use super::calm::Lessons;
 use super::case::Case;
 use super::network::Oddities;
 use super::setup::Setup;
-use crate::addons::tester::referee::{Finding, Kind, Record, Rule};
+use crate::addons::tester::checker::{Finding, Kind, Record, Rule};
 
 #[derive(Clone, PartialEq, Eq)]
 pub(super) enum Verdict {
@@ -42,7 +42,7 @@ pub(super) struct TestResult {
     pub(super) chance: Option<String>,
 }
 
-/// What the referee and the network saw besides findings.
+/// What the checker and the network saw besides findings.
 #[derive(Default)]
 pub(super) struct Observations {
     pub(super) judged: BTreeMap<Rule, u64>,

@@ -8,7 +8,7 @@ use super::case::Case;
 use super::result::{TestResult, Verdict};
 use super::setup::{Patience, Setup};
 use super::steps::INIT_TIMEOUT;
-use crate::addons::tester::referee::{Kind, Rule};
+use crate::addons::tester::checker::{Kind, Rule};
 use crate::host::stop;
 
 /// How often a test may miss its situation before it is inconclusive.
@@ -60,7 +60,7 @@ fn may_be_due_to_pre_vote(result: &TestResult) -> bool {
     result.case.is_calm() && rests_on_messages && !result.observed.kinds.contains(&Kind::Append)
 }
 
-/// Runs a test again without judging its messages, so that it gets far enough to show whether the referee misreads the
+/// Runs a test again without judging its messages, so that it gets far enough to show whether the checker misreads the
 /// program. Returns that run if it does, and otherwise the first.
 fn rule_out_misreading(first: TestResult, setup: &Setup) -> TestResult {
     let mut lenient = setup.clone();

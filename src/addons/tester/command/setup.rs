@@ -11,7 +11,7 @@ use super::inference::Inference;
 use super::names::Names;
 use super::process::Program;
 use super::usual_flags::UsualFlags;
-use crate::addons::tester::referee::{Dialect, Finding, Rule};
+use crate::addons::tester::checker::{Dialect, Finding, Rule};
 use crate::host::stop;
 
 /// The default of `--seconds`.
@@ -30,7 +30,7 @@ pub(super) struct Setup {
     pub(super) dialect: Dialect,
     /// What the calm test has added to the dialect. `None` unless it has had to try.
     pub(super) inference: Option<Inference>,
-    /// What the referee still can't read.
+    /// What the checker still can't read.
     pub(super) gaps: Vec<Gap>,
     pub(super) usual_flags: UsualFlags,
     /// The rules that are not checked: those of `--ignore`, and those that the calm test has ruled out.

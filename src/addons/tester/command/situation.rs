@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::network::Network;
 use super::packet::Packet;
 use super::setup::Stop;
-use crate::addons::tester::referee::{Happening, Kind, Leader};
+use crate::addons::tester::checker::{Happening, Kind, Leader};
 
 /// Ends the attempt unless `has_happened`. `what` names the awaited event for the report.
 pub(super) fn require(has_happened: bool, what: &str) -> Result<(), Stop> {
@@ -24,7 +24,7 @@ impl Network<'_> {
         let news: BTreeSet<u64> = self.packets.iter().filter(has_later_term).map(|packet| packet.id).collect();
         let mut events = self.record.events.iter();
         let was_told = events.any(|event| matches!(event.what, Happening::Deliver { id } if news.contains(&id)));
-        was_told || self.referee.term_of(node) > term
+        was_told || self.checker.term_of(node) > term
     }
 
     pub(super) fn require_in_term(&self, node: usize, term: i64) -> Result<(), Stop> {

@@ -9,7 +9,7 @@ use std::time::Duration;
 use super::network::{ClientOp, Network};
 use super::packet::{Delivery, Packet};
 use super::setup::Stop;
-use crate::addons::tester::referee::{ClientAnswer, Kind, Leader};
+use crate::addons::tester::checker::{ClientAnswer, Kind, Leader};
 
 /// How long a node may take to answer `init`.
 pub(super) const INIT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -172,7 +172,7 @@ impl Network<'_> {
 
     /// The latest leader, if it is one of these nodes.
     pub(super) fn leader_among(&self, among: &[usize]) -> Option<Leader> {
-        self.referee.leader().filter(|leader| among.contains(&leader.node))
+        self.checker.leader().filter(|leader| among.contains(&leader.node))
     }
 
     /// Commits a write, waits until all nodes have it, and returns the leader.
@@ -184,14 +184,14 @@ impl Network<'_> {
         Ok(leader)
     }
 
-    /// Whether the referee can tell which entries a follower has stored.
+    /// Whether the checker can tell which entries a follower has stored.
     pub(super) fn can_follow_replication(&self) -> bool {
-        let recognition = &self.referee.recognition;
+        let recognition = &self.checker.recognition;
         recognition.positive_replies.contains(&Kind::Append)
             && self.packets.iter().any(|packet| packet.meaning.has_entries())
     }
 
-    /// Waits until a node has acknowledged everything that the latest leader has sent. If the referee can't tell, it
+    /// Waits until a node has acknowledged everything that the latest leader has sent. If the checker can't tell, it
     /// gives the node time to do so.
     pub(super) fn catch_up(&mut self, node: usize) -> Result<(), Stop> {
         const ROUNDS: usize = 4;
@@ -203,7 +203,7 @@ impl Network<'_> {
         let goal_in = |network: &Self, term| network.last_index(term).max(1);
         // During each wait, the leader may change or get more entries, which moves the goal.
         for _ in 0..ROUNDS {
-            let term = self.referee.leader().map_or(0, |leader| leader.term);
+            let term = self.checker.leader().map_or(0, |leader| leader.term);
             let goal = goal_in(self, term);
             let ack = self.await_sent_while_writing(what, |packet| {
                 let is_ack = packet.from == node && packet.is_positive_reply(Kind::Append);
@@ -248,13 +248,13 @@ impl Network<'_> {
     /// Makes `node` the leader of the latest term, and then removes the filter.
     pub(super) fn elect(&mut self, node: usize) -> Result<Leader, Stop> {
         // The node needs a term above that of the current leader, unless it is that leader and hasn't moved on.
-        let min_term = match self.referee.leader() {
-            Some(leader) if leader.node == node => self.referee.term_of(node),
+        let min_term = match self.checker.leader() {
+            Some(leader) if leader.node == node => self.checker.term_of(node),
             Some(leader) => leader.term + 1,
             None => 1,
         };
         let is_from_winner = move |packet: &Packet| packet.from == node && packet.meaning.term >= min_term;
-        let mut terms: Vec<i64> = self.all().into_iter().map(|other| self.referee.term_of(other)).collect();
+        let mut terms: Vec<i64> = self.all().into_iter().map(|other| self.checker.term_of(other)).collect();
         let mut probes = BTreeSet::new();
         // Silencing other leaders makes the node time out, and dropping other campaigns leaves it without a rival.
         self.set_filter(move |packet| {

@@ -12,7 +12,7 @@ use super::result::{TestResult, Verdict};
 use super::retry::{Machine, run_with_retries};
 use super::setup::Setup;
 use super::{directed, mit};
-use crate::addons::tester::referee::Rule;
+use crate::addons::tester::checker::Rule;
 
 /// Tests mostly wait, so several run at once.
 const AT_ONCE: usize = 5;
@@ -42,7 +42,7 @@ pub(super) fn run_calm(setup: &mut Setup) -> Vec<TestResult> {
     loop {
         let mut result = run_with_retries(CALM, setup, &machine);
         let lessons = std::mem::take(&mut result.observed.lessons);
-        // A finding about indexes in a run without faults may just be a numbering that the referee doesn't know.
+        // A finding about indexes in a run without faults may just be a numbering that the checker doesn't know.
         if let Some(finding) = result.finding()
             && finding.depends_on_numbering
         {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::proof::one_line;
 use super::report::{OverallVerdict, Report, seconds};
 use super::result::{TestResult, Verdict};
-use crate::addons::tester::referee::{Kind, Rule};
+use crate::addons::tester::checker::{Kind, Rule};
 
 /// A status with more unknown values than this probably holds free text, which would flood the summary.
 const MAX_STATUSES: usize = 5;

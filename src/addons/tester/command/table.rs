@@ -6,7 +6,7 @@ use super::case::Case;
 use super::result::{TestResult, Verdict};
 use super::status_line::StatusLine;
 use super::suite::Observer;
-use crate::addons::tester::referee::Record;
+use crate::addons::tester::checker::Record;
 
 pub(super) struct Table<'a> {
     status_line: &'a StatusLine,

@@ -6,7 +6,7 @@ use super::gap_search;
 use super::network::Network;
 use super::packet::Packet;
 use super::setup::Stop;
-use crate::addons::tester::referee::Kind;
+use crate::addons::tester::checker::Kind;
 
 /// The longest election timeout that a program may have.
 const MAX_TIMEOUT: Duration = Duration::from_secs(15);
@@ -17,7 +17,7 @@ pub(super) fn cut_off_until_it_campaigns(network: &mut Network<'_>, follower: us
     let already_sent = network.packets.len();
     network.cut_off(&[follower])?;
     // Only a candidate has a later term than the leader, so its request need not be recognized to end the wait.
-    let leader_term = network.referee.leader().map_or(i64::MAX, |leader| leader.term);
+    let leader_term = network.checker.leader().map_or(i64::MAX, |leader| leader.term);
     let is_campaign =
         |packet: &Packet| packet.is_campaign() || (packet.is_request(Kind::Other) && packet.meaning.term > leader_term);
     let time = network.run_until(MAX_TIMEOUT, |network| {

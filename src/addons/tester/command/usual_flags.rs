@@ -1,14 +1,14 @@
 //! Doubts a finding if one of its messages has a flag of the program's own that may change what the message means.
 //!
 //! A reply such as `Success=true Conflict=true` may well be a rejection, and a RequestVote with `Probe=true` a
-//! pre-vote. The referee reads only the fields of Figure 2, so it would accuse a correct program in either case.
+//! pre-vote. The checker reads only the fields of Figure 2, so it would accuse a correct program in either case.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::packet::Packet;
-use crate::addons::tester::referee::{Flags, Happening, Kind, Meaning, Record, Referee};
+use crate::addons::tester::checker::{Flags, Happening, Kind, Meaning, MessageChecker, Record};
 
-/// The values that the flags had in the calm test, in the messages that certainly meant what the referee took them to
+/// The values that the flags had in the calm test, in the messages that certainly meant what the checker took them to
 /// mean.
 #[derive(Clone, Default)]
 pub(super) struct UsualFlags(BTreeMap<Role, ValuesByName>);
@@ -26,12 +26,12 @@ enum Role {
 const MAX_VALUES: usize = 3;
 
 impl UsualFlags {
-    pub(super) fn of(record: &Record, referee: &Referee, packets: &[Packet]) -> UsualFlags {
+    pub(super) fn of(record: &Record, checker: &MessageChecker, packets: &[Packet]) -> UsualFlags {
         let winning_request = winning_request(packets);
         let mut usual = UsualFlags::default();
         for event in &record.events {
             let Happening::Send { id, body, .. } = &event.what else { continue };
-            let Some(role) = role_of(referee.meaning(*id)) else { continue };
+            let Some(role) = role_of(checker.meaning(*id)) else { continue };
             if role == Role::RequestVote && Some(*id) != winning_request {
                 continue;
             }
@@ -45,13 +45,13 @@ impl UsualFlags {
 
     /// Why the finding of this run is not certain, and what the user can do about it. Returns `None` if the run has no
     /// finding, or if nothing in its proof is unusual.
-    pub(super) fn doubt_about_finding(&self, record: &Record, referee: &Referee) -> Option<String> {
+    pub(super) fn doubt_about_finding(&self, record: &Record, checker: &MessageChecker) -> Option<String> {
         let finding = record.findings.first()?;
         if !finding.rule.is_shown_by_messages() {
             return None;
         }
         finding.messages.iter().find_map(|id| {
-            let role = role_of(referee.meaning(*id))?;
+            let role = role_of(checker.meaning(*id))?;
             let flags = Flags::of(record.body(*id)?, &record.dialect);
             flags.iter().find_map(|(name, value)| {
                 let usual_value = self.value_instead_of(role, name, value)?;

@@ -1,6 +1,6 @@
-// What a real master sends is enough for the code of the stage, without wasm and without a browser: the packed views
-// give the frames of the page's recordings, each saying has its words, and each motion fits into the time until the
-// next scene.
+// What a real room server sends is enough for the code of the stage, without wasm and without a browser: the packed
+// views give the frames of the page's recordings, each saying has its words, and each motion fits into the time until
+// the next scene.
 
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
@@ -14,16 +14,16 @@ import { animate } from '../../../../www/views/stage/animation.js';
 import { frameOf } from '../../../../www/views/stage/frame.js';
 import { unpackRecording } from '../../../../www/views/story/recording.js';
 import { pointersIn } from '../../../../www/views/story/words.js';
-import { Client, Master } from './master.js';
+import { Client, RoomServer } from './room-server.js';
 
-const master = new Master();
-test.beforeAll(() => master.start());
-test.afterAll(() => master.remove());
+const server = new RoomServer();
+test.beforeAll(() => server.start());
+test.afterAll(() => server.remove());
 
 /** The presenter of a new room. @param {string} [definition] */
 async function start(definition) {
-  const { code } = await (await master.presenter()).send({ do: 'start', definition });
-  return master.presenter(code);
+  const { code } = await (await server.presenter()).send({ do: 'start', definition });
+  return server.presenter(code);
 }
 
 /** The frames of a scene, which must leave time for its motion. @param {import('../../../../www/addons/room/protocol.js').Scene} scene */
@@ -52,7 +52,7 @@ for (const lecture of ['ten_minutes', 'in_practice']) {
         expect([room.number, room.total]).toEqual([at + 1, scenes.length]);
         const asked = notes.question && withBareClaims(notes.question, scene.views.at(-1));
         expect([scene.sentence, scene.epoch, asked]).toEqual([sentence, epoch, question]);
-        // The master holds back the pointers of a scene until its question is answered.
+        // The room server holds back the pointers of a scene until its question is answered.
         if (room.hidden.verdicts) for (const frame of frames) delete frame.pointers;
         const shown = framesOf(scene, room.pointers);
         // `toEqual` is slow, but shows the difference.
@@ -75,7 +75,7 @@ test('the projector can name a link that is cut, healed or slow', async () => {
   expect(await labelAfter('latency n1->n2 30ms')).toBe('link between n1 and n2');
 });
 
-test('the master says something about each consequence of a step', async () => {
+test('the room server says something about each consequence of a step', async () => {
   const presenter = await start();
   /** @param {string} step */
   async function tell(step) {
@@ -109,7 +109,7 @@ test('the master says something about each consequence of a step', async () => {
 test('the scene of a write begins with the request, and not with its answer', async () => {
   const presenter = await start();
   await presenter.send({ do: 'set', writes: true, freeText: true });
-  const student = await Client.open(master.port, 'participant.ann', presenter.latest.room.code);
+  const student = await Client.open(server.port, 'participant.ann', presenter.latest.room.code);
   await student.send({ do: 'write', key: 'x', value: '1' });
   await expect.poll(() => student.latest.you.write.answer, { timeout: 60_000 }).toBeDefined();
   const { meanwhile, sentence } = tellScene(unpackScene(student.latest.scene));

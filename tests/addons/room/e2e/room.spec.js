@@ -1,4 +1,4 @@
-// A room with a real master: a projector, three phones, and the presenter's start page.
+// A room with a real room server: a projector, three phones, and the presenter's start page.
 //
 // As in a lecture hall, the pages come over plain http from another host than localhost, so they are no secure context.
 
@@ -7,7 +7,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { browsers } from '../../../../tools/shared/browsers.js';
 import { test as base, expect, expectAccessible } from '../../../e2e/fixtures.js';
-import { Client, Master, Network, PROGRAM } from './master.js';
+import { Client, RoomServer, Network, PROGRAM } from './room-server.js';
 import { slowDown } from '../../../e2e/slow.js';
 
 /** Both browsers find it at 127.0.0.1, and ask neither a name server nor a proxy. */
@@ -17,26 +17,26 @@ const FIREFOX_PREFS = { 'network.dns.localDomains': HOST, 'network.proxy.type': 
 const PHONE = { viewport: { width: 390, height: 844 }, locale: 'en-US' };
 
 const test = base.extend({
-  /** A master, with the address `site`. Each `connect` gives a device its own way there. */
+  /** A room server, with the address `site`. Each `connect` gives a device its own way there. */
   hall: async ({ context, pageErrors }, use) => {
     // Browsers report each connection that fails.
     pageErrors.allow(/ws:\/\/class\.test/);
     const networks = [];
     const connect = async () => {
-      const network = await new Network().open(() => master.port);
+      const network = await new Network().open(() => server.port);
       networks.push(network);
       return Object.assign(network, { site: `http://${HOST}:${network.port}/` });
     };
     const { site } = await connect();
-    const master = new Master(['--url', site]);
-    const run = (...args) => execFileSync(PROGRAM, args, { env: master.env, encoding: 'utf8' });
+    const server = new RoomServer(['--url', site]);
+    const run = (...args) => execFileSync(PROGRAM, args, { env: server.env, encoding: 'utf8' });
     try {
-      await use({ master: await master.start(), site, connect, run });
+      await use({ server: await server.start(), site, connect, run });
     } finally {
       // A page that still loads a file would report the end of its network.
       await forAll(context.pages(), (page) => page.close());
       for (const network of networks) network.close();
-      await master.remove();
+      await server.remove();
     }
   },
   /** Opens a phone, which shares nothing with the others. */
@@ -91,15 +91,15 @@ async function expectScene(pages, sentence) {
   }).toPass({ timeout: 60_000 });
 }
 
-test('a projector and three phones share a lecture, a poll and a cluster, and survive a crash of the master', async ({
+test('a projector and three phones share a lecture, a poll and a cluster, and survive a crash of the room server', async ({
   page: projector,
-  hall: { master, site, run },
+  hall: { server, site, run },
   openPhone,
 }) => {
   const phones = await Promise.all([openPhone(), openPhone({ isFirefox: true }), openPhone()]);
   const [ann, bob, eve] = phones;
   const all = [projector, ...phones];
-  const { code } = await (await master.presenter()).send({ do: 'start', definition: 'election' });
+  const { code } = await (await server.presenter()).send({ do: 'start', definition: 'election' });
   const screen = projector.locator('.room-screen');
   const press = (key) => projector.keyboard.press(key);
   const files = [];
@@ -170,7 +170,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await expect(ann.locator('.phone-poll [role=status] .ok')).toBeVisible();
     await expect(eve.locator('.phone-poll [role=status] .failed')).toBeVisible();
     await expectAccessible(projector);
-    const { text } = await saved(projector, master.folder, () => press('e'));
+    const { text } = await saved(projector, server.folder, () => press('e'));
     expect(text).toMatch(/"Does n1 lead now\?","?yes"?,false,1,3,.*,"?no"?,true,2,3,/s);
   });
 
@@ -182,7 +182,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
 
   await test.step('a participant cannot steer, and the projector does not show the key', async () => {
     const token = await eve.evaluate((code) => localStorage[`raft-playground.room / token.${code}`], code);
-    const participant = await Client.open(master.port, `participant.${token}`, code);
+    const participant = await Client.open(server.port, `participant.${token}`, code);
     await expect(participant.send({ do: 'step', step: 'crash n1' })).rejects.toThrow(/presenter/);
     participant.socket.close();
     const tab = await eve.context().newPage();
@@ -196,20 +196,20 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await tab.close();
     await expect(screen).toHaveAttribute('data-poll', 'revealed');
     expect(projector.url()).toBe(`${site}room/screen.html?code=${code}`);
-    expect(await projector.content()).not.toContain(master.key);
+    expect(await projector.content()).not.toContain(server.key);
   });
 
   await test.step('after kill -9 everybody sees a banner, and then goes on where they were', async () => {
-    await master.kill();
+    await server.kill();
     await forAll(all, (page) => expect(banner(page)).toContainText('The connection was lost'));
-    await master.start();
+    await server.start();
     await forAll(all, (page) => expect(banner(page)).toBeEmpty());
     await expect(projector.locator('.poll-bars li')).toHaveText([/Yes\s+1/, /No\s+✓ 2/]);
     await press('PageDown');
     await expectScene(all, /^n3’s vote makes three/);
   });
 
-  const presenter = await master.presenter(code);
+  const presenter = await server.presenter(code);
   await test.step('teams decide on a vote, and the lecturer skips one that is silent', async () => {
     await press('c');
     await press('t');
@@ -278,7 +278,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await projector.locator('.stop-dialog .primary').click();
     await expect(projector.getByText('This room has ended.')).toBeVisible();
     await forAll(phones, (phone) => expect(phone.locator('.take-home li')).toHaveCount(2));
-    const { path, text } = await saved(ann, master.folder, () => button(ann, 'Save').last().click());
+    const { path, text } = await saved(ann, server.folder, () => button(ann, 'Save').last().click());
     expect(text).toContain('timeout n4');
     expect(run('run', path)).toContain('grüße');
     expect(path).toMatch(new RegExp(`raft-${code}-\\d{4}-\\d\\d-\\d\\d-class\\.toml$`));
@@ -295,14 +295,14 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
 
 test('the projector and a phone show a slide, and hide verdicts until the answer', async ({
   page: projector,
-  hall: { master, site },
+  hall: { server, site },
   openPhone,
 }) => {
   const text = '[[part]]\ntitle = "Terms"\nslide = "- <b>One</b> `leader`"\n[[part]]\nscenario = "election"';
-  const overview = await master.presenter();
+  const overview = await server.presenter();
   await overview.send({ do: 'apply', files: [{ name: 'talk', text }] });
   const { code } = await overview.send({ do: 'start', definition: 'talk' });
-  const presenter = await master.presenter(code);
+  const presenter = await server.presenter(code);
   const press = async (commands) => {
     for (const command of commands.split(' ')) await presenter.send({ do: command });
   };
@@ -331,8 +331,8 @@ test('the projector and a phone show a slide, and hide verdicts until the answer
   }
 });
 
-test('a phone whose WebSocket is blocked says so, in its language', async ({ page, hall: { master, site } }) => {
-  const { code } = await (await master.presenter()).send({ do: 'start' });
+test('a phone whose WebSocket is blocked says so, in its language', async ({ page, hall: { server, site } }) => {
+  const { code } = await (await server.presenter()).send({ do: 'start' });
   let isBlocked = true;
   await page.routeWebSocket(/api\/socket/, (socket) => (isBlocked ? socket.close() : socket.connectToServer()));
   await page.goto(`${site}room/?code=${code}`);
@@ -345,7 +345,7 @@ test('a phone whose WebSocket is blocked says so, in its language', async ({ pag
 
 test('the start page lets the presenter in, applies files, and starts, steers and stops a room', async ({
   page,
-  hall: { master, site },
+  hall: { server, site },
 }) => {
   const story = (nodes) => `title = "<i>Grüße</i>"\nnum_nodes = ${nodes}\ntraffic = false\n`;
   const file = (name, text, encoding) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text, encoding) });
@@ -363,7 +363,7 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await expectAccessible(page);
     await enter(page.getByLabel('key'), 'guess');
     await expect(banner(page)).toContainText(/wrong presenter key/);
-    await enter(page.getByLabel('key'), master.key);
+    await enter(page.getByLabel('key'), server.key);
     await expect(button(page, 'Start Raft in ten minutes')).toBeVisible();
     await page.reload();
     await expect(button(page, 'Start Raft in ten minutes')).toBeVisible();
@@ -398,7 +398,7 @@ test('the start page lets the presenter in, applies files, and starts, steers an
   await expect(detail).toContainText('cluster of the class');
   await expect(page.getByRole('link', { name: 'Open the projector' })).toBeFocused();
   const [code] = (await selected.textContent()).trim().split(' ');
-  const other = await master.presenter(code);
+  const other = await server.presenter(code);
   const write = async (...numbers) => {
     for (const number of numbers) {
       await other.send({ do: 'step', step: `put c2 k${number} v` });
@@ -443,7 +443,7 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
     page.once('dialog', (dialog) => dialog.dismiss());
     await button(page, 'Stop…').click();
-    expect((await saved(page, master.folder, () => button(page, 'Save the counts').click())).text).toContain(
+    expect((await saved(page, server.folder, () => button(page, 'Save the counts').click())).text).toContain(
       '\ufeffpoll,part,question',
     );
     expect(other.latest.room.state).toBe('running');
@@ -451,7 +451,7 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await button(page, 'Stop…').click();
     await expect(selected).toContainText('stopped');
     await button(page, 'Saved runs…').click();
-    expect((await saved(page, master.folder, () => button(page, 'Save').click())).text).toContain('put c2 k9 v');
+    expect((await saved(page, server.folder, () => button(page, 'Save').click())).text).toContain('put c2 k9 v');
     await page.keyboard.press('Escape');
     await button(page, 'Remove…').click();
     await expect(page.getByText('Nothing matches.')).toBeVisible();
@@ -460,14 +460,14 @@ test('the start page lets the presenter in, applies files, and starts, steers an
   });
 
   await test.step('a part that has ended keeps its requests, and a removed definition leaves its room', async () => {
-    const presenter = await master.presenter((await rows.textContent()).trim().split(' ')[0]);
+    const presenter = await server.presenter((await rows.textContent()).trim().split(' ')[0]);
     const put = { do: 'step', step: 'put c1 old 1' };
     for (const command of [{ do: 'next' }, put, { do: 'open', part: 1 }]) await presenter.send(command);
     await button(page, 'Remove mine…').click();
     await expect(outcome).toHaveText('mine is removed.');
-    await master.kill();
+    await server.kill();
     await expect(banner(page)).toContainText('The connection was lost');
-    await master.start();
+    await server.start();
     await expect(banner(page)).toBeEmpty();
     await expect(button(page, /mine/)).toHaveCount(0);
     await page.getByRole('searchbox').fill('old=1');
@@ -477,11 +477,11 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await page.getByRole('searchbox').fill('');
   });
 
-  await test.step('it tells of a lost master, and then of the state that the master could not read', async () => {
-    await master.kill();
+  await test.step('it tells of a lost room server, and then of the state that the room server could not read', async () => {
+    await server.kill();
     await expect(banner(page)).toContainText('The connection was lost');
-    await writeFile(join(master.folder, 'state/definitions.json'), 'damaged');
-    await master.start();
+    await writeFile(join(server.folder, 'state/definitions.json'), 'damaged');
+    await server.start();
     await expect(page.locator('.warning[role=alert]')).toContainText('definitions.json');
     await expect(banner(page)).toBeEmpty();
     await expect(rows.first()).toContainText('mine');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { Disconnected } from '../../../../www/addons/room/connection.js';
-import { fakePage, settle } from './fake-master.js';
+import { fakePage, settle } from './fake-room-server.js';
 
 const tables = { nodes: [], views: [] };
 const packed = (id) => new Uint8Array(deflateSync(JSON.stringify({ type: 'scene', id, isFinished: false, tables })));
@@ -27,28 +27,28 @@ test('a participant has one random token for each room, and the socket lies unde
 
 test('a scene shows together with its room, and without a motion if it began while the page was away', (t) => {
   const page = fakePage(t);
-  const master = page.connect();
-  const shown = () => [master.scene?.id, master.scene?.isFinished];
+  const connection = page.connect();
+  const shown = () => [connection.scene?.id, connection.scene?.isFinished];
   page.socket.greet();
   page.socket.push(packed(1), { type: 'room', scene: 1 }, packed(2));
   assert.deepEqual(shown(), [1, true]);
   page.socket.push({ type: 'room', scene: 2 });
   assert.deepEqual(shown(), [2, false]);
-  master.reconnect();
+  connection.reconnect();
   page.socket.greet();
   page.socket.push(packed(5), { type: 'room', scene: 5 });
   assert.deepEqual(shown(), [5, true]);
   page.socket.push({ type: 'room', scene: 6 });
-  assert.equal(master.scene, undefined, 'a member of a team gets no scenes');
+  assert.equal(connection.scene, undefined, 'a member of a team gets no scenes');
 });
 
 test('each room has the program that came once', (t) => {
   const page = fakePage(t);
-  const master = page.connect();
+  const connection = page.connect();
   page.socket.greet();
   page.socket.push({ type: 'program', title: 'Raft' }, { type: 'room', part: 1 }, { type: 'room', part: 2 });
   const hidden = { title: false, verdicts: false, roles: false };
-  assert.deepEqual(master.room, { type: 'room', title: 'Raft', part: 2, hidden });
+  assert.deepEqual(connection.room, { type: 'room', title: 'Raft', part: 2, hidden });
 });
 
 test('the pause between attempts doubles up to a limit, has a random part, and starts again after a success', (t) => {
@@ -71,7 +71,7 @@ test('the pause between attempts doubles up to a limit, has a random part, and s
   assert.match(page.banner.textContent, /connection was lost/);
 });
 
-test('a page that gets no socket finds out whether a master is there, and says what to try', async (t) => {
+test('a page that gets no socket finds out whether a room server is there, and says what to try', async (t) => {
   const page = fakePage(t);
   page.connect();
   const fail = async (status) => {
@@ -84,9 +84,9 @@ test('a page that gets no socket finds out whether a master is there, and says w
   };
   assert.match(await fail(204), /blocking its live connection.*VPN/);
   assert.equal(`${page.fetch.mock.calls[0].arguments[0]}`, 'https://a.org/raft/api/ping');
-  assert.match(await fail(404), /raft-playground master/);
+  assert.match(await fail(404), /raft-playground connection/);
   assert.match(await fail(502), /is not responding/);
-  assert.match(await fail(200), /raft-playground master/, 'a host that has a page for every path');
+  assert.match(await fail(200), /raft-playground connection/, 'a host that has a page for every path');
   assert.match(await fail(), /is not responding/);
   page.socket.greet();
   assert.equal(page.banner.textContent, '');
@@ -96,7 +96,7 @@ test('a page that gets no socket finds out whether a master is there, and says w
 
 test('a socket that never opens is replaced, and so is one that dies silently', (t) => {
   const page = fakePage(t);
-  const master = page.connect();
+  const connection = page.connect();
   page.wait(10_500);
   assert.deepEqual(
     page.sockets.map(({ isClosed }) => isClosed),
@@ -107,7 +107,7 @@ test('a socket that never opens is replaced, and so is one that dies silently', 
   assert.equal(page.socket.sent.at(-1).do, 'ping');
   page.socket.reply();
   page.wait(24_900);
-  assert.equal(master.isOnline, true);
+  assert.equal(connection.isOnline, true);
   page.wait(600);
   assert.equal(page.sockets.length, 3);
 });
@@ -128,10 +128,10 @@ test('a page that wakes up checks its socket at once, or opens one at once', (t)
 
 test('a command gets its result or an error, and is never repeated', async (t) => {
   const page = fakePage(t);
-  const master = page.connect();
-  await assert.rejects(master.send({ do: 'next' }), /Nothing was sent/);
+  const connection = page.connect();
+  await assert.rejects(connection.send({ do: 'next' }), /Nothing was sent/);
   page.socket.greet();
-  const [first, second, third] = ['runs', 'back', 'next'].map((name) => master.send({ do: name }));
+  const [first, second, third] = ['runs', 'back', 'next'].map((name) => connection.send({ do: name }));
   page.socket.push({ type: 'reply', id: 2, error: 'no' }, { type: 'reply', id: 1, result: [7] });
   page.wait(12_500);
   assert.deepEqual(await first, [7]);
@@ -182,7 +182,7 @@ test('a ticket leaves the address at once and becomes the key, which outlasts th
   assert.match(page.socket.protocols[1], /^participant\./, 'a phone page never offers the key');
 });
 
-test('a master under another path of the host neither gets the key nor makes the browser forget it', (t) => {
+test('a room server under another path of the host neither gets the key nor makes the browser forget it', (t) => {
   const page = fakePage(t, 'https://a.org/one/room/steer.html#ticket=abc');
   page.connect({ as: 'presenter' });
   page.socket.greet({ role: 'presenter', key: 'secret' });
@@ -202,7 +202,7 @@ test('a page that becomes visible waits for the answer to its ticket, which work
   assert.deepEqual([page.sockets.length, page.socket.isClosed], [1, false]);
 });
 
-test('a phone that has the runs of an ended room asks to save them when the master goes', (t) => {
+test('a phone that has the runs of an ended room asks to save them when the room server goes', (t) => {
   const page = fakePage(t);
   page.connect();
   page.socket.greet();
@@ -210,11 +210,11 @@ test('a phone that has the runs of an ended room asks to save them when the mast
   assert.match(page.banner.textContent, /Save the runs now/);
 });
 
-test('a key is kept only while the master accepts it', (t) => {
+test('a key is kept only while the room server accepts it', (t) => {
   const page = fakePage(t, SCREEN);
-  const master = page.connect({ as: 'presenter' });
+  const connection = page.connect({ as: 'presenter' });
   assert.deepEqual(page.socket.protocols, ['raft-room-1']);
-  master.useKey(' sec ret\n');
+  connection.useKey(' sec ret\n');
   assert.deepEqual([page.socket.protocols[1], page.storage.length], ['key.sec_ret', 0]);
   page.socket.greet({ role: 'presenter' });
   assert.equal(page.storage.length, 1);
@@ -224,7 +224,7 @@ test('a key is kept only while the master accepts it', (t) => {
 
 test('the reasons of a poll and of the coming question get the names and the violation of the scene', (t) => {
   const page = fakePage(t, SCREEN);
-  const master = page.connect({ as: 'presenter' });
+  const connection = page.connect({ as: 'presenter' });
   const violation = { invariant: 'in-order', steps: 9, text: 'n5 applies slot 3 after slot 1' };
   const views = [{ nodes: [0], messages: [], clients: [], violation }];
   const nodes = [[{ id: 'n5', name: 'leader 2' }, 0]];
@@ -238,7 +238,7 @@ test('the reasons of a poll and of the coming question get the names and the vio
     { type: 'notes', question },
   );
 
-  for (const { claims } of [master.room.poll.graded, master.notes.question]) {
+  for (const { claims } of [connection.room.poll.graded, connection.notes.question]) {
     assert.deepEqual(
       claims[0].map(({ values }) => values),
       [{ node: 'leader 2' }, { invariant: 'in-order', text: 'leader 2 applies slot 3 after slot 1' }],

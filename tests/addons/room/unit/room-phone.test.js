@@ -9,7 +9,7 @@ import { fileName } from '../../../../www/addons/room/take-home.js';
 import { tellScene } from '../../../../www/addons/room/tell-scene.js';
 import { problemOf } from '../../../../www/core/model/key-value-rules.js';
 import { ENGLISH } from '../../../../www/core/texts/languages.js';
-import { fakePage, settle } from './fake-master.js';
+import { fakePage, settle } from './fake-room-server.js';
 import { wasm } from '../../../../www/test/packages.js';
 
 const OPEN = { id: 1, phase: 'open', text: 'Who?', kind: 'nodes', choices: ['n1', 'n2', 'n3'] };
@@ -17,8 +17,8 @@ const room = (more) => ({ type: 'room', poll: { ...OPEN, ...more } });
 
 function openPoll(t, more) {
   const page = fakePage(t);
-  const master = page.connect({ onChange: () => poll.update() });
-  const poll = new PhonePoll(master, () => poll.update());
+  const connection = page.connect({ onChange: () => poll.update() });
+  const poll = new PhonePoll(connection, () => poll.update());
   page.socket.greet();
   page.socket.push(room(more));
   const confirm = () => {
@@ -29,7 +29,7 @@ function openPoll(t, more) {
   return { page, poll, confirm, status: () => poll.status(ENGLISH).text };
 }
 
-test('quick taps become one more answer, which has arrived only when the master says so', async (t) => {
+test('quick taps become one more answer, which has arrived only when the room server says so', async (t) => {
   const { page, poll, confirm, status } = openPoll(t);
   for (const id of ['n3', 'n2', 'n1', 'n2', 'c1']) poll.choose(id);
   await confirm();
@@ -101,7 +101,7 @@ test('a late or refused answer does not look counted, and does not go to the nex
   assert.deepEqual([page.socket.sent.length, status()], [2, 'Tap all that apply.']);
 });
 
-test('the verdict is about the answer that the master has', (t) => {
+test('the verdict is about the answer that the room server has', (t) => {
   const choices = OPEN.choices.map((id) => ({ id, is_right: id === 'n1', reason: '' }));
   const { page, poll, status } = openPoll(t, { phase: 'revealed', graded: { kind: 'nodes', choices } });
   assert.equal(status(), 'You did not answer.');
@@ -112,17 +112,17 @@ test('the verdict is about the answer that the master has', (t) => {
   assert.equal(status(), 'Right.');
 });
 
-test('a word is checked by the rules of the master', () => {
+test('a word is checked by the rules of the room server', () => {
   const words = ['“x”', '<b>', 'ä'.repeat(32), 'ä'.repeat(33), '', 'a\u00a0b', 'a\u202e', 'a\u0085', '\ud800'];
   const problems = [undefined, undefined, undefined, 'long', 'empty', 'spaces', 'hidden', 'hidden', 'hidden'];
   assert.deepEqual(words.map(problemOf), problems);
 });
 
 test('a write tells its place, its client and its answer, and marks the client until that goes to somebody else', () => {
-  const master = {};
-  const write = new PhoneWrite(master, () => {});
+  const connection = {};
+  const write = new PhoneWrite(connection, () => {});
   const show = (id, more, isMoving = false) => {
-    Object.assign(master, { scene: { id }, you: { write: { key: 'x', value: '1', ...more } } });
+    Object.assign(connection, { scene: { id }, you: { write: { key: 'x', value: '1', ...more } } });
     return [write.status(ENGLISH, { isMoving }).text, write.look(ENGLISH) !== undefined];
   };
   const done = { client: 'c4', answer: 'OK', isOk: true };
@@ -134,7 +134,7 @@ test('a write tells its place, its client and its answer, and marks the client u
   assert.match(show(3, { client: 'c4', answer: 'no answer', isOk: false })[0], /may or may not be committed/);
 });
 
-test('a write whose reply was lost is followed once the master tells of it', async (t) => {
+test('a write whose reply was lost is followed once the room server tells of it', async (t) => {
   const page = fakePage(t);
   const write = new PhoneWrite(page.connect(), () => {});
   page.socket.greet();
@@ -158,7 +158,7 @@ test('a scene without a sentence tells its event, or else how things stand', asy
   const before = session.view;
   assert.equal(session.apply('crash n2'), undefined);
   const { narration } = session.query((core) => core.cut_action(before.steps, before.event_count));
-  // A master counts the steps of the run, and the stage the frames of the scene.
+  // A room server counts the steps of the run, and the stage the frames of the scene.
   const scene = { views: [before, session.view], narration: { ...narration, cue: session.view.steps } };
   session.close();
   const told = tellScene(scene);

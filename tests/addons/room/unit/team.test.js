@@ -52,7 +52,7 @@ function room({ kind = 'vote', outcome, yes, role = 'participant' }) {
   };
 }
 
-const said = (master, tag = 'en') => [teamTemplate, roundTemplate].map((show) => textOf(show(master, { tag })));
+const said = (connection, tag = 'en') => [teamTemplate, roundTemplate].map((show) => textOf(show(connection, { tag })));
 
 test('an open round shows the state, the message and the rule, and only the presenter can skip', () => {
   const [phone, screen] = said(room({}));
@@ -63,13 +63,13 @@ test('an open round shows the state, the message and the rule, and only the pres
 });
 
 test('a resolved round shows the split, what Raft does, and the rule with its values', () => {
-  const master = room({ yes: true, outcome: { yes: 30, no: 9, raft: false, rules: rulesAfter({}, BEHIND) } });
-  const [phone, screen] = said(master);
+  const connection = room({ yes: true, outcome: { yes: 30, no: 9, raft: false, rules: rulesAfter({}, BEHIND) } });
+  const [phone, screen] = said(connection);
   assert.match(phone, /Raft decides otherwise\..*30 × Grant, 9 × Refuse/);
   assert.match(screen, /What Raft does n2 refuses 9 of 39 said so/);
   for (const text of [phone, screen])
     assert.match(text, /n2 refuses n3, whose log is less up to date\..*§5\.4 \(lastLogTerm 0 , lastLogIndex 0 \)/);
-  for (const text of said(master, 'de')) assert.match(text, /n2 lehnt n3 ab.*Abbildung 2/);
+  for (const text of said(connection, 'de')) assert.match(text, /n2 lehnt n3 ab.*Abbildung 2/);
 });
 
 test('an accepted entry and a commit have their rules', () => {
@@ -96,10 +96,10 @@ test('what a bug or an option does is not called Raft', () => {
 });
 
 test('a phone shows one log, whose entries are solid as far as its server knows them to be committed', () => {
-  const master = room({});
+  const connection = room({});
   const log = [1, 2, 5].map((index) => ({ index, term: 1, text: `put x ${index}` }));
-  Object.assign(master.you.team.card, { log, commitIndex: 2 });
-  const phone = teamTemplate(master, { tag: 'en' });
+  Object.assign(connection.you.team.card, { log, commitIndex: 2 });
+  const phone = teamTemplate(connection, { tag: 'en' });
   assert.match(textOf(phone), /5 x=5 term 1 ⋯ 2 x=2 term 1 1 x=1 term 1 commitIndex 2 /);
   assert.match(textOf(phone), / committed not known to be committed /);
   const solid = [...markupOf(phone).matchAll(/class="team-entry committed[^>]*>\s*<b>(.*?)</g)];

@@ -2,19 +2,19 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Master } from '../e2e/master.js';
+import { RoomServer } from '../e2e/room-server.js';
 import { WebKit } from '../../../webkit/browser.js';
 
 test('a phone follows the lecture, answers a poll, and decides for its node', async (t) => {
-  const master = new Master();
-  t.after(() => master.remove());
-  await master.start();
+  const server = new RoomServer();
+  t.after(() => server.remove());
+  await server.start();
   const phone = await WebKit.start();
   t.after(() => phone.close());
-  const { code } = await (await master.presenter()).send({ do: 'start', definition: 'election' });
-  const presenter = await master.presenter(code);
+  const { code } = await (await server.presenter()).send({ do: 'start', definition: 'election' });
+  const presenter = await server.presenter(code);
 
-  await phone.open(`http://127.0.0.1:${master.port}/room/?code=${code}&lang=en`);
+  await phone.open(`http://127.0.0.1:${server.port}/room/?code=${code}&lang=en`);
   await phone.waitFor(() => document.querySelector('.phone-cover .ok'));
   while (!presenter.latest.room.hasQuestion) await presenter.send({ do: 'next' });
   await phone.waitFor(() => document.querySelector('.sentence')?.textContent?.startsWith('n1 has its own vote'));

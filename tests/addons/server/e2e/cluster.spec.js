@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { test as base, expect, expectAccessible } from '../../../e2e/fixtures.js';
-import { PROGRAM } from '../../room/e2e/master.js';
+import { PROGRAM } from '../../room/e2e/room-server.js';
 
 const SITE = fileURLToPath(new URL('../../../../dist', import.meta.url));
 

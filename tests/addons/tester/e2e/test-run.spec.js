@@ -1,4 +1,4 @@
-// The page that plays a saved run of `raft-playground test`. src/addons/tester/referee/show/tests.rs has the scenes and
+// The page that plays a saved run of `raft-playground test`. src/addons/tester/checker/show/tests.rs has the scenes and
 // the damaged files.
 
 import { readFileSync } from 'node:fs';

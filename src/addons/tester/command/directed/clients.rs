@@ -1,10 +1,10 @@
 //! Tests of what a node that is cut off tells its clients (§8).
 
 use super::{hold_if, settle_three};
+use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::steps::KEY;
-use crate::addons::tester::referee::Kind;
 
 /// A leader that has been replaced without knowing it must not answer a read with its stale value, and the other nodes
 /// must reject its entries.

@@ -4,12 +4,12 @@
 //! `figure-8-stored` or `figure-8-five`.
 
 use super::{hold_if, lose_if, settle_three};
+use crate::addons::tester::checker::{Kind, Leader};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::situation::require;
 use crate::addons::tester::command::steps::FILLER_KEY;
-use crate::addons::tester::referee::{Kind, Leader};
 
 /// Where an uncommitted entry is stored when its leader's term ends.
 #[derive(Clone, Copy)]

@@ -1,11 +1,11 @@
 //! Tests of how logs are compared and repaired (§5.3, §5.4.1).
 
 use super::{hold_if, lose_if, settle_three};
+use crate::addons::tester::checker::{Kind, Leader};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::situation::require;
-use crate::addons::tester::referee::{Kind, Leader};
 
 /// Lets `candidate` ask `voter` in a term above the voter's, so that only the logs can decide the vote. The caller's
 /// filter must hold the candidate's campaigns, and may be replaced.
@@ -14,7 +14,7 @@ fn ask_in_later_term(network: &mut Network<'_>, candidate: usize, voter: usize) 
     let find_request = |network: &Network<'_>| {
         network.held().rfind(|held| {
             let asks_voter = held.from == candidate && held.to == voter && held.is_campaign();
-            let is_in_later_term = held.meaning.term > network.referee.term_of(voter);
+            let is_in_later_term = held.meaning.term > network.checker.term_of(voter);
             asks_voter && (is_in_later_term || held.is_request(Kind::PreVote))
         })
     };

@@ -1,4 +1,4 @@
-//! Tests that each force one difficult situation. They only steer messages, and leave all checking to the referee.
+//! Tests that each force one difficult situation. They only steer messages, and leave all checking to the checker.
 //!
 //! A test works with whichever leader it gets, because choosing one takes many elections. Pre-votes are let through
 //! wherever that keeps the situation possible.
@@ -15,7 +15,7 @@ use super::case::{Case, Need};
 use super::network::Network;
 use super::packet::Delivery;
 use super::setup::Stop;
-use crate::addons::tester::referee::Leader;
+use crate::addons::tester::checker::Leader;
 
 /// The three longest tests come last. The random faults start after them, and leave room for them to run meanwhile.
 pub(super) const CASES: &[Case] = &[

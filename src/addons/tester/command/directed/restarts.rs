@@ -3,10 +3,10 @@
 
 use super::rivals::{Favorite, RivalRequests, vote_for_one_of_two_rivals};
 use super::{hold_if, lose_if, settle_three};
+use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::Packet;
 use crate::addons::tester::command::setup::Stop;
-use crate::addons::tester::referee::Kind;
 
 /// A voter restarts between the requests of two candidates in the same term, and must remember its vote.
 pub(super) fn restart_voter(network: &mut Network<'_>) -> Result<(), Stop> {
@@ -37,7 +37,7 @@ pub(super) fn restart_winner(network: &mut Network<'_>) -> Result<(), Stop> {
 
 /// Restarts the receiver of a held RequestVote, and makes that the first message that it gets.
 fn restart_and_ask(network: &mut Network<'_>, request: Packet) -> Result<(), Stop> {
-    if network.referee.term_of(request.to) > request.meaning.term {
+    if network.checker.term_of(request.to) > request.meaning.term {
         return Err(Stop::Missed("a node to stay in its term until its restart".to_string()));
     }
     network.lose_all();
@@ -84,7 +84,7 @@ pub(super) fn restart_all(network: &mut Network<'_>) -> Result<(), Stop> {
     // With one follower cut off, the leader has to count its own copy, so that one must be on disk too.
     network.cut_off(&[behind])?;
     network.commit(&[leader.node, follower])?;
-    // The referee learns of the commit from this message.
+    // The checker learns of the commit from this message.
     network.await_next("a heartbeat", |packet| packet.is_request(Kind::Append))?;
 
     // Nobody may win an election, and repair the others' logs, until both nodes have revealed theirs in a campaign.

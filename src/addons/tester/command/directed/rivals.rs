@@ -1,10 +1,10 @@
 //! Sets up an election with two candidates in the same term, from which several tests start.
 
 use super::{lose_if, settle_three};
+use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::Network;
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
-use crate::addons::tester::referee::Kind;
 
 /// Two RequestVotes of the same term, from different candidates to the same voter.
 pub(super) struct RivalRequests {

@@ -2,11 +2,11 @@
 //! of the request instead falls back, and then accepts a request that it must refuse.
 
 use super::{hold_if, lose_if, settle_three};
+use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::Network;
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::situation::require;
-use crate::addons::tester::referee::Kind;
 
 /// Two held requests that show whether a node's term falls.
 #[derive(Clone, Copy)]
@@ -44,7 +44,7 @@ pub(super) fn falling_candidate(network: &mut Network<'_>) -> Result<(), Stop> {
     network.release(|held| held.is_request(Kind::Vote) && held.to == old.node)?;
 
     let what = "one candidate to overtake another";
-    let terms = |network: &Network<'_>| [0, 1, 2].map(|node| network.referee.term_of(node));
+    let terms = |network: &Network<'_>| [0, 1, 2].map(|node| network.checker.term_of(node));
     for _ in 0..MAX_CAMPAIGNS {
         let before = terms(network);
         network.await_condition(what, |network| (terms(network) != before).then_some(()))?;
@@ -59,8 +59,8 @@ pub(super) fn falling_candidate(network: &mut Network<'_>) -> Result<(), Stop> {
 fn find_overtaken_candidate(network: &Network<'_>) -> Option<Requests> {
     let campaigns = || network.held().rev().filter(|held| held.is_request(Kind::Vote));
     campaigns().find_map(|outdated| {
-        let reached = network.referee.term_of(outdated.from);
-        if network.referee.term_of(outdated.to) <= reached {
+        let reached = network.checker.term_of(outdated.from);
+        if network.checker.term_of(outdated.to) <= reached {
             return None;
         }
         let is_between = |term| outdated.meaning.term < term && term <= reached;
@@ -88,7 +88,7 @@ pub(super) fn falling_leader(network: &mut Network<'_>) -> Result<(), Stop> {
     network.cut_off(&[node])?;
     network.require_in_office(reelected)?;
     network.await_condition("a follower to pass its leader's term", |network| {
-        (network.referee.term_of(refuser) > network.referee.term_of(node)).then_some(())
+        (network.checker.term_of(refuser) > network.checker.term_of(node)).then_some(())
     })?;
     refuse_and_probe(network, Requests { outdated, probe })
 }
@@ -108,7 +108,7 @@ fn hold_next_append(network: &mut Network<'_>, follower: usize) -> Result<Packet
 
 fn refuse_and_probe(network: &mut Network<'_>, Requests { outdated, probe }: Requests) -> Result<(), Stop> {
     let node = outdated.from;
-    let reached = network.referee.term_of(node);
+    let reached = network.checker.term_of(node);
     let is_refusal = move |packet: &Packet| {
         packet.to == node && packet.is_reply(outdated.meaning.kind) && packet.reply_term() > Some(reached)
     };

@@ -2,10 +2,10 @@
 
 use super::rivals::{Favorite, vote_for_one_of_two_rivals};
 use super::{lose_if, settle_three};
+use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::Network;
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
-use crate::addons::tester::referee::Kind;
 
 /// Two candidates of one term ask each other, and the loser also asks a voter that already follows the winner. This
 /// catches a node that clears its vote when it wins or when it hears from the leader.
@@ -104,7 +104,7 @@ pub(super) fn falling_term(network: &mut Network<'_>) -> Result<(), Stop> {
     // Collect refusals of its AppendEntries. Getting none is no error, since a program may ignore old requests.
     for follower in followers {
         network.await_condition("both followers to campaign", |network| {
-            (network.referee.term_of(follower) > old.term).then_some(())
+            (network.checker.term_of(follower) > old.term).then_some(())
         })?;
         let appends = network.held().filter(|held| held.is_request(Kind::Append) && held.to == follower);
         for append in appends.rev().take(2).collect::<Vec<_>>() {
@@ -119,11 +119,11 @@ pub(super) fn falling_term(network: &mut Network<'_>) -> Result<(), Stop> {
     // Collect a refusal of its RequestVote.
     let outdated = network.await_condition("a voter to be ahead of a candidate", |network| {
         network.held().find(|held| {
-            held.is_request(Kind::Vote) && held.from == node && held.meaning.term < network.referee.term_of(held.to)
+            held.is_request(Kind::Vote) && held.from == node && held.meaning.term < network.checker.term_of(held.to)
         })
     })?;
     network.deliver_and_await_answer(outdated)?;
-    let refused_in = network.referee.term_of(outdated.to);
+    let refused_in = network.checker.term_of(outdated.to);
 
     let rival = network.await_condition("a candidate to pass the term of a refusal", |network| {
         latest_rival(network, node).filter(|rival| rival.meaning.term > refused_in)
@@ -145,7 +145,7 @@ pub(super) fn falling_term(network: &mut Network<'_>) -> Result<(), Stop> {
 /// Of the held RequestVotes to `node`, the one with the highest term that the node has reached.
 fn latest_rival(network: &Network<'_>, node: usize) -> Option<Packet> {
     let requests = network.held().filter(|held| held.is_request(Kind::Vote) && held.to == node);
-    requests.filter(|held| held.meaning.term <= network.referee.term_of(node)).max_by_key(|held| held.meaning.term)
+    requests.filter(|held| held.meaning.term <= network.checker.term_of(node)).max_by_key(|held| held.meaning.term)
 }
 
 /// Delivers the oldest held reply of this kind to `node`, if there is one. A program may handle replies and requests in

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::{InferredField, Sample};
-use crate::addons::tester::referee::{Dialect, Field, Kind};
+use crate::addons::tester::checker::{Dialect, Field, Kind};
 
 /// An AppendEntries that has entries.
 struct Batch<'a> {
@@ -169,7 +169,7 @@ fn candidate_log(request: &Sample<'_>, samples: &[Sample<'_>]) -> CandidateLog {
     CandidateLog { last_index: newest.map_or(0, |last| last.end_index), last_term: newest.map(|last| last.term) }
 }
 
-/// Names a field in each type of request, unless the referee already reads it that way. The type is part of the name,
+/// Names a field in each type of request, unless the checker already reads it that way. The type is part of the name,
 /// because the same field may mean something else in another RPC.
 fn name_for_each_type(requests: &[&Sample<'_>], path: &str, meaning: Field, dialect: &Dialect) -> Vec<InferredField> {
     let unreadable = requests.iter().filter(|request| !dialect.can_read(request.body));

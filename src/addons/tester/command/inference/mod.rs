@@ -1,7 +1,7 @@
 //! Works out what a program's own fields and status values mean, from a run in which the right answers are known.
 //!
 //! A meaning is accepted only if every sample supports it and no other field fits as well. Whatever is not established
-//! in this way stays unknown, so the referee checks less instead of accusing on a guess.
+//! in this way stays unknown, so the checker checks less instead of accusing on a guess.
 
 mod fields;
 mod statuses;
@@ -13,7 +13,7 @@ use std::ops::Range;
 use serde_json::Value;
 
 use super::packet::Packet;
-use crate::addons::tester::referee::{Dialect, Field, Happening, Kind, Record, Referee, Status};
+use crate::addons::tester::checker::{Dialect, Field, Happening, Kind, MessageChecker, Record, Status};
 
 #[derive(Clone, Default)]
 pub(super) struct Inference {
@@ -70,16 +70,16 @@ pub(super) fn study(record: &Record, probe: &Probe) -> Inference {
     inference
 }
 
-/// All messages between nodes, as a referee with this dialect reads them.
+/// All messages between nodes, as a checker with this dialect reads them.
 fn samples<'a>(record: &'a Record, dialect: &Dialect) -> Vec<Sample<'a>> {
-    let mut referee = Referee::new(&record.nodes, dialect.clone());
+    let mut checker = MessageChecker::new(&record.nodes, dialect.clone());
     let mut samples: Vec<Sample<'a>> = Vec::new();
     for (index, event) in record.events.iter().enumerate() {
-        referee.observe(event);
+        checker.observe(event);
         match &event.what {
             Happening::Send { id, from, to, body } => {
-                let (Some(from), Some(to)) = (referee.node(from), referee.node(to)) else { continue };
-                let packet = Packet { id: *id, from, to, meaning: referee.meaning(*id) };
+                let (Some(from), Some(to)) = (checker.node(from), checker.node(to)) else { continue };
+                let packet = Packet { id: *id, from, to, meaning: checker.meaning(*id) };
                 samples.push(Sample { packet, body, arrival: None, departure: index });
             }
             Happening::Deliver { id } => {

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Probe, Sample};
-use crate::addons::tester::referee::{Dialect, Field, Flags, Kind, Status};
+use crate::addons::tester::checker::{Dialect, Field, Flags, Kind, Status};
 
 #[derive(Default)]
 pub(super) struct Found {

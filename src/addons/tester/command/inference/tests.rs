@@ -1,7 +1,7 @@
 //! Tests which status values count as established. `tests/addons/tester/dialects.rs` has the tests with real processes.
 
 use super::statuses::compare;
-use crate::addons::tester::referee::{Dialect, Flags, Kind};
+use crate::addons::tester::checker::{Dialect, Flags, Kind};
 
 /// The established values with their meanings, and the suggestion.
 fn infer(groups: &[&[&str]], rejections: &[&str]) -> (Vec<String>, Option<String>) {

@@ -2,11 +2,11 @@
 
 use super::lost_entries::{snapshot_late, snapshot_prefix};
 use super::snapshot_steps::{apply_new_write, apply_up_to, leave_follower_behind_snapshot, take_first_snapshot};
+use crate::addons::tester::checker::{ClientAnswer, Finding, Happening, Kind, Rule};
 use crate::addons::tester::command::case::{Case, Need};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::Delivery;
 use crate::addons::tester::command::setup::Stop;
-use crate::addons::tester::referee::{ClientAnswer, Finding, Happening, Kind, Rule};
 
 pub(in crate::addons::tester::command) const CASES: &[Case] = &[
     Case::directed("stale-commit", stale_commit, "a follower with old entries hears of a later commit")
@@ -123,7 +123,7 @@ fn snapshot_commit(network: &mut Network<'_>) -> Result<(), Stop> {
     let stayed_in_office = network.require_in_office(leader);
     network.await_answers(&[write])?;
 
-    // The referee doesn't judge messages after a snapshot, but the partition alone proves this answer wrong.
+    // The checker doesn't judge messages after a snapshot, but the partition alone proves this answer wrong.
     let is_confirmed = network.answers[&write] == Some(ClientAnswer::Written);
     if is_confirmed && !network.setup.ignored.contains(&Rule::MajorityToCommit) {
         return Err(network.accuse(leader.node, minority_commit_finding(network, leader.node, partner, write)));

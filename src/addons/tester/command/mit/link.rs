@@ -14,11 +14,11 @@ use std::time::Duration;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use crate::addons::tester::checker::{Applied, Happening, SnapshotStep, SnapshotUse};
 use crate::addons::tester::command::adapters::ExpiredCall;
 use crate::addons::tester::command::network::Network;
 use crate::addons::tester::command::proof::one_line;
 use crate::addons::tester::command::setup::Stop;
-use crate::addons::tester::referee::{Applied, Happening, SnapshotStep, SnapshotUse};
 
 /// A call whose request or reply is held waits for this many election timeouts after the test's last step. Tests wait
 /// 15 for the next step of a solution, which may not go on until its call has returned.
@@ -63,7 +63,7 @@ impl Network<'_> {
         let call_timeout = (self.timeout * CALL_TIMEOUT_FACTOR).max(MIN_CALL_TIMEOUT);
         init["call_timeout_ms"] = json!(call_timeout.as_millis());
         init["takes_snapshots"] = json!(self.adapter.takes_snapshots);
-        init["applied"] = json!(self.referee.applied_commands());
+        init["applied"] = json!(self.checker.applied_commands());
     }
 
     /// Handles a message that a node's adapter has sent to the CLI.

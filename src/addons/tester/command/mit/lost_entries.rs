@@ -8,13 +8,13 @@ use super::snapshot_steps::{
     apply_new_write, apply_up_to, highest_applied, leave_follower_behind_snapshot, next_snapshot_index,
     take_first_snapshot,
 };
+use crate::addons::tester::checker::{ClientAnswer, Finding, Kind, Leader, NO_TERM, Rule};
 use crate::addons::tester::command::directed::lose_if;
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::{Delivery, Packet};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::situation::require;
 use crate::addons::tester::command::steps::KEY;
-use crate::addons::tester::referee::{ClientAnswer, Finding, Kind, Leader, NO_TERM, Rule};
 
 /// How many committed writes are at stake. The next leader may replace the first with a no-op that it never applies.
 const WRITES_AT_STAKE: i64 = 2;
@@ -206,14 +206,14 @@ fn successor(network: &Network<'_>, roles: Roles) -> Option<usize> {
 
 /// Points a finding to the snapshot if a committed entry has been lost. That can also make a node panic or get stuck.
 fn explain_loss(network: &Network<'_>, roles: Roles, snapshot: Packet, mut finding: Finding) -> Finding {
-    if successor(network, roles) != Some(roles.outsider) && !network.referee.has_applied_different_commands() {
+    if successor(network, roles) != Some(roles.outsider) && !network.checker.has_applied_different_commands() {
         return finding;
     }
 
     finding.likely = LOST_ENTRIES.to_string();
     finding.bug = None;
     if finding.rule == Rule::SameCommands {
-        // The referee suspects the node that has applied the other command, and the last message to reach it.
+        // The checker suspects the node that has applied the other command, and the last message to reach it.
         finding.node = Some(network.name(roles.follower));
         finding.messages.clear();
     }

@@ -2,10 +2,10 @@
 
 use std::time::Instant;
 
+use crate::addons::tester::checker::{Finding, Kind, Rule};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::steps::FILLER_KEY;
-use crate::addons::tester::referee::{Finding, Kind, Rule};
 
 /// The adapter calls `Snapshot` at the indexes 9, 19, 29 and so on.
 const SNAPSHOT_INTERVAL: i64 = 10;
@@ -47,7 +47,7 @@ pub(super) fn next_snapshot_index(network: &Network<'_>) -> i64 {
 }
 
 pub(super) fn highest_applied(network: &Network<'_>, among: &[usize]) -> i64 {
-    among.iter().map(|node| network.referee.last_applied(*node)).max().unwrap_or(0)
+    among.iter().map(|node| network.checker.last_applied(*node)).max().unwrap_or(0)
 }
 
 /// Commits a write among these nodes, which must be a connected majority, and waits until all have applied it.
@@ -83,7 +83,7 @@ fn await_applied(network: &mut Network<'_>, among: &[usize], index: i64) -> Resu
     let start = Instant::now();
     let first_packet = network.packets.len();
     let find_lagging =
-        |network: &Network<'_>| among.iter().copied().find(|node| network.referee.last_applied(*node) < index);
+        |network: &Network<'_>| among.iter().copied().find(|node| network.checker.last_applied(*node) < index);
     loop {
         network.run_while(network.timeout * 3, |network| find_lagging(network).is_some())?;
         let Some(lagging) = find_lagging(network) else { return Ok(()) };
@@ -93,7 +93,7 @@ fn await_applied(network: &mut Network<'_>, among: &[usize], index: i64) -> Resu
                  come as far as index {}.",
                 network.name(lagging),
                 start.elapsed().as_secs(),
-                network.referee.last_applied(lagging)
+                network.checker.last_applied(lagging)
             );
             return Err(network.accuse(lagging, lagging_finding(network, lagging, first_packet, text)));
         }
@@ -109,7 +109,7 @@ fn lagging_finding(network: &Network<'_>, node: usize, first_packet: usize, text
     let likely = if has_got_snapshot {
         "The follower has been sent a snapshot. It doesn't pass that to applyCh, or rejects the entries that follow \
          it, or the leader doesn't advance nextIndex afterwards."
-    } else if network.referee.has_snapshots() {
+    } else if network.checker.has_snapshots() {
         "The leader doesn't send its snapshot when nextIndex is at or before the snapshot's last index, or the node \
          has stopped applying entries."
     } else {

@@ -8,7 +8,7 @@ export const texts = {
   lost: 'Die Verbindung ist weg. Neuer Versuch …',
   obstacles: {
     unreachable: 'Der Raum antwortet nicht. Prüfe, ob du im Netz des Hörsaals bist; diese Seite versucht es weiter.',
-    noMaster: 'Unter dieser Adresse läuft kein Raum. Räume brauchen den Befehl „raft-playground master“.',
+    noRoomServer: 'Unter dieser Adresse läuft kein Raum. Räume brauchen den Befehl „raft-playground master“.',
     blocked:
       'Der Raum ist da, aber etwas blockiert seine Live-Verbindung (WebSocket). Schalte dein VPN aus, oder nimm einen anderen Browser oder ein anderes Netz. Kommt niemand herein, sag vorne Bescheid.',
   },

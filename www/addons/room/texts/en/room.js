@@ -7,13 +7,13 @@ export const texts = {
   lost: 'The connection was lost. Reconnecting…',
   obstacles: {
     unreachable: 'The room is not responding. Check that you are on the classroom network. This page will keep trying.',
-    noMaster: 'There is no room server at this URL. Start one with “raft-playground master”.',
+    noRoomServer: 'There is no room server at this URL. Start one with “raft-playground master”.',
     blocked:
       'The room is reachable, but something is blocking its live connection (WebSocket). Turn off your VPN, or try another browser or network. If nobody can join, tell the lecturer.',
   },
   notSent: 'Nothing was sent, because there is no connection.',
   noReply: 'The connection dropped before the server replied. Check whether your action took effect.',
-  /** For other reasons, the pages show the master's sentence. @type {Record<string, string>} */
+  /** For other reasons, the pages show the room server's sentence. @type {Record<string, string>} */
   bye: {
     shutdown: 'The server has been shut down. This page will reconnect when it is back.',
     full: 'The server is full. This page will keep trying.',
