@@ -230,9 +230,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     #[doc(hidden)]
     fn command_in_slot(&self, config: &Self::Config, slot: u64) -> Option<Command> {
         let view = self.observe(config, Window { from: slot, count: 1 });
-        let shown = view.slots.iter().find(|shown| shown.index == slot)?;
-        let words: Vec<&str> = shown.text.split(' ').collect();
-        Command::read(&words).ok()
+        view.slots.iter().find(|shown| shown.index == slot)?.command()
     }
 
     /// The slots from `from` on that repeat the request of an earlier one among them.

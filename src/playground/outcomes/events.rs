@@ -5,14 +5,6 @@ use crate::protocol::Value;
 use crate::types::{NodeId, Process};
 
 impl LoggedEvent {
-    /// The subject, if it is a node.
-    pub(crate) fn node(&self) -> Option<NodeId> {
-        match self.line.who? {
-            Process::Node(id) => Some(id),
-            Process::Client(_) => None,
-        }
-    }
-
     pub(crate) fn node_named(&self, name: &str) -> Option<NodeId> {
         match self.values.get(name)? {
             Value::Process(Process::Node(id)) => Some(*id),

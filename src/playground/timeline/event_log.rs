@@ -5,11 +5,12 @@ use std::sync::OnceLock;
 
 use serde::Serialize;
 
+use super::EventData;
 use crate::check::Violation;
 use crate::protocol::view::{DescribeMessage, Description, EventText, Landmark, SlotRun, Weight};
 use crate::protocol::{NodeName, Protocol, Values, sentence};
 use crate::sim::{Cluster, FlightView, StepEvent};
-use crate::types::{MessageId, Process, Span, Time};
+use crate::types::{MessageId, NodeId, Process, Span, Time};
 
 /// How many events are kept, and how many details. They have separate limits, because an idle cluster logs only
 /// details, and those must not displace the events that matter.
@@ -50,6 +51,16 @@ pub struct LoggedEvent {
     /// Whether it changes the conditions under which the cluster runs. The loss of one message does not.
     #[serde(skip)]
     pub(crate) is_fault: bool,
+    /// The kind and the values once more, for code that decides on them.
+    #[serde(skip)]
+    pub(crate) data: EventData,
+}
+
+impl LoggedEvent {
+    /// The subject, if it is a node.
+    pub(crate) fn node(&self) -> Option<NodeId> {
+        self.line.who?.node()
+    }
 }
 
 /// An event in the log. It gets its text when it is read.
@@ -68,7 +79,8 @@ impl Entry {
     fn write(&self, name: NodeName<'_>) -> LoggedEvent {
         let (kind, values, event) = self.event.write(name);
         let line = EventLine { number: self.number, at: self.at, who: self.who, event };
-        LoggedEvent { kind, values, line, is_fault: self.is_fault }
+        let data = EventData::decode(kind, &values);
+        LoggedEvent { kind, values, line, is_fault: self.is_fault, data }
     }
 
     pub(super) fn line(&self, name: NodeName<'_>) -> &EventLine {

@@ -14,6 +14,7 @@
 
 mod branch;
 mod epoch_colors;
+mod event_data;
 mod event_log;
 mod given_logs;
 mod interruption;
@@ -27,6 +28,7 @@ mod tree;
 
 pub(crate) use branch::RoleStep;
 pub(crate) use epoch_colors::EpochColor;
+pub(crate) use event_data::{ElectionReason, EventData, MismatchReason, RefusalReason, SkipReason, TimerName};
 pub use event_log::LoggedEvent;
 pub(crate) use given_logs::GivenLogs;
 pub(crate) use interruption::Future;

@@ -7,6 +7,7 @@ use std::fmt;
 
 use serde::Serialize;
 
+use crate::kv::{Command, parse_word};
 use crate::types::{NodeId, NodeSet};
 
 /// The meaning of a slot's text, a message's label or a client's answer.
@@ -59,6 +60,19 @@ impl<'a> LabelContent<'a> {
     }
 }
 
+/// The command that a slot, a message or an event shows. None if no client can send it, such as a no-op.
+pub(crate) fn client_command(text: &str) -> Option<Command> {
+    let command = match LabelContent::read(text)? {
+        LabelContent::Put { key, value } => Command::Put { key: key.into(), value: value.into() },
+        LabelContent::Get { key } => Command::Get { key: key.into() },
+        LabelContent::Delete { key } => Command::Delete { key: key.into() },
+        _ => return None,
+    };
+    // A user's protocol can show any text, such as a key that is too long for the store.
+    let are_words_valid = command.key().into_iter().chain(command.value()).all(|word| parse_word("", word).is_ok());
+    are_words_valid.then_some(command)
+}
+
 fn read_members(text: &str) -> Option<LabelContent<'static>> {
     let (all_voters, learners) = match text.split_once(", ") {
         Some((voters, rest)) => {
@@ -93,7 +107,7 @@ pub(crate) fn snapshot_label(last_index: impl fmt::Display) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kv::{Command, KvError, outcome_text};
+    use crate::kv::{KvError, MAX_TEXT, outcome_text};
 
     #[test]
     fn commands_and_their_outcomes_are_read_as_the_store_writes_them() {
@@ -112,6 +126,16 @@ mod tests {
             (snapshot_label(6), LabelContent::Snapshot { index: 6 }),
         ] {
             assert_eq!(LabelContent::read(&text), Some(expected), "{text}");
+        }
+    }
+
+    #[test]
+    fn only_what_a_client_can_send_is_a_client_command() {
+        for words in [&["put", "a", "1"][..], &["get", "a"], &["delete", "a"]] {
+            assert_eq!(client_command(&words.join(" ")), Some(Command::read(words).expect("a command")));
+        }
+        for text in ["noop", "members n1", "3 entries", "get ", "put a", &format!("get {}", "a".repeat(MAX_TEXT + 1))] {
+            assert_eq!(client_command(text), None, "{text}");
         }
     }
 

@@ -13,7 +13,7 @@ mod message_kind;
 mod slot_run;
 mod vocabulary;
 
-pub(crate) use content::{LabelContent, entries_label, snapshot_label};
+pub(crate) use content::{LabelContent, client_command, entries_label, snapshot_label};
 #[doc(hidden)]
 pub(crate) use event::Description;
 pub use event::{AppliedRequest, LeadAttempt};
@@ -30,6 +30,7 @@ pub use vocabulary::{
 use serde::Serialize;
 use serde::ser::{SerializeStruct, Serializer};
 
+use crate::kv::Command;
 use crate::quorum::majority;
 use crate::types::{NodeId, NodeSet, Term};
 
@@ -86,6 +87,13 @@ pub struct Slot {
     /// Whether this content is what the cluster has committed in this slot, whether or not the node knows it.
     // `Protocol::observe` leaves it false, because only the view knows all nodes.
     pub committed: bool,
+}
+
+impl Slot {
+    /// The client's command. None for a no-op or a membership change.
+    pub(crate) fn command(&self) -> Option<Command> {
+        client_command(&self.text)
+    }
 }
 
 /// Adds `content`, for which this public type cannot get a field.
