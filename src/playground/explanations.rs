@@ -22,7 +22,7 @@ const RECORDED_STEPS: u64 = 20_000;
 pub struct Explanations<'a> {
     cluster: &'a Playground,
     record: Record,
-    breaches: Vec<Finding>,
+    broken_assumptions: Vec<Finding>,
     past_views: RefCell<Vec<PastView>>,
 }
 
@@ -81,12 +81,12 @@ impl Explanations<'_> {
 }
 
 impl History for Explanations<'_> {
-    fn breaches(&self) -> &[Finding] {
-        &self.breaches
+    fn broken_assumptions(&self) -> &[Finding] {
+        &self.broken_assumptions
     }
 
     fn latest_of_impossible_terms(&self) -> Option<u64> {
-        if self.breaches != [Finding::ImpossibleStart] {
+        if self.broken_assumptions != [Finding::ImpossibleStart] {
             return None;
         }
         super::impossible_states::latest_of_impossible_terms(&self.cluster.settings)
@@ -155,11 +155,12 @@ impl Playground {
             }
             past.present().add_to_record(&mut record, step);
         }
-        let mut breaches = why::breaches(self.settings.bug.as_deref(), &self.options(), self.script());
+        let mut broken_assumptions =
+            why::broken_assumptions(self.settings.bug.as_deref(), &self.options(), self.script());
         if !super::impossible_states(&self.settings).is_empty() {
-            breaches.push(Finding::ImpossibleStart);
+            broken_assumptions.push(Finding::ImpossibleStart);
         }
-        Ok(Explanations { cluster: self, record, breaches, past_views: RefCell::default() })
+        Ok(Explanations { cluster: self, record, broken_assumptions, past_views: RefCell::default() })
     }
 
     /// The messages of a request in these steps of the run, which count from 1; see [`super::request_trace`].

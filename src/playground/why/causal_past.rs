@@ -1,14 +1,14 @@
-//! The causal past of an event: the events that could have influenced it. See Lamport, "Time, Clocks, and the Ordering
-//! of Events in a Distributed System".
+//! The causal past of a step: the steps that could have influenced it. See Lamport, "Time, Clocks, and the Ordering
+//! of Steps in a Distributed System".
 //!
-//! An event follows from earlier events of the same process, and the arrival of a message follows from its sending. Two
+//! A step follows from earlier steps of the same process, and the arrival of a message follows from its sending. Two
 //! more causes count here. If a message was lost, whatever kept it from arriving is a cause. If an election timer
 //! fired, whatever silenced the leader is a cause.
 
 use serde::Serialize;
 
-use super::event::{Event, LinkFault, Rule};
 use super::record::Record;
+use super::step_record::{LinkFault, Rule, StepIndex, StepRecord};
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
@@ -16,7 +16,7 @@ use crate::types::{MessageId, Process, Time};
 
 /// The maximum length of a chain. A longer one is hard to follow.
 pub const LINKS: usize = 6;
-/// The maximum number of event texts in a sentence.
+/// The maximum number of step texts in a sentence.
 const MAX_TEXTS: usize = 2;
 /// The maximum size of a causal past that is returned as a whole.
 const MAX_ALL: usize = 400;
@@ -59,9 +59,9 @@ pub struct CausalPast {
     pub all: Vec<u64>,
 }
 
-/// Which earlier events of a process count as causes of a later one.
+/// Which earlier steps of a process count as causes of a later one.
 #[derive(Clone, Copy, PartialEq)]
-enum Causes {
+enum CauseFilter {
     /// The result is empty if that makes more than [`MAX_ALL`].
     All,
     /// Those that changed its state.
@@ -69,38 +69,38 @@ enum Causes {
 }
 
 impl Record {
-    /// The causal past of the events that matter to a subject. The first of them are listed, without repetitions.
-    pub(super) fn causal_past(&self, of: &[usize], name: &dyn Fn(Process) -> String) -> CausalPast {
-        let mut chain: Vec<usize> = Vec::new();
-        for event in of {
-            if chain.len() < LINKS && !chain.contains(event) {
-                chain.push(*event);
+    /// The causal past of the steps that matter to a subject. The first of them are listed, without repetitions.
+    pub(super) fn causal_past(&self, of: &[StepIndex], name: &dyn Fn(Process) -> String) -> CausalPast {
+        let mut chain: Vec<StepIndex> = Vec::new();
+        for step in of {
+            if chain.len() < LINKS && !chain.contains(step) {
+                chain.push(*step);
             }
         }
         chain.sort_unstable();
 
-        let relevant = self.follow_causes(of, Causes::Relevant);
-        let all = self.follow_causes(of, Causes::All);
+        let relevant = self.follow_causes(of, CauseFilter::Relevant);
+        let all = self.follow_causes(of, CauseFilter::All);
         CausalPast {
             more: (relevant.len() - chain.len()) as u64,
-            chain: chain.into_iter().map(|event| self.link(event, name)).collect(),
-            all: all.into_iter().map(|event| self.events[event].steps).collect(),
+            chain: chain.into_iter().map(|step| self.chain_link(step, name)).collect(),
+            all: all.into_iter().map(|step| self.steps[step].number).collect(),
         }
     }
 
-    /// Some events, the latest first, and then what set each of them off: the sending of a message, or a fault.
-    pub(super) fn with_triggers(&self, events: &[usize]) -> Vec<usize> {
-        let mut all = events.to_vec();
+    /// Some steps, the latest first, and then what set each of them off: the sending of a message, or a fault.
+    pub(super) fn with_triggers(&self, steps: &[StepIndex]) -> Vec<StepIndex> {
+        let mut all = steps.to_vec();
         all.sort_unstable();
         all.reverse();
-        let mut triggers: Vec<usize> = all.iter().flat_map(|event| self.triggers(*event)).collect();
-        triggers.retain(|event| self.events[*event].highest_weight() > Some(Weight::Detail));
+        let mut triggers: Vec<StepIndex> = all.iter().flat_map(|step| self.triggers(*step)).collect();
+        triggers.retain(|step| self.steps[*step].highest_weight() > Some(Weight::Detail));
         [all, triggers].concat()
     }
 
-    /// Some events with all their direct and indirect causes, in order.
-    fn follow_causes(&self, from: &[usize], causes: Causes) -> Vec<usize> {
-        let mut is_found = vec![false; self.events.len()];
+    /// Some steps with all their direct and indirect causes, in order.
+    fn follow_causes(&self, from: &[StepIndex], filter: CauseFilter) -> Vec<StepIndex> {
+        let mut is_found = vec![false; self.steps.len()];
         let mut count = 0;
         let mut open = from.to_vec();
         while let Some(index) = open.pop() {
@@ -109,35 +109,35 @@ impl Record {
             }
             is_found[index] = true;
             count += 1;
-            if causes == Causes::All && count > MAX_ALL {
+            if filter == CauseFilter::All && count > MAX_ALL {
                 return Vec::new();
             }
             open.extend(self.triggers(index));
             // A crash or a pause comes from outside, so the node's own past does not explain it.
-            if self.events[index].stops_a_node && causes == Causes::Relevant {
+            if self.steps[index].stops_a_node && filter == CauseFilter::Relevant {
                 continue;
             }
-            for &process in &self.events[index].who {
-                let counts = |earlier: &Event| causes == Causes::All || earlier.changed.contains(&process);
-                open.extend(self.last_event_of(process, index, counts));
+            for &process in &self.steps[index].participants {
+                let counts = |earlier: &StepRecord| filter == CauseFilter::All || earlier.changed.contains(&process);
+                open.extend(self.last_step_of(process, index, counts));
             }
         }
         (0..is_found.len()).filter(|index| is_found[*index]).collect()
     }
 
-    /// What set an event off: the sending of the messages that arrived or were lost, and the faults behind a loss or a
+    /// What set a step off: the sending of the messages that arrived or were lost, and the faults behind a loss or a
     /// timeout.
-    fn triggers(&self, index: usize) -> Vec<usize> {
-        let event = &self.events[index];
+    fn triggers(&self, index: StepIndex) -> Vec<StepIndex> {
+        let step = &self.steps[index];
         let mut triggers = Vec::new();
-        for id in &event.arrived {
+        for id in &step.arrived {
             triggers.extend(self.sent_in(*id, index));
         }
-        for (id, why) in &event.lost {
+        for (id, why) in &step.lost {
             triggers.extend(self.sent_in(*id, index));
             triggers.extend(self.cause_of_loss(*id, *why, index));
         }
-        for copy in &event.copies {
+        for copy in &step.copies {
             triggers.extend(self.sent_in(MessageId { copy: 0, ..*copy }, index));
         }
         triggers.extend(self.cause_of_timeout(index));
@@ -146,99 +146,99 @@ impl Record {
         triggers
     }
 
-    /// The last event of a process that matches and comes before the event `before`.
-    pub(super) fn last_event_of(
+    /// The last step of a process that matches and comes before the step `before`.
+    pub(super) fn last_step_of(
         &self,
         process: Process,
-        before: usize,
-        matches: impl Fn(&Event) -> bool,
-    ) -> Option<usize> {
-        let events = self.events_of.get(&process)?;
-        let earlier = &events[..events.partition_point(|event| *event < before)];
-        earlier.iter().rev().copied().find(|event| matches(&self.events[*event]))
+        before: StepIndex,
+        matches: impl Fn(&StepRecord) -> bool,
+    ) -> Option<StepIndex> {
+        let steps = self.steps_of.get(&process)?;
+        let earlier = &steps[..steps.partition_point(|step| *step < before)];
+        earlier.iter().rev().copied().find(|step| matches(&self.steps[*step]))
     }
 
-    /// The event that kept a message from arriving.
-    fn cause_of_loss(&self, id: MessageId, why: LossReason, index: usize) -> Option<usize> {
+    /// The step that kept a message from arriving.
+    fn cause_of_loss(&self, id: MessageId, why: LossReason, index: StepIndex) -> Option<StepIndex> {
         match why {
             LossReason::Cut => self.last_link_fault(id.from, id.to, LinkFault::Cut, index),
             LossReason::Random => self.last_link_fault(id.from, id.to, LinkFault::Loss, index),
-            LossReason::Down => self.last_event_of(id.to, index, |event| event.stopped(id.to)),
+            LossReason::Down => self.last_step_of(id.to, index, |step| step.stopped(id.to)),
             LossReason::Manual => None,
         }
     }
 
-    /// If an election timer fired, the event that silenced the node that was heard last.
-    fn cause_of_timeout(&self, index: usize) -> Option<usize> {
-        let node: Process = self.events[index].timer_fired?.into();
+    /// If an election timer fired, the step that silenced the node that was heard last.
+    fn cause_of_timeout(&self, index: StepIndex) -> Option<StepIndex> {
+        let node: Process = self.steps[index].timer_fired?.into();
         // Only an election timer has this effect.
-        if !self.events[index].changes_election_of(node) {
+        if !self.steps[index].changes_election_of(node) {
             return None;
         }
-        let heard = self.last_event_of(node, index, |event| event.arrived.iter().any(|id| id.to == node))?;
-        let from = self.events[heard].arrived.iter().find(|id| id.to == node)?.from;
-        let silences = |event: &Event| {
-            event.link_faults.iter().any(|link| link.from == from && link.to == node) || event.stopped(from)
+        let heard = self.last_step_of(node, index, |step| step.arrived.iter().any(|id| id.to == node))?;
+        let from = self.steps[heard].arrived.iter().find(|id| id.to == node)?.from;
+        let silences = |step: &StepRecord| {
+            step.link_faults.iter().any(|link| link.from == from && link.to == node) || step.stopped(from)
         };
         let since = heard + 1;
-        self.events[since..index].iter().position(silences).map(|found| since + found)
+        self.steps[since..index].iter().position(silences).map(|found| since + found)
     }
 
-    /// A recorded event as an answer lists it.
-    fn link(&self, index: usize, name: &dyn Fn(Process) -> String) -> ChainLink {
-        let event = &self.events[index];
-        let number = |line: Option<&LoggedEvent>| line.map_or(0, |line| line.line.number);
-        let message = event.arrived.first().or(event.lost.first().map(|(id, _)| id));
-        let (text, section) = event.sentence(name);
+    /// A recorded step as an answer lists it.
+    fn chain_link(&self, index: StepIndex, name: &dyn Fn(Process) -> String) -> ChainLink {
+        let step = &self.steps[index];
+        let number = |event: Option<&LoggedEvent>| event.map_or(0, |event| event.line.number);
+        let message = step.arrived.first().or(step.lost.first().map(|(id, _)| id));
+        let (text, section) = step.sentence(name);
         ChainLink {
-            steps: event.steps,
-            at: event.at,
-            moment: format!("{}#{}", event.at, event.steps),
-            event_numbers: (number(event.lines.first()), number(event.lines.last())),
-            step: event.step.clone(),
+            steps: step.number,
+            at: step.at,
+            moment: format!("{}#{}", step.at, step.number),
+            event_numbers: (number(step.events.first()), number(step.events.last())),
+            step: step.text.clone(),
             text,
             section,
-            who: event.who.clone(),
+            who: step.participants.clone(),
             message: message.copied(),
-            sent: message.and_then(|id| self.sent_in(*id, index)).map(|sender| self.events[sender].steps),
+            sent: message.and_then(|id| self.sent_in(*id, index)).map(|sender| self.steps[sender].number),
         }
     }
 }
 
-impl Event {
-    /// Whether the process crashed or was paused in this event.
+impl StepRecord {
+    /// Whether the process crashed or was paused in this step.
     fn stopped(&self, process: Process) -> bool {
-        self.stops_a_node && self.who.contains(&process)
+        self.stops_a_node && self.participants.contains(&process)
     }
 
     fn highest_weight(&self) -> Option<Weight> {
-        self.lines.iter().map(|line| line.line.event.weight).max()
+        self.events.iter().map(|event| event.line.event.weight).max()
     }
 
-    /// The rules that explain [`Event::main_lines`].
+    /// The rules that explain [`StepRecord::main_events`].
     pub(super) fn main_rules(&self) -> impl Iterator<Item = &Rule> {
         let weight = self.highest_weight();
         self.rules.iter().filter(move |rule| Some(rule.weight) == weight).take(MAX_TEXTS)
     }
 
-    /// The most important lines that the event list has for this step, without those of others than `of`.
-    pub(super) fn main_lines(&self, of: Option<Process>) -> impl Iterator<Item = &LoggedEvent> {
-        let own = self.lines.iter().filter(move |line| of.zip(line.line.who).is_none_or(|(of, who)| of == who));
-        let weight = own.clone().map(|line| line.line.event.weight).max();
-        own.filter(move |line| Some(line.line.event.weight) == weight).take(MAX_TEXTS)
+    /// The most important events that the event list has for this step, without those of others than `of`.
+    pub(super) fn main_events(&self, of: Option<Process>) -> impl Iterator<Item = &LoggedEvent> {
+        let own = self.events.iter().filter(move |event| of.zip(event.line.who).is_none_or(|(of, who)| of == who));
+        let weight = own.clone().map(|event| event.line.event.weight).max();
+        own.filter(move |event| Some(event.line.event.weight) == weight).take(MAX_TEXTS)
     }
 
-    /// Those lines without a full stop, or the step if there are none, and the section that describes them.
+    /// Those events without a full stop, or the step if there are none, and the section that describes them.
     fn sentence(&self, name: &dyn Fn(Process) -> String) -> (String, &'static str) {
-        let text = |LoggedEvent { line, values, .. }: &LoggedEvent| match (line.who, values.get("invariant")) {
-            (Some(who), _) => format!("{} {}", name(who), line.event.text),
-            // The line of a violation begins with what the guarantee says, which here would read as a fact.
+        let text = |event: &LoggedEvent| match (event.line.who, event.values.get("invariant")) {
+            (Some(who), _) => format!("{} {}", name(who), event.line.event.text),
+            // The event of a violation begins with what the guarantee says, which here would read as a fact.
             (None, Some(invariant)) => format!("The guarantee {invariant} is broken"),
-            (None, None) => line.event.text.clone(),
+            (None, None) => event.line.event.text.clone(),
         };
-        let section = self.main_lines(None).map(|line| line.line.event.section).find(|section| !section.is_empty());
-        let texts: Vec<String> = self.main_lines(None).map(text).collect();
-        let sentence = if texts.is_empty() { format!("`{}`", self.step) } else { texts.join("; ") };
+        let section = self.main_events(None).map(|event| event.line.event.section).find(|section| !section.is_empty());
+        let texts: Vec<String> = self.main_events(None).map(text).collect();
+        let sentence = if texts.is_empty() { format!("`{}`", self.text) } else { texts.join("; ") };
         (sentence, section.unwrap_or(""))
     }
 }

@@ -1,12 +1,13 @@
 //! The result of diagnosing a question: the facts about it, and the account of its subject.
 //!
-//! Throughout this module tree, a function named `note_*` adds facts, and one named `tell_*` adds to an account. Both
+//! Throughout this module tree, a function named `note_*` adds facts, and one named `explain_*` adds to an account. Both
 //! do nothing if their finding does not apply. A finding is shown only once, so they need not know what was added
 //! before.
 
 use super::finding::Finding;
 use super::request_log::Stamp;
 use super::run::Run;
+use super::step_record::StepIndex;
 use super::subject::Situation;
 use crate::protocol::{Claims, Point};
 
@@ -23,18 +24,18 @@ pub(crate) struct Diagnosis {
 #[derive(Default)]
 pub(crate) struct Facts {
     pub list: Vec<Finding>,
-    /// The events that they are about.
-    pub events: Vec<usize>,
+    /// The steps that they are about.
+    pub steps: Vec<StepIndex>,
 }
 
 /// The first fact that matches the first of these patterns of [`Finding`], or else the second, and so on.
-macro_rules! find {
+macro_rules! first_fact {
     ($facts:expr, $($pattern:pat),+) => {{
         use $crate::playground::why::Finding::*;
         $facts.first_matching(&[$(|fact| matches!(fact, $pattern)),+])
     }};
 }
-pub(super) use find;
+pub(super) use first_fact;
 
 impl Facts {
     /// Takes a finding, or an `Option` of one.
@@ -58,32 +59,32 @@ impl Facts {
         }
     }
 
-    pub(super) fn cite(&mut self, events: impl IntoIterator<Item = usize>) {
-        self.events.extend(events);
+    pub(super) fn cite(&mut self, steps: impl IntoIterator<Item = StepIndex>) {
+        self.steps.extend(steps);
     }
 
-    /// See [`find!`].
+    /// See [`first_fact!`].
     pub(super) fn first_matching(&self, patterns: &[fn(&Finding) -> bool]) -> Option<Finding> {
         patterns.iter().find_map(|matches| self.list.iter().find(|fact| matches(fact))).cloned()
     }
 
     /// What the protocol has stated about the first of these points that it makes.
-    pub(super) fn stated(&self, points: &[Point]) -> Option<Finding> {
-        points.iter().find_map(|point| self.list.iter().find(|fact| fact.makes(*point))).cloned()
+    pub(super) fn first_statement(&self, points: &[Point]) -> Option<Finding> {
+        points.iter().find_map(|point| self.list.iter().find(|fact| fact.makes_point(*point))).cloned()
     }
 
-    pub(super) fn states(&self, point: Point) -> bool {
-        self.list.iter().any(|fact| fact.makes(point))
+    pub(super) fn has_statement(&self, point: Point) -> bool {
+        self.list.iter().any(|fact| fact.makes_point(point))
     }
 
     /// The most basic reason why a node does not hear from others.
-    pub(super) fn obstacle(&self) -> Option<Finding> {
-        find!(self, Down(_), Paused(_), CutOff { .. }, CannotHear { .. }, CannotSend { .. })
+    pub(super) fn first_obstacle(&self) -> Option<Finding> {
+        first_fact!(self, Down(_), Paused(_), CutOff { .. }, CannotHear { .. }, CannotSend { .. })
     }
 
     /// Whether a commit waits only for an entry of the leader's own term.
-    pub(super) fn lack_own_entry(&self) -> bool {
-        self.states(Point::EarlierTerm) && !self.states(Point::CopiesMissing)
+    pub(super) fn awaits_own_term_entry(&self) -> bool {
+        self.has_statement(Point::EarlierTerm) && !self.has_statement(Point::CopiesMissing)
     }
 }
 
@@ -107,12 +108,12 @@ pub(crate) struct Account {
     pub mechanism: Vec<Finding>,
     /// Follows the mechanism, but is never in the main part.
     pub details: Vec<Finding>,
-    /// The events that matter. If there are too many, the first ones are listed.
-    pub events: Vec<usize>,
-    /// The events in which the user has cost a leader its role. The record shows that these are causes, but an
+    /// The steps that matter. If there are too many, the first ones are listed.
+    pub steps: Vec<StepIndex>,
+    /// The steps in which the user has cost a leader its role. The record shows that these are causes, but an
     /// experiment may not: in a replay without the other causes, they can hit a follower, or a leader that is already
     /// useless.
-    pub leader_faults: Vec<usize>,
+    pub leader_faults: Vec<StepIndex>,
     /// Whether to keep a fact that only describes a fault which is named as a cause anyway.
     pub repeats_causes: bool,
 }
@@ -126,28 +127,33 @@ impl Account {
             leading_facts: Vec::new(),
             mechanism: Vec::new(),
             details: Vec::new(),
-            events: Vec::new(),
+            steps: Vec::new(),
             leader_faults: Vec::new(),
             repeats_causes: false,
         }
     }
 
-    /// For a subject that began with an event, which it cites. `None` stands for one that is older than the record.
-    pub(super) fn since(run: &Run<'_>, event: Option<usize>, situation: Situation, headline: Finding) -> Account {
-        Account { events: event.into_iter().collect(), ..Account::new(situation, run.record.stamp(event), headline) }
+    /// For a subject that began with a step, which it cites. `None` stands for one that is older than the record.
+    pub(super) fn since_step(
+        run: &Run<'_>,
+        step: Option<StepIndex>,
+        situation: Situation,
+        headline: Finding,
+    ) -> Account {
+        Account { steps: step.into_iter().collect(), ..Account::new(situation, run.record.stamp(step), headline) }
     }
 
     /// For a subject of this kind that needs no more than the first facts, of which there must be at least one.
-    pub(super) fn of_facts(run: &Run<'_>, kind: &'static str, facts: &Facts) -> Account {
-        let began = run.record.stamp(facts.events.iter().copied().max());
+    pub(super) fn from_facts(run: &Run<'_>, kind: &'static str, facts: &Facts) -> Account {
+        let began = run.record.stamp(facts.steps.iter().copied().max());
         let mut account = Account::new(Situation::Ordinary(kind), began, facts.list[0].clone());
         account.leading_facts = facts.list[1..facts.list.len().min(MAX_LEADING_FACTS)].to_vec();
-        account.events = run.record.with_triggers(&facts.events);
+        account.steps = run.record.with_triggers(&facts.steps);
         account
     }
 
     /// Adds to the mechanism. Takes a finding, or an `Option` of one, such as a rule that the protocol may lack.
-    pub(super) fn tell(&mut self, finding: impl Into<Option<Finding>>) {
+    pub(super) fn add(&mut self, finding: impl Into<Option<Finding>>) {
         if let Some(finding) = finding.into()
             && !self.opening.iter().chain(&self.mechanism).any(|told| finding.repeats(told))
         {
@@ -155,27 +161,27 @@ impl Account {
         }
     }
 
-    /// Also cites the event that the finding is about.
-    pub(super) fn tell_of(&mut self, event: usize, finding: impl Into<Option<Finding>>) {
-        self.tell(finding);
-        self.events.push(event);
+    /// Also cites the step that the finding is about.
+    pub(super) fn add_and_cite(&mut self, step: StepIndex, finding: impl Into<Option<Finding>>) {
+        self.add(finding);
+        self.steps.push(step);
     }
 
-    pub(super) fn tell_all(&mut self, findings: Vec<Finding>) {
+    pub(super) fn add_all(&mut self, findings: Vec<Finding>) {
         for finding in findings {
-            self.tell(finding);
+            self.add(finding);
         }
     }
 
-    pub(super) fn cite(&mut self, events: impl IntoIterator<Item = usize>) {
-        self.events.extend(events);
+    pub(super) fn cite(&mut self, steps: impl IntoIterator<Item = StepIndex>) {
+        self.steps.extend(steps);
     }
 }
 
 impl Diagnosis {
     /// Without an account of its own, an answer is about the state that its facts describe.
     pub(super) fn new(run: &Run<'_>, account: Option<Account>, facts: Facts) -> Diagnosis {
-        let account = account.unwrap_or_else(|| Account::of_facts(run, "state", &facts));
+        let account = account.unwrap_or_else(|| Account::from_facts(run, "state", &facts));
         Diagnosis { facts, account }
     }
 }

@@ -3,9 +3,9 @@
 //! Unless a finding has a time, it is about the moment of the question, and its wording can read the present cluster.
 
 use super::claim::Claim;
-use super::event::{Event, Rule};
-use super::futures::{EntryFate, Future};
-use super::record::Attempt;
+use super::futures::{EntryFate, PossibleFuture};
+use super::record::ElectionEvent;
+use super::step_record::{Rule, StepIndex, StepRecord};
 use super::subject::RequestName;
 use crate::kv::Command;
 use crate::playground::timeline::LoggedEvent;
@@ -84,7 +84,7 @@ pub(crate) enum Finding {
     // Majorities.
     ReachesMinority(Minority),
     ReachesMajority { node: NodeId, reached: NodeSet, voters: NodeSet },
-    MajorityRegained { node: NodeId, absent: NodeSet, event: usize },
+    MajorityRegained { node: NodeId, absent: NodeSet, step: StepIndex },
     MembersInForce { leader: NodeId, slot: u64, quorum: Quorum },
 
     // Elections that have taken place.
@@ -101,9 +101,9 @@ pub(crate) enum Finding {
     TermsLost(LostTerms),
     TurnMissed { node: NodeId, epoch: u64, absence: Absence },
     TieBroken { node: NodeId, term: u64, at: Time },
-    WonVotes { won: Attempt, of: u64, line: Box<Quote> },
+    WonVotes { win: ElectionEvent, of: u64, event: Box<Quote> },
     // `later`: a voter that had the entry accepted the winner's log, because that ended in a later term.
-    WonRegardingEntry { won: Attempt, slot: u64, has: bool, later: bool },
+    WonRegardingEntry { win: ElectionEvent, slot: u64, has: bool, later: bool },
 
     // Elections in a copy of the cluster, in which no message is lost at random and no other timer runs out. In the
     // run, the former happens if it is `lossy`, and the latter is certain if it is `slow`.
@@ -130,11 +130,11 @@ pub(crate) enum Finding {
     SnapshotInTransit { leader: NodeId, node: NodeId, received: u64, total: u64 },
     LacksEntry { node: NodeId, slot: u64 },
     CommitIndex { node: NodeId, slot: u64, knows: bool },
-    Progress { leader: NodeId, node: NodeId, next: u64, matched: u64 },
+    PeerProgress { leader: NodeId, node: NodeId, next: u64, matched: u64 },
 
     // Entries that are committed.
     Committed(u64),
-    CommittedBy { commit: Commit, slot: u64, inherited: bool, line: Box<Quote> },
+    CommittedBy { commit: Commit, slot: u64, inherited: bool, event: Box<Quote> },
     CommittedAgain { leader: NodeId, last: u64 },
     CommitUnknown(u64),
     SentAfterWrite { leader: NodeId, slot: u64, waited: Span, at: Time },
@@ -150,7 +150,7 @@ pub(crate) enum Finding {
     HeldByMinority { slot: u64, holders: NodeSet, quorum: Quorum, at: Option<Time> },
     HeldByMajority { slot: u64, holders: NodeSet, term: u64 },
     CopiesLost { leader: NodeId, slot: u64, nodes: NodeSet, dropped: bool },
-    Possible { fate: EntryFate, holder: NodeId, slot: u64, future: Box<Future> },
+    Possible { fate: EntryFate, holder: NodeId, slot: u64, future: Box<PossibleFuture> },
     NoOverwriteFound { node: NodeId, slot: u64 },
     Superseded { node: NodeId, entry: Slot },
     DiffersFromCommitted { node: NodeId, entry: Slot },
@@ -195,8 +195,8 @@ pub(crate) enum Finding {
 }
 
 impl Finding {
-    pub(super) fn quote(event: &Event, line: &LoggedEvent) -> Finding {
-        Finding::Quoted(Quote::of(event, line))
+    pub(super) fn quote(step: &StepRecord, event: &LoggedEvent) -> Finding {
+        Finding::Quoted(Quote::of(step, event))
     }
 
     pub(super) fn paused(node: NodeId) -> Finding {
@@ -204,7 +204,7 @@ impl Finding {
     }
 }
 
-/// A line of the event list.
+/// An event of the event list.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Quote {
     pub at: Time,
@@ -217,7 +217,7 @@ pub(crate) struct Quote {
 }
 
 impl Quote {
-    pub(super) fn of(&Event { at, steps, .. }: &Event, logged: &LoggedEvent) -> Box<Quote> {
+    pub(super) fn of(&StepRecord { at, number: steps, .. }: &StepRecord, logged: &LoggedEvent) -> Box<Quote> {
         let LoggedEvent { kind, values, line, .. } = logged;
         Box::new(Quote { at, steps, who: line.who, kind, values: values.clone(), text: line.event.clone() })
     }
@@ -297,9 +297,9 @@ pub(crate) struct LostTerms {
     /// For [`TermFailure::OldLog`], the voters that refused each of the candidates in each of the terms.
     pub newer_logs: NodeSet,
     /// Whether none of the candidates reached a majority, whatever else was wrong.
-    pub was_out_of_touch: bool,
+    pub lacked_majority_throughout: bool,
     /// The start of the last election in them.
-    pub event: usize,
+    pub step: StepIndex,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -316,7 +316,7 @@ pub(crate) enum TermFailure {
 pub(crate) struct TriedRefusal {
     pub candidate: NodeId,
     pub voter: NodeId,
-    /// The event in the copy.
+    /// The step in the copy.
     pub refusal: Statement,
     pub later: Option<LaterReason>,
 }
@@ -334,7 +334,7 @@ pub(crate) enum LaterReason {
 /// A leader commits the entries up to `last`.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Commit {
-    pub event: usize,
+    pub step: StepIndex,
     pub leader: NodeId,
     pub last: u64,
     /// The nodes whose replicas it has counted.

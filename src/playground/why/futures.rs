@@ -42,7 +42,7 @@ enum Opening {
 
 /// A schedule in which the entry meets its fate.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Future {
+pub(crate) struct PossibleFuture {
     /// The leader at the end of the schedule.
     pub node: NodeId,
     /// The epoch that it leads, as a text.
@@ -68,7 +68,7 @@ pub(super) struct Search<'a> {
 
 impl Search<'_> {
     /// Tries every node as the leader, with every opening that suits the fate, and returns the first success.
-    pub(super) fn find(&self, fate: EntryFate) -> Option<Future> {
+    pub(super) fn find(&self, fate: EntryFate) -> Option<PossibleFuture> {
         // The most telling schedules come first: a leader that needs no election, then a node with a rival entry.
         let mut cards: Vec<&NodeCard> = self.view.nodes.iter().collect();
         cards.sort_by_key(|card| {
@@ -84,7 +84,7 @@ impl Search<'_> {
         };
         for &opening in openings {
             for card in &cards {
-                if let Some(future) = self.attempt(card.id, fate, opening) {
+                if let Some(future) = self.try_leader(card.id, fate, opening) {
                     return Some(future);
                 }
             }
@@ -103,24 +103,24 @@ impl Search<'_> {
 
     /// Tries to make `node` the leader in a copy of the cluster, and to keep it leading until the entry has met `fate`.
     /// Returns the schedule that did so, or `None` if this attempt fails. The run itself does not change.
-    fn attempt(&self, node: NodeId, fate: EntryFate, opening: Opening) -> Option<Future> {
+    fn try_leader(&self, node: NodeId, fate: EntryFate, opening: Opening) -> Option<PossibleFuture> {
         let holders = self.view.nodes.iter().filter(|card| self.has_entry(card)).map(|card| card.id).collect();
-        let attempt = Attempt { search: self, node, fate, opening, holders };
-        if attempt.is_hopeless() {
+        let strategy = Strategy { search: self, node, fate, opening, holders };
+        if strategy.is_hopeless() {
             return None;
         }
 
         let mut schedule = Schedule::new(self.run.fork()?, node);
-        attempt.play_opening(&mut schedule);
-        let baseline = Baseline::new(&attempt, &schedule.view(self.entry.index));
+        strategy.play_opening(&mut schedule);
+        let baseline = Baseline::new(&strategy, &schedule.view(self.entry.index));
 
-        let mut progress = Progress::default();
+        let mut rounds = RoundCounts::default();
         for _ in 0..MAX_ROUNDS {
             let view = schedule.view(self.entry.index);
             let card = &view.nodes[node.index()];
             // The answer names the node as the leader, so the schedule must end while it leads.
-            if card.is_leader() && attempt.has_met_fate(&view, &baseline) {
-                return Some(Future {
+            if card.is_leader() && strategy.has_met_fate(&view, &baseline) {
+                return Some(PossibleFuture {
                     node,
                     epoch: card.epoch_text(),
                     votes: schedule.supporters(),
@@ -130,21 +130,21 @@ impl Search<'_> {
                 });
             }
 
-            let keeps_losing = progress.campaigns_in_a_row == MAX_CAMPAIGNS;
+            let keeps_losing = rounds.campaigns_in_a_row == MAX_CAMPAIGNS;
             // A leader replicates its own log, so a node that has the entry would spread it and not overwrite it.
             let would_spread_entry = fate == EntryFate::Overwritten && self.has_entry(card);
             if keeps_losing || would_spread_entry {
                 return None;
             }
-            attempt.lead_or_campaign(&mut schedule, &view, &mut progress)?;
-            schedule.settle(&|message| attempt.may_arrive(message, &progress));
+            strategy.lead_or_campaign(&mut schedule, &view, &mut rounds)?;
+            schedule.settle(&|message| strategy.may_arrive(message, &rounds));
         }
         None
     }
 }
 
 /// One try of a search: this node is to lead, after this opening.
-struct Attempt<'a> {
+struct Strategy<'a> {
     search: &'a Search<'a>,
     /// The chosen node.
     node: NodeId,
@@ -156,13 +156,13 @@ struct Attempt<'a> {
 
 /// What the chosen node has done in the rounds so far.
 #[derive(Default)]
-struct Progress {
+struct RoundCounts {
     /// The elections that it has started since its last round as the leader.
     campaigns_in_a_row: u32,
     rounds_as_leader: u32,
 }
 
-impl Attempt<'_> {
+impl Strategy<'_> {
     /// A node at the moment of the question, before any step of the schedule.
     fn at_start(&self, id: NodeId) -> &NodeCard {
         &self.search.view.nodes[id.index()]
@@ -251,21 +251,21 @@ impl Attempt<'_> {
 
     /// Begins a round: the chosen node sends heartbeats if it leads in `view`, and starts an election otherwise.
     /// Returns `None` if it cannot start one.
-    fn lead_or_campaign(&self, schedule: &mut Schedule, view: &View, progress: &mut Progress) -> Option<()> {
+    fn lead_or_campaign(&self, schedule: &mut Schedule, view: &View, rounds: &mut RoundCounts) -> Option<()> {
         let card = &view.nodes[self.node.index()];
         if !card.is_leader() {
-            progress.campaigns_in_a_row += 1;
+            rounds.campaigns_in_a_row += 1;
             return schedule.campaign(view);
         }
 
         // A leader may need a new entry: as the rival of the old one, or to commit entries of earlier terms (Raft
         // §5.4.2). Its first round does without, unless the opening depends on appending before it hears other nodes.
         let must_append_at_once = self.fate == EntryFate::Overwritten && self.opening != Opening::Plain;
-        if progress.rounds_as_leader > 0 || must_append_at_once {
+        if rounds.rounds_as_leader > 0 || must_append_at_once {
             schedule.send_request(view);
         }
-        progress.campaigns_in_a_row = 0;
-        progress.rounds_as_leader += 1;
+        rounds.campaigns_in_a_row = 0;
+        rounds.rounds_as_leader += 1;
         // Protocols name their timers freely, so the shortest one is taken to be the heartbeat.
         if let Some(heartbeat) = card.timers.iter().min_by_key(|timer| timer.due.since(timer.started)) {
             schedule.take(Step::Timeout(self.node, heartbeat.name));
@@ -274,18 +274,18 @@ impl Attempt<'_> {
     }
 
     /// Whether a message of the current round is delivered. All others are dropped.
-    fn may_arrive(&self, message: MessageId, progress: &Progress) -> bool {
+    fn may_arrive(&self, message: MessageId, rounds: &RoundCounts) -> bool {
         let involves_chosen_node = message.from == self.node.into() || message.to == self.node.into();
         if !involves_chosen_node {
             return false;
         }
-        let is_campaigning = progress.campaigns_in_a_row > 0;
+        let is_campaigning = rounds.campaigns_in_a_row > 0;
         if !is_campaigning {
             return true;
         }
 
         let avoids_holders = self.opening == Opening::Unaware;
-        let avoids_former_leaders = progress.campaigns_in_a_row <= CAMPAIGNS_WITHOUT_FORMER_LEADERS;
+        let avoids_former_leaders = rounds.campaigns_in_a_row <= CAMPAIGNS_WITHOUT_FORMER_LEADERS;
         let is_left_out = |process: Process| {
             let is_former_leader = process.node().is_some_and(|id| id != self.node && self.at_start(id).is_leader());
             (avoids_holders && self.could_reveal_entry(process)) || (avoids_former_leaders && is_former_leader)
@@ -309,21 +309,21 @@ struct Baseline {
 
 impl Baseline {
     /// `opened` is the copy of the cluster right after the opening.
-    fn new(attempt: &Attempt<'_>, opened: &View) -> Baseline {
-        let search = attempt.search;
+    fn new(strategy: &Strategy<'_>, opened: &View) -> Baseline {
+        let search = strategy.search;
         let slot = search.entry.index;
-        let before = attempt.at_start(attempt.node);
-        let after = &opened.nodes[attempt.node.index()];
+        let before = strategy.at_start(strategy.node);
+        let after = &opened.nodes[strategy.node.index()];
         // A node that has led throughout may have committed and compacted the slot during the opening itself. Then
         // only the state before the opening shows what it had there.
         let has_led_throughout = before.is_leader() && after.is_leader() && before.node.epoch == after.node.epoch;
         let was_open_before = has_led_throughout && search.view.committed < slot;
         let has_lost_entry =
-            |id: &NodeId| attempt.at_start(*id).unflushed > 0 && !search.has_entry(&opened.nodes[id.index()]);
+            |id: &NodeId| strategy.at_start(*id).unflushed > 0 && !search.has_entry(&opened.nodes[id.index()]);
         Baseline {
             keeps_entry: search.has_entry(if has_led_throughout { before } else { after }),
             is_slot_open: opened.committed < slot || was_open_before,
-            lost_in_crash: attempt.holders.iter().filter(has_lost_entry).collect(),
+            lost_in_crash: strategy.holders.iter().filter(has_lost_entry).collect(),
         }
     }
 }

@@ -3,7 +3,7 @@
 //! A node without an entry may be unable to win only because the other logs end in later terms. An interim leader can
 //! change that: it replaces those ends with entries from an earlier term, and crashes before it sends any more.
 
-use super::futures::{EntryFate, Future, Search};
+use super::futures::{EntryFate, PossibleFuture, Search};
 use super::schedule::Schedule;
 use super::source::Trial;
 use crate::playground::view::NodeCard;
@@ -15,34 +15,35 @@ use crate::types::{MessageId, NodeId};
 const MAX_CAMPAIGNS: u32 = 2;
 
 /// Tries each node that has the entry as the interim leader, but only in a Raft cluster without a leader.
-pub(super) fn find_overwrite(search: &Search<'_>) -> Option<Future> {
+pub(super) fn find_overwrite(search: &Search<'_>) -> Option<PossibleFuture> {
     let nodes = &search.view.nodes;
     if !search.run.elects_by_votes() || nodes.iter().any(NodeCard::is_leader) {
         return None;
     }
     let holders: Vec<&NodeCard> = nodes.iter().filter(|card| search.has_entry(card)).collect();
     holders.iter().find_map(|leader| {
-        let followers: Vec<&NodeCard> = holders.iter().copied().filter(|card| falls_back(card, leader)).collect();
+        let followers: Vec<&NodeCard> =
+            holders.iter().copied().filter(|card| would_lower_last_term(card, leader)).collect();
         if followers.is_empty() {
             return None;
         }
-        let schedule = set_logs_back(search, leader.id, &followers)?;
+        let schedule = lower_last_terms(search, leader.id, &followers)?;
 
         let view = schedule.view(search.entry.index);
         let rest = Search { run: schedule.copy(), view: &view, ..*search }.find(EntryFate::Overwritten)?;
-        Some(Future { interim: Some(leader.id), steps: [schedule.steps, rest.steps].concat(), ..rest })
+        Some(PossibleFuture { interim: Some(leader.id), steps: [schedule.steps, rest.steps].concat(), ..rest })
     })
 }
 
 /// Whether the first entry that a leader replaces makes a follower's log end in an earlier term than before.
-fn falls_back(follower: &NodeCard, leader: &NodeCard) -> bool {
+fn would_lower_last_term(follower: &NodeCard, leader: &NodeCard) -> bool {
     let slots = &follower.node.slots;
     let replacement = slots.iter().find_map(|own| leader.slot(own.index).filter(|other| other.epoch != own.epoch));
     replacement.zip(slots.last()).is_some_and(|(new, last)| new.epoch.number < last.epoch.number)
 }
 
 /// Elects a leader, and lets it change each of these followers' logs exactly once.
-fn set_logs_back(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]) -> Option<Schedule> {
+fn lower_last_terms(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]) -> Option<Schedule> {
     let slot = search.entry.index;
     let mut schedule = Schedule::new(search.run.fork()?, leader);
     // Raft lets a leader send any number of entries at once. A larger batch would include one from its own term.

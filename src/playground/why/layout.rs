@@ -38,10 +38,10 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
     mechanism.retain(|finding| !(is_event(finding) && is_named_cause(finding)));
 
     let told = [&account.opening[..], &mechanism, &account.details].concat();
-    let is_told = |fact: &Finding| told.iter().any(|told| told.covers(fact));
+    let is_included = |fact: &Finding| told.iter().any(|told| told.covers(fact));
     let is_in_chain = |fact: &Finding| past.chain.iter().any(|link| fact.only_quotes(link.steps));
     let mut details = facts.list.clone();
-    details.retain(|fact| !is_named_cause(fact) && !is_told(fact) && !is_in_chain(fact));
+    details.retain(|fact| !is_named_cause(fact) && !is_included(fact) && !is_in_chain(fact));
     details.splice(..0, account.details.iter().cloned());
 
     let mut claims = wording::claims(run, &account.opening);
@@ -64,7 +64,7 @@ fn mechanism_in_order(run: &Run<'_>, account: &Account) -> Vec<Finding> {
     let leading_facts = &account.leading_facts[..fitting];
 
     let own = account.mechanism.iter().filter(|finding| !leading_facts.iter().any(|fact| finding.repeats(fact)));
-    let (rules, mut steps): (Vec<Finding>, _) = own.cloned().partition(|finding| finding.makes(Point::Rule));
+    let (rules, mut steps): (Vec<Finding>, _) = own.cloned().partition(|finding| finding.makes_point(Point::Rule));
     steps.splice(..0, leading_facts.iter().cloned());
     steps.extend(rules);
     steps

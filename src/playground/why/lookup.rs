@@ -2,196 +2,208 @@
 
 use std::ops::Range;
 
-use super::event::Event;
-use super::record::{Attempt, Execution, IndexChange, Record};
+use super::record::{ElectionEvent, Execution, IndexChange, Record};
 use super::request_log::LoggedRequest;
+use super::step_record::{StepIndex, StepRecord};
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::Value;
 use crate::protocol::view::{LeadAttempt, Slot};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Span};
 
 /// The time from one leader's election up to the next one's, or up to the present.
-pub(crate) struct LeaderTerm {
+pub(crate) struct Tenure {
     pub leader: NodeId,
-    pub events: Range<usize>,
+    pub steps: Range<StepIndex>,
 }
 
-/// A node starts an election or a pre-vote in an event.
+/// A node starts an election or a pre-vote in a step.
 #[derive(Clone, Copy)]
-pub(crate) struct Trigger {
+pub(crate) struct ElectionTrigger {
     pub node: NodeId,
-    pub event: usize,
+    pub step: StepIndex,
 }
 
-/// The event in which a leader has appended an entry of its own.
+/// The step in which a leader has appended an entry of its own.
 #[derive(Clone, Copy)]
 pub(crate) struct Proposal {
     pub leader: NodeId,
-    pub event: usize,
+    pub step: StepIndex,
 }
 
 impl Proposal {
-    /// The rest of its leader's term, up to the event `end`.
-    pub(super) fn term_until(self, end: usize) -> LeaderTerm {
-        LeaderTerm { leader: self.leader, events: self.event..end }
+    /// The rest of its leader's term, up to the step `end`.
+    pub(super) fn tenure_until(self, end: StepIndex) -> Tenure {
+        Tenure { leader: self.leader, steps: self.step..end }
     }
 }
 
 impl Record {
-    pub(super) fn last_event(&self, matches: impl Fn(&Event) -> bool) -> Option<usize> {
-        self.events.iter().rposition(matches)
+    pub(super) fn last_step(&self, matches: impl Fn(&StepRecord) -> bool) -> Option<StepIndex> {
+        self.steps.iter().rposition(matches)
     }
 
-    /// The last event before the event `before` that has a line of this kind about a node, with that line.
-    pub(super) fn last_line_of(&self, node: NodeId, kind: &str, before: usize) -> Option<(usize, &LoggedEvent)> {
-        let index = self.last_event_of(node.into(), before, |event| event.line_of(node, kind).is_some())?;
-        Some((index, self.events[index].line_of(node, kind)?))
+    /// The last step before the step `before` that has an event of this kind about a node, with that event.
+    pub(super) fn last_event_of(
+        &self,
+        node: NodeId,
+        kind: &str,
+        before: StepIndex,
+    ) -> Option<(StepIndex, &LoggedEvent)> {
+        let index = self.last_step_of(node.into(), before, |step| step.event_of(node, kind).is_some())?;
+        Some((index, self.steps[index].event_of(node, kind)?))
     }
 
-    /// The last of these events that has a line of this kind, with that line.
-    pub(super) fn last_line(&self, kind: &str, during: Range<usize>) -> Option<(usize, &LoggedEvent)> {
-        during.rev().find_map(|index| Some((index, self.events[index].line(kind)?)))
+    /// The last of these steps that has an event of this kind, with that event.
+    pub(super) fn last_event(&self, kind: &str, during: Range<StepIndex>) -> Option<(StepIndex, &LoggedEvent)> {
+        during.rev().find_map(|index| Some((index, self.steps[index].event(kind)?)))
     }
 
-    /// Those of these events that have a line of this kind about a node.
-    pub(super) fn events_with(&self, node: NodeId, kind: &str, during: Range<usize>) -> Vec<usize> {
-        during.filter(|index| self.events[*index].line_of(node, kind).is_some()).collect()
+    /// Those of these steps that have an event of this kind about a node.
+    pub(super) fn steps_with(&self, node: NodeId, kind: &str, during: Range<StepIndex>) -> Vec<StepIndex> {
+        during.filter(|index| self.steps[*index].event_of(node, kind).is_some()).collect()
     }
 
-    pub(super) fn time_between(&self, earlier: usize, later: usize) -> Span {
-        self.events[later].at.since(self.events[earlier].at)
+    pub(super) fn time_between(&self, earlier: StepIndex, later: StepIndex) -> Span {
+        self.steps[later].at.since(self.steps[earlier].at)
     }
 
-    /// The last crash or pause of a node before the event `before`.
-    pub(super) fn last_stop(&self, node: NodeId, before: usize) -> Option<usize> {
-        self.last_event_of(node.into(), before, |event| event.stops_a_node)
+    /// The last crash or pause of a node before the step `before`.
+    pub(super) fn last_stop(&self, node: NodeId, before: StepIndex) -> Option<StepIndex> {
+        self.last_step_of(node.into(), before, |step| step.stops_a_node)
     }
 
-    pub(super) fn last_restart(&self, node: NodeId) -> Option<usize> {
-        self.last_line_of(node, "restarted", usize::MAX).map(|(index, _)| index)
+    pub(super) fn last_restart(&self, node: NodeId) -> Option<StepIndex> {
+        self.last_event_of(node, "restarted", StepIndex::MAX).map(|(index, _)| index)
     }
 
-    pub(super) fn arrival_of(&self, message: MessageId) -> Option<usize> {
-        self.last_event(|event| event.arrived.contains(&message))
+    pub(super) fn arrival_of(&self, message: MessageId) -> Option<StepIndex> {
+        self.last_step(|step| step.arrived.contains(&message))
     }
 
-    /// The event that sent the message which arrives in the event `index`.
-    pub(super) fn sender_of(&self, index: usize) -> Option<usize> {
-        self.sent_in(*self.events[index].arrived.first()?, index)
+    /// The step that sent the message which arrives in the step `index`.
+    pub(super) fn sending_step(&self, index: StepIndex) -> Option<StepIndex> {
+        self.sent_in(*self.steps[index].arrived.first()?, index)
     }
 
-    /// Whether the stage can still be showing the outcome of an event, because no user has acted and no node has been
+    /// Whether the stage can still be showing the outcome of a step, because no user has acted and no node has been
     /// elected since.
-    pub(super) fn is_latest_news(&self, event: usize) -> bool {
-        let steps = self.events[event].steps;
+    pub(super) fn is_still_current(&self, step: StepIndex) -> bool {
+        let steps = self.steps[step].number;
         let has_new_request = self.requests.iter().any(|request| request.sent.steps > steps);
-        let has_new_leader = self.last_win(usize::MAX).is_some_and(|won| won.event > event);
-        !has_new_request && !has_new_leader && !self.events[event + 1..].iter().any(|it| it.is_intervention)
+        let has_new_leader = self.last_win_before(StepIndex::MAX).is_some_and(|win| win.step > step);
+        !has_new_request && !has_new_leader && !self.steps[step + 1..].iter().any(|it| it.is_intervention)
     }
 
     // ------------------------------------------------------------------------------------------------ elections
 
     /// Includes the starts of forced clusters.
-    pub(super) fn wins(&self) -> impl DoubleEndedIterator<Item = &Attempt> {
-        self.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Won)
+    pub(super) fn wins(&self) -> impl DoubleEndedIterator<Item = &ElectionEvent> {
+        self.election_events.iter().filter(|attempt| attempt.kind == LeadAttempt::Won)
     }
 
-    /// The last election that a node had won before the event `before`. A stale leader's win does not count.
-    pub(super) fn last_win(&self, before: usize) -> Option<&Attempt> {
-        self.wins().filter(|won| won.event < before).max_by_key(|won| won.epoch)
+    /// The last election that a node had won before the step `before`. A stale leader's win does not count.
+    pub(super) fn last_win_before(&self, before: StepIndex) -> Option<&ElectionEvent> {
+        self.wins().filter(|win| win.step < before).max_by_key(|win| win.epoch)
     }
 
-    /// The elections that some nodes started in these events.
-    pub(super) fn starts(&self, nodes: NodeSet, during: Range<usize>) -> impl DoubleEndedIterator<Item = &Attempt> {
-        let starts = self.attempts.iter().filter(|attempt| attempt.step == LeadAttempt::Started);
-        starts.filter(move |start| nodes.contains(start.node) && during.contains(&start.event))
+    /// The elections that some nodes started in these steps.
+    pub(super) fn election_starts(
+        &self,
+        nodes: NodeSet,
+        during: Range<StepIndex>,
+    ) -> impl DoubleEndedIterator<Item = &ElectionEvent> {
+        let starts = self.election_events.iter().filter(|attempt| attempt.kind == LeadAttempt::Started);
+        starts.filter(move |start| nodes.contains(start.node) && during.contains(&start.step))
     }
 
-    pub(super) fn first_start(&self, node: NodeId, during: Range<usize>) -> Option<&Attempt> {
-        self.starts(NodeSet::only(node), during).next()
+    pub(super) fn first_start(&self, node: NodeId, during: Range<StepIndex>) -> Option<&ElectionEvent> {
+        self.election_starts(NodeSet::only(node), during).next()
     }
 
-    pub(super) fn last_start(&self, node: NodeId, before: usize) -> Option<&Attempt> {
-        self.starts(NodeSet::only(node), 0..before).next_back()
+    pub(super) fn last_start(&self, node: NodeId, before: StepIndex) -> Option<&ElectionEvent> {
+        self.election_starts(NodeSet::only(node), 0..before).next_back()
     }
 
-    /// The start of the election that a node has won. A node that needs no other vote starts and wins in one event.
-    pub(super) fn start_of(&self, won: &Attempt) -> Option<&Attempt> {
-        self.last_start(won.node, won.event + 1)
+    /// The start of the election that a node has won. A node that needs no other vote starts and wins in one step.
+    pub(super) fn start_of_election(&self, win: &ElectionEvent) -> Option<&ElectionEvent> {
+        self.last_start(win.node, win.step + 1)
     }
 
     /// What set off an election. With pre-vote, that is the start of the pre-vote.
-    pub(super) fn trigger_of(&self, start: &Attempt) -> Trigger {
-        let mut event = start.event;
-        if self.events[event].is_election_for("pre-vote-won") {
-            event = self.last_line_of(start.node, "pre-vote-started", event + 1).map_or(event, |(index, _)| index);
+    pub(super) fn trigger_of(&self, start: &ElectionEvent) -> ElectionTrigger {
+        let mut step = start.step;
+        if self.steps[step].is_election_for("pre-vote-won") {
+            step = self.last_event_of(start.node, "pre-vote-started", step + 1).map_or(step, |(index, _)| index);
         }
-        Trigger { node: start.node, event }
+        ElectionTrigger { node: start.node, step }
     }
 
-    /// The event in which a node votes in the election that began with `start`.
-    pub(super) fn vote_of(&self, voter: NodeId, start: &Attempt) -> Option<usize> {
-        let is_vote =
-            |line: &LoggedEvent| line.node_named("candidate") == Some(start.node) && line.number("term") == start.epoch;
-        self.last_event_of(voter.into(), usize::MAX, |event| event.line_of(voter, "vote-granted").is_some_and(is_vote))
+    /// The step in which a node votes in the election that began with `start`.
+    pub(super) fn vote_of(&self, voter: NodeId, start: &ElectionEvent) -> Option<StepIndex> {
+        let is_vote = |event: &LoggedEvent| {
+            event.node_named("candidate") == Some(start.node) && event.number("term") == start.epoch
+        };
+        self.last_step_of(voter.into(), StepIndex::MAX, |step| {
+            step.event_of(voter, "vote-granted").is_some_and(is_vote)
+        })
     }
 
-    /// The term of a leader, which lasts at most up to the event `end`.
-    pub(super) fn leader_term(&self, leader: NodeId, end: usize) -> LeaderTerm {
-        let start = self.last_win(end).map_or(0, |won| won.event + 1);
-        LeaderTerm { leader, events: start..end }
+    /// The term of a leader, which lasts at most up to the step `end`.
+    pub(super) fn tenure_of(&self, leader: NodeId, end: StepIndex) -> Tenure {
+        let start = self.last_win_before(end).map_or(0, |win| win.step + 1);
+        Tenure { leader, steps: start..end }
     }
 
-    /// The term of the latest leader at an event, up to and including that event.
-    pub(super) fn leader_term_at(&self, event: usize) -> Option<LeaderTerm> {
-        Some(self.leader_term(self.last_win(event)?.node, event + 1))
+    /// The term of the latest leader at a step, up to and including that step.
+    pub(super) fn tenure_at(&self, step: StepIndex) -> Option<Tenure> {
+        Some(self.tenure_of(self.last_win_before(step)?.node, step + 1))
     }
 
     /// The term that a takeover has ended.
-    pub(super) fn term_before(&self, won: &Attempt) -> Option<LeaderTerm> {
-        Some(self.leader_term(won.predecessor?, won.event))
+    pub(super) fn tenure_before(&self, win: &ElectionEvent) -> Option<Tenure> {
+        Some(self.tenure_of(win.predecessor?, win.step))
     }
 
-    /// The event in which the leader of a term stopped leading. It may not have noticed yet.
-    pub(super) fn end_of(&self, term: &LeaderTerm) -> Option<usize> {
-        term.events.clone().find(|index| self.events[*index].ex_leader == Some(term.leader))
+    /// The step in which the leader of a term stopped leading. It may not have noticed yet.
+    pub(super) fn step_ending(&self, tenure: &Tenure) -> Option<StepIndex> {
+        tenure.steps.clone().find(|index| self.steps[*index].ex_leader == Some(tenure.leader))
     }
 
     /// The crash that has ended a leader's term.
-    pub(super) fn crash_in(&self, term: &LeaderTerm) -> Option<usize> {
-        self.end_of(term).filter(|end| self.events[*end].stops_a_node)
+    pub(super) fn crash_ending(&self, tenure: &Tenure) -> Option<StepIndex> {
+        self.step_ending(tenure).filter(|end| self.steps[*end].stops_a_node)
     }
 
-    /// The event in which the last leader was lost.
-    pub(super) fn loss_of_leader(&self) -> Option<usize> {
-        self.last_event(|event| event.ex_leader.is_some())
+    /// The step in which the last leader was lost.
+    pub(super) fn last_loss_of_leader(&self) -> Option<StepIndex> {
+        self.last_step(|step| step.ex_leader.is_some())
     }
 
-    /// The first event since a node last began to follow a leader, or restarted.
-    pub(super) fn since_following(&self, node: NodeId, before: usize) -> usize {
-        let follows = |event: &Event| {
-            let is_reset = ["leader-recognized", "restarted"].iter().any(|kind| event.line_of(node, kind).is_some());
-            is_reset || event.ex_leader == Some(node)
+    /// The first step since a node last began to follow a leader, or restarted.
+    pub(super) fn first_step_since_following(&self, node: NodeId, before: StepIndex) -> StepIndex {
+        let follows = |step: &StepRecord| {
+            let is_reset = ["leader-recognized", "restarted"].iter().any(|kind| step.event_of(node, kind).is_some());
+            is_reset || step.ex_leader == Some(node)
         };
-        self.last_event_of(node.into(), before, follows).map_or(0, |index| index + 1)
+        self.last_step_of(node.into(), before, follows).map_or(0, |index| index + 1)
     }
 
     /// The last takeover, if a node has tried in vain to be the successor.
-    pub(super) fn lost_election(&self, node: NodeId) -> Option<&Attempt> {
-        let won = self.last_win(usize::MAX).filter(|won| won.node != node)?;
-        self.first_start(node, self.term_before(won)?.events).map(|_| won)
+    pub(super) fn takeover_lost_by(&self, node: NodeId) -> Option<&ElectionEvent> {
+        let win = self.last_win_before(StepIndex::MAX).filter(|win| win.node != node)?;
+        self.first_start(node, self.tenure_before(win)?.steps).map(|_| win)
     }
 
     // ------------------------------------------------------------------------------------------------ entries
 
-    /// The last event before the event `before` in which a node got a slot.
-    pub(super) fn last_arrival(&self, node: NodeId, slot: u64, before: usize) -> Option<usize> {
-        let mut changes = self.last_slots.iter().filter(|change| change.event < before);
-        changes.rfind(|change| change.node == node && change.reaches(slot)).map(|change| change.event)
+    /// The last step before the step `before` in which a node got a slot.
+    pub(super) fn last_arrival(&self, node: NodeId, slot: u64, before: StepIndex) -> Option<StepIndex> {
+        let mut changes = self.last_slots.iter().filter(|change| change.step < before);
+        changes.rfind(|change| change.node == node && change.reaches(slot)).map(|change| change.step)
     }
 
-    pub(super) fn arrival_of_slot(&self, node: NodeId, slot: u64) -> Option<usize> {
-        self.last_arrival(node, slot, usize::MAX)
+    pub(super) fn arrival_of_slot(&self, node: NodeId, slot: u64) -> Option<StepIndex> {
+        self.last_arrival(node, slot, StepIndex::MAX)
     }
 
     /// When a slot was committed, and by which node.
@@ -204,15 +216,15 @@ impl Record {
         self.choices.get(&slot).or_else(|| self.commits.iter().find(|change| change.reaches(slot)))
     }
 
-    pub(super) fn commit_event(&self, slot: u64) -> Option<usize> {
-        self.commit_of(slot).map(|commit| commit.event)
+    pub(super) fn commit_step(&self, slot: u64) -> Option<StepIndex> {
+        self.commit_of(slot).map(|commit| commit.step)
     }
 
     pub(super) fn proposal_of(&self, entry: &Slot) -> Option<Proposal> {
-        let won = self.wins().find(|won| won.epoch == entry.epoch.number)?;
-        let mut changes = self.last_slots.iter().filter(|change| change.event >= won.event);
-        let change = changes.find(|change| change.node == won.node && change.reaches(entry.index))?;
-        Some(Proposal { leader: won.node, event: change.event })
+        let win = self.wins().find(|win| win.epoch == entry.epoch.number)?;
+        let mut changes = self.last_slots.iter().filter(|change| change.step >= win.step);
+        let change = changes.find(|change| change.node == win.node && change.reaches(entry.index))?;
+        Some(Proposal { leader: win.node, step: change.step })
     }
 
     // ------------------------------------------------------------------------------------------------ requests
@@ -227,38 +239,38 @@ impl Record {
         self.executions().find(|execution| execution.applied.request.origin == origin)
     }
 
-    /// The events from the first attempt of a request up to its answer, or up to the present.
-    pub(super) fn events_of_request(&self, request: &LoggedRequest) -> Range<usize> {
-        let first = self.event_after_steps(request.sent.steps).unwrap_or(0);
-        let answered = request.answer.as_ref().and_then(|(_, answered)| self.event_after_steps(answered.steps));
-        first..answered.map_or(self.events.len(), |index| index + 1)
+    /// The steps from the first attempt of a request up to its answer, or up to the present.
+    pub(super) fn steps_of_request(&self, request: &LoggedRequest) -> Range<StepIndex> {
+        let first = self.index_of_step(request.sent.steps).unwrap_or(0);
+        let answered = request.answer.as_ref().and_then(|(_, answered)| self.index_of_step(answered.steps));
+        first..answered.map_or(self.steps.len(), |index| index + 1)
     }
 
-    /// The events of a request's answer and of its first attempt, in this order.
-    pub(super) fn ends_of(&self, request: &LoggedRequest) -> impl Iterator<Item = usize> {
+    /// The steps of a request's answer and of its first attempt, in this order.
+    pub(super) fn answer_and_request_steps(&self, request: &LoggedRequest) -> impl Iterator<Item = StepIndex> {
         let answered = request.answer.as_ref().map(|(_, answered)| answered.steps);
-        answered.into_iter().chain([request.sent.steps]).filter_map(|steps| self.event_after_steps(steps))
+        answered.into_iter().chain([request.sent.steps]).filter_map(|steps| self.index_of_step(steps))
     }
 
-    /// The events in which a node has put a request from its client into its log.
-    pub(super) fn appends(&self, request: &LoggedRequest, node: NodeId) -> Vec<usize> {
+    /// The steps in which a node has put a request from its client into its log.
+    pub(super) fn append_steps(&self, request: &LoggedRequest, node: NodeId) -> Vec<StepIndex> {
         let command = Value::text(&request.request.command);
-        let appends_it = |index: &usize| {
-            let proposal = self.events[*index].line_of(node, "entry-proposed");
-            proposal.is_some_and(|line| line.values.get("command") == Some(&command))
+        let appends_it = |index: &StepIndex| {
+            let proposal = self.steps[*index].event_of(node, "entry-proposed");
+            proposal.is_some_and(|event| event.values.get("command") == Some(&command))
                 && self.requester(*index) == Some(request.client.into())
         };
-        self.events_of_request(request).filter(appends_it).collect()
+        self.steps_of_request(request).filter(appends_it).collect()
     }
 
-    /// The client whose request arrives in an event, directly or forwarded by other nodes.
-    pub(super) fn requester(&self, mut index: usize) -> Option<Process> {
+    /// The client whose request arrives in a step, directly or forwarded by other nodes.
+    pub(super) fn requester(&self, mut index: StepIndex) -> Option<Process> {
         loop {
-            let sender = self.events[index].arrived.first()?.from;
+            let sender = self.steps[index].arrived.first()?.from;
             if sender.node().is_none() {
                 return Some(sender);
             }
-            index = self.sender_of(index).filter(|sent| *sent < index)?;
+            index = self.sending_step(index).filter(|sent| *sent < index)?;
         }
     }
 }

@@ -20,8 +20,8 @@
 //! | files | job |
 //! | --- | --- |
 //! | `question.rs`, `subject.rs`, `claim.rs` | the public parts of a question and its answer |
-//! | `finding.rs`, `diagnosis.rs` | what a diagnosis can find, and how it collects that |
-//! | `run.rs`, `source.rs`, `breach.rs` | what a diagnosis reads of the present, for any protocol |
+//! | `finding.rs`, `diagnosis.rs` | what a diagnosis can first_fact, and how it collects that |
+//! | `run.rs`, `source.rs`, `assumption.rs` | what a diagnosis reads of the present, for any protocol |
 //! | `record.rs`, `event.rs`, `summary.rs`, `request_log.rs` | the recent past |
 //! | `lookup.rs`, `causal_past.rs` | finding elections, entries, requests and the causal past of an event in it |
 //! | `futures.rs`, `interim_leader.rs`, `schedule.rs` | the search for a schedule that overwrites or commits an entry |
@@ -50,12 +50,11 @@
 //
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 
-mod breach;
+mod assumptions;
 mod causal_past;
 mod claim;
 mod compat;
 mod diagnosis;
-mod event;
 mod experiments;
 mod finding;
 mod futures;
@@ -72,13 +71,14 @@ mod request_log;
 mod run;
 mod schedule;
 mod source;
+mod step_record;
 mod subject;
 mod subjects;
 mod summary;
 mod votes;
 mod wording;
 
-pub(crate) use breach::breaches;
+pub(crate) use assumptions::broken_assumptions;
 pub use causal_past::ChainLink;
 pub use claim::{Claim, Experiment};
 pub(crate) use experiments::{ExperimentCluster, Original};
@@ -99,16 +99,16 @@ use serde::Serialize;
 use crate::playground::view::NodeCard;
 use crate::protocol::Reason;
 use crate::types::NodeId;
-use diagnosis::{Account, Diagnosis, Facts, find};
-use event::{Event, LinkFault};
+use diagnosis::{Account, Diagnosis, Facts, first_fact};
 pub(crate) use finding::Finding;
 use finding::{Minority, Quote, Silence};
 use layout::Layout;
-use lookup::{LeaderTerm, Proposal, Trigger};
+use lookup::{ElectionTrigger, Proposal, Tenure};
 use questions::Prospect;
-use record::{Attempt, IndexChange};
+use record::{ElectionEvent, IndexChange};
 use request_log::{LoggedRequest, Stamp};
-use run::{MAX_LOOKS, Run};
+use run::{MAX_REPLAYS, Run};
+use step_record::{LinkFault, StepIndex, StepRecord};
 use subject::{EntryName, RequestName, Situation};
 
 /// The answer to a question.
@@ -173,7 +173,7 @@ pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
     let view = run.with_details(run.view(None));
     let run = Run::new((run, record), &view, None);
     let candidacy_of = |card: &NodeCard| {
-        let (prospect, facts) = questions::candidacy(&run, card);
+        let (prospect, facts) = questions::try_candidacy(&run, card);
         let reasons = wording::claims(&run, &facts.list).iter().map(Claim::reason).collect();
         Candidacy { node: card.id, wins: prospect != Prospect::Loses, reasons }
     };
@@ -206,9 +206,9 @@ pub(crate) fn explain(
     let results = original.and_then(|original| experiments::find_causes(&run, account, original)).unwrap_or_default();
 
     // The event that the subject is about comes first, and the user's own actions next.
-    let (own_event, others) = account.events.split_at(account.events.len().min(1));
-    let faults: Vec<usize> = results.steps().filter_map(|steps| record.event_after_steps(steps)).collect();
-    let past = record.causal_past(&[own_event, &faults, others].concat(), &|process| run.name(process));
+    let (own_step, others) = account.steps.split_at(account.steps.len().min(1));
+    let faults: Vec<StepIndex> = results.steps().filter_map(|steps| record.index_of_step(steps)).collect();
+    let past = record.causal_past(&[own_step, &faults, others].concat(), &|process| run.name(process));
 
     let Layout { mut claims, details_from, shown } = layout::arrange(&run, &diagnosis, &results, &past);
     let compat_from = claims.len();

@@ -7,7 +7,7 @@ use crate::protocol::Point;
 use crate::types::NodeSet;
 
 impl Finding {
-    pub(super) fn makes(&self, point: Point) -> bool {
+    pub(super) fn makes_point(&self, point: Point) -> bool {
         matches!(self, Stated(own, _) if *own == point)
     }
 
@@ -45,8 +45,8 @@ impl Finding {
                 (id.from, id.to, message, rounded(*took)) == (told.from, told.to, told_message, rounded(*told_took))
             }
             // After a wipe, a node can win the same term again.
-            (WonVotes { won, .. }, WonVotes { won: told, .. }) => {
-                (won.node, won.epoch, won.supporters) == (told.node, told.epoch, told.supporters)
+            (WonVotes { win, .. }, WonVotes { win: told, .. }) => {
+                (win.node, win.epoch, win.supporters) == (told.node, told.epoch, told.supporters)
             }
             _ => self.is_same_fact(told),
         }
@@ -71,13 +71,13 @@ impl Finding {
                 matches!(fact, Tally { .. } | Stated(Point::RivalCandidates | Point::Campaign | Point::NoCandidate, _))
             }
             NotCommitted { .. } => matches!(fact, NotCommitted { .. }),
-            NextTimeout { .. } => fact.makes(Point::NoCandidate),
+            NextTimeout { .. } => fact.makes_point(Point::NoCandidate),
             Superseded { .. } => matches!(fact, CommitIndex { .. }),
             Discarded { .. } => {
                 is_general_rule
                     || matches!(fact, Committed(_) | CommitIndex { .. } | Stated(Point::NeverOverwritten, _))
             }
-            HeldByMinority { .. } | Stated(Point::CopiesMissing, _) => fact.makes(Point::CopiesMissing),
+            HeldByMinority { .. } | Stated(Point::CopiesMissing, _) => fact.makes_point(Point::CopiesMissing),
             CopiesLost { .. } => matches!(fact, MessageLost { .. }),
             Appended { .. } => matches!(fact, InLog { .. }),
             Behind { .. } => matches!(fact, CommitIndex { .. } | LacksEntry { .. }),
@@ -88,7 +88,7 @@ impl Finding {
         is_implied || fact.repeats(self)
     }
 
-    /// Whether it only quotes the event list's line for a step. That of a violation also says what is wrong.
+    /// Whether it only quotes the event list's event for a step. That of a violation also says what is wrong.
     pub(super) fn only_quotes(&self, steps: u64) -> bool {
         matches!(self, Quoted(quote) if quote.steps == steps && !quote.is_violation())
     }

@@ -75,15 +75,15 @@ impl FromStr for Question {
             ["leader"] => Question::Leader,
             ["violation"] => Question::Violation,
             ["elections"] => Question::Elections,
-            ["entry" | "safe", slot] => Question::Entry { of: None, slot: number(slot)? },
-            ["entry" | "safe", node, slot] => Question::Entry { of: Some(node.parse()?), slot: number(slot)? },
+            ["entry" | "safe", slot] => Question::Entry { of: None, slot: parse_number(slot)? },
+            ["entry" | "safe", node, slot] => Question::Entry { of: Some(node.parse()?), slot: parse_number(slot)? },
             ["refusal", node] => Question::Refusal(node.parse()?),
             ["client", client] => Question::Request { client: client.parse()?, seq: None },
             ["request", request] => {
                 let (client, seq) = request.split_once('#').ok_or_else(|| {
                     format!("invalid request `{request}`: expected a client and a request number, such as c1#4")
                 })?;
-                Question::Request { client: client.parse()?, seq: Some(number(seq)?) }
+                Question::Request { client: client.parse()?, seq: Some(parse_number(seq)?) }
             }
             ["node", node] => Question::Node(node.parse()?),
             ["message", id] => Question::Message(id.parse()?),
@@ -131,7 +131,7 @@ impl FromStr for Asked {
 }
 
 /// Parses the number of an entry or a request.
-fn number(text: &str) -> Result<u64, String> {
+fn parse_number(text: &str) -> Result<u64, String> {
     let digits = Some(text).filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()));
     let number = digits.and_then(|text| text.parse().ok()).filter(|number| *number > 0);
     number.ok_or_else(|| format!("invalid number `{text}`: expected 1 or more"))

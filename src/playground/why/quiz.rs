@@ -5,11 +5,11 @@ use super::claim::Claim;
 use super::finding::Finding::{self, *};
 use super::finding::Quote;
 use super::question::{Asked, Question};
-use super::questions::{candidacy, diagnose};
+use super::questions::{diagnose, try_candidacy};
 use super::record::Record;
 use super::run::{History, Run};
 use super::source::ExplainSource;
-use super::votes::vote;
+use super::votes::word_vote;
 use super::wording;
 use crate::protocol::{Point, Value, claim, node_id};
 use crate::types::NodeId;
@@ -47,10 +47,10 @@ pub(crate) fn quiz_reason(
 
     let facts = match topic {
         QuizTopic::Vote { voter, candidate } => {
-            return Ok(vec![Claim::new("", &vote(run, voter, candidate), &node_id)]);
+            return Ok(vec![Claim::new("", &word_vote(run, voter, candidate), &node_id)]);
         }
         QuizTopic::Question(question) => facts_about(question)?,
-        QuizTopic::Candidacy(node) => candidacy(run, run.node(node)).1.list,
+        QuizTopic::Candidacy(node) => try_candidacy(run, run.node(node)).1.list,
         QuizTopic::MissingVote { voter, candidate } => {
             // The node's last refusal explains the missing vote only if it went to this candidate.
             let mut refusals = facts_about(Question::Refusal(voter))?;
@@ -58,12 +58,12 @@ pub(crate) fn quiz_reason(
             refusals
         }
     };
-    Ok(shorten(facts).iter().map(|fact| word(run, topic, fact)).collect())
+    Ok(shorten(facts).iter().map(|fact| word_fact(run, topic, fact)).collect())
 }
 
 /// Keeps the first fact, plus the second one if the first is no reason on its own.
 fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
-    facts.retain(|fact| !is_aside(fact));
+    facts.retain(|fact| !is_irrelevant(fact));
     // A condition counts a slot as committed only once a process has learned that, so these would contradict it.
     if matches!(facts.first(), Some(Stated(Point::Chosen(_), _))) {
         facts.retain(|fact| !matches!(fact, Stated(Point::Chosen(_) | Point::NeverOverwritten, _)));
@@ -84,7 +84,7 @@ fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
 }
 
 /// Whether a fact is too general or too long for a question.
-fn is_aside(fact: &Finding) -> bool {
+fn is_irrelevant(fact: &Finding) -> bool {
     let is_about_future =
         matches!(fact, Possible { .. } | NoOverwriteFound { .. } | OtherEntry { .. } | Stated(Point::Safe, _));
     is_about_future || matches!(fact, RuleOfEvent(_) | Follows { .. } | Unexamined { .. })
@@ -98,13 +98,13 @@ fn is_bare_result(fact: &Finding) -> bool {
 fn includes_result(reason: &Finding) -> bool {
     match reason {
         Quoted(quote) => ["elected", "entries-committed", "ballot-won", "slot-chosen"].contains(&quote.kind),
-        _ => reason.makes(Point::ReadUnconfirmed),
+        _ => reason.makes_point(Point::ReadUnconfirmed),
     }
 }
 
-fn word(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
+fn word_fact(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
     if let (QuizTopic::Question(Question::Entry { slot, .. }), Quoted(quote)) = (topic, fact)
-        && let Some(claim) = committed_along(quote, slot)
+        && let Some(claim) = word_indirect_commit(quote, slot)
     {
         return claim;
     }
@@ -120,7 +120,7 @@ fn word(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
 
 /// The real reason, if a leader has committed `slot` together with later entries: only the copies of the last one were
 /// counted. For an entry of an earlier term, its own copies would not do (§5.4.2).
-fn committed_along(quote: &Quote, slot: u64) -> Option<Claim> {
+fn word_indirect_commit(quote: &Quote, slot: u64) -> Option<Claim> {
     let (Some(leader), Some(&Value::Number(last))) = (quote.who, quote.values.get("last")) else { return None };
     let sentence = claim!(
         "committed-along"(leader, last),

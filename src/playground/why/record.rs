@@ -1,8 +1,8 @@
 //! A record of some steps of a run: what each step did, and what depended on it. It does not depend on the protocol.
 
-use super::event::{Event, FaultyLink, LinkFault};
 use super::request_log::{RequestLog, Stamp};
 use super::source::{ExplainSource, Trial};
+use super::step_record::{FaultyLink, LinkFault, StepIndex, StepRecord};
 use super::summary::{LinkSummary, NodeSummary, summarize_links};
 use crate::playground::timeline::{ObservedRun, RunState};
 use crate::playground::view::late_copy_receiver;
@@ -13,12 +13,12 @@ use crate::types::{MessageId, NodeId, NodeSet, Process, SortedMap, Time};
 
 /// A node has started or won an election.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Attempt {
-    pub event: usize,
+pub(crate) struct ElectionEvent {
+    pub step: StepIndex,
     pub at: Time,
     pub node: NodeId,
     pub epoch: u64,
-    pub step: LeadAttempt,
+    pub kind: LeadAttempt,
     /// For a win: the node that had led last before it. None for the first leader, for one that is stale at once,
     /// and for one that is imposed.
     pub predecessor: Option<NodeId>,
@@ -40,16 +40,16 @@ pub(crate) struct OtherLeader {
     pub is_link_cut: bool,
 }
 
-impl Attempt {
+impl ElectionEvent {
     pub(super) fn is_win(&self) -> bool {
-        self.step == LeadAttempt::Won && !self.is_imposed
+        self.kind == LeadAttempt::Won && !self.is_imposed
     }
 }
 
 /// A change of a node's commit index or last slot.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct IndexChange {
-    pub event: usize,
+    pub step: StepIndex,
     pub node: NodeId,
     pub from: u64,
     pub to: u64,
@@ -65,26 +65,26 @@ impl IndexChange {
 /// The first time that any node applied a slot.
 #[derive(Clone, Debug)]
 pub(super) struct Execution {
-    pub event: usize,
+    pub step: StepIndex,
     pub applied: AppliedRequest,
 }
 
-/// The steps of a run from some moment on. Events are referred to by their index in it.
+/// The steps of a run from some moment on. Steps are referred to by their index in it.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
-    pub(super) events: Vec<Event>,
-    /// The nodes after the last event.
+    pub(super) steps: Vec<StepRecord>,
+    /// The nodes after the last step.
     nodes: Vec<NodeSummary>,
-    /// The links after the last event.
+    /// The links after the last step.
     links: Vec<LinkSummary>,
     /// The latest epoch that has had a leader.
-    latest_led: u64,
+    latest_led_epoch: u64,
     /// The node that has led it.
     latest_leader: Option<NodeId>,
-    /// How many events the log had had after the last event.
+    /// How many steps the log had had after the last step.
     event_count: u64,
-    /// The events in which each process took part, in order.
-    pub(super) events_of: SortedMap<Process, Vec<usize>>,
+    /// The steps in which each process took part, in order.
+    pub(super) steps_of: SortedMap<Process, Vec<StepIndex>>,
     /// By their slots.
     pub(super) first_applied: SortedMap<u64, Execution>,
     /// Every change of a commit index.
@@ -94,14 +94,14 @@ pub struct Record {
     /// Every change of a last slot.
     pub(super) last_slots: Vec<IndexChange>,
     /// Every election that was started or won.
-    pub(super) attempts: Vec<Attempt>,
+    pub(super) election_events: Vec<ElectionEvent>,
     /// Every request of a client.
     pub(super) requests: RequestLog,
     /// The last slot that was committed when the record started.
     pub(super) committed_before: u64,
     /// Whether the record starts at the start of the run.
     pub(super) is_complete: bool,
-    /// The moment before the first event.
+    /// The moment before the first step.
     start: Stamp,
 }
 
@@ -121,50 +121,50 @@ impl Record {
         }
     }
 
-    /// Adds the last step, whose text is `step`. Call it after every step.
-    pub fn record_step<P: Protocol>(&mut self, run: &ObservedRun<P>, step: String) {
+    /// Adds the last step, whose text is `text`. Call it after every step.
+    pub fn record_step<P: Protocol>(&mut self, run: &ObservedRun<P>, text: String) {
         let cluster = run.cluster();
-        let mut event = Event {
-            steps: run.steps(),
+        let mut step = StepRecord {
+            number: run.steps(),
             at: run.now(),
-            step,
-            lines: run.logged_events(self.event_count),
-            who: cluster.changed_nodes().iter().map(Process::from).collect(),
+            text,
+            events: run.logged_events(self.event_count),
+            participants: cluster.changed_nodes().iter().map(Process::from).collect(),
             late_copy_receiver: late_copy_receiver(cluster),
-            ..Event::default()
+            ..StepRecord::default()
         };
         self.event_count = run.event_count();
-        self.requests.observe(cluster.clients(), Stamp { at: event.at, steps: event.steps });
+        self.requests.observe(cluster.clients(), Stamp { at: step.at, steps: step.number });
         for step_event in cluster.events() {
             match step_event {
-                StepEvent::Delivered(flight) => event.arrived.push(flight.id),
+                StepEvent::Delivered(flight) => step.arrived.push(flight.id),
                 StepEvent::Lost(flight, why) => {
                     let is_link_cut = cluster.network().links.get(flight.id.from, flight.id.to).cut;
-                    event.add_loss(flight.id, *why, is_link_cut);
+                    step.add_loss(flight.id, *why, is_link_cut);
                 }
-                StepEvent::Noted(node, note) => event.add_note(*node, note),
+                StepEvent::Noted(node, note) => step.add_note(*node, note),
                 StepEvent::Sim(SimEvent::Sent(id)) => {
                     let kind = cluster.network().flight(*id).map_or("message", |flight| flight.payload.kind());
-                    event.sent.push((*id, kind));
+                    step.sent.push((*id, kind));
                 }
-                StepEvent::Sim(sim_event) => event.add_sim_event(sim_event),
+                StepEvent::Sim(sim_event) => step.add_sim_event(sim_event),
                 StepEvent::Persisted(..) | StepEvent::Outgoing { .. } => {}
             }
         }
         let has_new_node = usize::from(cluster.count()) > self.nodes.len();
-        if event.environment_changed || has_new_node {
+        if step.environment_changed || has_new_node {
             let links = summarize_links(&cluster.network().links, cluster.count(), cluster.clients());
-            event.link_faults = self.update_links(links);
+            step.link_faults = self.update_links(links);
         }
-        self.finish_step(run, event, cluster.count(), cluster.changed_nodes());
+        self.finish_step(run, step, cluster.count(), cluster.changed_nodes());
     }
 
-    /// Completes the event with what the step changed in the nodes, and appends it. This is the part of
+    /// Completes the step with what the step changed in the nodes, and appends it. This is the part of
     /// [`Record::record_step`] that is compiled once for all protocols.
     #[inline(never)]
-    fn finish_step(&mut self, run: &dyn Trial, mut event: Event, node_count: u8, changed_nodes: NodeSet) {
+    fn finish_step(&mut self, run: &dyn Trial, mut step: StepRecord, node_count: u8, changed_nodes: NodeSet) {
         // This comes first, because the loop below replaces the summaries from before the step.
-        self.note_latest_leader(node_count);
+        self.update_latest_leader(node_count);
 
         let protocol_reports_attempts = run.words().has_elections();
         for id in NodeId::all(node_count) {
@@ -175,49 +175,49 @@ impl Record {
             }
             let after = NodeSummary::of(run, id);
             if !protocol_reports_attempts && let Some(before) = before {
-                event.infer_attempts(id, before, &after);
+                step.infer_lead_attempts(id, before, &after);
             }
-            self.record_attempts(&event, id, &after);
-            self.update_node(&mut event, id, after);
+            self.record_election_events(&step, id, &after);
+            self.update_node(&mut step, id, after);
         }
 
-        event.has_leader = self.nodes.iter().any(|node| node.leads);
-        event.add_other_changes();
-        self.push(event);
+        step.has_leader = self.nodes.iter().any(|node| node.leads);
+        step.mark_other_changes();
+        self.push(step);
     }
 
     /// Remembers the latest epoch that has had a leader, and that leader. A stale leader does not count even if it is
     /// the only one left.
-    fn note_latest_leader(&mut self, node_count: u8) {
+    fn update_latest_leader(&mut self, node_count: u8) {
         let leaders = NodeId::all(node_count).zip(&self.nodes).filter(|(_, node)| node.leads);
         if let Some((id, leader)) = leaders.max_by_key(|(_, node)| node.election.epoch)
-            && leader.election.epoch >= self.latest_led
+            && leader.election.epoch >= self.latest_led_epoch
         {
-            self.latest_led = leader.election.epoch;
+            self.latest_led_epoch = leader.election.epoch;
             self.latest_leader = Some(id);
         }
     }
 
-    /// Records the elections that a node started or won in an event, which is about to be appended. Call it while the
+    /// Records the elections that a node started or won in a step, which is about to be appended. Call it while the
     /// record still has the node's summary from before the step.
-    fn record_attempts(&mut self, event: &Event, node: NodeId, after: &NodeSummary) {
+    fn record_election_events(&mut self, step: &StepRecord, node: NodeId, after: &NodeSummary) {
         let epoch = after.election.epoch;
-        for &(_, step) in event.attempts.iter().filter(|(id, _)| *id == node) {
-            let is_win = step == LeadAttempt::Won;
-            let is_imposed = is_win && event.forces_cluster;
-            let is_takeover = is_win && !is_imposed && epoch >= self.latest_led;
+        for &(_, kind) in step.lead_attempts.iter().filter(|(id, _)| *id == node) {
+            let is_win = kind == LeadAttempt::Won;
+            let is_imposed = is_win && step.forces_cluster;
+            let is_takeover = is_win && !is_imposed && epoch >= self.latest_led_epoch;
 
             // The deciding vote is that of the message which has just arrived, unless the node needs only its own.
             let counted = self.nodes.get(node.index()).map_or(NodeSet::EMPTY, NodeSummary::votes);
-            let wins_at_once = event.attempts.contains(&(node, LeadAttempt::Started));
-            let sender = event.sender();
+            let wins_at_once = step.lead_attempts.contains(&(node, LeadAttempt::Started));
+            let sender = step.sender();
             let deciding = sender.filter(|_| !wins_at_once).unwrap_or(node);
-            self.attempts.push(Attempt {
-                event: self.events.len(),
-                at: event.at,
+            self.election_events.push(ElectionEvent {
+                step: self.steps.len(),
+                at: step.at,
                 node,
                 epoch,
-                step,
+                kind,
                 predecessor: if is_takeover { self.latest_leader } else { None },
                 is_imposed,
                 supporters: if is_win { counted.with(deciding) } else { NodeSet::EMPTY },
@@ -228,17 +228,18 @@ impl Record {
 
     fn other_leader(&self, challenger: NodeId) -> Option<OtherLeader> {
         let id = self.latest_leader.filter(|id| *id != challenger)?;
-        let leader = self.nodes.get(id.index()).filter(|node| node.leads && node.election.epoch == self.latest_led)?;
+        let leader =
+            self.nodes.get(id.index()).filter(|node| node.leads && node.election.epoch == self.latest_led_epoch)?;
         let is_own_link = |link: &&LinkSummary| link.from == id.into() && link.to == challenger.into();
         let is_link_cut = self.links.iter().find(is_own_link).is_some_and(|link| link.is_cut);
-        Some(OtherLeader { id, epoch: self.latest_led, voters: leader.voters, is_link_cut })
+        Some(OtherLeader { id, epoch: self.latest_led_epoch, voters: leader.voters, is_link_cut })
     }
 
     /// Stores the links after a step, and returns those that got worse.
     fn update_links(&mut self, links: Vec<LinkSummary>) -> Vec<FaultyLink> {
         let before = std::mem::replace(&mut self.links, links);
         let mut faults = Vec::new();
-        // The step has added a node. The lists no longer line up, but such a step makes no link worse.
+        // The step has added a node. The lists no longer event up, but such a step makes no link worse.
         if before.len() != self.links.len() {
             return faults;
         }
@@ -257,85 +258,91 @@ impl Record {
         faults
     }
 
-    /// The last event before the event `before` that gave this link this fault.
-    pub(super) fn last_link_fault(&self, from: Process, to: Process, fault: LinkFault, before: usize) -> Option<usize> {
-        self.events[..before].iter().rposition(|event| event.link_faults.contains(&FaultyLink { from, to, fault }))
+    /// The last step before the step `before` that gave this link this fault.
+    pub(super) fn last_link_fault(
+        &self,
+        from: Process,
+        to: Process,
+        fault: LinkFault,
+        before: StepIndex,
+    ) -> Option<StepIndex> {
+        self.steps[..before].iter().rposition(|step| step.link_faults.contains(&FaultyLink { from, to, fault }))
     }
 
-    /// Stores the summary of a node after a step, and notes what has changed, both in the event and in this record.
-    fn update_node(&mut self, event: &mut Event, id: NodeId, after: NodeSummary) {
+    /// Stores the summary of a node after a step, and notes what has changed, both in the step and in this record.
+    fn update_node(&mut self, step: &mut StepRecord, id: NodeId, after: NodeSummary) {
         // A node that has just joined counts as having changed its role.
         let before = self.nodes.get(id.index());
         if before.is_none_or(|before| before.election != after.election) {
-            event.election_changes.insert(id);
-            event.changed.push(id.into());
+            step.election_changes.insert(id);
+            step.changed.push(id.into());
         }
         let Some(before) = self.nodes.get_mut(id.index()) else { return self.nodes.push(after) };
         if before.last_slot != after.last_slot || before.matched != after.matched {
-            event.changed.push(id.into());
+            step.changed.push(id.into());
         }
 
-        // The index that the event gets when it is appended.
-        let index = self.events.len();
+        // The index that the step gets when it is appended.
+        let index = self.steps.len();
         if before.committed != after.committed {
-            self.commits.push(IndexChange { event: index, node: id, from: before.committed, to: after.committed });
+            self.commits.push(IndexChange { step: index, node: id, from: before.committed, to: after.committed });
         }
         if before.last_slot != after.last_slot {
-            self.last_slots.push(IndexChange { event: index, node: id, from: before.last_slot, to: after.last_slot });
+            self.last_slots.push(IndexChange { step: index, node: id, from: before.last_slot, to: after.last_slot });
         }
         if before.leads && !after.leads {
-            event.ex_leader = Some(id);
+            step.ex_leader = Some(id);
         }
         *before = after;
     }
 
-    /// The moment after an event, or the start of the record if the event is older.
+    /// The moment after a step, or the start of the record if the step is older.
     ///
     /// Steps that a user takes at the same moment count as one action, such as crashing three nodes at once.
-    pub(super) fn stamp(&self, event: Option<usize>) -> Stamp {
-        let Some(first) = event else { return self.start };
-        let at = self.events[first].at;
-        let action = self.events[first..].iter().take_while(|event| event.is_intervention && event.at == at);
-        Stamp { at, steps: action.last().unwrap_or(&self.events[first]).steps }
+    pub(super) fn stamp(&self, step: Option<StepIndex>) -> Stamp {
+        let Some(first) = step else { return self.start };
+        let at = self.steps[first].at;
+        let action = self.steps[first..].iter().take_while(|step| step.is_intervention && step.at == at);
+        Stamp { at, steps: action.last().unwrap_or(&self.steps[first]).number }
     }
 
-    /// The moment after the last event that is not later than `at`.
+    /// The moment after the last step that is not later than `at`.
     pub(super) fn stamp_at(&self, at: Time) -> Stamp {
-        let count = self.events.partition_point(|event| event.at <= at);
+        let count = self.steps.partition_point(|step| step.at <= at);
         Stamp { at: at.max(self.start.at), steps: self.start.steps + count as u64 }
     }
 
-    /// The event after which the run had had so many steps.
-    pub(super) fn event_after_steps(&self, steps: u64) -> Option<usize> {
-        self.events.binary_search_by_key(&steps, |event| event.steps).ok()
+    /// The step after which the run had had so many steps.
+    pub(super) fn index_of_step(&self, number: u64) -> Option<StepIndex> {
+        self.steps.binary_search_by_key(&number, |step| step.number).ok()
     }
 
-    /// The event in which a message was sent, at the latest the event `by`.
-    pub(super) fn sent_in(&self, id: MessageId, by: usize) -> Option<usize> {
-        let sends = |event: &Event| event.type_of(id).is_some() || event.copies.contains(&id);
-        self.events[..self.events.len().min(by.saturating_add(1))].iter().rposition(sends)
+    /// The step in which a message was sent, at the latest the step `by`.
+    pub(super) fn sent_in(&self, id: MessageId, by: StepIndex) -> Option<StepIndex> {
+        let sends = |step: &StepRecord| step.type_of_sent(id).is_some() || step.copies.contains(&id);
+        self.steps[..self.steps.len().min(by.saturating_add(1))].iter().rposition(sends)
     }
 
-    /// Appends an event, and adds it to the indexes.
-    fn push(&mut self, event: Event) {
-        let index = self.events.len();
-        for process in &event.who {
-            match self.events_of.get_mut(process) {
-                Some(events) => events.push(index),
+    /// Appends a step, and adds it to the indexes.
+    fn push(&mut self, step: StepRecord) {
+        let index = self.steps.len();
+        for process in &step.participants {
+            match self.steps_of.get_mut(process) {
+                Some(steps) => steps.push(index),
                 None => {
-                    self.events_of.insert(*process, vec![index]);
+                    self.steps_of.insert(*process, vec![index]);
                 }
             }
         }
-        for line in event.lines.iter().filter(|line| line.kind == "slot-chosen") {
-            let slot = line.number("slot");
-            if let Some(node) = line.node()
+        for event in step.events.iter().filter(|event| event.kind == "slot-chosen") {
+            let slot = event.number("slot");
+            if let Some(node) = event.node()
                 && self.choices.get(&slot).is_none()
             {
-                self.choices.insert(slot, IndexChange { event: index, node, from: slot - 1, to: slot });
+                self.choices.insert(slot, IndexChange { step: index, node, from: slot - 1, to: slot });
             }
         }
-        for (_, applied) in &event.applied {
+        for (_, applied) in &step.applied {
             if !applied.in_log || applied.outcome.is_none() {
                 continue;
             }
@@ -344,9 +351,9 @@ impl Record {
                 first.applied.request == applied.request && first.applied.outcome == applied.outcome
             });
             if !is_known {
-                self.first_applied.insert(applied.slot, Execution { event: index, applied: applied.clone() });
+                self.first_applied.insert(applied.slot, Execution { step: index, applied: applied.clone() });
             }
         }
-        self.events.push(event);
+        self.steps.push(step);
     }
 }

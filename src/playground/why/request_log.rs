@@ -110,12 +110,12 @@ impl RequestLog {
     /// Call it after every step.
     pub(super) fn observe(&mut self, clients: &[Client], now: Stamp) {
         for client in clients {
-            self.note_answer(client, now);
-            self.note_attempt(client, now);
+            self.record_answer(client, now);
+            self.record_attempt(client, now);
         }
     }
 
-    fn note_answer(&mut self, client: &Client, now: Stamp) {
+    fn record_answer(&mut self, client: &Client, now: Stamp) {
         let progress = &mut self.clients[client.id.index()];
         if let Some(attempt) = progress.running
             && let Some((seq, _, answer, _)) = &client.last
@@ -126,7 +126,7 @@ impl RequestLog {
         }
     }
 
-    fn note_attempt(&mut self, client: &Client, now: Stamp) {
+    fn record_attempt(&mut self, client: &Client, now: Stamp) {
         let Some(pending) = &client.pending else { return };
         let progress = &mut self.clients[client.id.index()];
         let index = progress.running.map_or(self.requests.len(), |attempt| attempt.index);

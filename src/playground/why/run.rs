@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use super::event::Event;
 use super::finding::Finding;
-use super::record::{Attempt, Record};
+use super::record::{ElectionEvent, Record};
 use super::request_log::Stamp;
 use super::source::{ExplainSource, TOTAL_LOSS};
+use super::step_record::{StepIndex, StepRecord};
 use crate::playground::view::{DetailedView, MessageCard, NodeCard, View};
 use crate::protocol::view::{Peer, RoleMark, Slot, Vocabulary};
 use crate::protocol::{Claims, Topic};
@@ -21,12 +21,12 @@ const STABLE_TIMEOUTS: u64 = 5;
 /// A wait is notable if it makes up one in so many parts of an election timeout, or of the time that a request took.
 pub(super) const NOTABLE_PART: u64 = 3;
 /// Looking at a past moment takes a replay, so a search through the past of a run stops after so many.
-pub(super) const MAX_LOOKS: usize = 24;
+pub(super) const MAX_REPLAYS: usize = 24;
 
 /// What an answer can know of a run beyond its present and its record.
 pub(crate) trait History {
-    /// See [`breaches`](super::breaches).
-    fn breaches(&self) -> &[Finding];
+    /// See [`broken_assumptions`](super::broken_assumptions).
+    fn broken_assumptions(&self) -> &[Finding];
 
     /// The latest term of any given entry, if the only breach is that such a term can be won a second time.
     fn latest_of_impossible_terms(&self) -> Option<u64>;
@@ -38,14 +38,14 @@ pub(crate) trait History {
     fn claims_after(&self, steps: u64, topic: Topic<'_>) -> Option<Claims>;
 }
 
-/// A run at the moment of a question. Events are referred to by their index in its record.
+/// A run at the moment of a question. Steps are referred to by their index in its record.
 pub(crate) struct Run<'a> {
     pub source: &'a dyn ExplainSource,
     pub record: &'a Record,
     pub view: &'a DetailedView,
     pub words: Vocabulary,
     /// If they are unknown, an answer states no guarantee.
-    pub breaches: Option<&'a [Finding]>,
+    pub broken_assumptions: Option<&'a [Finding]>,
     /// Without it, an answer states nothing that needs a look at the past.
     pub history: Option<&'a dyn History>,
 }
@@ -56,14 +56,21 @@ impl<'a> Run<'a> {
         view: &'a DetailedView,
         history: Option<&'a dyn History>,
     ) -> Self {
-        Run { source, record, view, words: source.words(), breaches: history.map(History::breaches), history }
+        Run {
+            source,
+            record,
+            view,
+            words: source.words(),
+            broken_assumptions: history.map(History::broken_assumptions),
+            history,
+        }
     }
 
     // ------------------------------------------------------------------------------------------------ the protocol
 
     /// Whether the protocol speaks of elections and votes, as Raft does. [`Vocabulary::has_elections`] is wider: it
     /// holds for any protocol that reports attempts to lead.
-    pub(super) fn has_votes(&self) -> bool {
+    pub(super) fn elects_by_votes(&self) -> bool {
         self.source.elects_by_votes()
     }
 
@@ -78,13 +85,13 @@ impl<'a> Run<'a> {
         self.has_epochs() || self.view.nodes.iter().any(knows_leaders)
     }
 
-    pub(super) fn breaches(&self) -> &'a [Finding] {
-        self.breaches.unwrap_or_default()
+    pub(super) fn broken_assumptions(&self) -> &'a [Finding] {
+        self.broken_assumptions.unwrap_or_default()
     }
 
     /// Whether the protocol's guarantees are known to apply. Only then may an answer state one, or say "never".
     pub(super) fn assumptions_hold(&self) -> bool {
-        self.breaches.is_some_and(<[_]>::is_empty) && self.view.violation.is_none()
+        self.broken_assumptions.is_some_and(<[_]>::is_empty) && self.view.violation.is_none()
     }
 
     /// The upper end of the election timeout of any node. Without such an option, it is the longest main timer that is
@@ -162,39 +169,39 @@ impl<'a> Run<'a> {
 
     // ------------------------------------------------------------------------------------------------ the past
 
-    pub(super) fn event(&self, index: usize) -> &'a Event {
-        &self.record.events[index]
+    pub(super) fn step(&self, index: StepIndex) -> &'a StepRecord {
+        &self.record.steps[index]
     }
 
-    /// The index that the next event would get.
-    pub(super) fn end(&self) -> usize {
-        self.record.events.len()
+    /// The index that the next step would get.
+    pub(super) fn end(&self) -> StepIndex {
+        self.record.steps.len()
     }
 
-    /// The cluster right after an event. It shows the logs from a slot on, or else their ends.
-    pub(super) fn view_after(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        self.history?.view_after(self.event(event).steps, from_slot)
+    /// The cluster right after a step. It shows the logs from a slot on, or else their ends.
+    pub(super) fn view_after(&self, step: StepIndex, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
+        self.history?.view_after(self.step(step).number, from_slot)
     }
 
-    pub(super) fn view_before(&self, event: usize, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        self.history?.view_after(self.event(event).steps - 1, from_slot)
+    pub(super) fn view_before(&self, step: StepIndex, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
+        self.history?.view_after(self.step(step).number - 1, from_slot)
     }
 
     /// The election that a leader has won, if the record has it.
-    pub(super) fn election_of(&self, leader: NodeId) -> Option<&'a Attempt> {
-        self.record.wins().rfind(|won| won.node == leader && won.epoch == self.node(leader).epoch_number())
+    pub(super) fn election_of(&self, leader: NodeId) -> Option<&'a ElectionEvent> {
+        self.record.wins().rfind(|win| win.node == leader && win.epoch == self.node(leader).epoch_number())
     }
 
-    /// If a node is down or paused, the event that stopped it.
-    pub(super) fn stop_event(&self, id: NodeId) -> Option<usize> {
+    /// If a node is down or paused, the step that stopped it.
+    pub(super) fn stop_step(&self, id: NodeId) -> Option<StepIndex> {
         self.view.nodes.get(id.index()).filter(|card| !card.is_running())?;
         self.record.last_stop(id, self.end())
     }
 
-    /// When something that began in this event had taken unusually long, or the present if it has not yet.
-    pub(super) fn overdue_since(&self, event: Option<usize>) -> Stamp {
-        let Some(event) = event else { return self.record.stamp(None) };
-        self.record.stamp_at(self.view.now.min(self.event(event).at + self.longest_timeout()))
+    /// When something that began in this step had taken unusually long, or the present if it has not yet.
+    pub(super) fn overdue_since(&self, step: Option<StepIndex>) -> Stamp {
+        let Some(step) = step else { return self.record.stamp(None) };
+        self.record.stamp_at(self.view.now.min(self.step(step).at + self.longest_timeout()))
     }
 }
 
@@ -258,14 +265,14 @@ impl View {
     }
 
     /// The running nodes with which a node can exchange messages, and the node itself if it runs.
-    pub(super) fn partners_of(&self, node: NodeId) -> NodeSet {
+    pub(super) fn reachable_from(&self, node: NodeId) -> NodeSet {
         let is_partner = |other: &NodeId| *other == node || !(self.blocks(node, *other) || self.blocks(*other, node));
         self.running().map(|card| card.id).filter(is_partner).collect()
     }
 
     /// These nodes, and all whose messages reach one of them. Others have no part in their elections, however many
     /// they start.
-    pub(super) fn heard_by(&self, listeners: NodeSet) -> NodeSet {
+    pub(super) fn nodes_heard_by(&self, listeners: NodeSet) -> NodeSet {
         let is_heard = |id: &NodeId| listeners.iter().any(|listener| !self.blocks(*id, listener));
         self.running().map(|card| card.id).filter(is_heard).collect::<NodeSet>().or(listeners)
     }

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::request_log::{LoggedRequest, Stamp};
+use super::step_record::StepIndex;
 use crate::protocol::view::Slot;
 use crate::rng::StableHasher;
 use crate::types::{ClientId, NodeId, Time};
@@ -54,7 +55,7 @@ impl EntryName {
     }
 }
 
-/// A subject, with all that experiments need to test it. An index refers to an event of the record.
+/// A subject, with all that experiments need to test it. An index refers to a step of the record.
 #[derive(Clone, Copy)]
 pub(crate) enum Situation {
     /// There is no fault to look for. The text is the kind of the subject.
@@ -65,10 +66,10 @@ pub(crate) enum Situation {
     SplitVote {
         term: u64,
     },
-    /// A node has replaced a leader, for the first and the last time in these events.
+    /// A node has replaced a leader, for the first and the last time in these steps.
     Takeover {
-        first: usize,
-        last: usize,
+        first: StepIndex,
+        last: StepIndex,
         keeps_happening: bool,
     },
     /// A leader has not heard that another one has replaced it.
@@ -81,16 +82,16 @@ pub(crate) enum Situation {
     Campaigning {
         node: NodeId,
     },
-    /// A node has not learned of the commits up to `slot`. It missed the first of them in the event `missed`.
+    /// A node has not learned of the commits up to `slot`. It missed the first of them in the step `missed`.
     Behind {
         node: NodeId,
         slot: u64,
-        missed: Option<usize>,
+        missed: Option<StepIndex>,
     },
-    /// A node had missed a commit in the event `missed`, and has got that entry since.
+    /// A node had missed a commit in the step `missed`, and has got that entry since.
     CaughtUp {
         node: NodeId,
-        missed: Option<usize>,
+        missed: Option<StepIndex>,
     },
     /// An entry takes unusually long to be committed.
     Uncommitted(EntryName),

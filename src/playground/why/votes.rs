@@ -27,7 +27,7 @@ impl LogEnd {
 }
 
 /// Says that `voter` has voted for `candidate`, and why if the record shows that.
-pub(super) fn vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sentence {
+pub(super) fn word_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sentence {
     if voter == candidate {
         return claim!("voted"(node = voter, candidate), "{node} votes for itself.");
     }
@@ -42,18 +42,19 @@ pub(super) fn vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sentence 
 fn compare_at_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Option<(&'static str, String)> {
     // A node grants its vote again if the request is repeated, but the logs at the first time decided it.
     let vote =
-        run.record.last_event(|event| event.line_of(voter, "vote-granted").is_some_and(|line| !line.flag("again")))?;
+        run.record.last_step(|step| step.event_of(voter, "vote-granted").is_some_and(|event| !event.flag("again")))?;
     let at_vote = run.view_after(vote, None)?;
     let term = at_vote.card(voter).epoch_number();
 
     // The request describes the candidate's log as it was when the election started.
-    let start = run.record.starts(NodeSet::only(candidate), 0..run.end()).rfind(|start| start.epoch == term)?;
-    let at_start = run.view_after(start.event, None)?;
-    Some(compare(candidate, LogEnd::of(candidate, &at_start), LogEnd::of(voter, &at_vote)))
+    let start =
+        run.record.election_starts(NodeSet::only(candidate), 0..run.end()).rfind(|start| start.epoch == term)?;
+    let at_start = run.view_after(start.step, None)?;
+    Some(compare_logs(candidate, LogEnd::of(candidate, &at_start), LogEnd::of(voter, &at_vote)))
 }
 
 /// The value `logs` of the claim, and the end of its sentence.
-fn compare(candidate: NodeId, theirs: LogEnd, own: LogEnd) -> (&'static str, String) {
+fn compare_logs(candidate: NodeId, theirs: LogEnd, own: LogEnd) -> (&'static str, String) {
     match theirs.cmp(&own) {
         // Only a bug lets this happen.
         Ordering::Less => ("behind", ", although its own log is more up to date".to_string()),

@@ -12,10 +12,10 @@ use crate::protocol::view::RoleMark;
 /// Notes what the answer would say if the terms were possible, as far as it is true.
 pub(super) fn note_true_claims(run: &Run<'_>, facts: &mut Facts, asked: Asked) -> Option<()> {
     let latest_given_term = run.history?.latest_of_impossible_terms()?;
-    let without_breach = Run { breaches: Some(&[]), ..*run };
-    let Diagnosis { facts: own, account } = questions::diagnose(&without_breach, asked, None).ok()?;
+    let as_if_possible = Run { broken_assumptions: Some(&[]), ..*run };
+    let Diagnosis { facts: own, account } = questions::diagnose(&as_if_possible, asked, None).ok()?;
 
-    let has_guarantees = is_beyond(run, latest_given_term);
+    let has_guarantees = has_moved_past_term(run, latest_given_term);
     let is_true = |finding: &Finding| match finding {
         // These describe what has happened, and promise nothing.
         Finding::RuleOfEvent(_)
@@ -37,7 +37,7 @@ pub(super) fn note_true_claims(run: &Run<'_>, facts: &mut Facts, asked: Asked) -
 
 /// Whether an entry of a later term is committed, and no node leads or campaigns in this term or an earlier one. A
 /// majority then refuses to vote in those terms, and has a later last entry than any log that stems from them.
-fn is_beyond(run: &Run<'_>, term: u64) -> bool {
+fn has_moved_past_term(run: &Run<'_>, term: u64) -> bool {
     let leads_or_campaigns = |card: &NodeCard| {
         let is_in_given_term = card.node.epoch.as_ref().is_some_and(|epoch| epoch.number <= term);
         card.up && is_in_given_term && matches!(card.node.mark, RoleMark::Crown | RoleMark::Seeking)

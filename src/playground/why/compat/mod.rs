@@ -4,17 +4,19 @@
 //! claims come last, from [`Explained::compat_from`](super::Explained::compat_from) on. We never display them, so they
 //! have no translation.
 
+mod election_series;
 mod given_terms;
 mod persists;
-mod stretch;
 
 use std::mem::discriminant;
 
 use super::experiments::Results;
 use super::finding::{Wait, WaitedFor};
-use super::mechanisms::{cite, faults, gaps, progress, reach};
+use super::mechanisms::{cite, faults, missed_entries, progress, reach};
 use super::subjects::{lag, leader};
-use super::{Account, Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, find, questions, wording};
+use super::{
+    Account, Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, first_fact, questions, wording,
+};
 use crate::playground::view::NodeCard;
 use crate::protocol::view::Landmark;
 use crate::protocol::{Mechanism, Point, Sentence, Statement, Topic, claim};
@@ -28,14 +30,14 @@ pub(super) fn claims(
     results: &Results,
     shown: &[Finding],
 ) -> Vec<Claim> {
-    let mut facts = Facts { list: diagnosis.facts.list.clone(), events: Vec::new() };
+    let mut facts = Facts { list: diagnosis.facts.list.clone(), steps: Vec::new() };
     match asked {
         Asked::Changes => {
-            stretch::note_changes(run, &mut facts);
+            election_series::note_changes(run, &mut facts);
             note_leadership(run, &mut facts);
         }
         Asked::About(Question::Leader) => {
-            stretch::note_if_unstable(run, &mut facts);
+            election_series::note_if_unstable(run, &mut facts);
             note_leadership(run, &mut facts);
             note_links_of_leaders(run, &mut facts);
         }
@@ -55,7 +57,7 @@ pub(super) fn claims(
         }
         Asked::About(Question::Entry { .. }) => {
             note_search_despite_proof(run, &mut facts);
-            if run.has_votes() && run.lacks_leader() && find!(facts, NotCommitted { .. }).is_some() {
+            if run.elects_by_votes() && run.lacks_leader() && first_fact!(facts, NotCommitted { .. }).is_some() {
                 facts.add(cite::rule_for(run, Mechanism::Commit));
             }
             note_lack_of_leader(run, &mut facts);
@@ -68,9 +70,9 @@ pub(super) fn claims(
         Asked::About(Question::Refusal(_) | Question::Message(_) | Question::Violation) => {}
     }
     given_terms::note_true_claims(run, &mut facts, asked);
-    facts.add(results.lasting_problem.map(persists::finding));
+    facts.add(results.lasting_problem.map(persists::describe_lasting_problem));
     note_timing(run, &mut facts);
-    let mechanisms: Vec<Mechanism> = shown.iter().chain(&facts.list).filter_map(mechanism_behind).collect();
+    let mechanisms: Vec<Mechanism> = shown.iter().chain(&facts.list).filter_map(mechanism_for).collect();
     for mechanism in mechanisms {
         facts.add(cite::rule_for(run, mechanism));
     }
@@ -103,7 +105,7 @@ fn retired(sentence: Sentence) -> Finding {
 /// Notes that no node leads, or else what keeps the leader from committing.
 fn note_leadership(run: &Run<'_>, facts: &mut Facts) {
     let Some(leader) = run.latest_leader() else { return note_lack_of_leader(run, facts) };
-    if let Some(minority) = reach::minority_of(run.view, leader.id) {
+    if let Some(minority) = reach::find_minority(run.view, leader.id) {
         facts.add(Finding::LeaderWithoutMajority { minority, command: None });
         faults::note_unreachable(run, facts, leader.id, minority.quorum.voters);
     }
@@ -114,7 +116,7 @@ fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     if leader.paused || !progress::is_stalled(run, leader) {
         return;
     }
-    facts.add(leader::stalled_commit(run, leader));
+    facts.add(leader::describe_stalled_commit(run, leader));
     note_rule_for_commit(run, facts);
 }
 
@@ -134,20 +136,20 @@ fn note_lack_of_leader(run: &Run<'_>, facts: &mut Facts) {
 fn note_other_verdicts(run: &Run<'_>, facts: &mut Facts) {
     for node in run.all_nodes().minus(questions::candidates(run)).iter() {
         facts.add(Finding::WouldLose(node));
-        facts.add_all(questions::candidacy(run, run.node(node)).1.list);
+        facts.add_all(questions::try_candidacy(run, run.node(node)).1.list);
     }
 }
 
-/// Notes which node was elected last, and the event that ended its leadership.
+/// Notes which node was elected last, and the step that ended its leadership.
 fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
-    let election = run.record.last_event(|event| event.marks(Landmark::Leader).is_some())?;
-    let node = run.event(election).marks(Landmark::Leader)?.node()?;
-    let end = (election + 1..run.end()).find(|index| run.event(*index).changes_election_of(node.into()))?;
-    if !run.event(election).forces_cluster {
+    let election = run.record.last_step(|step| step.event_marked_as(Landmark::Leader).is_some())?;
+    let node = run.step(election).event_marked_as(Landmark::Leader)?.node()?;
+    let end = (election + 1..run.end()).find(|index| run.step(*index).changes_election_of(node.into()))?;
+    if !run.step(election).forces_cluster {
         facts.add(retired(claim!("last-elected"(node), "The last node to take the lead was {node}.")));
     }
-    cite::note_event(run, facts, end, None);
-    if run.event(end).has("quorum-lost") {
+    cite::note_step(run, facts, end, None);
+    if run.step(end).has("quorum-lost") {
         facts.add(cite::rule_for(run, Mechanism::CheckQuorum));
     }
     Some(())
@@ -157,8 +159,8 @@ fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
 
 /// Programs expect the result of the search for an overwrite, even if the entry is proven to be safe.
 fn note_search_despite_proof(run: &Run<'_>, facts: &mut Facts) {
-    if facts.states(Point::Safe)
-        && let Some(Finding::NotCommitted { node, entry, .. }) = find!(facts, NotCommitted { .. })
+    if facts.has_statement(Point::Safe)
+        && let Some(Finding::NotCommitted { node, entry, .. }) = first_fact!(facts, NotCommitted { .. })
     {
         facts.add(questions::search_for_overwrite(run, node, &entry));
     }
@@ -195,14 +197,14 @@ fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &Node
     }
     let known = card.node.committed;
     // A commit in the state that a run was given has no time, so at first no account finds it overdue.
-    let misses_given_commit = run.has_votes() && card.up && known < slot.min(run.record.committed_before);
-    if let Some(account) = lag::account(run, &diagnosis.facts, card, slot) {
+    let misses_given_commit = run.elects_by_votes() && card.up && known < slot.min(run.record.committed_before);
+    if let Some(account) = lag::account_for_lag(run, &diagnosis.facts, card, slot) {
         facts.add_all(account.opening);
-        if find!(facts, NotMember { .. }).is_some() {
+        if first_fact!(facts, NotMember { .. }).is_some() {
             facts.add(cite::rule_for(run, Mechanism::Members));
         }
     } else if misses_given_commit && !card.is_leader() {
-        facts.add(Finding::Behind { node: card.id, known, stored: gaps::stored_commits(run, card) });
+        facts.add(Finding::Behind { node: card.id, known, stored: missed_entries::last_stored_commit(run, card) });
     }
 }
 
@@ -217,7 +219,7 @@ fn note_delay(run: &Run<'_>, facts: &mut Facts, account: &Account) -> Option<()>
     if request.answer.is_some() {
         facts.add(questions::notable_wait(run, request).map(Finding::Waited));
     } else {
-        if find!(facts, InLog { .. }, Stated(Point::NotInLog, _)).is_some() {
+        if first_fact!(facts, InLog { .. }, Stated(Point::NotInLog, _)).is_some() {
             facts.add(cite::rule_for(run, Mechanism::Commit));
         }
         note_rule_for_commit(run, facts);
@@ -226,7 +228,7 @@ fn note_delay(run: &Run<'_>, facts: &mut Facts, account: &Account) -> Option<()>
 
     // This account only collects the findings, and is not shown.
     let mut setback = Account::new(account.situation, account.began, headline.clone());
-    questions::tell_setback(run, &mut setback, request);
+    questions::explain_failed_attempt(run, &mut setback, request);
     facts.add_all(setback.mechanism);
     Some(())
 }
@@ -234,7 +236,7 @@ fn note_delay(run: &Run<'_>, facts: &mut Facts, account: &Account) -> Option<()>
 // ---------------------------------------------------------------------------------------------------- rules
 
 /// The general rule that earlier releases stated along with a finding.
-fn mechanism_behind(finding: &Finding) -> Option<Mechanism> {
+fn mechanism_for(finding: &Finding) -> Option<Mechanism> {
     Some(match finding {
         Finding::NoLeader { .. } => Mechanism::Election,
         Finding::SnapshotInTransit { .. } => Mechanism::Snapshot,
@@ -249,27 +251,27 @@ fn mechanism_behind(finding: &Finding) -> Option<Mechanism> {
 }
 
 fn note_rule_for_commit(run: &Run<'_>, facts: &mut Facts) {
-    if facts.lack_own_entry() {
+    if facts.awaits_own_term_entry() {
         facts.add(cite::rule_for(run, Mechanism::OwnEpoch));
-    } else if facts.stated(&[Point::CopiesMissing, Point::AcceptsMissing]).is_some() {
+    } else if facts.first_statement(&[Point::CopiesMissing, Point::AcceptsMissing]).is_some() {
         facts.add(cite::rule_for(run, Mechanism::Commit));
     }
 }
 
 /// Adds to a complaint about the timeouts how long an election takes, and the rule.
 fn note_timing(run: &Run<'_>, facts: &mut Facts) {
-    if facts.stated(&[Point::TimeoutsTooSimilar, Point::HeartbeatTooRare]).is_some() {
-        facts.add(harmless_duration(run));
+    if facts.first_statement(&[Point::TimeoutsTooSimilar, Point::HeartbeatTooRare]).is_some() {
+        facts.add(find_sufficient_election_time(run));
     }
-    if facts.stated(&[Point::TimeoutTooShort, Point::TimeoutTight]).is_some() {
+    if facts.first_statement(&[Point::TimeoutTooShort, Point::TimeoutTight]).is_some() {
         facts.add(cite::rule_for(run, Mechanism::Timing));
-    } else if facts.states(Point::TimeoutsTooSimilar) {
+    } else if facts.has_statement(Point::TimeoutsTooSimilar) {
         facts.add(cite::rule_for(run, Mechanism::RandomTimeouts));
     }
 }
 
 /// How long an election takes, if the election timeout leaves enough time for it.
-fn harmless_duration(run: &Run<'_>) -> Option<Finding> {
+fn find_sufficient_election_time(run: &Run<'_>) -> Option<Finding> {
     let timing = run.source.claims(Topic::Timing(&|from, to| run.source.delays(from, to), None));
-    find!(Facts::from(timing), Stated(Point::ElectionInTime { .. }, _))
+    first_fact!(Facts::from(timing), Stated(Point::ElectionInTime { .. }, _))
 }

@@ -34,8 +34,8 @@ impl<'a> Designer<'a> {
     pub(super) fn starts(&self) -> Vec<u64> {
         let record = self.run.record;
         let earliest = self.earliest_start();
-        let won = self.onset().and_then(|onset| record.last_win(onset)).filter(|won| won.predecessor.is_some());
-        won.map(|won| record.events[won.event].steps).into_iter().chain([earliest]).collect()
+        let won = self.onset().and_then(|onset| record.last_win_before(onset)).filter(|won| won.predecessor.is_some());
+        won.map(|won| record.steps[won.step].number).into_iter().chain([earliest]).collect()
     }
 
     pub(super) fn earliest_start(&self) -> u64 {
@@ -52,16 +52,16 @@ impl<'a> Designer<'a> {
             Situation::Takeover { first, .. } => Some(first),
             Situation::Behind { missed, .. } | Situation::CaughtUp { missed, .. } => missed,
             Situation::Uncommitted(entry) | Situation::Overwritten(entry) => {
-                record.wins().find(|won| won.epoch == entry.epoch).map(|won| won.event + 1)
+                record.wins().find(|won| won.epoch == entry.epoch).map(|won| won.step + 1)
             }
             Situation::Waiting(request) | Situation::Late(request) => {
-                record.event_after_steps(self.request(request)?.sent.steps)
+                record.index_of_step(self.request(request)?.sent.steps)
             }
             Situation::NoLeader
             | Situation::SplitVote { .. }
             | Situation::TwoLeaders
             | Situation::Stalled { .. }
-            | Situation::Campaigning { .. } => record.event_after_steps(self.began.steps),
+            | Situation::Campaigning { .. } => record.index_of_step(self.began.steps),
             Situation::Ordinary(_)
             | Situation::Failed(_)
             | Situation::StaleRead { .. }
@@ -120,7 +120,7 @@ impl<'a> Designer<'a> {
             }
             (Situation::Stalled { leader }, _) => self.new_write(leader, Some(replay), now + timeout),
             (Situation::Behind { node, missed, .. }, _) => {
-                let is_far_behind = missed.is_none_or(|index| self.run.record.events[index].at + MAX_LAG < now);
+                let is_far_behind = missed.is_none_or(|index| self.run.record.steps[index].at + MAX_LAG < now);
                 is_far_behind.then(|| by(now, Goal::CatchesUp { node, slot: 1, since: now }))
             }
             (Situation::Uncommitted(entry), Some(Success::Committed { at, .. })) => {
@@ -183,7 +183,7 @@ impl<'a> Designer<'a> {
 
     /// Whether a disk is lost or a cluster is forced between the beginning of the subject and a deadline.
     fn has_later_breach(&self, deadline: Time) -> bool {
-        self.run.breaches().iter().any(|breach| match *breach {
+        self.run.broken_assumptions().iter().any(|breach| match *breach {
             Finding::DataLost { at, .. } | Finding::ClusterForced { at, .. } => self.began.at < at && at <= deadline,
             _ => false,
         })
@@ -195,25 +195,29 @@ impl<'a> Designer<'a> {
         let record = self.run.record;
         let last = match self.situation {
             Situation::Takeover { last, .. } => last,
-            Situation::NoLeader => record.events.len(),
+            Situation::NoLeader => record.steps.len(),
             _ => return end,
         };
-        let elected = record.last_win(last).map_or(0, |won| won.event);
+        let elected = record.last_win_before(last).map_or(0, |won| won.step);
         let Some(crash) = (elected..last).find(|index| self.is_crash_of_leader(*index)) else { return end };
-        let mut since_crash = record.events[crash..last].iter().filter(|event| event.steps <= end.steps);
-        let Some(disturbance) = since_crash.find(|event| event.is_forced || event.has("links-healed")) else {
+        let mut since_crash = record.steps[crash..last].iter().filter(|event| event.number <= end.steps);
+        let Some(disturbance) = since_crash.find(|event| event.is_timer_forced || event.has("links-healed")) else {
             return end;
         };
 
         // A timeout that is forced together with the crash belongs to the same action, but a repair does not.
         let action = record.stamp(Some(crash));
-        if disturbance.is_forced { action } else { Stamp { steps: action.steps.min(disturbance.steps - 1), ..action } }
+        if disturbance.is_timer_forced {
+            action
+        } else {
+            Stamp { steps: action.steps.min(disturbance.number - 1), ..action }
+        }
     }
 
     fn is_crash_of_leader(&self, index: usize) -> bool {
         let record = self.run.record;
-        let event = &record.events[index];
-        event.stops_a_node && record.last_win(index).is_some_and(|won| event.ex_leader == Some(won.node))
+        let event = &record.steps[index];
+        event.stops_a_node && record.last_win_before(index).is_some_and(|won| event.ex_leader == Some(won.node))
     }
 
     /// Whether the protocol is known to have the goal. Not all have leaders, and not every node learns of commits.
@@ -240,10 +244,10 @@ impl<'a> Designer<'a> {
     /// The goals of replays in which the leader from before the trouble keeps its lead. There are none without one.
     fn steady_leadership(&self) -> Vec<Leadership> {
         let record = self.run.record;
-        let since = match self.onset().and_then(|onset| record.last_win(onset)) {
+        let since = match self.onset().and_then(|onset| record.last_win_before(onset)) {
             Some(won) => won.at,
             // Some protocols have a leader from the start, and a long run can have one from before the record.
-            None if record.events.iter().any(|event| event.has_leader || event.ex_leader.is_some()) => Time::START,
+            None if record.steps.iter().any(|event| event.has_leader || event.ex_leader.is_some()) => Time::START,
             None => return Vec::new(),
         };
         let strict = Leadership::Steady { since, transfer_time: None };

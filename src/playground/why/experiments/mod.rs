@@ -92,7 +92,7 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
     inquire(run, account.situation, account.began, original, |inquiry, mut report| {
         let mut conclusions = inquiry.investigate();
         if !conclusions.causes.is_empty() {
-            let fault_in = |event: &usize| original.fault_at(run.event(*event).steps);
+            let fault_in = |event: &usize| original.fault_at(run.step(*event).number);
             conclusions.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
         }
         let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
@@ -137,13 +137,13 @@ fn inquire<T>(
 fn first_election(record: &Record) -> Option<u64> {
     let event = match record.wins().next() {
         Some(won) if won.predecessor.is_none() => {
-            record.last_event_of(won.node.into(), won.event + 1, |event| event.is_forced)?
+            record.last_step_of(won.node.into(), won.step + 1, |event| event.is_timer_forced)?
         }
         Some(_) => return None,
-        None => match record.attempts[..] {
-            [only] if record.events[only.event].is_forced => only.event,
+        None => match record.election_events[..] {
+            [only] if record.steps[only.step].is_timer_forced => only.step,
             _ => return None,
         },
     };
-    Some(record.events[event].steps)
+    Some(record.steps[event].number)
 }

@@ -38,14 +38,14 @@ impl Designer<'_> {
             }
             _ => return None,
         };
-        let end = record.event_after_steps(end)?;
-        let takeover = record.attempts.iter().find(|attempt| attempt.predecessor.is_some())?.event;
+        let end = record.index_of_step(end)?;
+        let takeover = record.election_events.iter().find(|attempt| attempt.predecessor.is_some())?.step;
 
         // A cluster is most likely to be at rest just before someone disturbs it again.
-        let is_disturbance = |index: &usize| *index == end || record.events[*index].is_intervention;
+        let is_disturbance = |index: &usize| *index == end || record.steps[*index].is_intervention;
         let mut disturbances = (takeover + 1..=end).rev().filter(is_disturbance).take(MAX_LOOKS);
         let found = disturbances.find(|index| self.run.view_before(*index, None).is_some_and(|view| is_in_step(&view)));
-        Some(record.events[found?].steps - 1)
+        Some(record.steps[found?].number - 1)
     }
 }
 

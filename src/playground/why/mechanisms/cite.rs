@@ -2,38 +2,43 @@
 
 use std::ops::Range;
 
-use crate::playground::why::event::Rule;
-use crate::playground::why::{Account, Facts, Finding, Run};
+use crate::playground::why::step_record::Rule;
+use crate::playground::why::{Account, Facts, Finding, Run, StepIndex};
 use crate::protocol::{Claims, Mechanism, StatedRule, Topic};
 use crate::types::Process;
 
-/// The most important lines of an event, without those about other processes than `of`.
-pub(crate) fn main_quotes(run: &Run<'_>, index: usize, of: Option<Process>) -> Vec<Finding> {
-    let event = run.event(index);
-    event.main_lines(of).map(|line| Finding::quote(event, line)).collect()
+/// The most important events of a step, without those about other processes than `of`.
+pub(crate) fn main_quotes(run: &Run<'_>, index: StepIndex, of: Option<Process>) -> Vec<Finding> {
+    let step = run.step(index);
+    step.main_events(of).map(|event| Finding::quote(step, event)).collect()
 }
 
-pub(crate) fn note_event(run: &Run<'_>, facts: &mut Facts, index: usize, of: Option<Process>) {
+pub(crate) fn note_step(run: &Run<'_>, facts: &mut Facts, index: StepIndex, of: Option<Process>) {
     facts.add_all(main_quotes(run, index, of));
     facts.cite([index]);
 }
 
-/// Notes that the cause of the last fact is not among the recorded events, if there were earlier ones.
+/// Notes that the cause of the last fact is not among the recorded steps, if there were earlier ones.
 pub(crate) fn note_unrecorded(run: &Run<'_>, facts: &mut Facts) {
     if !run.record.is_complete {
-        facts.add(run.record.events.first().map(|first| Finding::Unexamined { before: first.at }));
+        facts.add(run.record.steps.first().map(|first| Finding::Unexamined { before: first.at }));
     }
 }
 
-/// Quotes the most important line of an event, and cites it.
-pub(crate) fn tell_event(run: &Run<'_>, account: &mut Account, index: usize) {
-    account.tell_of(index, main_quotes(run, index, None).into_iter().next());
+/// Quotes the most important event of a step, and cites it.
+pub(crate) fn quote_step(run: &Run<'_>, account: &mut Account, index: StepIndex) {
+    account.add_and_cite(index, main_quotes(run, index, None).into_iter().next());
 }
 
-/// Quotes the last line of a kind in these events, and cites its event.
-pub(crate) fn tell_last_line(run: &Run<'_>, account: &mut Account, kind: &str, during: Range<usize>) -> Option<()> {
-    let (index, line) = run.record.last_line(kind, during)?;
-    account.tell_of(index, Finding::quote(run.event(index), line));
+/// Quotes the last event of a kind in these steps, and cites its step.
+pub(crate) fn quote_last_event(
+    run: &Run<'_>,
+    account: &mut Account,
+    kind: &str,
+    during: Range<StepIndex>,
+) -> Option<()> {
+    let (index, event) = run.record.last_event(kind, during)?;
+    account.add_and_cite(index, Finding::quote(run.step(index), event));
     Some(())
 }
 
@@ -41,7 +46,8 @@ pub(crate) fn tell_last_line(run: &Run<'_>, account: &mut Account, kind: &str, d
 
 /// The protocol's rule for a mechanism, unless it has none, or an option of this run may break it.
 pub(crate) fn rule_for(run: &Run<'_>, mechanism: Mechanism) -> Option<Finding> {
-    let is_unsafe = run.breaches().iter().any(|breach| matches!(breach, Finding::UnsafeOption { .. }));
+    let is_unsafe =
+        run.broken_assumptions().iter().any(|assumption| matches!(assumption, Finding::UnsafeOption { .. }));
     if is_unsafe && !holds_in_unsafe_runs(mechanism) {
         return None;
     }
@@ -51,20 +57,20 @@ pub(crate) fn rule_for(run: &Run<'_>, mechanism: Mechanism) -> Option<Finding> {
     Some(Finding::Stated(point, statement))
 }
 
-/// Tells the first of these rules that [holds](rule_for).
-pub(crate) fn tell_rule(run: &Run<'_>, account: &mut Account, mechanisms: &[Mechanism]) {
-    account.tell(mechanisms.iter().find_map(|mechanism| rule_for(run, *mechanism)));
+/// Explains the first of these rules that [holds](rule_for).
+pub(crate) fn add_rule(run: &Run<'_>, account: &mut Account, mechanisms: &[Mechanism]) {
+    account.add(mechanisms.iter().find_map(|mechanism| rule_for(run, *mechanism)));
 }
 
-/// Notes a rule that a node has followed in an event, if this run follows the protocol.
+/// Notes a rule that a node has followed in a step, if this run follows the protocol.
 pub(crate) fn note_rule(run: &Run<'_>, facts: &mut Facts, rule: Rule) {
     if run.assumptions_hold() {
         facts.add(Finding::RuleOfEvent(rule));
     }
 }
 
-pub(crate) fn note_rules_of_event(run: &Run<'_>, facts: &mut Facts, index: usize) {
-    for rule in run.event(index).main_rules() {
+pub(crate) fn note_rules_of_step(run: &Run<'_>, facts: &mut Facts, index: StepIndex) {
+    for rule in run.step(index).main_rules() {
         note_rule(run, facts, *rule);
     }
 }

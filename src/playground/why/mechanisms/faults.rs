@@ -2,7 +2,7 @@
 //! faults void the guarantees of the protocol.
 
 use crate::playground::view::MessageCard;
-use crate::playground::why::{Event, Facts, Finding, LinkFault, Run};
+use crate::playground::why::{Facts, Finding, LinkFault, Run, StepIndex, StepRecord};
 use crate::protocol::view::Shape;
 use crate::protocol::{Awaited, Claims, Topic};
 use crate::rng::Ratio;
@@ -14,7 +14,7 @@ pub(crate) fn note_claims(run: &Run<'_>, facts: &mut Facts, claims: Claims) {
     facts.add_statements(claims);
     match waiting {
         Some(waiting) => note_obstacles(run, facts, waiting, waiting_for, awaited),
-        None => facts.cite(waiting_for.iter().filter_map(|id| run.stop_event(id))),
+        None => facts.cite(waiting_for.iter().filter_map(|id| run.stop_step(id))),
     }
 }
 
@@ -65,7 +65,7 @@ pub(crate) fn awaited_message<'a>(
         }
         Awaited::LogUpTo(slot) => {
             // The other node has the slot, but only a reply that it has sent since can acknowledge it.
-            let stored = run.event(run.record.arrival_of_slot(other, slot)?).at;
+            let stored = run.step(run.record.arrival_of_slot(other, slot)?).at;
             messages.find(|card| card.shape == Shape::Square && is_reply(card) && card.sent >= stored)
         }
     }
@@ -75,7 +75,7 @@ pub(crate) fn awaited_message<'a>(
 fn last_message_about(run: &Run<'_>, slot: u64, leader: NodeId, other: NodeId) -> Option<MessageId> {
     let has_slot = run.node(other).node.last_slot >= slot;
     let (from, to) = if has_slot { (other, leader) } else { (leader, other) };
-    let sent = run.record.events[run.record.arrival_of_slot(from, slot)?..].iter().flat_map(|event| &event.sent);
+    let sent = run.record.steps[run.record.arrival_of_slot(from, slot)?..].iter().flat_map(|step| &step.sent);
     sent.map(|(id, _)| *id).rfind(|id| id.from == from.into() && id.to == to.into())
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn note_own_faults(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
 pub(crate) fn note_stopped(run: &Run<'_>, facts: &mut Facts, nodes: NodeSet) {
     facts.add(run.nodes_where(&|card| !card.up).and(nodes).nonempty().map(Finding::Down));
     facts.add(run.nodes_where(&|card| card.paused).and(nodes).nonempty().map(Finding::Paused));
-    facts.cite(nodes.iter().filter_map(|id| run.stop_event(id)));
+    facts.cite(nodes.iter().filter_map(|id| run.stop_step(id)));
 }
 
 /// Notes which of these nodes wait for their disks.
@@ -112,17 +112,17 @@ pub(crate) fn note_in_flight(run: &Run<'_>, facts: &mut Facts, card: &MessageCar
 
 /// Notes if a message was lost, and what is wrong with its link.
 pub(crate) fn note_loss(run: &Run<'_>, facts: &mut Facts, id: MessageId) {
-    let Some(index) = run.record.last_event(|event| event.has_lost(id)) else { return };
-    facts.add(message_lost(run, id, index));
+    let Some(index) = run.record.last_step(|step| step.has_lost(id)) else { return };
+    facts.add(describe_lost_message(run, id, index));
     facts.cite([index]);
     note_blocked(run, facts, id);
 }
 
-/// A message was lost in the event `index`.
-pub(crate) fn message_lost(run: &Run<'_>, id: MessageId, index: usize) -> Finding {
+/// A message was lost in the step `index`.
+pub(crate) fn describe_lost_message(run: &Run<'_>, id: MessageId, index: StepIndex) -> Finding {
     let original = MessageId { copy: 0, ..id };
-    let message = run.record.events[..=index].iter().rev().find_map(|event| event.type_of(original));
-    Finding::MessageLost { id, message: message.unwrap_or("message"), at: run.event(index).at }
+    let message = run.record.steps[..=index].iter().rev().find_map(|step| step.type_of_sent(original));
+    Finding::MessageLost { id, message: message.unwrap_or("message"), at: run.step(index).at }
 }
 
 fn note_blocked(run: &Run<'_>, facts: &mut Facts, MessageId { from, to, .. }: MessageId) {
@@ -133,7 +133,7 @@ fn note_blocked(run: &Run<'_>, facts: &mut Facts, MessageId { from, to, .. }: Me
 // ---------------------------------------------------------------------------------------------------- links
 
 /// Each link between two nodes, with its loss.
-fn losses(run: &Run<'_>) -> Vec<(NodeId, NodeId, Ratio)> {
+fn link_losses(run: &Run<'_>) -> Vec<(NodeId, NodeId, Ratio)> {
     let mut losses = Vec::new();
     for from in run.all_nodes().iter() {
         for to in run.all_nodes().without(from).iter() {
@@ -144,10 +144,10 @@ fn losses(run: &Run<'_>) -> Vec<(NodeId, NodeId, Ratio)> {
 }
 
 pub(crate) fn has_lossy_link(run: &Run<'_>) -> bool {
-    losses(run).iter().any(|(_, _, loss)| *loss != Ratio::NEVER)
+    link_losses(run).iter().any(|(_, _, loss)| *loss != Ratio::NEVER)
 }
 
-/// Cites the event that gave a link this fault.
+/// Cites the step that gave a link this fault.
 fn cite_fault(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process, fault: LinkFault) {
     facts.cite(run.record.last_link_fault(from, to, fault, run.end()));
 }
@@ -168,7 +168,7 @@ pub(crate) fn note_all_lossy_links(run: &Run<'_>, facts: &mut Facts) {
 }
 
 fn note_lossy_links(run: &Run<'_>, facts: &mut Facts, matches: &dyn Fn(NodeId, NodeId) -> bool) {
-    let mut links = losses(run);
+    let mut links = link_losses(run);
     let is_uniform = links.windows(2).all(|pair| pair[0].2 == pair[1].2);
     links.retain(|&(from, to, loss)| loss != Ratio::NEVER && matches(from, to));
     for &(node, to, loss) in &links {
@@ -211,23 +211,23 @@ pub(crate) fn note_links_between(run: &Run<'_>, facts: &mut Facts, node: NodeId,
 /// An answer names no more breaches than this.
 const MAX_NAMED: usize = 3;
 
-pub(crate) fn note_breaches(run: &Run<'_>, facts: &mut Facts) {
-    for breach in run.breaches().iter().take(MAX_NAMED) {
-        match breach {
+pub(crate) fn note_broken_assumptions(run: &Run<'_>, facts: &mut Facts) {
+    for assumption in run.broken_assumptions().iter().take(MAX_NAMED) {
+        match assumption {
             Finding::DataLost { node, .. } => note_lost_data(run, facts, *node),
-            _ => facts.add(breach.clone()),
+            _ => facts.add(assumption.clone()),
         }
     }
-    if !run.breaches().is_empty() {
+    if !run.broken_assumptions().is_empty() {
         facts.add(Finding::NoGuarantee);
     }
 }
 
 /// Notes if a node's disk was wiped or restored, and what follows from it.
 pub(crate) fn note_lost_data(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
-    let is_own_loss = |breach: &&Finding| matches!(breach, Finding::DataLost { node: own, .. } if *own == node);
-    let Some(last_loss) = run.breaches().iter().rfind(is_own_loss) else { return };
+    let is_own_loss = |assumption: &&Finding| matches!(assumption, Finding::DataLost { node: own, .. } if *own == node);
+    let Some(last_loss) = run.broken_assumptions().iter().rfind(is_own_loss) else { return };
     facts.add(last_loss.clone());
-    facts.cite(run.record.last_event_of(node.into(), run.end(), Event::loses_disk));
+    facts.cite(run.record.last_step_of(node.into(), run.end(), StepRecord::loses_disk));
     facts.add_statements(run.source.claims(Topic::LostData(node)));
 }

@@ -1,12 +1,12 @@
-//! Tells why terms had no winner, from the votes that were granted and refused in them.
+//! Explains why terms had no winner, from the votes that were granted and refused in them.
 
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::{cite, gaps, progress, reach, timeouts, timing};
+use super::{cite, missed_entries, progress, reach, timeouts, timing};
 use crate::playground::view::DetailedView;
 use crate::playground::why::finding::{LostTerms, TermFailure};
-use crate::playground::why::{Account, Attempt, Finding, Run};
+use crate::playground::why::{Account, ElectionEvent, Finding, Run, StepIndex};
 use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, Point};
 use crate::types::{NodeId, NodeSet};
@@ -16,9 +16,9 @@ pub(crate) const LOG_REFUSALS: [&str; 3] = ["log-empty", "log-shorter", "log-old
 
 /// One node's election, with the answers that it got.
 struct Campaign {
-    start: Attempt,
-    /// The event in which the node started its next election, or else the last one that is examined.
-    end: usize,
+    start: ElectionEvent,
+    /// The step in which the node started its next election, or else the last one that is examined.
+    end: StepIndex,
     /// Whether a voter refused it because it had voted for another node.
     has_rival: bool,
     /// The voters that refused it because of its log.
@@ -27,31 +27,33 @@ struct Campaign {
 
 impl Campaign {
     /// Whether so many voters have refused it for its log that the others whom it reaches in this view are too few.
-    fn is_turned_down(&self, view: &DetailedView) -> bool {
-        let others = view.partners_of(self.start.node).minus(self.newer_logs);
+    fn is_rejected_for_log(&self, view: &DetailedView) -> bool {
+        let others = view.reachable_from(self.start.node).minus(self.newer_logs);
         view.unmet_quorum(self.start.node, others).is_some() && !self.newer_logs.is_empty()
     }
 }
 
-/// Tells of the terms that some nodes started in these events without a winner, before the one that was `won`.
-pub(crate) fn tell_lost_terms(
+/// Explains the terms that some nodes started in these steps without a winner, before the one that was `win`.
+pub(crate) fn explain_lost_terms(
     run: &Run<'_>,
     account: &mut Account,
     nodes: NodeSet,
-    during: Range<usize>,
-    won: Option<&Attempt>,
+    during: Range<StepIndex>,
+    win: Option<&ElectionEvent>,
 ) {
-    if !run.has_votes() {
+    if !run.elects_by_votes() {
         return;
     }
-    let campaigns = campaigns(run, nodes, during.clone());
-    let end = won.map_or_else(|| first_open_term(run, &campaigns), |won| won.epoch);
-    let series = lost_terms(run, &campaigns, end);
+    let campaigns = collect_campaigns(run, nodes, during.clone());
+    let end = win.map_or_else(|| first_open_term(run, &campaigns), |win| win.epoch);
+    let series = group_lost_terms(run, &campaigns, end);
 
     if let Some(split) = series.iter().find(|terms| terms.failure == TermFailure::Split) {
-        cite::tell_last_line(run, account, "timers-aligned", during.start..split.event);
-        for start in run.record.starts(split.candidates, during.clone()).filter(|start| start.epoch == split.first) {
-            account.tell(timeouts::forced_timeout(run, start.event));
+        cite::quote_last_event(run, account, "timers-aligned", during.start..split.step);
+        for start in
+            run.record.election_starts(split.candidates, during.clone()).filter(|start| start.epoch == split.first)
+        {
+            account.add(timeouts::find_forced_timeout(run, start.step));
         }
     }
 
@@ -60,20 +62,20 @@ pub(crate) fn tell_lost_terms(
     let old_log = series.iter().rposition(|terms| terms.failure == TermFailure::OldLog);
     for (index, terms) in series.iter().enumerate() {
         if index == 0 || index + 1 == series.len() || Some(index) == old_log {
-            tell_series(run, account, *terms, won);
+            explain_term_series(run, account, *terms, win);
         }
     }
 
     let Some(last) = series.last().filter(|terms| terms.failure == TermFailure::Split && old_log.is_none()) else {
         return;
     };
-    account.cite([last.event]);
-    if let Some(timing) = timing::bad_timing(run).stated(&[Point::TimeoutsTooSimilar]) {
-        account.tell(timing);
-    } else if let Some(start) = won.and_then(|won| tie_breaker(run, won, during)) {
-        account.tell_of(start.event, Finding::TieBroken { node: start.node, term: start.epoch, at: start.at });
+    account.cite([last.step]);
+    if let Some(timing) = timing::find_timing_problems(run).first_statement(&[Point::TimeoutsTooSimilar]) {
+        account.add(timing);
+    } else if let Some(start) = win.and_then(|win| find_tie_breaker(run, win, during)) {
+        account.add_and_cite(start.step, Finding::TieBroken { node: start.node, term: start.epoch, at: start.at });
     } else {
-        cite::tell_rule(run, account, &[Mechanism::SplitVote]);
+        cite::add_rule(run, account, &[Mechanism::SplitVote]);
     }
 }
 
@@ -81,61 +83,61 @@ pub(crate) fn tell_lost_terms(
 fn first_open_term(run: &Run<'_>, campaigns: &[Campaign]) -> u64 {
     let latest = campaigns.iter().map(|campaign| campaign.start.epoch).max().unwrap_or(0);
     let mut open = campaigns.iter().filter(|campaign| campaign.start.epoch == latest);
-    if open.all(|campaign| campaign.is_turned_down(run.view)) { latest + 1 } else { latest }
+    if open.all(|campaign| campaign.is_rejected_for_log(run.view)) { latest + 1 } else { latest }
 }
 
-fn tell_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, won: Option<&Attempt>) {
-    account.tell(Finding::TermsLost(terms));
-    match (terms.failure, terms.candidates.iter().next(), won) {
+fn explain_term_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, win: Option<&ElectionEvent>) {
+    account.add(Finding::TermsLost(terms));
+    match (terms.failure, terms.candidates.iter().next(), win) {
         (TermFailure::OldLog, Some(candidate), _) => {
             // If a candidate is out of touch anyway, it is plain why its log is behind.
-            if !terms.was_out_of_touch {
-                gaps::tell_first_gap(run, account, candidate, terms.event);
+            if !terms.lacked_majority_throughout {
+                missed_entries::explain_first_missed_commit(run, account, candidate, terms.step);
             }
             let has_better_candidate = terms.newer_logs.iter().any(|id| run.node(id).node.mark == RoleMark::Seeking);
-            if won.is_none() && !has_better_candidate {
+            if win.is_none() && !has_better_candidate {
                 let timeout = progress::next_timeout(run, terms.newer_logs);
-                account.tell(timeout.map(|(due, node)| Finding::TimerRunning { node, due }));
+                account.add(timeout.map(|(due, node)| Finding::TimerRunning { node, due }));
             }
         }
         // If the old leader is still there, the sentence in which it steps down tells of the repair.
-        (TermFailure::NoMajority, _, Some(won)) if !run.event(terms.event).has_leader => {
-            reach::tell_regained_majority(run, account, won.node, terms.event..won.event);
+        (TermFailure::NoMajority, _, Some(win)) if !run.step(terms.step).has_leader => {
+            reach::explain_regained_majority(run, account, win.node, terms.step..win.step);
         }
         _ => {}
     }
 }
 
 /// Whether voters have made a node's latest election hopeless, by refusing it for its log.
-pub(crate) fn is_turned_down(run: &Run<'_>, node: NodeId) -> bool {
-    let campaigns = campaigns(run, NodeSet::only(node), run.record.leader_term(node, run.end()).events);
-    campaigns.last().is_some_and(|campaign| campaign.is_turned_down(run.view))
+pub(crate) fn is_rejected_for_log(run: &Run<'_>, node: NodeId) -> bool {
+    let campaigns = collect_campaigns(run, NodeSet::only(node), run.record.tenure_of(node, run.end()).steps);
+    campaigns.last().is_some_and(|campaign| campaign.is_rejected_for_log(run.view))
 }
 
-/// Tells what besides chance chose the winner of a takeover: a forced timeout, or the old logs of its rivals.
-pub(crate) fn tell_choice_of_winner(run: &Run<'_>, account: &mut Account, won: &Attempt) -> Option<()> {
-    account.tell(timeouts::forced_timeout(run, timeouts::first_trigger(run, won)?.event));
-    let campaigns = campaigns(run, timeouts::parties_to(run, won), run.record.term_before(won)?.events);
-    let series = lost_terms(run, &campaigns, won.epoch);
-    tell_series(run, account, *series.iter().rfind(|terms| terms.failure == TermFailure::OldLog)?, Some(won));
+/// Explains what besides chance chose the winner of a takeover: a forced timeout, or the old logs of its rivals.
+pub(crate) fn explain_choice_of_winner(run: &Run<'_>, account: &mut Account, win: &ElectionEvent) -> Option<()> {
+    account.add(timeouts::find_forced_timeout(run, timeouts::first_trigger(run, win)?.step));
+    let campaigns = collect_campaigns(run, timeouts::possible_rivals(run, win), run.record.tenure_before(win)?.steps);
+    let series = group_lost_terms(run, &campaigns, win.epoch);
+    explain_term_series(run, account, *series.iter().rfind(|terms| terms.failure == TermFailure::OldLog)?, Some(win));
     Some(())
 }
 
-fn campaigns(run: &Run<'_>, nodes: NodeSet, during: Range<usize>) -> Vec<Campaign> {
+fn collect_campaigns(run: &Run<'_>, nodes: NodeSet, during: Range<StepIndex>) -> Vec<Campaign> {
     let record = run.record;
-    let new = |start: &Attempt| {
-        let next = record.first_start(start.node, start.event + 1..during.end);
-        let end = next.map_or(during.end - 1, |next| next.event);
+    let new = |start: &ElectionEvent| {
+        let next = record.first_start(start.node, start.step + 1..during.end);
+        let end = next.map_or(during.end - 1, |next| next.step);
         Campaign { start: *start, end, has_rival: false, newer_logs: NodeSet::EMPTY }
     };
-    let mut campaigns: Vec<Campaign> = record.starts(nodes, during.clone()).map(new).collect();
+    let mut campaigns: Vec<Campaign> = record.election_starts(nodes, during.clone()).map(new).collect();
     for index in during {
-        let mut lines = run.event(index).lines.iter();
-        let Some(refusal) = lines.find(|line| line.kind == "vote-refused" && !line.flag("pre")) else { continue };
+        let mut events = run.step(index).events.iter();
+        let Some(refusal) = events.find(|event| event.kind == "vote-refused" && !event.flag("pre")) else { continue };
         // A refusal does not name its term, but the request was sent in the candidate's latest election.
-        let sent = record.sender_of(index).unwrap_or(index);
+        let sent = record.sending_step(index).unwrap_or(index);
         let candidate = refusal.node_named("candidate");
-        let is_refused = |it: &&mut Campaign| Some(it.start.node) == candidate && it.start.event <= sent;
+        let is_refused = |it: &&mut Campaign| Some(it.start.node) == candidate && it.start.step <= sent;
         let Some(campaign) = campaigns.iter_mut().rfind(is_refused) else { continue };
         campaign.has_rival |= refusal.word("why") == "already-voted";
         if LOG_REFUSALS.contains(&refusal.word("why")) {
@@ -146,22 +148,23 @@ fn campaigns(run: &Run<'_>, nodes: NodeSet, during: Range<usize>) -> Vec<Campaig
 }
 
 /// The terms of these campaigns that are lower than `end` and had no winner.
-fn lost_terms(run: &Run<'_>, campaigns: &[Campaign], end: u64) -> Vec<LostTerms> {
-    let has_winner = |term| run.record.wins().any(|won| won.epoch == term);
+fn group_lost_terms(run: &Run<'_>, campaigns: &[Campaign], end: u64) -> Vec<LostTerms> {
+    let has_winner = |term| run.record.wins().any(|win| win.epoch == term);
     let mut terms: Vec<u64> = campaigns.iter().map(|campaign| campaign.start.epoch).collect();
     terms.sort_unstable();
     terms.dedup();
 
     let mut series: Vec<LostTerms> = Vec::new();
     for term in terms.into_iter().filter(|term| *term < end && !has_winner(*term)) {
-        let lost = lost_term(run, term, campaigns.iter().filter(|campaign| campaign.start.epoch == term).collect());
+        let lost =
+            classify_lost_term(run, term, campaigns.iter().filter(|campaign| campaign.start.epoch == term).collect());
         match series.last_mut() {
-            Some(earlier) if continues(earlier, &lost) => {
+            Some(earlier) if continues_series(earlier, &lost) => {
                 earlier.last = term;
                 earlier.candidates = earlier.candidates.or(lost.candidates);
                 earlier.newer_logs = earlier.newer_logs.and(lost.newer_logs);
-                earlier.was_out_of_touch &= lost.was_out_of_touch;
-                earlier.event = lost.event;
+                earlier.lacked_majority_throughout &= lost.lacked_majority_throughout;
+                earlier.step = lost.step;
             }
             _ => series.push(lost),
         }
@@ -170,7 +173,7 @@ fn lost_terms(run: &Run<'_>, campaigns: &[Campaign], end: u64) -> Vec<LostTerms>
 }
 
 /// Refusals and splits name who took part, so they form a series only with the same candidates.
-fn continues(earlier: &LostTerms, next: &LostTerms) -> bool {
+fn continues_series(earlier: &LostTerms, next: &LostTerms) -> bool {
     let names_parties = matches!(earlier.failure, TermFailure::OldLog | TermFailure::Split);
     let has_common_refuser = !earlier.newer_logs.and(next.newer_logs).is_empty();
     earlier.failure == next.failure
@@ -179,13 +182,13 @@ fn continues(earlier: &LostTerms, next: &LostTerms) -> bool {
         && (!names_parties || earlier.candidates == next.candidates)
 }
 
-fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
-    let event = campaigns.iter().map(|campaign| campaign.start.event).max().unwrap_or(0);
+fn classify_lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
+    let step = campaigns.iter().map(|campaign| campaign.start.step).max().unwrap_or(0);
     let lacked_majority =
-        |node, event| conditions_at(run, event).is_some_and(|view| reach::minority_of(&view, node).is_some());
+        |node, step| faults_view_at(run, step).is_some_and(|view| reach::find_minority(&view, node).is_some());
     // A repair can come in the middle of an election.
     let is_hopeless = |Campaign { start, end, .. }: &&Campaign| {
-        lacked_majority(start.node, start.event) && lacked_majority(start.node, *end)
+        lacked_majority(start.node, start.step) && lacked_majority(start.node, *end)
     };
     let is_refused = |campaign: &&Campaign| !campaign.newer_logs.is_empty();
     let is_split = campaigns.len() > 1
@@ -193,7 +196,7 @@ fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTer
         && !campaigns.iter().any(|campaign| had_enough_votes(run, campaign));
     // With rivals, refusals are to blame only if a candidate would have lost even without those rivals.
     let has_lost_for_log = |campaign: &&Campaign| match is_split {
-        true => conditions_at(run, campaign.start.event).is_some_and(|view| campaign.is_turned_down(&view)),
+        true => faults_view_at(run, campaign.start.step).is_some_and(|view| campaign.is_rejected_for_log(&view)),
         false => is_refused(campaign),
     };
 
@@ -201,12 +204,12 @@ fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTer
     let is_outvoted = |campaign: &&Campaign| {
         let others = run.all_nodes().minus(campaign.newer_logs);
         let is_unmet = |view: Rc<DetailedView>| view.unmet_quorum(campaign.start.node, others).is_some();
-        is_refused(campaign) && conditions_at(run, campaign.start.event).is_some_and(is_unmet)
+        is_refused(campaign) && faults_view_at(run, campaign.start.step).is_some_and(is_unmet)
     };
 
-    let was_out_of_touch = campaigns.iter().all(is_hopeless);
+    let lacked_majority_throughout = campaigns.iter().all(is_hopeless);
     let mut newer_logs = NodeSet::EMPTY;
-    let failure = if was_out_of_touch && !campaigns.iter().all(is_outvoted) {
+    let failure = if lacked_majority_throughout && !campaigns.iter().all(is_outvoted) {
         TermFailure::NoMajority
     } else if campaigns.iter().all(|campaign| has_lost_for_log(campaign) || is_hopeless(campaign)) {
         // The sentence must hold for each of its voters and each of its candidates.
@@ -223,26 +226,26 @@ fn lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTer
         TermFailure::Unanswered
     };
     let candidates = campaigns.iter().map(|campaign| campaign.start.node).collect();
-    LostTerms { first: term, last: term, failure, candidates, newer_logs, was_out_of_touch, event }
+    LostTerms { first: term, last: term, failure, candidates, newer_logs, lacked_majority_throughout, step }
 }
 
 /// Whether enough voters voted for a candidate in time, although their replies may not have reached it.
 fn had_enough_votes(run: &Run<'_>, Campaign { start, end, .. }: &Campaign) -> bool {
     let voters = run.nodes_where(&|card| run.record.vote_of(card.id, start).is_some_and(|vote| vote <= *end));
     let is_quorum = |view: Rc<DetailedView>| view.unmet_quorum(start.node, voters.with(start.node)).is_none();
-    !voters.is_empty() && conditions_at(run, start.event).is_some_and(is_quorum)
+    !voters.is_empty() && faults_view_at(run, start.step).is_some_and(is_quorum)
 }
 
-/// A view with the links and machines as they were in an event. They change only by interventions, so many elections
+/// A view with the links and machines as they were in a step. They change only by interventions, so many elections
 /// can share one look at the past.
-fn conditions_at(run: &Run<'_>, event: usize) -> Option<Rc<DetailedView>> {
-    let moment = run.record.events[..=event].iter().rposition(|it| it.is_intervention && !it.is_forced);
-    run.view_after(moment.unwrap_or(event), None)
+fn faults_view_at(run: &Run<'_>, step: StepIndex) -> Option<Rc<DetailedView>> {
+    let moment = run.record.steps[..=step].iter().rposition(|it| it.is_intervention && !it.is_timer_forced);
+    run.view_after(moment.unwrap_or(step), None)
 }
 
 /// The start of the election that was won, if the winner's timer ran out by itself and before any rival's.
-fn tie_breaker<'a>(run: &Run<'a>, won: &Attempt, during: Range<usize>) -> Option<&'a Attempt> {
-    let first = run.record.starts(run.all_nodes(), during).find(|start| start.epoch == won.epoch)?;
-    let event = run.event(first.event);
-    (event.timer_fired == Some(won.node) && !event.is_forced).then_some(first)
+fn find_tie_breaker<'a>(run: &Run<'a>, win: &ElectionEvent, during: Range<StepIndex>) -> Option<&'a ElectionEvent> {
+    let first = run.record.election_starts(run.all_nodes(), during).find(|start| start.epoch == win.epoch)?;
+    let step = run.step(first.step);
+    (step.timer_fired == Some(win.node) && !step.is_timer_forced).then_some(first)
 }

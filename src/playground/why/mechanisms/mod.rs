@@ -13,9 +13,9 @@
 pub(super) mod cite;
 pub(super) mod election;
 pub(super) mod faults;
-pub(super) mod gaps;
-pub(super) mod ideas;
 pub(super) mod lost_terms;
+pub(super) mod missed_entries;
+pub(super) mod other_protocols;
 pub(super) mod progress;
 pub(super) mod reach;
 pub(super) mod replicas;

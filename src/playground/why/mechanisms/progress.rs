@@ -3,7 +3,7 @@
 
 use super::{cite, faults, timing};
 use crate::playground::view::{NodeCard, View};
-use crate::playground::why::{Event, Facts, Finding, Run};
+use crate::playground::why::{Facts, Finding, Run, StepIndex, StepRecord};
 use crate::protocol::view::{Landmark, Slot};
 use crate::protocol::{Claims, Point, Topic};
 use crate::types::{NodeId, NodeSet, Time};
@@ -26,7 +26,7 @@ pub(crate) fn note_no_leader(run: &Run<'_>, facts: &mut Facts) {
     // Plain notes do not say which nodes the protocol misses.
     let is_vague = reasons.list.iter().all(|(point, _)| *point == Point::Note);
 
-    facts.add_all(timing::bad_timing(run).list);
+    facts.add_all(timing::find_timing_problems(run).list);
     faults::note_claims(run, facts, reasons);
     if is_vague {
         for node in run.all_nodes().iter() {
@@ -49,14 +49,14 @@ pub(crate) fn next_timeout(run: &Run<'_>, electable: NodeSet) -> Option<(Time, N
 // ---------------------------------------------------------------------------------------------------- commits
 
 /// Why a leader has not committed its next entry.
-pub(crate) fn next_commit(run: &Run<'_>, leader: &NodeCard) -> Claims {
+pub(crate) fn claims_on_next_commit(run: &Run<'_>, leader: &NodeCard) -> Claims {
     run.source.claims(Topic::Uncommitted(leader.node.committed + 1, Some(leader.id)))
 }
 
 /// Whether a leader's next entry waits for nodes none of which responds, or has waited for an election timeout.
 pub(crate) fn is_stalled(run: &Run<'_>, leader: &NodeCard) -> bool {
     let next = leader.node.committed + 1;
-    let waiting_for = next_commit(run, leader).waiting_for.without(leader.id);
+    let waiting_for = claims_on_next_commit(run, leader).waiting_for.without(leader.id);
     if !waiting_for.is_empty() && waiting_for.iter().all(|id| run.is_unreachable(leader.id, id)) {
         return true;
     }
@@ -65,19 +65,20 @@ pub(crate) fn is_stalled(run: &Run<'_>, leader: &NodeCard) -> bool {
     }
     // A new leader inherits entries, whose wait under earlier leaders is not its own.
     let since = run.record.arrival_of_slot(leader.id, next).max(became_leader(run, leader.id));
-    since.is_none_or(|index| run.view.now.since(run.event(index).at) > run.longest_timeout())
+    since.is_none_or(|index| run.view.now.since(run.step(index).at) > run.longest_timeout())
 }
 
-/// The last event that the timeline marks as making a node the leader.
-pub(crate) fn became_leader(run: &Run<'_>, node: NodeId) -> Option<usize> {
-    let elects_it = |event: &Event| event.marks(Landmark::Leader).is_some_and(|line| line.node() == Some(node));
-    run.record.last_event_of(node.into(), run.end(), elects_it)
+/// The last step that the timeline marks as making a node the leader.
+pub(crate) fn became_leader(run: &Run<'_>, node: NodeId) -> Option<StepIndex> {
+    let elects_it =
+        |step: &StepRecord| step.event_marked_as(Landmark::Leader).is_some_and(|event| event.node() == Some(node));
+    run.record.last_step_of(node.into(), run.end(), elects_it)
 }
 
 /// Notes why a leader does not commit its next entry, if it [is stalled](is_stalled).
 pub(crate) fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     if is_stalled(run, leader) {
-        faults::note_claims(run, facts, next_commit(run, leader));
+        faults::note_claims(run, facts, claims_on_next_commit(run, leader));
     }
 }
 
@@ -89,7 +90,7 @@ pub(crate) fn note_uncommitted(run: &Run<'_>, facts: &mut Facts, of: Option<Node
         facts.cite(run.record.arrival_of_slot(node, slot));
     }
     faults::note_claims(run, facts, claims);
-    facts.add(leader.and_then(|leader| latest_epoch(run, run.node(leader))));
+    facts.add(leader.and_then(|leader| find_node_in_later_epoch(run, run.node(leader))));
     if run.latest_leader().is_none() {
         note_no_leader(run, facts);
     }
@@ -130,11 +131,11 @@ pub(crate) fn note_superseded(run: &Run<'_>, facts: &mut Facts, node: NodeId, en
     let slot = entry.index;
     let superseded = run.view.violation.is_none().then(|| Finding::Superseded { node, entry: entry.clone() });
     facts.add(superseded.clone().unwrap_or_else(|| Finding::DiffersFromCommitted { node, entry: entry.clone() }));
-    faults::note_breaches(run, facts);
+    faults::note_broken_assumptions(run, facts);
     if run.assumptions_hold() && !run.source.claims(Topic::Committed(slot)).list.is_empty() {
         facts.add(Finding::NeverCommitted { node, slot });
     }
-    facts.cite(run.record.commit_event(slot));
+    facts.cite(run.record.commit_step(slot));
     facts.cite(run.record.arrival_of_slot(node, slot));
     superseded
 }
@@ -142,14 +143,14 @@ pub(crate) fn note_superseded(run: &Run<'_>, facts: &mut Facts, node: NodeId, en
 // ---------------------------------------------------------------------------------------------------- followers
 
 /// Whether a node does not follow a leader, because it is in a later epoch.
-pub(crate) fn later_epoch(card: &NodeCard, leader: &NodeCard) -> Option<Finding> {
+pub(crate) fn find_later_epoch(card: &NodeCard, leader: &NodeCard) -> Option<Finding> {
     let is_later = leader.node.epoch.is_some() && card.epoch_number() > leader.epoch_number();
     is_later.then_some(Finding::LaterEpoch { node: card.id, leader: leader.id })
 }
 
 /// The same for the running node in the latest epoch.
-pub(crate) fn latest_epoch(run: &Run<'_>, leader: &NodeCard) -> Option<Finding> {
-    later_epoch(run.view.nodes.iter().filter(|card| card.up).max_by_key(|card| card.epoch_number())?, leader)
+pub(crate) fn find_node_in_later_epoch(run: &Run<'_>, leader: &NodeCard) -> Option<Finding> {
+    find_later_epoch(run.view.nodes.iter().filter(|card| card.up).max_by_key(|card| card.epoch_number())?, leader)
 }
 
 /// Whether the leader does not count a node among its members.
@@ -167,13 +168,14 @@ pub(crate) fn note_snapshots(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
         facts.add(Finding::SnapshotInTransit { leader: leader.id, node, received, total });
     }
 
-    let since_last_entry = run.record.last_line_of(node, "entries-stored", run.end()).map_or(0, |(index, _)| index + 1);
-    let installs = run.record.events_with(node, "snapshot-installed", since_last_entry..run.end());
+    let since_last_entry =
+        run.record.last_event_of(node, "entries-stored", run.end()).map_or(0, |(index, _)| index + 1);
+    let installs = run.record.steps_with(node, "snapshot-installed", since_last_entry..run.end());
     // One snapshot is an ordinary way to catch up, so it takes at least two.
     if let [earliest, _, ..] = installs[..] {
-        facts.add(Finding::SnapshotsOnly { node, count: installs.len() as u64, since: run.event(earliest).at });
+        facts.add(Finding::SnapshotsOnly { node, count: installs.len() as u64, since: run.step(earliest).at });
     }
     if let Some(&latest) = installs.last() {
-        cite::note_event(run, facts, latest, Some(node.into()));
+        cite::note_step(run, facts, latest, Some(node.into()));
     }
 }

@@ -1,15 +1,15 @@
-//! Tells whom a node reaches, and whether that is a majority.
+//! Explains whom a node reaches, and whether that is a majority.
 
 use std::ops::Range;
 
 use crate::playground::view::{DetailedView, NodeCard};
-use crate::playground::why::{Account, Facts, Finding, MAX_LOOKS, Minority, Run, find};
+use crate::playground::why::{Account, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, first_fact};
 use crate::protocol::Point;
 use crate::types::{NodeId, NodeSet};
 
 /// `None` if the node reaches its quorums, has none, or does not run.
-pub(crate) fn minority_of(view: &DetailedView, node: NodeId) -> Option<Minority> {
-    let partners = view.partners_of(node);
+pub(crate) fn find_minority(view: &DetailedView, node: NodeId) -> Option<Minority> {
+    let partners = view.reachable_from(node);
     if !partners.contains(node) {
         return None;
     }
@@ -21,24 +21,24 @@ pub(crate) fn minority_of(view: &DetailedView, node: NodeId) -> Option<Minority>
 }
 
 /// The same if the node leads in this view.
-pub(crate) fn minority_as_leader(view: &DetailedView, node: NodeId) -> Option<Minority> {
-    minority_of(view, node).filter(|_| view.card(node).is_leader())
+pub(crate) fn find_leader_minority(view: &DetailedView, node: NodeId) -> Option<Minority> {
+    find_minority(view, node).filter(|_| view.card(node).is_leader())
 }
 
-/// The first moment in these events at which a node led without a majority.
-pub(crate) fn past_minority(run: &Run<'_>, leader: NodeId, during: Range<usize>) -> Option<Minority> {
-    let may_change_reach = |index: &usize| *index == during.start || run.event(*index).is_intervention;
-    during.clone().filter(may_change_reach).take(MAX_LOOKS).find_map(|index| {
-        let minority = minority_as_leader(&*run.view_after(index, None)?, leader)?;
-        Some(Minority { at: Some(run.event(index).at), ..minority })
+/// The first moment in these steps at which a node led without a majority.
+pub(crate) fn find_past_minority(run: &Run<'_>, leader: NodeId, during: Range<StepIndex>) -> Option<Minority> {
+    let may_change_reach = |index: &StepIndex| *index == during.start || run.step(*index).is_intervention;
+    during.clone().filter(may_change_reach).take(MAX_REPLAYS).find_map(|index| {
+        let minority = find_leader_minority(&*run.view_after(index, None)?, leader)?;
+        Some(Minority { at: Some(run.step(index).at), ..minority })
     })
 }
 
 /// Which voters a leader counted in a view, if a membership change in the record had chosen them.
-pub(crate) fn members_in_force(run: &Run<'_>, view: &DetailedView, leader: NodeId) -> Option<Finding> {
+pub(crate) fn find_membership_change(run: &Run<'_>, view: &DetailedView, leader: NodeId) -> Option<Finding> {
     let [quorum] = view.details[leader.index()].quorums[..] else { return None };
-    let index = run.record.last_event(|event| event.steps <= view.steps && event.has("members-changed"))?;
-    let slot = run.event(index).line_of(leader, "members-changed")?.number("index");
+    let index = run.record.last_step(|step| step.number <= view.steps && step.has("members-changed"))?;
+    let slot = run.step(index).event_of(leader, "members-changed")?.number("index");
     let has_these_voters = |view: &DetailedView| view.card(leader).node.quorums == [quorum.voters];
     // The entry may only have added a learner, or been overwritten.
     let has_chosen_them =
@@ -47,43 +47,46 @@ pub(crate) fn members_in_force(run: &Run<'_>, view: &DetailedView, leader: NodeI
 }
 
 /// The followers that hear a leader, and have never timed out under it although they had the time to.
-pub(crate) fn heartbeats_heard(run: &Run<'_>, leader: NodeId) -> Option<Finding> {
-    let won = run.election_of(leader)?;
-    if !run.has_votes() || run.view.now.since(won.at) <= run.longest_timeout() {
+pub(crate) fn find_steady_followers(run: &Run<'_>, leader: NodeId) -> Option<Finding> {
+    let win = run.election_of(leader)?;
+    if !run.elects_by_votes() || run.view.now.since(win.at) <= run.longest_timeout() {
         return None;
     }
-    let timeouts = run.record.events[won.event..].iter().filter(|event| event.is_election_timeout());
-    let timed_out: NodeSet = timeouts.filter_map(|event| event.timer_fired).collect();
+    let timeouts = run.record.steps[win.step..].iter().filter(|step| step.is_election_timeout());
+    let timed_out: NodeSet = timeouts.filter_map(|step| step.timer_fired).collect();
     let hears_leader =
         |card: &NodeCard| card.is_running() && card.node.leader == Some(leader) && !run.view.blocks(leader, card.id);
     let nodes = run.nodes_where(&hears_leader).and(run.node(leader).voters()).minus(timed_out).without(leader);
     Some(Finding::HeartbeatsHeard { leader, nodes: nodes.nonempty()? })
 }
 
-/// Tells why a leader has no majority now and, if it only hears nothing, why nobody replaces it.
-pub(crate) fn tell_lack_of_majority(run: &Run<'_>, facts: &Facts, account: &mut Account, minority: Minority) {
-    account.tell(members_in_force(run, run.view, minority.node).or_else(|| facts.stated(&[Point::JointConsensus])));
-    let cannot_hear = find!(facts, CannotHear { .. });
-    let heartbeats = cannot_hear.as_ref().and_then(|_| heartbeats_heard(run, minority.node));
-    account.tell(cannot_hear);
-    account.tell(Finding::ReachesMinority(minority));
-    account.tell(heartbeats);
+/// Explains why a leader has no majority now and, if it only hears nothing, why nobody replaces it.
+pub(crate) fn explain_lack_of_majority(run: &Run<'_>, facts: &Facts, account: &mut Account, minority: Minority) {
+    account.add(
+        find_membership_change(run, run.view, minority.node)
+            .or_else(|| facts.first_statement(&[Point::JointConsensus])),
+    );
+    let cannot_hear = first_fact!(facts, CannotHear { .. });
+    let heartbeats = cannot_hear.as_ref().and_then(|_| find_steady_followers(run, minority.node));
+    account.add(cannot_hear);
+    account.add(Finding::ReachesMinority(minority));
+    account.add(heartbeats);
 }
 
-/// Tells if a node had no majority until the last repair in these events.
-pub(crate) fn tell_regained_majority(
+/// Explains if a node had no majority until the last repair in these steps.
+pub(crate) fn explain_regained_majority(
     run: &Run<'_>,
     account: &mut Account,
     node: NodeId,
-    during: Range<usize>,
+    during: Range<StepIndex>,
 ) -> Option<()> {
-    let event = during.rev().find(|index| run.event(*index).may_repair())?;
-    let before = minority_of(&*run.view_before(event, None)?, node)?;
-    let is_told = account.events.contains(&event);
-    if is_told || minority_of(&*run.view_after(event, None)?, node).is_some() {
+    let step = during.rev().find(|index| run.step(*index).may_reconnect_nodes())?;
+    let before = find_minority(&*run.view_before(step, None)?, node)?;
+    let is_included = account.steps.contains(&step);
+    if is_included || find_minority(&*run.view_after(step, None)?, node).is_some() {
         return None;
     }
     let absent = before.quorum.voters.minus(before.reached);
-    account.tell_of(event, Finding::MajorityRegained { node, absent, event });
+    account.add_and_cite(step, Finding::MajorityRegained { node, absent, step });
     Some(())
 }

@@ -1,20 +1,20 @@
 //! Finds out how a node served a request without applying an entry: a get from its store, or a retry from a session.
 
-use super::{cite, gaps};
+use super::{cite, missed_entries};
 use crate::kv::Command;
-use crate::playground::why::{Account, Finding, LoggedRequest, Run};
+use crate::playground::why::{Account, Finding, LoggedRequest, Run, StepIndex};
 use crate::protocol::Mechanism;
 use crate::types::ClientId;
 
 /// How a node last answered this get, if it did so without an entry in the log.
 pub(crate) fn read_mechanism(run: &Run<'_>, read: &LoggedRequest) -> Option<Mechanism> {
-    let line = run.record.events.iter().rev().find_map(|event| {
-        // Each read from the store has one such line, in the same order.
-        let mut reads = event.applied.iter().filter(|(_, applied)| !applied.in_log);
+    let event = run.record.steps.iter().rev().find_map(|step| {
+        // Each read from the store has one such event, in the same order.
+        let mut reads = step.applied.iter().filter(|(_, applied)| !applied.in_log);
         let position = reads.position(|(_, applied)| applied.request.origin == Some((read.client, read.seq)))?;
-        event.lines.iter().filter(|line| line.kind == "read-answered").nth(position)
+        step.events.iter().filter(|event| event.kind == "read-answered").nth(position)
     })?;
-    Some(match line.word("how") {
+    Some(match event.word("how") {
         "local" => Mechanism::LocalRead,
         "lease" => Mechanism::Lease,
         "follower" => Mechanism::FollowerRead,
@@ -37,25 +37,25 @@ pub(crate) fn is_local_read(run: &Run<'_>, request: &LoggedRequest) -> bool {
     is_get && read_mechanism(run, request).or(run.source.unchecked_reads()) == Some(Mechanism::LocalRead)
 }
 
-/// Whether a node answered a read by its lease in this event.
-pub(crate) fn read_by_lease(run: &Run<'_>, index: usize) -> Option<Finding> {
-    let event = run.event(index);
-    let node = event.line("read-answered")?.line.who?;
-    let mut reads = event.lines.iter().filter(|line| line.kind == "read-answered");
-    reads.all(|line| line.word("how") == "lease").then_some(Finding::ReadByLease { node, at: event.at })
+/// Whether a node answered a read by its lease in this step.
+pub(crate) fn find_lease_read(run: &Run<'_>, index: StepIndex) -> Option<Finding> {
+    let step = run.step(index);
+    let node = step.event("read-answered")?.line.who?;
+    let mut reads = step.events.iter().filter(|event| event.kind == "read-answered");
+    reads.all(|event| event.word("how") == "lease").then_some(Finding::ReadByLease { node, at: step.at })
 }
 
-/// Tells if the node that answered a read in the event `index` had not applied the entry of a write yet.
-pub(crate) fn tell_outdated_copy(
+/// Explains if the node that answered a read in the step `index` had not applied the entry of a write yet.
+pub(crate) fn explain_outdated_copy(
     run: &Run<'_>,
     account: &mut Account,
-    index: usize,
+    index: StepIndex,
     read: &LoggedRequest,
     write: &LoggedRequest,
 ) -> Option<()> {
-    let (node, applied) = run.event(index).execution_of(read.request.origin)?;
+    let (node, applied) = run.step(index).execution_of(read.request.origin)?;
     let slot = run.record.first_execution(write.request.origin)?.applied.slot;
-    if applied.in_log || applied.slot >= slot || !run.has_votes() {
+    if applied.in_log || applied.slot >= slot || !run.elects_by_votes() {
         return None;
     }
 
@@ -63,8 +63,8 @@ pub(crate) fn tell_outdated_copy(
     let card = view.card(node);
     let has_successor = view.nodes.iter().any(|other| other.is_leader() && other.epoch_number() > card.epoch_number());
     let replaced = card.is_leader() && has_successor;
-    gaps::tell_gap(run, account, node, slot);
-    account.tell(Finding::CopyOutdated { node, applied: applied.slot, slot, replaced });
+    missed_entries::explain_missed_commit(run, account, node, slot);
+    account.add(Finding::CopyOutdated { node, applied: applied.slot, slot, replaced });
     Some(())
 }
 
@@ -75,20 +75,20 @@ pub(crate) struct SkippedRetry {
     origin: Option<(ClientId, u64)>,
     pub first: u64,
     pub slot: u64,
-    pub event: usize,
+    pub step: StepIndex,
 }
 
 /// In the order in which nodes reached them.
 pub(crate) fn skipped_retries(run: &Run<'_>) -> impl Iterator<Item = SkippedRetry> {
-    run.record.events.iter().enumerate().flat_map(move |(index, event)| {
-        let skipped = event.applied.iter().filter(|(_, applied)| applied.in_log && applied.outcome.is_none());
+    run.record.steps.iter().enumerate().flat_map(move |(index, step)| {
+        let skipped = step.applied.iter().filter(|(_, applied)| applied.in_log && applied.outcome.is_none());
         skipped.filter_map(move |(_, applied)| {
             // A node can skip several entries in one step, for different reasons.
-            let mut skips = event.lines.iter().filter(|line| line.kind == "entry-skipped");
-            skips.find(|line| line.number("index") == applied.slot && line.word("why") == "duplicate")?;
+            let mut skips = step.events.iter().filter(|event| event.kind == "entry-skipped");
+            skips.find(|event| event.number("index") == applied.slot && event.word("why") == "duplicate")?;
             let origin = applied.request.origin;
             let first = run.record.first_execution(origin)?.applied.slot;
-            Some(SkippedRetry { origin, first, slot: applied.slot, event: index })
+            Some(SkippedRetry { origin, first, slot: applied.slot, step: index })
         })
     })
 }
@@ -105,7 +105,7 @@ impl SkippedRetry {
         let logged = run.record.requests.find(client, seq)?;
         // The network can also have made the second copy.
         let appended = run.record.last_slots.iter().find(|change| change.reaches(slot))?;
-        let resent = logged.first_retry.is_some_and(|retry| retry.steps < run.event(appended.event).steps);
+        let resent = logged.first_retry.is_some_and(|retry| retry.steps < run.step(appended.step).number);
         Some(Finding::RetrySkipped { client, command: logged.command(), first, slot, resent })
     }
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::playground::why::run::NOTABLE_PART;
-use crate::playground::why::{Facts, Finding, Run};
+use crate::playground::why::{Facts, Finding, Run, StepIndex};
 use crate::protocol::{Point, Topic};
 use crate::sim::LinkRules;
 use crate::types::{NodeId, Span};
@@ -12,13 +12,13 @@ use crate::types::{NodeId, Span};
 const MAX_SLOW_MESSAGES: usize = 4;
 
 /// What the protocol says about timeouts that do not suit its round trips and disk writes.
-pub(crate) fn bad_timing(run: &Run<'_>) -> Facts {
+pub(crate) fn find_timing_problems(run: &Run<'_>) -> Facts {
     let mut timing = Facts::from(run.source.claims(Topic::Timing(&|from, to| run.source.delays(from, to), None)));
     timing.list.retain(|fact| !matches!(fact, Finding::Stated(Point::ElectionInTime { .. }, _)));
     // A slow clock can give a candidate the time that it needs.
     let mut drifts = run.view.nodes.iter().filter_map(|card| card.drift.as_ref());
     if drifts.any(|drift| drift.starts_with('-')) {
-        timing.list.retain(|fact| !fact.makes(Point::TimeoutTooShort));
+        timing.list.retain(|fact| !fact.makes_point(Point::TimeoutTooShort));
     }
     timing
 }
@@ -28,13 +28,13 @@ pub(crate) fn is_slow(took: Span) -> bool {
     took.0 > 2 * LinkRules::default().latency.max.0
 }
 
-pub(crate) fn slow_disk(run: &Run<'_>, node: NodeId) -> Option<Finding> {
+pub(crate) fn find_slow_disk(run: &Run<'_>, node: NodeId) -> Option<Finding> {
     let (_, write) = run.source.delays(node, node);
     (write.min.0 * NOTABLE_PART >= run.longest_timeout().0).then_some(Finding::SlowDisk(node))
 }
 
 /// Whether the messages of the leader take notably longer to reach a node than to reach another one.
-pub(crate) fn slow_link(run: &Run<'_>, node: NodeId) -> Option<Finding> {
+pub(crate) fn find_slow_link(run: &Run<'_>, node: NodeId) -> Option<Finding> {
     let leader = run.latest_leader()?.id;
     let latency_to = |id: NodeId| run.source.delays(leader, id).0;
     let others = run.view.running().filter(|card| card.id != leader && card.id != node);
@@ -42,12 +42,12 @@ pub(crate) fn slow_link(run: &Run<'_>, node: NodeId) -> Option<Finding> {
     (latency_to(node).min.0 > 2 * fastest.0).then_some(Finding::SlowLink { from: leader, to: node })
 }
 
-/// The slow ones among the messages that led, each to the next, to the event right after these.
-pub(crate) fn slow_messages(run: &Run<'_>, during: Range<usize>) -> Vec<Finding> {
+/// The slow ones among the messages that led, each to the next, to the step right after these.
+pub(crate) fn find_slow_messages(run: &Run<'_>, during: Range<StepIndex>) -> Vec<Finding> {
     let mut slow = Vec::new();
     let mut arrived = during.end;
-    while let Some(sent) = run.record.sender_of(arrived).filter(|sent| (during.start..arrived).contains(sent)) {
-        slow.extend(slow_message(run, sent, arrived));
+    while let Some(sent) = run.record.sending_step(arrived).filter(|sent| (during.start..arrived).contains(sent)) {
+        slow.extend(find_slow_message(run, sent, arrived));
         arrived = sent;
     }
     slow.reverse();
@@ -55,11 +55,11 @@ pub(crate) fn slow_messages(run: &Run<'_>, during: Range<usize>) -> Vec<Finding>
     slow
 }
 
-fn slow_message(run: &Run<'_>, sent: usize, arrived: usize) -> Option<Finding> {
-    let id = run.event(arrived).arrived[0];
-    let message = run.event(sent).type_of(id)?;
+fn find_slow_message(run: &Run<'_>, sent: StepIndex, arrived: StepIndex) -> Option<Finding> {
+    let id = run.step(arrived).arrived[0];
+    let message = run.step(sent).type_of_sent(id)?;
     let took = run.record.time_between(sent, arrived);
     let was_receiver_paused =
-        run.record.events[sent..=arrived].iter().any(|it| it.has("resumed") && it.who.contains(&id.to));
+        run.record.steps[sent..=arrived].iter().any(|it| it.has("resumed") && it.participants.contains(&id.to));
     (is_slow(took) && !was_receiver_paused).then_some(Finding::MessageSlow { id, message, took })
 }

@@ -6,7 +6,7 @@
 
 use crate::playground::view::NodeCard;
 use crate::playground::why::finding::{LaterReason, TriedRefusal};
-use crate::playground::why::mechanisms::{faults, gaps, lost_terms, progress, timing};
+use crate::playground::why::mechanisms::{faults, lost_terms, missed_entries, progress, timing};
 use crate::playground::why::source::{RefusedSupport, TriedElection};
 use crate::playground::why::subjects::no_leader;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
@@ -25,7 +25,7 @@ pub(crate) enum Prospect {
 }
 
 pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
-    let mut facts = timing::bad_timing(run);
+    let mut facts = timing::find_timing_problems(run);
     faults::note_all_lossy_links(run, &mut facts);
     // The copy delivers them in one order, and a request for votes can overtake them in another.
     let mut in_flight = run.view.messages.iter().filter(|message| message.lost.is_none());
@@ -34,13 +34,13 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     }
 
     let lossy = faults::has_lossy_link(run);
-    let slow = facts.states(Point::TimeoutTooShort);
+    let slow = facts.has_statement(Point::TimeoutTooShort);
     let has_caveats = !facts.list.is_empty();
     let mut has_winner = false;
     let mut losers = NodeSet::EMPTY;
     let mut too_slow = Vec::new();
     for card in candidates(run).iter().map(|id| run.node(id)) {
-        let (prospect, reasons) = candidacy(run, card);
+        let (prospect, reasons) = try_candidacy(run, card);
         match prospect {
             Prospect::LeadsAlready => {}
             Prospect::Loses => {
@@ -58,20 +58,21 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
         }
         // Programs assign a reason to the verdict before it, so each node keeps its own, even if another has the same.
         facts.list.extend(reasons.list);
-        facts.cite(reasons.events);
+        facts.cite(reasons.steps);
     }
 
     let is_stuck = is_stuck(run, &facts, has_winner);
-    let mut account = if is_stuck { no_leader::account(run, &facts) } else { verdicts_account(run, &facts) };
+    let mut account =
+        if is_stuck { no_leader::account_for_no_leader(run, &facts) } else { account_for_prospects(run, &facts) };
     if let Some(by_logs) = electable_by_logs(run) {
         let is_decided_by_logs = !has_caveats && by_logs.electable.and(losers).is_empty();
-        let mut standings = Facts::from(by_logs).list;
-        let headline = standings.remove(0);
+        let mut electability = Facts::from(by_logs).list;
+        let headline = electability.remove(0);
         if is_stuck {
             account.opening.insert(0, headline);
-            facts.add_all(standings);
+            facts.add_all(electability);
         } else {
-            put_standings_first(run, &mut account, headline, standings, is_decided_by_logs);
+            lead_with_electability(run, &mut account, headline, electability, is_decided_by_logs);
         }
     }
     // Each verdict on a node needs its reason, even if that is a cause too.
@@ -82,8 +83,8 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 
 /// Which nodes can become leader, if the protocol tells that from the logs. An injected bug may have changed its rules.
 fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
-    let is_bug = |breach: &Finding| matches!(breach, Finding::UnsafeOption { option, .. } if option == "bug");
-    if run.breaches?.iter().any(is_bug) {
+    let is_bug = |assumption: &Finding| matches!(assumption, Finding::UnsafeOption { option, .. } if option == "bug");
+    if run.broken_assumptions?.iter().any(is_bug) {
         return None;
     }
     Some(run.source.claims(Topic::Electable)).filter(|claims| !claims.list.is_empty())
@@ -91,25 +92,25 @@ fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
 
 /// Makes an account of verdicts begin with what the logs allow. If that decides the elections, the verdicts only repeat
 /// it, and become details.
-fn put_standings_first(
+fn lead_with_electability(
     run: &Run<'_>,
     account: &mut Account,
     headline: Finding,
-    standings: Vec<Finding>,
+    electability: Vec<Finding>,
     is_decided_by_logs: bool,
 ) {
     let mut verdicts = std::mem::replace(&mut account.opening, vec![headline]);
     verdicts.append(&mut account.mechanism);
     if !is_decided_by_logs {
         account.mechanism = verdicts;
-        account.details = standings;
+        account.details = electability;
         return;
     }
 
     let mut stopped = Facts::default();
     faults::note_stopped(run, &mut stopped, run.all_nodes());
-    account.tell_all(stopped.list);
-    account.tell_all(standings);
+    account.add_all(stopped.list);
+    account.add_all(electability);
     account.details = verdicts;
 }
 
@@ -121,31 +122,36 @@ pub(crate) fn candidates(run: &Run<'_>) -> NodeSet {
 /// Whether the lack of a leader is greater news than the prospects of the nodes.
 fn is_stuck(run: &Run<'_>, facts: &Facts, has_winner: bool) -> bool {
     // In Raft, a node that would lose this term can win the next.
-    let is_hopeless = !no_leader::election_obstacles(run, facts).is_empty() || !(run.has_votes() || has_winner);
-    let without_leader = run.view.now.since(run.record.stamp(run.record.loss_of_leader()).at);
+    let is_hopeless = !no_leader::election_obstacles(run, facts).is_empty() || !(run.elects_by_votes() || has_winner);
+    let without_leader = run.view.now.since(run.record.stamp(run.record.last_loss_of_leader()).at);
     let is_overdue = without_leader.0 > 2 * run.longest_timeout().0;
     run.lacks_leader() && (is_hopeless || is_overdue)
 }
 
 /// All verdicts with their reasons, and how a loser's log fell behind.
-fn verdicts_account(run: &Run<'_>, facts: &Facts) -> Account {
-    let began = run.record.stamp(facts.events.iter().copied().max());
+fn account_for_prospects(run: &Run<'_>, facts: &Facts) -> Account {
+    let began = run.record.stamp(facts.steps.iter().copied().max());
     let mut account = Account::new(Situation::Ordinary("state"), began, facts.list[0].clone());
     for fact in &facts.list[1..] {
         account.mechanism.push(fact.clone());
         if let Finding::WouldRefuse(refusal) = fact
-            && run.has_votes()
+            && run.elects_by_votes()
         {
             let loser = run.node(refusal.candidate);
-            gaps::tell_gap(run, &mut account, loser.id, gaps::stored_commits(run, loser) + 1);
+            missed_entries::explain_missed_commit(
+                run,
+                &mut account,
+                loser.id,
+                missed_entries::last_stored_commit(run, loser) + 1,
+            );
         }
     }
-    account.cite(facts.events.iter().copied());
+    account.cite(facts.steps.iter().copied());
     account
 }
 
 /// Tries an election of this node in a copy of the cluster. Returns the result, and the reasons for it.
-pub(crate) fn candidacy(run: &Run<'_>, card: &NodeCard) -> (Prospect, Facts) {
+pub(crate) fn try_candidacy(run: &Run<'_>, card: &NodeCard) -> (Prospect, Facts) {
     let node = card.id;
     let mut reasons = Facts::default();
     let is_latest_leader = run.latest_leader().is_some_and(|leader| leader.id == node);
@@ -179,7 +185,7 @@ fn note_defeat(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, election: &Tri
     let node = card.id;
     facts.add(progress::not_member(run, node));
     for refused in &election.refusals {
-        let (refusal, is_for_present_log) = tried_refusal(run, card, refused);
+        let (refusal, is_for_present_log) = describe_tried_refusal(run, card, refused);
         // The other candidates face the same rival, so a refusal for its log is what sets this one apart.
         if election.rival.is_none() || is_for_present_log {
             facts.add(Finding::WouldRefuse(Box::new(refusal)));
@@ -194,7 +200,7 @@ fn note_defeat(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, election: &Tri
 }
 
 /// Also returns whether the voter refuses because the log that it has now is more up to date than the candidate's.
-fn tried_refusal(run: &Run<'_>, candidate: &NodeCard, refused: &RefusedSupport) -> (TriedRefusal, bool) {
+fn describe_tried_refusal(run: &Run<'_>, candidate: &NodeCard, refused: &RefusedSupport) -> (TriedRefusal, bool) {
     let RefusedSupport { node: voter, description, state: then } = refused;
     let now = &run.node(*voter).node;
     let (_, values, _) = description.write(&node_id);

@@ -10,23 +10,23 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let leaders = run.leaders();
     let Some((leader, stale_leaders)) = leaders.split_first() else {
         progress::note_no_leader(run, &mut facts);
-        return Diagnosis { account: no_leader::account(run, &facts), facts };
+        return Diagnosis { account: no_leader::account_for_no_leader(run, &facts), facts };
     };
 
     let node = leader.id;
     facts.add(Finding::Leads(node));
     let election = progress::became_leader(run, node);
     match election {
-        Some(index) if run.event(index).forces_cluster => {
-            facts.add(Finding::ClusterForced { node, at: run.event(index).at });
+        Some(index) if run.step(index).forces_cluster => {
+            facts.add(Finding::ClusterForced { node, at: run.step(index).at });
             facts.cite([index]);
         }
-        Some(index) => cite::note_event(run, &mut facts, index, Some(node.into())),
+        Some(index) => cite::note_step(run, &mut facts, index, Some(node.into())),
         None => cite::note_unrecorded(run, &mut facts),
     }
 
     // What threatens its leadership, or keeps it from working.
-    facts.add(progress::latest_epoch(run, leader));
+    facts.add(progress::find_node_in_later_epoch(run, leader));
     progress::note_stall(run, &mut facts, leader);
     faults::note_unreachable(run, &mut facts, node, run.all_nodes());
     faults::note_stopped(run, &mut facts, NodeSet::only(node));
@@ -36,7 +36,7 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 
     // General rules come last, so that they do not push facts out of the answer's main sentences.
     if let Some(index) = election {
-        cite::note_rules_of_event(run, &mut facts, index);
+        cite::note_rules_of_step(run, &mut facts, index);
     }
-    Diagnosis::new(run, leader::account(run, &facts, leader), facts)
+    Diagnosis::new(run, leader::account_for_leader(run, &facts, leader), facts)
 }

@@ -2,13 +2,13 @@
 
 use crate::playground::why::mechanisms::{cite, faults};
 use crate::playground::why::subjects::lag;
-use crate::playground::why::{Diagnosis, Facts, Finding, Run};
+use crate::playground::why::{Diagnosis, Facts, Finding, Run, StepIndex};
 use crate::types::MessageId;
 
 pub(super) fn diagnose(run: &Run<'_>, id: MessageId) -> Result<Diagnosis, String> {
     let in_flight = run.in_flight(id);
     let arrival = run.record.arrival_of(id);
-    let end = arrival.max(run.record.last_event(|event| event.has_lost(id)));
+    let end = arrival.max(run.record.last_step(|step| step.has_lost(id)));
 
     let mut facts = Facts::default();
     match run.record.sent_in(id, run.end()) {
@@ -25,24 +25,24 @@ pub(super) fn diagnose(run: &Run<'_>, id: MessageId) -> Result<Diagnosis, String
         faults::note_in_flight(run, &mut facts, message);
     } else if let Some(index) = end {
         if end == arrival {
-            facts.add(Finding::MessageArrived { id, at: run.event(index).at });
+            facts.add(Finding::MessageArrived { id, at: run.step(index).at });
         }
-        cite::note_event(run, &mut facts, index, None);
+        cite::note_step(run, &mut facts, index, None);
     }
-    Ok(Diagnosis::new(run, arrival.and_then(|index| lag::late_copy_account(run, index)), facts))
+    Ok(Diagnosis::new(run, arrival.and_then(|index| lag::account_for_late_copy(run, index)), facts))
 }
 
-/// Notes what made a process send a message in the event `index`, or that the network duplicated it there.
-fn note_sending(run: &Run<'_>, facts: &mut Facts, id: MessageId, index: usize) {
-    cite::note_event(run, facts, index, Some(id.from));
-    cite::note_rules_of_event(run, facts, index);
-    let event = run.event(index);
-    let quotes_sending = event.main_lines(Some(id.from)).any(|line| line.kind == "request-sent");
+/// Notes what made a process send a message in the step `index`, or that the network duplicated it there.
+fn note_sending(run: &Run<'_>, facts: &mut Facts, id: MessageId, index: StepIndex) {
+    cite::note_step(run, facts, index, Some(id.from));
+    cite::note_rules_of_step(run, facts, index);
+    let step = run.step(index);
+    let quotes_sending = step.main_events(Some(id.from)).any(|event| event.kind == "request-sent");
     if quotes_sending && id.copy == 0 {
         return;
     }
-    facts.add(match event.type_of(id) {
-        Some(message) => Finding::MessageSent { id, message, at: event.at },
-        None => Finding::MessageDuplicated { id, at: event.at },
+    facts.add(match step.type_of_sent(id) {
+        Some(message) => Finding::MessageSent { id, message, at: step.at },
+        None => Finding::MessageDuplicated { id, at: step.at },
     });
 }

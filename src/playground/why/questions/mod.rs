@@ -14,15 +14,15 @@ mod refusal;
 mod request;
 mod violation;
 
-pub(super) use changes::{is_over, last_stretch, note_stretch};
-pub(super) use elections::{Prospect, candidacy, candidates};
+pub(super) use changes::{has_ended, last_election_series, note_election_series};
+pub(super) use elections::{Prospect, candidates, try_candidacy};
 pub(super) use entry::search_for_overwrite;
-pub(super) use request::{notable_wait, tell_setback};
+pub(super) use request::{explain_failed_attempt, notable_wait};
 
 use super::diagnosis::Diagnosis;
 use super::experiments::Original;
 use super::finding::Finding;
-use super::mechanisms::ideas;
+use super::mechanisms::other_protocols;
 use super::question::{Asked, Question};
 use super::run::Run;
 use super::subjects;
@@ -45,13 +45,13 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Asked, original: Option<&Original<'
         Asked::About(Question::Violation) => violation::diagnose(run),
         // A request decides for itself whether a violation is its subject.
         Asked::About(Question::Request { client, seq }) => {
-            return Ok(completed(run, request::diagnose(run, client, seq, original)?));
+            return Ok(add_common_findings(run, request::diagnose(run, client, seq, original)?));
         }
     };
 
     // A broken guarantee is greater news than whatever else the question is about.
-    let Diagnosis { facts, account } = completed(run, diagnosis);
-    let account = subjects::violation::account(run, &facts).unwrap_or(account);
+    let Diagnosis { facts, account } = add_common_findings(run, diagnosis);
+    let account = subjects::violation::account_for_violation(run, &facts).unwrap_or(account);
     Ok(Diagnosis { facts, account })
 }
 
@@ -61,11 +61,11 @@ fn named_node<'a>(run: &Run<'a>, id: NodeId) -> Result<&'a NodeCard, String> {
 }
 
 /// Adds what holds for any question.
-fn completed(run: &Run<'_>, mut diagnosis: Diagnosis) -> Diagnosis {
-    ideas::tell_standstill(run, &mut diagnosis.account);
+fn add_common_findings(run: &Run<'_>, mut diagnosis: Diagnosis) -> Diagnosis {
+    other_protocols::explain_lack_of_progress(run, &mut diagnosis.account);
 
     // A comparison with the election timeout ignores drift. That explains no further trouble, so it is the last detail.
-    if diagnosis.facts.states(Point::ElectionDuration) {
+    if diagnosis.facts.has_statement(Point::ElectionDuration) {
         diagnosis.facts.add(run.nodes_where(&|card| card.drift.is_some()).nonempty().map(Finding::ClocksDrift));
     }
     diagnosis

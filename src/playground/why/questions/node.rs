@@ -2,7 +2,7 @@
 
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::NodeCard;
-use crate::playground::why::mechanisms::{cite, election, faults, gaps, ideas, progress, timeouts};
+use crate::playground::why::mechanisms::{cite, election, faults, missed_entries, other_protocols, progress, timeouts};
 use crate::playground::why::subjects::{challenge, lag, leader, no_leader, overwrite, takeover};
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::Mechanism;
@@ -12,26 +12,26 @@ use crate::types::{NodeId, NodeSet};
 pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
     let facts = facts_about(run, card);
     let account = match run.latest_leader() {
-        Some(leader) if leader.id == card.id => leader::account(run, &facts, leader),
-        Some(leader) if card.is_leader() => Some(leader::two_leaders_account(run, card, leader)),
-        None if run.has_leaders() && card.is_running() => Some(no_leader_account(run, &facts, card)),
-        _ => follower_account(run, &facts, card),
+        Some(leader) if leader.id == card.id => leader::account_for_leader(run, &facts, leader),
+        Some(leader) if card.is_leader() => Some(leader::account_for_two_leaders(run, card, leader)),
+        None if run.has_leaders() && card.is_running() => Some(account_for_leaderless_node(run, &facts, card)),
+        _ => account_for_follower(run, &facts, card),
     };
     let mut diagnosis = Diagnosis::new(run, account, facts);
-    tell_last_intervention(run, &mut diagnosis.account, card.id);
+    explain_last_intervention(run, &mut diagnosis.account, card.id);
     diagnosis
 }
 
 /// The page asks about a node after the visitor has repaired it or made it take a snapshot, so the answer has to
 /// mention that.
-fn tell_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
-    let index = run.record.last_event(|event| event.is_intervention)?;
-    let event = run.event(index);
-    let line = ["snapshot-taken", "restarted", "resumed"].iter().find_map(|kind| event.line_of(node, kind))?;
+fn explain_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
+    let index = run.record.last_step(|step| step.is_intervention)?;
+    let step = run.step(index);
+    let event = ["snapshot-taken", "restarted", "resumed"].iter().find_map(|kind| step.event_of(node, kind))?;
 
-    let quote = Finding::quote(event, line);
-    let is_told = account.leading_facts.contains(&quote) || account.mechanism.contains(&quote);
-    if !is_told && run.record.is_latest_news(index) && matches!(account.situation, Situation::Ordinary(_)) {
+    let quote = Finding::quote(step, event);
+    let is_included = account.leading_facts.contains(&quote) || account.mechanism.contains(&quote);
+    if !is_included && run.record.is_still_current(index) && matches!(account.situation, Situation::Ordinary(_)) {
         account.opening.push(quote);
         account.cite([index]);
     }
@@ -42,9 +42,9 @@ fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
     let node = card.id;
     let mut facts = Facts::default();
     note_role(run, &mut facts, card);
-    let change = run.record.last_event_of(node.into(), run.end(), |event| event.changes_election_of(node.into()));
+    let change = run.record.last_step_of(node.into(), run.end(), |step| step.changes_election_of(node.into()));
     match change {
-        Some(index) => cite::note_event(run, &mut facts, index, Some(node.into())),
+        Some(index) => cite::note_step(run, &mut facts, index, Some(node.into())),
         None => cite::note_unrecorded(run, &mut facts),
     }
 
@@ -55,7 +55,7 @@ fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
     } else {
         facts.add(progress::not_member(run, node));
         if card.up {
-            facts.add(other_leader.and_then(|leader| progress::later_epoch(card, leader)));
+            facts.add(other_leader.and_then(|leader| progress::find_later_epoch(card, leader)));
         }
         progress::note_snapshots(run, &mut facts, node);
         faults::note_writing(run, &mut facts, NodeSet::only(node));
@@ -67,7 +67,7 @@ fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
         progress::note_no_leader(run, &mut facts);
     }
     if let Some(index) = change {
-        cite::note_rules_of_event(run, &mut facts, index);
+        cite::note_rules_of_step(run, &mut facts, index);
     }
     facts
 }
@@ -78,8 +78,8 @@ fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
         return faults::note_stopped(run, facts, NodeSet::only(node));
     }
     facts.add(Finding::Role(node));
-    facts.add_all(ideas::blocked(run, NodeSet::only(node)));
-    facts.add(follows(card));
+    facts.add_all(other_protocols::find_blocked_nodes(run, NodeSet::only(node)));
+    facts.add(find_followed_leader(card));
     if let Some(tally) = &card.node.tally {
         let Tally { voters, granted, refused, .. } = *tally;
         facts.add(Finding::Tally { node, voters, granted: granted.and(voters), refused: refused.and(voters) });
@@ -87,52 +87,53 @@ fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
     }
 }
 
-fn follows(card: &NodeCard) -> Option<Finding> {
+fn find_followed_leader(card: &NodeCard) -> Option<Finding> {
     let leader = card.node.leader.filter(|leader| card.up && *leader != card.id)?;
     Some(Finding::Follows { node: card.id, leader })
 }
 
 /// Also tells if the node has all committed entries, but has lost its commit index in a restart.
-fn no_leader_account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Account {
+fn account_for_leaderless_node(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Account {
     let node = card.id;
-    let mut account = no_leader::account(run, facts);
+    let mut account = no_leader::account_for_no_leader(run, facts);
     account.opening.push(Finding::Role(node));
 
     let known = card.node.committed;
     let committed = run.view.committed;
-    let has_forgotten = run.has_votes() && known < card.node.first_slot && known < committed;
+    let has_forgotten = run.elects_by_votes() && known < card.node.first_slot && known < committed;
     if has_forgotten
-        && gaps::stored_commits(run, card) >= committed
+        && missed_entries::last_stored_commit(run, card) >= committed
         && let Some(restart) = run.record.last_restart(node)
     {
         account.opening.push(Finding::Behind { node, known, stored: committed });
-        cite::tell_rule(run, &mut account, &[Mechanism::Persistence]);
+        cite::add_rule(run, &mut account, &[Mechanism::Persistence]);
         account.cite([restart]);
     }
     account
 }
 
-fn follower_account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
+fn account_for_follower(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
     let node = card.id;
     let latest_delivery = || {
-        let late_copy = run.record.last_event(|event| event.late_copy_receiver == Some(node));
-        let news = [catch_up_account(run, node), late_copy.and_then(|index| lag::late_copy_account(run, index))];
+        let late_copy = run.record.last_step(|step| step.late_copy_receiver == Some(node));
+        let news =
+            [account_for_catch_up(run, node), late_copy.and_then(|index| lag::account_for_late_copy(run, index))];
         news.into_iter().flatten().max_by_key(|account| account.began.steps)
     };
-    challenge::account(run, facts, card)
-        .or_else(|| overwrite::account(run, node, None))
-        .or_else(|| lag::account(run, facts, card, run.view.committed))
+    challenge::account_for_challenge(run, facts, card)
+        .or_else(|| overwrite::account_for_overwrite(run, node, None))
+        .or_else(|| lag::account_for_lag(run, facts, card, run.view.committed))
         .or_else(latest_delivery)
-        .or_else(|| loser_account(run, card))
-        .or_else(|| pre_vote_account(run, card))
-        .or_else(|| role_account(run, facts, card))
+        .or_else(|| account_for_lost_election(run, card))
+        .or_else(|| account_for_pre_votes(run, card))
+        .or_else(|| account_for_role(run, facts, card))
 }
 
 /// `None` unless a node has just stored the last of the entries that it had missed.
-fn catch_up_account(run: &Run<'_>, node: NodeId) -> Option<Account> {
+fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
     let record = run.record;
-    let (index, stored) = record.last_line_of(node, "entries-stored", run.end())?;
-    if !record.is_latest_news(index) {
+    let (index, stored) = record.last_event_of(node, "entries-stored", run.end())?;
+    if !record.is_still_current(index) {
         return None;
     }
     let view = run.view_after(index, Some(stored.number("first")))?;
@@ -141,85 +142,87 @@ fn catch_up_account(run: &Run<'_>, node: NodeId) -> Option<Account> {
     };
 
     // The entries can have come in several messages, or in a snapshot.
-    let intervention = record.events[..index].iter().rposition(|event| event.is_intervention);
+    let intervention = record.steps[..index].iter().rposition(|step| step.is_intervention);
     let since = intervention.unwrap_or(0);
-    let own_events = |kind| record.events_with(node, kind, since..index + 1);
-    for event in own_events("entries-stored") {
-        first = first.min(run.event(event).line_of(node, "entries-stored")?.number("first"));
+    let own_steps = |kind| record.steps_with(node, kind, since..index + 1);
+    for step in own_steps("entries-stored") {
+        first = first.min(run.step(step).event_of(node, "entries-stored")?.number("first"));
     }
-    if let Some(&installed) = own_events("snapshot-installed").first() {
+    if let Some(&installed) = own_steps("snapshot-installed").first() {
         first = first.min(run.view_before(installed, None)?.card(node).node.last_slot + 1);
     }
 
-    let missed = record.commit_event(first);
-    let headline = Finding::CaughtUp { node, leader, first, last, at: run.event(index).at };
-    let mut account = Account::since(run, Some(index), Situation::CaughtUp { node, missed }, headline);
+    let missed = record.commit_step(first);
+    let headline = Finding::CaughtUp { node, leader, first, last, at: run.step(index).at };
+    let mut account = Account::since_step(run, Some(index), Situation::CaughtUp { node, missed }, headline);
     account.cite(intervention);
-    if gaps::tell_snapshot(run, &mut account, node, since).is_some() {
+    if missed_entries::explain_snapshot(run, &mut account, node, since).is_some() {
         return Some(account);
     }
-    gaps::tell_gap(run, &mut account, node, first);
-    if let Some(won) = record.lost_election(node).filter(|won| missed < Some(won.event)) {
-        election::tell_election_briefly(run, &mut account, won);
+    missed_entries::explain_missed_commit(run, &mut account, node, first);
+    if let Some(win) = record.takeover_lost_by(node).filter(|win| missed < Some(win.step)) {
+        election::explain_election_briefly(run, &mut account, win);
     }
 
-    let Some(&rejected) = own_events("log-mismatch").first() else {
-        cite::tell_rule(run, &mut account, &[Mechanism::Resend]);
+    let Some(&rejected) = own_steps("log-mismatch").first() else {
+        cite::add_rule(run, &mut account, &[Mechanism::Resend]);
         return Some(account);
     };
-    account.tell_of(rejected, Finding::quote(run.event(rejected), run.event(rejected).line_of(node, "log-mismatch")?));
-    cite::tell_rule(run, &mut account, &[Mechanism::LogRepair]);
+    account
+        .add_and_cite(rejected, Finding::quote(run.step(rejected), run.step(rejected).event_of(node, "log-mismatch")?));
+    cite::add_rule(run, &mut account, &[Mechanism::LogRepair]);
     Some(account)
 }
 
 /// `None` unless a node is a follower because it was the leader before the last takeover, or a candidate that lost it.
-fn loser_account(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
+fn account_for_lost_election(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
     let node = card.id;
     let takeovers = takeover::last_takeovers(run);
     let last = takeovers.last()?;
-    let end = run.record.last_event(|event| event.ex_leader == Some(node));
+    let end = run.record.last_step(|step| step.ex_leader == Some(node));
     let has_stepped_down = last.predecessor == Some(node) && run.record.last_restart(node) < end;
-    let has_lost = has_stepped_down || run.record.lost_election(node).is_some();
+    let has_lost = has_stepped_down || run.record.takeover_lost_by(node).is_some();
     if !card.up || !has_lost {
         return None;
     }
-    let mut account = takeover::account(run, &takeovers)?;
+    let mut account = takeover::account_for_takeovers(run, &takeovers)?;
     account.opening.push(Finding::Role(node));
-    takeover::tell_late_step_down(run, &mut account, last);
+    takeover::explain_late_step_down(run, &mut account, last);
     Some(account)
 }
 
 /// `None` unless a node has just returned to its leader, after pre-votes that have changed nothing.
-fn pre_vote_account(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
+fn account_for_pre_votes(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
     let record = run.record;
     let node = card.id;
-    let (returned, _) = record.last_line_of(node, "leader-recognized", run.end())?;
-    let (first, headline) = challenge::pre_votes(run, node, record.since_following(node, returned)..returned)?;
-    let has_had_election = record.first_start(node, first.event..run.end()).is_some();
-    let has_new_leader = record.last_win(run.end()).is_some_and(|won| won.event > first.event);
-    if has_had_election || has_new_leader || !record.is_latest_news(returned) {
+    let (returned, _) = record.last_event_of(node, "leader-recognized", run.end())?;
+    let (first, headline) =
+        challenge::find_failed_pre_votes(run, node, record.first_step_since_following(node, returned)..returned)?;
+    let has_had_election = record.first_start(node, first.step..run.end()).is_some();
+    let has_new_leader = record.last_win_before(run.end()).is_some_and(|win| win.step > first.step);
+    if has_had_election || has_new_leader || !record.is_still_current(returned) {
         return None;
     }
 
-    let mut account = Account::new(Situation::Ordinary("pre-vote"), record.stamp(Some(first.event)), headline);
-    account.cite([returned, first.event]);
-    account.cite(record.last_event(|event| event.is_intervention));
-    timeouts::tell_timeout_under_leader(run, &mut account, first);
-    challenge::tell_refusals(run, &mut account, first);
-    account.tell(follows(card));
-    cite::tell_rule(run, &mut account, &[Mechanism::PreVote]);
+    let mut account = Account::new(Situation::Ordinary("pre-vote"), record.stamp(Some(first.step)), headline);
+    account.cite([returned, first.step]);
+    account.cite(record.last_step(|step| step.is_intervention));
+    timeouts::explain_timeout_under_leader(run, &mut account, first);
+    challenge::explain_refusals(run, &mut account, first);
+    account.add(find_followed_leader(card));
+    cite::add_rule(run, &mut account, &[Mechanism::PreVote]);
     Some(account)
 }
 
 /// `None` unless a node owes its role to a membership change, or its state to a snapshot.
-fn role_account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
-    let mut account = Account::of_facts(run, "state", facts);
+fn account_for_role(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
+    let mut account = Account::from_facts(run, "state", facts);
     account.leading_facts.clear();
-    gaps::tell_membership_change(run, &mut account, card.id);
-    account.tell(progress::not_member(run, card.id));
+    missed_entries::explain_membership_change(run, &mut account, card.id);
+    account.add(progress::not_member(run, card.id));
     if card.node.learners.contains(card.id) {
-        cite::tell_rule(run, &mut account, &[Mechanism::Learner]);
+        cite::add_rule(run, &mut account, &[Mechanism::Learner]);
     }
-    gaps::tell_snapshot(run, &mut account, card.id, 0);
+    missed_entries::explain_snapshot(run, &mut account, card.id, 0);
     (!account.mechanism.is_empty()).then_some(account)
 }

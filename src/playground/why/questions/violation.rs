@@ -10,9 +10,9 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     if let Some(broken) = &run.view.violation {
         facts.add(Finding::Violation);
         facts.add(Finding::Guarantee);
-        let event = run.record.event_after_steps(broken.steps);
-        match event.filter(|index| run.event(*index).marks(Landmark::Violation).is_some()) {
-            Some(index) => facts.add(serving::read_by_lease(run, index)),
+        let step = run.record.index_of_step(broken.steps);
+        match step.filter(|index| run.step(*index).event_marked_as(Landmark::Violation).is_some()) {
+            Some(index) => facts.add(serving::find_lease_read(run, index)),
             None => cite::note_unrecorded(run, &mut facts),
         }
     } else {
@@ -21,6 +21,6 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
             facts.add(Finding::NotChecked(gap.invariant));
         }
     }
-    faults::note_breaches(run, &mut facts);
+    faults::note_broken_assumptions(run, &mut facts);
     Diagnosis::new(run, None, facts)
 }

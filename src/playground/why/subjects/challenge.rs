@@ -3,35 +3,41 @@
 use std::ops::Range;
 
 use crate::playground::view::NodeCard;
-use crate::playground::why::mechanisms::{cite, gaps, progress, reach, timeouts};
-use crate::playground::why::{Account, Event, Facts, Finding, LeaderTerm, Run, Situation, Trigger, find};
+use crate::playground::why::mechanisms::{cite, missed_entries, progress, reach, timeouts};
+use crate::playground::why::{
+    Account, ElectionTrigger, Facts, Finding, Run, Situation, StepIndex, StepRecord, Tenure, first_fact,
+};
 use crate::protocol::Mechanism;
 use crate::protocol::view::RoleMark;
 use crate::types::{NodeId, NodeSet};
 
-/// The first election or else pre-vote of a node since the event `since`, and how many it has started.
-fn challenge_of(run: &Run<'_>, node: NodeId, leader: NodeId, since: usize) -> Option<(Trigger, Finding)> {
+/// The first election or else pre-vote of a node since the step `since`, and how many it has started.
+fn find_challenge(run: &Run<'_>, node: NodeId, leader: NodeId, since: StepIndex) -> Option<(ElectionTrigger, Finding)> {
     let Some(first) = run.record.first_start(node, since..run.end()) else {
-        return pre_votes(run, node, since..run.end());
+        return find_failed_pre_votes(run, node, since..run.end());
     };
-    let count = run.record.starts(NodeSet::only(node), since..run.end()).count() as u64;
-    Some((Trigger { node, event: first.event }, Finding::Challenger { node, leader, count, since: first.at }))
+    let count = run.record.election_starts(NodeSet::only(node), since..run.end()).count() as u64;
+    Some((ElectionTrigger { node, step: first.step }, Finding::Challenger { node, leader, count, since: first.at }))
 }
 
-/// The first pre-vote of a node in these events, and the finding that none of them has led to an election.
-pub(crate) fn pre_votes(run: &Run<'_>, node: NodeId, during: Range<usize>) -> Option<(Trigger, Finding)> {
-    let starts = run.record.events_with(node, "pre-vote-started", during);
-    let event = *starts.first()?;
-    let finding = Finding::PreVotesOnly { node, count: starts.len() as u64, since: run.event(event).at };
-    Some((Trigger { node, event }, finding))
+/// The first pre-vote of a node in these steps, and the finding that none of them has led to an election.
+pub(crate) fn find_failed_pre_votes(
+    run: &Run<'_>,
+    node: NodeId,
+    during: Range<StepIndex>,
+) -> Option<(ElectionTrigger, Finding)> {
+    let starts = run.record.steps_with(node, "pre-vote-started", during);
+    let step = *starts.first()?;
+    let finding = Finding::PreVotesOnly { node, count: starts.len() as u64, since: run.step(step).at };
+    Some((ElectionTrigger { node, step }, finding))
 }
 
-pub(crate) fn account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
+pub(crate) fn account_for_challenge(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
     let record = run.record;
     let node = card.id;
     let leader = run.latest_leader().filter(|leader| leader.id != node)?;
-    let since = record.since_following(node, run.end());
-    let (first, finding) = challenge_of(run, node, leader.id, since)?;
+    let since = record.first_step_since_following(node, run.end());
+    let (first, finding) = find_challenge(run, node, leader.id, since)?;
     let is_pre_vote_only = matches!(finding, Finding::PreVotesOnly { .. });
 
     // A node whose pre-vote was refused is a follower until its next timeout.
@@ -41,88 +47,93 @@ pub(crate) fn account(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<A
     if !card.is_running() || !is_trying || has_just_lost_to(run, card, leader) {
         return None;
     }
-    let mut account = Account::since(run, Some(first.event), Situation::Campaigning { node }, finding);
-    account.cite(record.last_start(node, run.end()).map(|start| start.event).filter(|last| *last >= since));
+    let mut account = Account::since_step(run, Some(first.step), Situation::Campaigning { node }, finding);
+    account.cite(record.last_start(node, run.end()).map(|start| start.step).filter(|last| *last >= since));
 
     // The node may have begun under an earlier leader, or have been that leader.
-    let term = match since.checked_sub(1).filter(|last| run.event(*last).has("quorum-lost")) {
-        Some(resigned) => Some(LeaderTerm { leader: node, events: resigned..first.event + 1 }),
-        None => record.leader_term_at(first.event),
+    let tenure = match since.checked_sub(1).filter(|last| run.step(*last).has("quorum-lost")) {
+        Some(resigned) => Some(Tenure { leader: node, steps: resigned..first.step + 1 }),
+        None => record.tenure_at(first.step),
     };
-    let rule = timeouts::tell_timeout(run, &mut account, term.as_ref(), Some(first));
-    account.tell(reach::minority_of(run.view, node).map(Finding::ReachesMinority));
-    tell_refusals(run, &mut account, first);
-    if let Some(not_member) = find!(facts, NotMember { .. }) {
-        gaps::tell_membership_change(run, &mut account, node);
-        account.tell(not_member);
+    let rule = timeouts::explain_timeout(run, &mut account, tenure.as_ref(), Some(first));
+    account.add(reach::find_minority(run.view, node).map(Finding::ReachesMinority));
+    explain_refusals(run, &mut account, first);
+    if let Some(not_member) = first_fact!(facts, NotMember { .. }) {
+        missed_entries::explain_membership_change(run, &mut account, node);
+        account.add(not_member);
     }
-    if card.node.last_slot < run.view.committed && run.has_votes() {
-        account.tell(Finding::Behind { node, known: card.node.committed, stored: gaps::stored_commits(run, card) });
-        gaps::tell_first_gap(run, &mut account, node, first.event);
+    if card.node.last_slot < run.view.committed && run.elects_by_votes() {
+        account.add(Finding::Behind {
+            node,
+            known: card.node.committed,
+            stored: missed_entries::last_stored_commit(run, card),
+        });
+        missed_entries::explain_first_missed_commit(run, &mut account, node, first.step);
     }
 
     if is_pre_vote_only {
-        account.tell(rule.or_else(|| cite::rule_for(run, Mechanism::PreVote)));
+        account.add(rule.or_else(|| cite::rule_for(run, Mechanism::PreVote)));
         return Some(account);
     }
-    account.tell(progress::later_epoch(card, leader));
-    let is_requested = run.event(first.event).is_intervention;
-    account.tell(rule.or_else(|| if is_requested { None } else { cite::rule_for(run, Mechanism::LaterEpoch) }));
+    account.add(progress::find_later_epoch(card, leader));
+    let is_requested = run.step(first.step).is_intervention;
+    account.add(rule.or_else(|| if is_requested { None } else { cite::rule_for(run, Mechanism::LaterEpoch) }));
     Some(account)
 }
 
 /// Whether a node is a candidate only because the first heartbeat of its term's winner has yet to arrive.
 fn has_just_lost_to(run: &Run<'_>, card: &NodeCard, leader: &NodeCard) -> bool {
-    let Some(won) = run.election_of(leader.id) else { return false };
-    let last_timeout = run.record.last_event_of(card.id.into(), run.end(), Event::is_election_timeout);
-    card.epoch_number() == won.epoch && last_timeout <= Some(won.event) && !run.is_unreachable(leader.id, card.id)
+    let Some(win) = run.election_of(leader.id) else { return false };
+    let last_timeout = run.record.last_step_of(card.id.into(), run.end(), StepRecord::is_election_timeout);
+    card.epoch_number() == win.epoch && last_timeout <= Some(win.step) && !run.is_unreachable(leader.id, card.id)
 }
 
-/// Tells of the last node whose timer has run out in the term of a leader, without ending it.
-pub(crate) fn tell_last_challenge(run: &Run<'_>, account: &mut Account, leader: NodeId) -> Option<()> {
+/// Explains the last node whose timer has run out in the term of a leader, without ending it.
+pub(crate) fn explain_last_challenge(run: &Run<'_>, account: &mut Account, leader: NodeId) -> Option<()> {
     let record = run.record;
-    let term = record.leader_term(leader, run.end());
-    let last =
-        record.last_event(Event::is_election_timeout).filter(|last| run.has_votes() && term.events.contains(last))?;
-    let node = run.event(last).timer_fired?;
-    let followed_until = record.since_following(node, last);
+    let tenure = record.tenure_of(leader, run.end());
+    let last = record
+        .last_step(StepRecord::is_election_timeout)
+        .filter(|last| run.elects_by_votes() && tenure.steps.contains(last))?;
+    let node = run.step(last).timer_fired?;
+    let followed_until = record.first_step_since_following(node, last);
     // A candidate that has only lost to this leader is no challenger, and neither is one that has replaced it.
-    if followed_until < term.events.start || record.last_win(run.end())?.node != leader {
+    if followed_until < tenure.steps.start || record.last_win_before(run.end())?.node != leader {
         return None;
     }
-    let (first, finding) = challenge_of(run, node, leader, followed_until)?;
+    let (first, finding) = find_challenge(run, node, leader, followed_until)?;
     let is_pre_vote_only = matches!(finding, Finding::PreVotesOnly { .. });
 
-    timeouts::tell_silence(run, account, &term, Some(first));
-    account.tell(timeouts::forced_timeout(run, first.event));
-    account.tell(finding);
-    tell_refusals(run, account, first);
+    timeouts::explain_leader_silence(run, account, &tenure, Some(first));
+    account.add(timeouts::find_forced_timeout(run, first.step));
+    account.add(finding);
+    explain_refusals(run, account, first);
     if is_pre_vote_only {
-        cite::tell_rule(run, account, &[Mechanism::PreVote]);
+        cite::add_rule(run, account, &[Mechanism::PreVote]);
     }
     Some(())
 }
 
 /// Quotes the last refusal of a candidate for each reason, since its first attempt. A refusal whose reply was lost
 /// explains nothing that the candidate did.
-pub(crate) fn tell_refusals(run: &Run<'_>, account: &mut Account, first: Trigger) {
+pub(crate) fn explain_refusals(run: &Run<'_>, account: &mut Account, first: ElectionTrigger) {
     let candidate = first.node;
     let mut reasons = Vec::new();
-    for index in (first.event..run.end()).rev() {
-        let event = run.event(index);
-        let mut refusals = event.lines.iter().filter(|line| line.kind == "vote-refused");
-        let Some(refusal) = refusals.find(|line| line.node_named("candidate") == Some(candidate)) else { continue };
+    for index in (first.step..run.end()).rev() {
+        let step = run.step(index);
+        let mut refusals = step.events.iter().filter(|event| event.kind == "vote-refused");
+        let Some(refusal) = refusals.find(|event| event.node_named("candidate") == Some(candidate)) else { continue };
         let reason = refusal.word("why");
         let Some(voter) = refusal.node().filter(|_| !reasons.contains(&reason)) else { continue };
-        let is_lost = |reply| run.record.events[index..].iter().any(|event| event.has_lost(reply));
-        if run.view.blocks(voter, candidate) || event.first_sent_by(voter.into()).is_some_and(is_lost) {
+        let is_lost = |reply| run.record.steps[index..].iter().any(|step| step.has_lost(reply));
+        if run.view.blocks(voter, candidate) || step.first_sent_by(voter.into()).is_some_and(is_lost) {
             continue;
         }
 
         reasons.push(reason);
-        account.tell(Finding::quote(event, refusal));
+        account.add(Finding::quote(step, refusal));
         if reason == "leader-heard" && !refusal.flag("pre") {
-            cite::tell_rule(run, account, &[Mechanism::WithheldVotes]);
+            cite::add_rule(run, account, &[Mechanism::WithheldVotes]);
         }
     }
 }

@@ -2,157 +2,163 @@
 
 use crate::playground::outcomes::Outcome;
 use crate::playground::why::mechanisms::{cite, election, lost_terms, progress, reach, timeouts, timing};
-use crate::playground::why::{Account, Facts, Finding, LeaderTerm, Run, Situation, find};
+use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, Tenure, first_fact};
 use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, Point};
 use crate::types::NodeSet;
 
 /// Call it only if no node leads.
-pub(crate) fn account(run: &Run<'_>, facts: &Facts) -> Account {
-    if let Some(account) = split_vote_account(run) {
+pub(crate) fn account_for_no_leader(run: &Run<'_>, facts: &Facts) -> Account {
+    if let Some(account) = account_for_split_vote(run) {
         return account;
     }
-    let since = run.record.loss_of_leader();
+    let since = run.record.last_loss_of_leader();
     let situation = if run.has_leaders() { Situation::NoLeader } else { Situation::Ordinary("state") };
     // Every run starts without a leader, which is no problem until the first election is overdue.
     let began = match since {
         None if run.record.is_complete && run.end() > 0 => run.overdue_since(Some(0)),
         _ => run.record.stamp(since),
     };
-    let term = last_leader_term(run);
+    let tenure = last_tenure(run);
     let mut account = Account::new(situation, began, headline(run, since));
     account.cite(since);
-    account.leader_faults.extend(term.as_ref().and_then(|term| run.record.crash_in(term)));
+    account.leader_faults.extend(tenure.as_ref().and_then(|tenure| run.record.crash_ending(tenure)));
 
     let obstacles = election_obstacles(run, facts);
     if obstacles.is_empty() {
-        tell_election_so_far(run, facts, &mut account, term.as_ref());
+        explain_election_so_far(run, facts, &mut account, tenure.as_ref());
         return account;
     }
-    if let Some(term) = term {
-        timeouts::tell_crash(run, &mut account, &term);
-        tell_fatal_challenge(run, &mut account, &term);
-        timeouts::tell_resignation(run, &mut account, &term);
+    if let Some(tenure) = tenure {
+        timeouts::explain_crash(run, &mut account, &tenure);
+        explain_deposing_election(run, &mut account, &tenure);
+        timeouts::explain_resignation(run, &mut account, &tenure);
     }
-    account.tell_all(obstacles);
+    account.add_all(obstacles);
     account
 }
 
-/// `since` is the event in which the last leader was lost.
-pub(crate) fn headline(run: &Run<'_>, since: Option<usize>) -> Finding {
+/// `since` is the step in which the last leader was lost.
+pub(crate) fn headline(run: &Run<'_>, since: Option<StepIndex>) -> Finding {
     // Protocols without kinds of their own say it in their first note.
-    let note = Facts::from(progress::no_leader_reasons(run)).stated(&[Point::Note]);
-    note.unwrap_or(Finding::NoLeader { since: since.map(|index| run.event(index).at) })
+    let note = Facts::from(progress::no_leader_reasons(run)).first_statement(&[Point::Note]);
+    note.unwrap_or(Finding::NoLeader { since: since.map(|index| run.step(index).at) })
 }
 
 /// What keeps every node from winning an election. Empty if nothing does. These findings include their rules.
 pub(crate) fn election_obstacles(run: &Run<'_>, facts: &Facts) -> Vec<Finding> {
     let reasons = Facts::from(progress::no_leader_reasons(run));
-    let Some(obstacle) = reasons.stated(&[Point::ElectionObstacle]) else { return timing_fault(run) };
-    let circumstances = [facts.stated(&[Point::JointConsensus]), reasons.stated(&[Point::LearnersRunning])];
+    let Some(obstacle) = reasons.first_statement(&[Point::ElectionObstacle]) else {
+        return find_worst_timing_problem(run);
+    };
+    let circumstances =
+        [facts.first_statement(&[Point::JointConsensus]), reasons.first_statement(&[Point::LearnersRunning])];
     [obstacle].into_iter().chain(circumstances.into_iter().flatten()).collect()
 }
 
 /// The most serious way in which the timeouts do not suit the network and the disks, if there is one.
-fn timing_fault(run: &Run<'_>) -> Vec<Finding> {
-    let timing = timing::bad_timing(run);
-    match timing.stated(&[Point::TimeoutTooShort, Point::TimeoutTight]) {
+fn find_worst_timing_problem(run: &Run<'_>) -> Vec<Finding> {
+    let timing = timing::find_timing_problems(run);
+    match timing.first_statement(&[Point::TimeoutTooShort, Point::TimeoutTight]) {
         // Only these refer to the duration of an election.
-        Some(fault) => timing.stated(&[Point::ElectionDuration]).into_iter().chain([fault]).collect(),
-        None => timing.stated(&[Point::TimeoutsTooSimilar, Point::HeartbeatTooRare]).into_iter().collect(),
+        Some(fault) => timing.first_statement(&[Point::ElectionDuration]).into_iter().chain([fault]).collect(),
+        None => timing.first_statement(&[Point::TimeoutsTooSimilar, Point::HeartbeatTooRare]).into_iter().collect(),
     }
 }
 
-fn last_leader_term(run: &Run<'_>) -> Option<LeaderTerm> {
-    let last_winner = run.record.last_win(run.end()).map(|won| won.node);
-    let leader = last_winner.or_else(|| run.event(run.record.loss_of_leader()?).ex_leader)?;
-    Some(run.record.leader_term(leader, run.end()))
+fn last_tenure(run: &Run<'_>) -> Option<Tenure> {
+    let last_winner = run.record.last_win_before(run.end()).map(|win| win.node);
+    let leader = last_winner.or_else(|| run.step(run.record.last_loss_of_leader()?).ex_leader)?;
+    Some(run.record.tenure_of(leader, run.end()))
 }
 
-/// Tells what set off the election that has made the leader of a term step down, if one has.
-fn tell_fatal_challenge(run: &Run<'_>, account: &mut Account, term: &LeaderTerm) -> Option<()> {
-    let end = run.record.end_of(term)?;
-    let (_, line) = run.event(end).step_down()?;
-    let during = term.events.start..end;
-    let fatal = run.record.starts(run.all_nodes(), during.clone()).find(|start| start.epoch == line.number("new"))?;
+/// Explains what set off the election that has made the leader of a term step down, if one has.
+fn explain_deposing_election(run: &Run<'_>, account: &mut Account, tenure: &Tenure) -> Option<()> {
+    let end = run.record.step_ending(tenure)?;
+    let (_, event) = run.step(end).step_down()?;
+    let during = tenure.steps.start..end;
+    let fatal =
+        run.record.election_starts(run.all_nodes(), during.clone()).find(|start| start.epoch == event.number("new"))?;
     let first = run.record.first_start(fatal.node, during)?;
-    timeouts::tell_timeout(run, account, Some(term), Some(run.record.trigger_of(first)));
+    timeouts::explain_timeout(run, account, Some(tenure), Some(run.record.trigger_of(first)));
     Some(())
 }
 
-/// Tells how the last leader was lost, and how far the nodes have come in replacing it.
-fn tell_election_so_far(run: &Run<'_>, facts: &Facts, account: &mut Account, term: Option<&LeaderTerm>) {
+/// Explains how the last leader was lost, and how far the nodes have come in replacing it.
+fn explain_election_so_far(run: &Run<'_>, facts: &Facts, account: &mut Account, tenure: Option<&Tenure>) {
     let reasons = Facts::from(progress::no_leader_reasons(run));
     let candidates = run.view.running().filter(|card| card.node.mark == RoleMark::Seeking);
     let candidate = candidates.max_by_key(|card| card.epoch_number());
 
     // A candidate that hears nothing keeps everyone else from starting an election, so this is told before the rest.
     if candidate.is_some()
-        && let Some(votes_unheard) = reasons.stated(&[Point::VotesUnheard])
-        && let Some(cannot_hear) = find!(facts, CannotHear { .. })
+        && let Some(votes_unheard) = reasons.first_statement(&[Point::VotesUnheard])
+        && let Some(cannot_hear) = first_fact!(facts, CannotHear { .. })
     {
-        account.tell(cannot_hear);
-        timeouts::tell_step_down(run, account, run.record.loss_of_leader());
-        account.tell(votes_unheard);
+        account.add(cannot_hear);
+        timeouts::explain_step_down(run, account, run.record.last_loss_of_leader());
+        account.add(votes_unheard);
     }
-    let nodes = run.view.heard_by(run.nodes_where(&|card| run.view.reaches_quorum(card.id)));
-    let rule = election::tell_campaigns(run, account, term, nodes, None);
+    let nodes = run.view.nodes_heard_by(run.nodes_where(&|card| run.view.reaches_quorum(card.id)));
+    let rule = election::explain_campaigns(run, account, tenure, nodes, None);
 
     let Some(candidate) = candidate else {
         let awaited = if run.words.has_elections() { Mechanism::Timeout } else { Mechanism::Election };
-        account.tell(find!(facts, NextTimeout { .. }));
-        return account.tell(rule.or_else(|| cite::rule_for(run, awaited)));
+        account.add(first_fact!(facts, NextTimeout { .. }));
+        return account.add(rule.or_else(|| cite::rule_for(run, awaited)));
     };
-    if run.has_votes()
-        && let Some(minority) = reach::minority_of(run.view, candidate.id)
+    if run.elects_by_votes()
+        && let Some(minority) = reach::find_minority(run.view, candidate.id)
     {
-        account.tell(find!(facts, Down(_)));
-        account.tell(find!(facts, Paused(_)));
-        account.tell(find!(facts, CutOff { .. }));
-        account.tell(Finding::ReachesMinority(minority));
-        return account.tell(rule);
+        account.add(first_fact!(facts, Down(_)));
+        account.add(first_fact!(facts, Paused(_)));
+        account.add(first_fact!(facts, CutOff { .. }));
+        account.add(Finding::ReachesMinority(minority));
+        return account.add(rule);
     }
-    if !lost_terms::is_turned_down(run, candidate.id) {
-        account.tell(reasons.stated(&[Point::Campaign]));
+    if !lost_terms::is_rejected_for_log(run, candidate.id) {
+        account.add(reasons.first_statement(&[Point::Campaign]));
     }
-    account.tell(rule.or_else(|| cite::rule_for(run, Mechanism::Election)));
+    account.add(rule.or_else(|| cite::rule_for(run, Mechanism::Election)));
 }
 
-fn split_vote_account(run: &Run<'_>) -> Option<Account> {
+fn account_for_split_vote(run: &Run<'_>) -> Option<Account> {
     let (term, candidates) = Outcome::in_state(run.view).into_iter().find_map(|outcome| match outcome {
         Outcome::SplitVote { term, candidates } => Some((term, candidates)),
         _ => None,
     })?;
     // Nodes that have lost their disks can go through a term again.
-    if run.record.wins().any(|won| won.epoch == term) {
+    if run.record.wins().any(|win| win.epoch == term) {
         return None;
     }
     // If no election can succeed, it does not matter how the votes of this one fell.
-    let timing = timing::bad_timing(run);
-    if timing.states(Point::TimeoutTooShort)
-        || Facts::from(progress::no_leader_reasons(run)).states(Point::ElectionObstacle)
+    let timing = timing::find_timing_problems(run);
+    if timing.has_statement(Point::TimeoutTooShort)
+        || Facts::from(progress::no_leader_reasons(run)).has_statement(Point::ElectionObstacle)
     {
         return None;
     }
     let nodes: NodeSet = candidates.iter().map(|candidate| candidate.id).collect();
-    let starts = || run.record.starts(nodes, 0..run.end()).filter(|start| start.epoch == term);
+    let starts = || run.record.election_starts(nodes, 0..run.end()).filter(|start| start.epoch == term);
 
-    let began = run.record.stamp(starts().next_back().map(|start| start.event));
+    let began = run.record.stamp(starts().next_back().map(|start| start.step));
     let mut account = Account::new(Situation::SplitVote { term }, began, Finding::VotesSplit { nodes, term });
-    account.cite(starts().map(|start| start.event));
+    account.cite(starts().map(|start| start.step));
     for start in starts() {
         account.cite(run.all_nodes().iter().filter_map(|voter| run.record.vote_of(voter, start)));
     }
     for candidate in &candidates {
-        account.tell(Finding::HasVotes { node: candidate.id, term, votes: candidate.votes });
+        account.add(Finding::HasVotes { node: candidate.id, term, votes: candidate.votes });
     }
 
-    let since = last_leader_term(run).map_or(0, |term| term.events.start);
-    cite::tell_last_line(run, &mut account, "timers-aligned", since..run.end());
-    lost_terms::tell_lost_terms(run, &mut account, run.view.heard_by(nodes), since..run.end(), None);
-    if timing.states(Point::TimeoutTight) {
-        account.tell_all(timing_fault(run));
+    let since = last_tenure(run).map_or(0, |term| term.steps.start);
+    cite::quote_last_event(run, &mut account, "timers-aligned", since..run.end());
+    lost_terms::explain_lost_terms(run, &mut account, run.view.nodes_heard_by(nodes), since..run.end(), None);
+    if timing.has_statement(Point::TimeoutTight) {
+        account.add_all(find_worst_timing_problem(run));
     }
-    account.tell(timing.stated(&[Point::TimeoutsTooSimilar]).or_else(|| cite::rule_for(run, Mechanism::SplitVote)));
+    account.add(
+        timing.first_statement(&[Point::TimeoutsTooSimilar]).or_else(|| cite::rule_for(run, Mechanism::SplitVote)),
+    );
     Some(account)
 }

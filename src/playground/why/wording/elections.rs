@@ -29,18 +29,18 @@ pub(super) fn takeovers(run: &Run<'_>, count: u64, since: Time, node: NodeId, be
     } else {
         let first = rounded_time(since);
         let period = if first == last { format!("At {last}") } else { format!("Between {first} and {last}") };
-        let verb = if run.has_votes() { "elected" } else { "found" };
+        let verb = if run.elects_by_votes() { "elected" } else { "found" };
         format!("{period}, a {} had to be {verb} again {}", leader_role(run), times(count))
     };
     claim!("takeovers"(count, since, at, node, before), "{}.", text)
 }
 
 pub(super) fn leader_unheard(run: &Run<'_>, leader: NodeId, nodes: NodeSet, silence: Silence, steps: u64) -> Sentence {
-    let beat = if run.has_votes() { "heartbeat" } else { "message" };
+    let beat = if run.elects_by_votes() { "heartbeat" } else { "message" };
     let name = run.name(leader.into());
     let others = names(run, nodes);
     let (how, text) = match silence {
-        Silence::Crashed if run.has_votes() => {
+        Silence::Crashed if run.elects_by_votes() => {
             ("crashed", format!("When the leader {name} crashed, its heartbeats stopped"))
         }
         Silence::Crashed => ("crashed", format!("When {name} crashed, its messages stopped")),
@@ -104,7 +104,7 @@ pub(super) fn reaches_minority(run: &Run<'_>, minority: Minority) -> Sentence {
         (true, None) => "exchanges messages with",
         (true, Some(_)) => "exchanged messages with",
     };
-    let group = if run.has_votes() { "voter" } else { "acceptor" };
+    let group = if run.elects_by_votes() { "voter" } else { "acceptor" };
     let whom = match reached.without(node).nonempty() {
         Some(others) => format!("only {}", names(run, others)),
         None if reached.contains(node) => format!("no other {group}"),
@@ -200,7 +200,7 @@ pub(super) fn terms_lost(run: &Run<'_>, terms: LostTerms) -> Sentence {
 
 /// What a candidate tries to do, and when.
 pub(super) fn goal(run: &Run<'_>) -> (String, &'static str) {
-    match run.has_votes() {
+    match run.elects_by_votes() {
         true => ("win an election".to_string(), " now"),
         false => (format!("become the {}", leader_role(run)), " by a timeout now"),
     }

@@ -4,7 +4,7 @@ use super::phrases::{entries, leader_role, names, noun};
 use crate::playground::why::Run;
 use crate::playground::why::claim::rounded_time;
 use crate::playground::why::finding::Commit;
-use crate::playground::why::futures::Future;
+use crate::playground::why::futures::PossibleFuture;
 use crate::protocol::view::{Quorum, Slot};
 use crate::protocol::{Sentence, claim};
 use crate::sim::Step;
@@ -16,7 +16,7 @@ pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Se
     let up = run.node(node).up;
     let what = if stored >= committed {
         format!("has all committed entries, but its commitIndex is only {known}, instead of {committed}")
-    } else if run.has_votes() {
+    } else if run.elects_by_votes() {
         let state = if up { "is behind: it" } else { "is down, and" };
         format!("{state} lacks the committed {}", entries(stored + 1, committed))
     } else if up {
@@ -29,8 +29,8 @@ pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Se
 
 /// An entry is `inherited` if it is from the term of an earlier leader.
 pub(super) fn committed_by(run: &Run<'_>, commit: Commit, slot: u64, inherited: bool) -> Sentence {
-    let Commit { event, leader, last, replicas } = commit;
-    let at = run.event(event).at;
+    let Commit { step, leader, last, replicas } = commit;
+    let at = run.step(step).at;
     let holders = names(run, replicas);
     let how = match (inherited, last == slot) {
         (_, true) => format!("once {holders} had it on disk"),
@@ -52,7 +52,7 @@ pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Opt
         Some(false) => ", and it is not safe",
         None => "",
     };
-    let given = run.has_votes() && run.record.is_complete && run.record.proposal_of(entry).is_none();
+    let given = run.elects_by_votes() && run.record.is_complete && run.record.proposal_of(entry).is_none();
     let state = if run.source.decides_slots_separately() {
         // Acceptors can have chosen a command without any process knowing it.
         "known to be chosen"
@@ -86,7 +86,7 @@ pub(super) fn held_by_minority(run: &Run<'_>, slot: u64, holders: NodeSet, quoru
 
 // ---------------------------------------------------------------------------------------------------- futures
 
-/// How the node of a [`Future`] comes to lead.
+/// How the node of a [`PossibleFuture`] comes to lead.
 enum WayToLead {
     /// `restarted` are those of the winner and its voters that are down, or that the schedule crashes.
     Elected { win: &'static str, restarted: NodeSet },
@@ -96,7 +96,7 @@ enum WayToLead {
     Unelected { restarts: bool },
 }
 
-fn way_to_lead(run: &Run<'_>, future: &Future) -> WayToLead {
+fn way_to_lead(run: &Run<'_>, future: &PossibleFuture) -> WayToLead {
     let card = run.node(future.node);
     let restarting = run.nodes_where(&|card| !card.up || future.steps.contains(&Step::Crash(card.id)));
     let restarts = restarting.contains(future.node);
@@ -112,8 +112,8 @@ fn way_to_lead(run: &Run<'_>, future: &Future) -> WayToLead {
 }
 
 /// Words a future in which the entry that `holder` has in `slot` is overwritten.
-pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, future: &Future) -> Sentence {
-    let Future { node, ref epoch, votes, crashes, .. } = *future;
+pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, future: &PossibleFuture) -> Sentence {
+    let PossibleFuture { node, ref epoch, votes, crashes, .. } = *future;
     let crash =
         crashes.nonempty().map(|nodes| format!(" if a crash hits {} before it is on disk there", names(run, nodes)));
     let interim =
@@ -145,8 +145,8 @@ pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, futur
 }
 
 /// Words a future in which the entry that `holder` has in `slot` is committed.
-pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future: &Future) -> Sentence {
-    let Future { node, ref epoch, votes, .. } = *future;
+pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future: &PossibleFuture) -> Sentence {
+    let PossibleFuture { node, ref epoch, votes, .. } = *future;
     match way_to_lead(run, future) {
         WayToLead::Elected { win, restarted } => claim!(
             "can-be-committed"(slot, holder, node, epoch, votes, restarted),
@@ -170,8 +170,8 @@ pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future:
 }
 
 /// `the votes of n1 and n2, once n1 has restarted`. The sentence itself says if the winner restarts.
-fn supporters(run: &Run<'_>, future: &Future, restarted: NodeSet) -> String {
-    let support = if run.has_votes() { future.votes.verb("vote", "votes") } else { "support" };
+fn supporters(run: &Run<'_>, future: &PossibleFuture, restarted: NodeSet) -> String {
+    let support = if run.elects_by_votes() { future.votes.verb("vote", "votes") } else { "support" };
     let condition = match restarted.without(future.node).nonempty() {
         None => String::new(),
         Some(nodes) if nodes == future.votes && nodes.len() > 1 => ", once these have restarted".to_string(),
@@ -181,7 +181,7 @@ fn supporters(run: &Run<'_>, future: &Future, restarted: NodeSet) -> String {
 }
 
 /// A phrase such as ` as the primary of view 2`. Empty if the node is named after that role anyway.
-fn as_leader(run: &Run<'_>, future: &Future) -> String {
+fn as_leader(run: &Run<'_>, future: &PossibleFuture) -> String {
     let role = leader_role(run);
     if run.node(future.node).name == role {
         String::new()

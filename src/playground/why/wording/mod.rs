@@ -29,9 +29,9 @@ pub(super) fn claim(run: &Run<'_>, finding: &Finding) -> Claim {
     // The values that only some claims of a kind have.
     match finding {
         Finding::Quoted(quote) => claim.values.extend(&quote.values),
-        // Programs look for the values of the event that these sentences stand for.
-        Finding::WonVotes { line, .. } | Finding::CommittedBy { line, .. } => {
-            claim.values.extend(&self::claim(run, &Finding::Quoted(line.clone())).values);
+        // Programs look for the values of the step that these sentences stand for.
+        Finding::WonVotes { event, .. } | Finding::CommittedBy { event, .. } => {
+            claim.values.extend(&self::claim(run, &Finding::Quoted(event.clone())).values);
         }
         Finding::WouldRefuse(tried) => claim.values.extend(&tried.refusal.sentence.write(&node_id).1),
         Finding::ReachesMinority(Minority { at: Some(at), .. }) | Finding::HeldByMinority { at: Some(at), .. } => {

@@ -25,7 +25,7 @@ pub(super) fn leader_role(run: &Run<'_>) -> &'static str {
 }
 
 pub(super) fn timer(run: &Run<'_>) -> &'static str {
-    if run.has_votes() { "election timer" } else { "timer" }
+    if run.elects_by_votes() { "election timer" } else { "timer" }
 }
 
 /// What the protocol calls so many attempts to lead: `election`, `attempts to lead`, `view changes`.
@@ -46,7 +46,7 @@ pub(super) fn leads(run: &Run<'_>, leader: NodeId) -> String {
         // A single server has the name of its role.
         _ if run.node(leader).name == role => "answers all requests".to_string(),
         epoch if epoch.is_empty() => format!("is the {role}"),
-        epoch if run.has_votes() => format!("leads {word} {epoch}"),
+        epoch if run.elects_by_votes() => format!("leads {word} {epoch}"),
         epoch if run.source.decides_slots_separately() => format!("leads with {word} {epoch}"),
         epoch => format!("is the {role} of {word} {epoch}"),
     }

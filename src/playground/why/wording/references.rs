@@ -13,7 +13,7 @@ pub(super) fn section(run: &Run<'_>, finding: &Finding) -> &'static str {
         WouldRefuse(tried) => tried.refusal.section,
         Violation | Guarantee | AnswerBrokeGuarantee(_) => run.view.violation.as_ref().map_or("", |it| it.section),
 
-        TimedOut { .. } | LeaderWithoutMajority { .. } if !run.has_votes() => "",
+        TimedOut { .. } | LeaderWithoutMajority { .. } if !run.elects_by_votes() => "",
         TermsLost(LostTerms { failure: TermFailure::OldLog, .. }) | WonRegardingEntry { .. } => "Raft §5.4.1",
         CommittedBy { inherited: true, .. } | CommittedAgain { .. } => "Raft §5.4.2",
         VoteForgotten { .. } => "Raft Figure 2",

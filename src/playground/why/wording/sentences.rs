@@ -11,7 +11,7 @@ use crate::playground::why::Run;
 use crate::playground::why::claim::{rounded, rounded_time};
 use crate::playground::why::finding::{Absence, AttemptFailure, Quote, StoreRule, Wait, WaitedFor};
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::record::Attempt;
+use crate::playground::why::record::ElectionEvent;
 use crate::playground::why::subject::RequestName as Request;
 use crate::protocol::view::{Quorum, RoleMark};
 use crate::protocol::{Sentence, claim};
@@ -113,19 +113,19 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             claim!("not-checked"(invariant), "The guarantee {invariant} is not fully checked in this run.")
         }
         Violation => claim!(
-            "violation"(invariant = broken(run).invariant, at = broken(run).at),
+            "violation"(invariant = violation_of(run).invariant, at = violation_of(run).at),
             "At {at}: {}.",
-            broken(run).text
+            violation_of(run).text
         ),
         Guarantee => claim!(
-            "guarantee"(invariant = broken(run).invariant),
+            "guarantee"(invariant = violation_of(run).invariant),
             "The run breaks the guarantee {invariant}: {}",
-            broken(run).sentence
+            violation_of(run).sentence
         ),
         AnswerBrokeGuarantee(Request { client, seq }) => claim!(
-            "answer-broke-guarantee"(client, seq, invariant = broken(run).invariant),
+            "answer-broke-guarantee"(client, seq, invariant = violation_of(run).invariant),
             "The answer to {client} broke the guarantee {invariant}: {}.",
-            broken(run).text
+            violation_of(run).text
         ),
         VoteForgotten { node, at } => claim!(
             "vote-forgotten"(node, at),
@@ -167,7 +167,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             "leader-paused"(node),
             "{node} is still the {}, but it is paused, so it {}.",
             leader_role(run),
-            if run.has_votes() { "sends no heartbeats and commits nothing" } else { "sends and answers nothing" }
+            if run.elects_by_votes() { "sends no heartbeats and commits nothing" } else { "sends and answers nothing" }
         ),
         OtherLeader { stale, leader } => elections::other_leader(run, stale, leader),
         LaterEpoch { node, leader } => claim!(
@@ -230,10 +230,10 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             reached.len(),
             voters.len()
         ),
-        MajorityRegained { node, absent, event } => claim!(
-            "majority-regained"(node, absent, step = run.event(event).step, at = run.event(event).at),
+        MajorityRegained { node, absent, step: index } => claim!(
+            "majority-regained"(node, absent, step = run.step(index).text, at = run.step(index).at),
             "{node} was out of touch with {absent}, and so had no majority until `{step}` at {}.",
-            rounded_time(run.event(event).at)
+            rounded_time(run.step(index).at)
         ),
         MembersInForce { leader, slot, quorum: Quorum { voters, needed } } => claim!(
             "members-in-force"(leader, slot, voters, needed),
@@ -242,7 +242,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         ),
 
         // Elections that have taken place.
-        NoElections { since: None } => match (run.has_votes(), words.has_elections()) {
+        NoElections { since: None } => match (run.elects_by_votes(), words.has_elections()) {
             (true, _) => claim!("no-elections"(), "No node has reported an election."),
             (false, true) => claim!("no-elections"(), "No node has reported any {}.", words.lead_attempts),
             (false, false) => claim!("no-elections"(), "No node has taken over as the {}.", leader_role(run)),
@@ -298,13 +298,13 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             "Random timeouts broke the tie: {node}'s timer was the first to run out again, at {}.",
             rounded_time(at)
         ),
-        WonVotes { won: Attempt { node, epoch: term, supporters, at, .. }, of, .. } => claim!(
+        WonVotes { win: ElectionEvent { node, epoch: term, supporters, at, .. }, of, .. } => claim!(
             "won-votes"(node, term, supporters, of, at),
             "{node} won term {term} with the {} of {supporters} ({} of {of}).",
             supporters.verb("vote", "votes"),
             supporters.len()
         ),
-        WonRegardingEntry { won: Attempt { node, epoch: term, supporters, .. }, slot, has, later } => claim!(
+        WonRegardingEntry { win: ElectionEvent { node, epoch: term, supporters, .. }, slot, has, later } => claim!(
             "won-regarding-entry"(node, term, votes = supporters, slot, has, later),
             "{node} {}, and won term {term} with the {} of {votes}{}.",
             if has { format!("had entry {slot}") } else { "lacked that entry".to_string() },
@@ -326,7 +326,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             "starts-no-election"(node, role = run.node(node).node.role),
             "{node} is {}{role} and {}.",
             role_article(run.node(node)),
-            match (run.has_votes(), words.has_elections()) {
+            match (run.elects_by_votes(), words.has_elections()) {
                 (true, _) => "starts no election",
                 (false, true) if run.node(node).node.mark == RoleMark::Seeking => "stays with that attempt to lead",
                 (false, true) => "makes no attempt to lead",
@@ -339,7 +339,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         WouldSupport { node, votes } => {
             claim!("would-support"(node, votes), "{votes} would support {node}, giving it a majority.")
         }
-        WouldBeBeaten { node, rival } if run.has_votes() => {
+        WouldBeBeaten { node, rival } if run.elects_by_votes() => {
             claim!("would-be-beaten"(node, rival), "{rival} would win first, in an election that is already under way.")
         }
         WouldBeBeaten { node, rival } => {
@@ -400,7 +400,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             if knows { "knows" } else { "does not know" },
             noun
         ),
-        Progress { leader, node, next, matched } => claim!(
+        PeerProgress { leader, node, next, matched } => claim!(
             "progress"(leader, node, next, matched),
             "For {node}, {leader} stores {} {next} (the next entry to send) and {} {matched} (the last entry that \
              {node} has acknowledged).",
@@ -632,7 +632,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
     }
 }
 
-fn broken<'a>(run: &Run<'a>) -> &'a ViolationCard {
+fn violation_of<'a>(run: &Run<'a>) -> &'a ViolationCard {
     run.view.violation.as_ref().expect("only a run with a violation has findings about it")
 }
 

@@ -64,7 +64,7 @@ pub(super) struct History {
     /// Every event, with the number of its step.
     pub events: Vec<(u64, LoggedEvent)>,
     /// Whether something has happened that the guarantees assume not to happen.
-    pub is_breached: bool,
+    pub has_broken_assumption: bool,
     /// Whether that was an injected bug, or a safety rule that is off.
     pub is_unsafe: bool,
     /// Each slot that a node has known to be committed, with the digest of its entry unless that was compacted at once.
@@ -125,7 +125,7 @@ impl History {
         let has_unsafe_option = run.options().iter().any(|option| option.safety && option.initial != option.default);
         let is_unsafe = has_unsafe_option || run.settings().bug.is_some();
         let mut history = History {
-            is_breached: is_unsafe,
+            has_broken_assumption: is_unsafe,
             is_unsafe,
             run,
             events: Vec::new(),
@@ -213,8 +213,8 @@ impl History {
             if event.kind == "disk-wiped" && protocol == "single_server" {
                 self.committed.clear();
             }
-            self.is_breached |= self.is_breach(&event);
-            self.is_unsafe |= event.kind == "option-set" && self.is_breach(&event);
+            self.has_broken_assumption |= self.breaks_assumption(&event);
+            self.is_unsafe |= event.kind == "option-set" && self.breaks_assumption(&event);
             if let Some(Process::Node(node)) = event.line.who {
                 let (was, is) = (before(node.index()), self.nodes[node.index()]);
                 let starts = match event.kind {
@@ -256,10 +256,10 @@ impl History {
 
     /// Whether the disks are intact, no cluster was forced, and the protocol is as it should be.
     pub(super) fn assumptions_hold(&self) -> bool {
-        !self.is_breached && !self.run.has_violation()
+        !self.has_broken_assumption && !self.run.has_violation()
     }
 
-    fn is_breach(&self, event: &LoggedEvent) -> bool {
+    fn breaks_assumption(&self, event: &LoggedEvent) -> bool {
         let (name, value) = (text_of(event, "option"), text_of(event, "value"));
         match event.kind {
             "disk-wiped" | "disk-restored" => true,

@@ -85,7 +85,7 @@ impl Judge<'_> {
             "stable-storage" => {
                 (is_missed || says(&["violation"])) && (happened("disk-wiped") || happened("disk-restored"))
             }
-            "forced-cluster" => (is_missed || says(&["cluster-forced"])) && self.history.is_breached,
+            "forced-cluster" => (is_missed || says(&["cluster-forced"])) && self.history.has_broken_assumption,
             _ => return None,
         })
     }

@@ -69,16 +69,16 @@ const PAXOS: &[&str] = &[
 ];
 
 /// What the guarantees assume not to happen. One run in three has one of these.
-const RAFT_BREACHES: &[&[&str]] = &[
+const RAFT_UNSAFE_STEPS: &[&[&str]] = &[
     &["crash follower", "wipe n1", "wipe n2", "wipe n3", "resume"],
     &["crash n1", "crash n2", "crash n3", "wipe n1", "wipe n2", "wipe n3", "resume"],
     &["tell n2 force-new-cluster"],
     &["set own_term_only false"],
     &["set bug skip_up_to_date"],
 ];
-const PAXOS_BREACHES: &[&[&str]] =
+const PAXOS_UNSAFE_STEPS: &[&[&str]] =
     &[&["crash n1", "crash n2", "wipe n1", "wipe n2", "resume"], &["set bug ignore_phase_1"]];
-const OTHER_BREACHES: &[&[&str]] = &[&["crash n1", "wipe n1", "resume"]];
+const OTHER_UNSAFE_STEPS: &[&[&str]] = &[&["crash n1", "wipe n1", "resume"]];
 
 fn number(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |text| text.parse().expect("a number"))
@@ -203,14 +203,14 @@ fn check_end<P: Protocol>(name: &str, mut run: Playground, results: &mut Results
     run.seek(0).expect("the start");
     let is_given = !run.settings().environment.given.is_empty();
     let mut history = History::new::<P>(run);
-    history.is_breached |= is_given;
+    history.has_broken_assumption |= is_given;
     history.step_to(steps, end.at);
     history.run.seek_moment(end).expect("the end");
     results.ask_all(name, &mut history, &mut draws(0));
 }
 
 /// A run with faults that were planned ahead.
-fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], results: &mut Results) {
+fn check_run<P: Protocol>(seed: u64, settings: &[&str], unsafe_steps: &[&[&str]], results: &mut Results) {
     let mut draw = draws(seed);
     let pick = |from: usize, number: u64| usize::try_from(number).expect("a small number") % from;
     let settings = format!("{} seed={seed} num_clients=3", settings[pick(settings.len(), seed)]);
@@ -232,7 +232,7 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
     plan.push((Time::START, Some("traffic on".to_string())));
     if seed % 3 == 1 {
         let at = Time(draw(LENGTH.0 / 2));
-        plan.extend(breaches[pick(breaches.len(), seed / 3)].iter().map(|step| (at, Some(step.to_string()))));
+        plan.extend(unsafe_steps[pick(unsafe_steps.len(), seed / 3)].iter().map(|step| (at, Some(step.to_string()))));
     }
     plan.extend((0..MOMENTS).map(|_| (Time(draw(LENGTH.0)), None)));
     plan.push((Time::START + LENGTH + Span::secs(draw(4)), None));
@@ -247,11 +247,11 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
 }
 
 /// Checks at least so many claims about a protocol in random runs, and those in its directed situations.
-fn check<P: Protocol>(settings: &[&str], breaches: &[&[&str]], claims: u64, results: &mut Results) {
+fn check<P: Protocol>(settings: &[&str], unsafe_steps: &[&[&str]], claims: u64, results: &mut Results) {
     let (protocol, before, first) = (P::VOCABULARY.protocol, results.total(), number("FIRST_SEED", 0));
     let mut seed = first;
     while results.total() < before + claims {
-        check_run::<P>(seed, settings, breaches, results);
+        check_run::<P>(seed, settings, unsafe_steps, results);
         check_swarm_run::<P>(seed, results);
         seed += 1;
     }
@@ -284,13 +284,13 @@ fn declared_kinds() -> Vec<(Option<&'static str>, String)> {
 fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
     let (mut results, claims) = (Results::default(), number("CLAIMS", 24_000));
     let out = &mut results;
-    check::<Raft>(RAFT, RAFT_BREACHES, claims, out);
-    check::<MultiPaxos>(PAXOS, PAXOS_BREACHES, claims / 4, out);
+    check::<Raft>(RAFT, RAFT_UNSAFE_STEPS, claims, out);
+    check::<MultiPaxos>(PAXOS, PAXOS_UNSAFE_STEPS, claims / 4, out);
     let viewstamped = ["protocol=viewstamped num_nodes=3", "protocol=viewstamped num_nodes=5"];
-    check::<Member<Viewstamped>>(&viewstamped, OTHER_BREACHES, claims / 4, out);
-    check::<Member<TwoPhaseCommit>>(&["protocol=two_phase_commit num_nodes=3"], OTHER_BREACHES, claims / 4, out);
-    check::<Member<Eventual>>(&["protocol=eventual num_nodes=3"], OTHER_BREACHES, claims / 4, out);
-    check::<SingleServer>(&["protocol=single_server"], OTHER_BREACHES, claims / 4, out);
+    check::<Member<Viewstamped>>(&viewstamped, OTHER_UNSAFE_STEPS, claims / 4, out);
+    check::<Member<TwoPhaseCommit>>(&["protocol=two_phase_commit num_nodes=3"], OTHER_UNSAFE_STEPS, claims / 4, out);
+    check::<Member<Eventual>>(&["protocol=eventual num_nodes=3"], OTHER_UNSAFE_STEPS, claims / 4, out);
+    check::<SingleServer>(&["protocol=single_server"], OTHER_UNSAFE_STEPS, claims / 4, out);
     check_end::<Raft>("a given state", play(&scenario(directed::IMPOSSIBLE_START)).into_cluster(), out);
 
     let Results { counts, faults } = results;
@@ -306,16 +306,16 @@ fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
 fn the_claims_about_rare_situations_are_true() {
     let mut results = Results::default();
     // Slots are chosen out of order.
-    check_run::<MultiPaxos>(505, PAXOS, PAXOS_BREACHES, &mut results);
-    check_run::<MultiPaxos>(507, PAXOS, PAXOS_BREACHES, &mut results);
+    check_run::<MultiPaxos>(505, PAXOS, PAXOS_UNSAFE_STEPS, &mut results);
+    check_run::<MultiPaxos>(507, PAXOS, PAXOS_UNSAFE_STEPS, &mut results);
     // A retry is overwritten, and the first attempt committed.
     check_swarm_run::<Raft>(522, &mut results);
     // A node repeats its pre-vote. After a wipe, terms that had a winner are split or won again.
-    check_run::<Raft>(526, RAFT, RAFT_BREACHES, &mut results);
+    check_run::<Raft>(526, RAFT, RAFT_UNSAFE_STEPS, &mut results);
     // One step skips entries for different reasons.
     check_swarm_run::<Raft>(906, &mut results);
     // A forced cluster commits an entry in a lower term than that of the last elected leader.
-    check_run::<Raft>(907, RAFT, RAFT_BREACHES, &mut results);
+    check_run::<Raft>(907, RAFT, RAFT_UNSAFE_STEPS, &mut results);
     // Two messages are equally slow, and a forced timeout makes the coordinator abort.
     check_swarm_run::<Member<TwoPhaseCommit>>(902, &mut results);
     check_swarm_run::<Member<TwoPhaseCommit>>(903, &mut results);

@@ -177,7 +177,9 @@ impl Judge<'_> {
                 self.events(&["option-set"]).any(|it| text_of(it, "option") == name && text_of(it, "value") == value)
                     || self.history.run.options().iter().any(|it| it.name == name && it.initial == value)
             }
-            "impossible-start" => self.history.is_breached && !self.history.run.settings().environment.given.is_empty(),
+            "impossible-start" => {
+                self.history.has_broken_assumption && !self.history.run.settings().environment.given.is_empty()
+            }
             "no-guarantee" => !self.history.assumptions_hold(),
             _ => return None,
         })

@@ -1,11 +1,11 @@
 //! A slot that is committed: whether its entry stays, and what the node in question has there and knows of it.
 
-use super::{commit, discard_account, note_lacking, possible};
+use super::{account_for_discarded_entry, commit, find_possible_future, note_missing_entry};
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::mechanisms::{cite, faults, ideas, progress, replicas};
+use crate::playground::why::mechanisms::{cite, faults, other_protocols, progress, replicas};
 use crate::playground::why::subjects::{lag, overwrite};
-use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Run, Situation, find};
+use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Run, Situation, first_fact};
 use crate::protocol::view::{Landmark, Slot};
 use crate::protocol::{Awaited, Mechanism, Topic};
 use crate::types::{NodeId, NodeSet};
@@ -20,14 +20,14 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     let mut facts = Facts::default();
     facts.add(Finding::Committed(slot));
     if let Some((_, entry)) = progress::committed_entry(run.view, slot) {
-        facts.add(ideas::free_choice(run, entry));
-        facts.add(ideas::adoption(run, entry));
+        facts.add(other_protocols::find_free_proposal(run, entry));
+        facts.add(other_protocols::find_adoption(run, entry));
     }
     note_commit(run, &mut facts, slot);
-    let loss = loss_of_entry(run, of, slot);
-    let safety = if loss.is_none() { safety(run, slot) } else { None };
+    let loss = find_lost_entry(run, of, slot);
+    let safety = if loss.is_none() { assess_safety(run, slot) } else { None };
     facts.add(loss.clone().or(safety.clone()));
-    faults::note_breaches(run, &mut facts);
+    faults::note_broken_assumptions(run, &mut facts);
 
     let is_forgotten = of.is_none() && run.source.knows_committed(slot).is_none() && slot <= run.view.committed;
     if is_forgotten {
@@ -36,30 +36,30 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     if let Some(card) = of {
         note_knowledge(run, &mut facts, card, slot);
     } else {
-        facts.add_all(ideas::blocked(run, run.nodes_where(&|card| card.node.last_slot == slot)));
+        facts.add_all(other_protocols::find_blocked_nodes(run, run.nodes_where(&|card| card.node.last_slot == slot)));
     }
 
     let account = if let Some(loss) = loss {
-        Some(loss_account(run, &facts, slot, loss))
-    } else if let Some(mut discard) = discard_account(run, of, slot, false) {
+        Some(account_for_lost_entry(run, &facts, slot, loss))
+    } else if let Some(mut discard) = account_for_discarded_entry(run, of, slot, false) {
         discard.mechanism.insert(0, Finding::CommittedInstead(slot));
         Some(discard)
-    } else if let Some(mut lag) = of.and_then(|card| lag::account(run, &facts, card, slot)) {
+    } else if let Some(mut lag) = of.and_then(|card| lag::account_for_lag(run, &facts, card, slot)) {
         lag.mechanism.insert(0, Finding::Committed(slot));
         Some(lag)
     } else {
-        commit::account(run, slot, is_forgotten, safety)
+        commit::account_for_commit(run, slot, is_forgotten, safety)
     };
     Diagnosis::new(run, account, facts)
 }
 
 /// Notes when and why an entry was committed.
 fn note_commit(run: &Run<'_>, facts: &mut Facts, slot: u64) {
-    let Some(index) = run.record.commit_event(slot) else { return cite::note_unrecorded(run, facts) };
-    let event = run.event(index);
-    if let Some(commit) = event.marks(Landmark::Commit) {
-        facts.add(Finding::quote(event, commit));
-        if let Some(rule) = event.rules.iter().find(|rule| rule.section == commit.line.event.section) {
+    let Some(index) = run.record.commit_step(slot) else { return cite::note_unrecorded(run, facts) };
+    let step = run.step(index);
+    if let Some(commit) = step.event_marked_as(Landmark::Commit) {
+        facts.add(Finding::quote(step, commit));
+        if let Some(rule) = step.rules.iter().find(|rule| rule.section == commit.line.event.section) {
             cite::note_rule(run, facts, *rule);
         }
     }
@@ -69,7 +69,7 @@ fn note_commit(run: &Run<'_>, facts: &mut Facts, slot: u64) {
 // ---------------------------------------------------------------------------------------------------- whether it stays
 
 /// Whether a committed entry has been replaced or lost. This prefers to name the node `of`.
-fn loss_of_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Option<Finding> {
+fn find_lost_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Option<Finding> {
     if run.assumptions_hold() {
         return None;
     }
@@ -92,7 +92,7 @@ fn replacement_on<'c>(run: &Run<'_>, card: &'c NodeCard, slot: u64) -> Option<&'
 }
 
 /// The protocol's guarantee for a committed entry or, in a run that breaks its assumptions, a way to overwrite it.
-fn safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
+fn assess_safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
     if run.assumptions_hold() {
         return Facts::from(run.source.claims(Topic::Committed(slot))).list.pop();
     }
@@ -101,20 +101,20 @@ fn safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
         return None;
     }
     let (holder, entry) = progress::committed_entry(run.view, slot)?;
-    possible(run, holder.id, entry, EntryFate::Overwritten)
+    find_possible_future(run, holder.id, entry, EntryFate::Overwritten)
 }
 
-fn loss_account(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Account {
-    let mut account = Account::of_facts(run, "replaced", facts);
+fn account_for_lost_entry(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Account {
+    let mut account = Account::from_facts(run, "replaced", facts);
     account.leading_facts.clear();
 
     // A disk that was lost after the replacement is not to blame for it.
     let replacement =
         if let Finding::Replaced { node, .. } = loss { run.record.arrival_of_slot(node, slot) } else { None };
     account.opening.push(loss);
-    account.tell_all(replicas::lost_replicas(run, slot, replacement.unwrap_or(run.end())));
+    account.add_all(replicas::find_lost_replicas(run, slot, replacement.unwrap_or(run.end())));
     if account.mechanism.is_empty() {
-        account.tell(find!(facts, UnsafeOption { .. }, ClusterForced { .. }, DataLost { .. }));
+        account.add(first_fact!(facts, UnsafeOption { .. }, ClusterForced { .. }, DataLost { .. }));
     }
     account
 }
@@ -126,25 +126,28 @@ fn diagnose_superseded(run: &Run<'_>, card: &NodeCard, entry: &Slot) -> Diagnosi
     let slot = entry.index;
     let mut facts = Facts::default();
     let superseded = progress::note_superseded(run, &mut facts, card.id, entry);
-    facts.add(progress::committed_entry(run.view, slot).and_then(|(_, winner)| ideas::free_choice(run, winner)));
+    facts.add(
+        progress::committed_entry(run.view, slot)
+            .and_then(|(_, winner)| other_protocols::find_free_proposal(run, winner)),
+    );
     if card.up {
         note_knowledge(run, &mut facts, card, slot);
     } else {
         facts.add(Finding::KeptWhileDown { node: card.id, slot });
     }
-    let account = discard_account(run, Some(card), slot, superseded.is_some())
-        .or_else(|| superseded_account(run, superseded?, card.id, entry));
+    let account = account_for_discarded_entry(run, Some(card), slot, superseded.is_some())
+        .or_else(|| account_for_superseded_entry(run, superseded?, card.id, entry));
     Diagnosis::new(run, account, facts)
 }
 
-fn superseded_account(run: &Run<'_>, headline: Finding, node: NodeId, entry: &Slot) -> Option<Account> {
-    let committed = run.record.commit_event(entry.index).filter(|_| run.has_votes())?;
-    let mut account = Account::since(run, Some(committed), Situation::Overwritten(EntryName::of(entry)), headline);
+fn account_for_superseded_entry(run: &Run<'_>, headline: Finding, node: NodeId, entry: &Slot) -> Option<Account> {
+    let committed = run.record.commit_step(entry.index).filter(|_| run.elects_by_votes())?;
+    let mut account = Account::since_step(run, Some(committed), Situation::Overwritten(EntryName::of(entry)), headline);
     if run.assumptions_hold() {
         account.opening.push(Finding::NeverCommitted { node, slot: entry.index });
     }
-    overwrite::tell_overwrite(run, &mut account, node, entry, committed);
-    cite::tell_rule(run, &mut account, &[Mechanism::Conflict]);
+    overwrite::explain_overwrite(run, &mut account, node, entry, committed);
+    cite::add_rule(run, &mut account, &[Mechanism::Conflict]);
     Some(account)
 }
 
@@ -157,7 +160,7 @@ fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) 
     }
     let has_entry = card.slot(slot).is_some() || slot < card.node.first_slot;
     if !has_entry {
-        note_lacking(run, facts, node, slot);
+        note_missing_entry(run, facts, node, slot);
     }
     if !card.up {
         return faults::note_stopped(run, facts, NodeSet::only(node));
@@ -175,14 +178,16 @@ fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) 
     facts.cite(run.record.arrival_of_slot(node, slot));
     match run.latest_leader() {
         Some(leader) if leader.id == node => progress::note_uncommitted(run, facts, Some(node), slot),
-        Some(leader) if leader.epoch_number() < card.epoch_number() => facts.add(progress::later_epoch(card, leader)),
+        Some(leader) if leader.epoch_number() < card.epoch_number() => {
+            facts.add(progress::find_later_epoch(card, leader))
+        }
         Some(leader) => {
             // A node that has the entry needs to hear of its commit, which its own reply does not bring about.
-            let awaited = (!has_entry && run.has_votes()).then_some(Awaited::LogUpTo(slot));
+            let awaited = (!has_entry && run.elects_by_votes()).then_some(Awaited::LogUpTo(slot));
             faults::note_obstacles(run, facts, leader.id, NodeSet::only(node), awaited);
             progress::note_snapshots(run, facts, node);
             if let Some(peer) = leader.peer(node) {
-                facts.add(Finding::Progress { leader: leader.id, node, next: peer.next, matched: peer.matched });
+                facts.add(Finding::PeerProgress { leader: leader.id, node, next: peer.next, matched: peer.matched });
             }
         }
         None => facts.add(Finding::NoLeader { since: None }),

@@ -28,13 +28,13 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
 
 /// `None` unless the node in question has discarded an entry in this slot. What it has discarded long ago is no news
 /// while its present entry `is_in_doubt`.
-fn discard_account(run: &Run<'_>, of: Option<&NodeCard>, slot: u64, is_in_doubt: bool) -> Option<Account> {
-    let account = overwrite::account(run, of?.id, Some(slot))?;
-    (!is_in_doubt || run.record.is_latest_news(account.events[0])).then_some(account)
+fn account_for_discarded_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64, is_in_doubt: bool) -> Option<Account> {
+    let account = overwrite::account_for_overwrite(run, of?.id, Some(slot))?;
+    (!is_in_doubt || run.record.is_still_current(account.steps[0])).then_some(account)
 }
 
 /// Looks for a schedule in which the entry of `holder` meets this fate.
-fn possible(run: &Run<'_>, holder: NodeId, entry: &Slot, fate: EntryFate) -> Option<Finding> {
+fn find_possible_future(run: &Run<'_>, holder: NodeId, entry: &Slot, fate: EntryFate) -> Option<Finding> {
     let search = Search { run: run.source, view: run.view, holder, entry };
     let future = match fate {
         EntryFate::Overwritten => search.find(fate).or_else(|| interim_leader::find_overwrite(&search)),
@@ -43,7 +43,7 @@ fn possible(run: &Run<'_>, holder: NodeId, entry: &Slot, fate: EntryFate) -> Opt
     Some(Finding::Possible { fate, holder, slot: entry.index, future: Box::new(future) })
 }
 
-fn note_lacking(run: &Run<'_>, facts: &mut Facts, node: NodeId, slot: u64) {
+fn note_missing_entry(run: &Run<'_>, facts: &mut Facts, node: NodeId, slot: u64) {
     facts.add(Finding::LacksEntry { node, slot });
     faults::note_lost_data(run, facts, node);
 }

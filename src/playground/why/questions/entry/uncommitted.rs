@@ -1,13 +1,15 @@
 //! A slot that no node has known to be committed: whether its entry can still be overwritten, what its commit is
 //! waiting for, and who can still commit it.
 
-use super::{discard_account, note_lacking, possible};
+use super::{account_for_discarded_entry, find_possible_future, note_missing_entry};
 use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{MessageCard, NodeCard};
 use crate::playground::why::futures::EntryFate;
-use crate::playground::why::mechanisms::{cite, election, faults, ideas, progress, reach, replicas, timeouts};
+use crate::playground::why::mechanisms::{
+    cite, election, faults, other_protocols, progress, reach, replicas, timeouts,
+};
 use crate::playground::why::subjects::overwrite;
-use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, LeaderTerm, Proposal, Run, Situation};
+use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Proposal, Run, Situation, Tenure};
 use crate::protocol::view::{Shape, Slot};
 use crate::protocol::{Mechanism, Point, Topic, UncommittedEntry};
 use crate::types::{NodeId, NodeSet};
@@ -17,7 +19,7 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     let lacking = of.filter(|card| card.slot(slot).is_none()).map(|card| card.id);
     let mut facts = Facts::default();
     if let Some(node) = lacking {
-        note_lacking(run, &mut facts, node, slot);
+        note_missing_entry(run, &mut facts, node, slot);
     }
     let chosen_by = progress::note_chosen(run, &mut facts, slot);
     let Some((holder, entry)) = entry_in_question(run, asked_node, slot) else {
@@ -25,28 +27,28 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     };
 
     // The guarantee for a chosen command leaves nothing to search for.
-    let is_chosen = run.assumptions_hold() && !same_command(run, entry).and(chosen_by).is_empty();
+    let is_chosen = run.assumptions_hold() && !nodes_with_command(run, entry).and(chosen_by).is_empty();
     let mut safety = None;
     if is_chosen {
         note_other_entries(run, &mut facts, holder, entry);
     } else {
         facts.add(Finding::NotCommitted { node: holder, entry: entry.clone(), safe: None });
-        safety = proof_of_safety(run, holder, slot).or_else(|| search_for_overwrite(run, holder, entry));
+        safety = find_safety_proof(run, holder, slot).or_else(|| search_for_overwrite(run, holder, entry));
         facts.add(safety.clone());
     }
-    facts.add_all(ideas::blocked(run, same_command(run, entry)));
-    facts.add(ideas::adoption(run, entry));
+    facts.add_all(other_protocols::find_blocked_nodes(run, nodes_with_command(run, entry)));
+    facts.add(other_protocols::find_adoption(run, entry));
     let viewpoint = if run.source.decides_slots_separately() { asked_node } else { Some(holder) };
     progress::note_uncommitted(run, &mut facts, viewpoint, slot);
 
     // These come after the reason, which must be among the first sentences.
-    facts.add(possible(run, holder, entry, EntryFate::Committed));
+    facts.add(find_possible_future(run, holder, entry, EntryFate::Committed));
     note_other_entries(run, &mut facts, holder, entry);
-    faults::note_breaches(run, &mut facts);
+    faults::note_broken_assumptions(run, &mut facts);
 
-    let mut account = discard_account(run, of, slot, true);
-    if account.is_none() && run.has_votes() {
-        let pending = account.insert(pending_account(run, &facts, holder, entry, safety));
+    let mut account = account_for_discarded_entry(run, of, slot, true);
+    if account.is_none() && run.elects_by_votes() {
+        let pending = account.insert(account_for_pending_entry(run, &facts, holder, entry, safety));
         if let Some(node) = lacking {
             pending.opening.insert(1, Finding::LacksEntry { node, slot });
         }
@@ -54,13 +56,15 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     let mut diagnosis = Diagnosis::new(run, account, facts);
 
     // If the leader has the entry again, or this node got it afterward, an abort concerns only an earlier attempt.
-    let leader_has_entry = run.latest_leader().is_some_and(|leader| same_command(run, entry).contains(leader.id));
+    let leader_has_entry = run.latest_leader().is_some_and(|leader| nodes_with_command(run, entry).contains(leader.id));
     if !leader_has_entry {
         let since = run.record.arrival_of_slot(holder, slot).unwrap_or(0);
-        ideas::tell_abort(run, &mut diagnosis.account, since..run.end(), &|own| own.digest == entry.digest);
+        other_protocols::explain_abort(run, &mut diagnosis.account, since..run.end(), &|own| {
+            own.digest == entry.digest
+        });
     } else if !run.has_epochs() {
         // A count such as "2 of 3 servers" would otherwise read as enough.
-        cite::tell_rule(run, &mut diagnosis.account, &[Mechanism::Commit]);
+        cite::add_rule(run, &mut diagnosis.account, &[Mechanism::Commit]);
     }
     diagnosis
 }
@@ -71,12 +75,12 @@ fn diagnose_empty_slot(run: &Run<'_>, mut facts: Facts, of: Option<&NodeCard>, s
     if run.source.decides_slots_separately() || slot <= run.view.last_slot {
         progress::note_uncommitted(run, &mut facts, of.map(|card| card.id), slot);
     }
-    faults::note_breaches(run, &mut facts);
+    faults::note_broken_assumptions(run, &mut facts);
 
-    let account = discard_account(run, of, slot, false).unwrap_or_else(|| {
-        let mut account = Account::of_facts(run, "state", &facts);
-        overwrite::tell_failed_entry(run, &mut account, slot, None);
-        ideas::tell_abort(run, &mut account, 0..run.end(), &|entry| entry.index == slot);
+    let account = account_for_discarded_entry(run, of, slot, false).unwrap_or_else(|| {
+        let mut account = Account::from_facts(run, "state", &facts);
+        overwrite::explain_failed_entry(run, &mut account, slot, None);
+        other_protocols::explain_abort(run, &mut account, 0..run.end(), &|entry| entry.index == slot);
         account
     });
     Diagnosis { facts, account }
@@ -89,13 +93,13 @@ fn entry_in_question<'a>(run: &Run<'a>, asked_node: Option<NodeId>, slot: u64) -
     // `max_by_key` returns the last of equals, so going backward prefers the lowest node.
     let entries = run.view.nodes.iter().rev().filter_map(|card| Some((card.id, card.slot(slot)?)));
     entries.max_by_key(|&(node, entry)| {
-        let replicas = same_command(run, entry).len();
+        let replicas = nodes_with_command(run, entry).len();
         (Some(node) == asked_node, Some(node) == leader, replicas, entry.epoch.number)
     })
 }
 
 /// The nodes that have the content of this entry in its slot.
-fn same_command(run: &Run<'_>, entry: &Slot) -> NodeSet {
+fn nodes_with_command(run: &Run<'_>, entry: &Slot) -> NodeSet {
     run.nodes_where(&|card| card.slot(entry.index).is_some_and(|own| own.digest == entry.digest))
 }
 
@@ -104,17 +108,17 @@ fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Sl
         let Some(other) = card.slot(entry.index).filter(|other| other.digest != entry.digest) else { continue };
         facts.add(Finding::OtherEntry {
             node,
-            nodes: same_command(run, other),
+            nodes: nodes_with_command(run, other),
             slot: entry.index,
             command: other.text.clone(),
             // In given logs, entries differ in nothing else.
-            term: (run.has_votes() && other.text == entry.text).then_some(other.epoch.number),
+            term: (run.elects_by_votes() && other.text == entry.text).then_some(other.epoch.number),
         });
     }
 }
 
 /// The protocol's argument that the entry of `holder` is never overwritten, if it has one.
-fn proof_of_safety(run: &Run<'_>, holder: NodeId, slot: u64) -> Option<Finding> {
+fn find_safety_proof(run: &Run<'_>, holder: NodeId, slot: u64) -> Option<Finding> {
     let is_writing = run.view.nodes.iter().any(|card| card.unflushed > 0);
     if is_writing || !run.assumptions_hold() {
         return None;
@@ -131,41 +135,48 @@ fn proof_of_safety(run: &Run<'_>, holder: NodeId, slot: u64) -> Option<Finding> 
 /// `None` for a protocol without an election timer, with which the search makes a node lead.
 pub(crate) fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
     run.words.main_timer?;
-    possible(run, node, entry, EntryFate::Overwritten).or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))
+    find_possible_future(run, node, entry, EntryFate::Overwritten)
+        .or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))
 }
 
 /// What the entry of a Raft node waits for. `safety` says whether it can be overwritten.
-fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, safety: Option<Finding>) -> Account {
+fn account_for_pending_entry(
+    run: &Run<'_>,
+    facts: &Facts,
+    node: NodeId,
+    entry: &Slot,
+    safety: Option<Finding>,
+) -> Account {
     let slot = entry.index;
     let proposal = run.record.proposal_of(entry);
-    let appended = proposal.map(|proposal| proposal.event);
+    let appended = proposal.map(|proposal| proposal.step);
     let safe = match safety {
         Some(Finding::Stated(Point::Safe, _)) => Some(true),
         Some(Finding::Possible { .. }) => Some(false),
         _ => None,
     };
     let headline = Finding::NotCommitted { node, entry: entry.clone(), safe };
-    let mut account = Account::since(run, appended, Situation::Ordinary("uncommitted"), headline);
+    let mut account = Account::since_step(run, appended, Situation::Ordinary("uncommitted"), headline);
     account.opening.extend(safety);
 
     // The leader that could commit it may be another node than the one in question.
     let holders = holders_of(run.view, entry);
     let leader = run.leaders().into_iter().map(|leader| leader.id).find(|leader| holders.contains(*leader));
-    replicas::tell_commit_wait(run, facts, &mut account, leader.unwrap_or(node), slot);
+    replicas::explain_commit_wait(run, facts, &mut account, leader.unwrap_or(node), slot);
     if leader.is_none() {
-        account.tell(facts.stated(&[Point::NoLeaderToCommit, Point::LeaderLacksEntry]));
+        account.add(facts.first_statement(&[Point::NoLeaderToCommit, Point::LeaderLacksEntry]));
     }
-    let elected = leader.and_then(|leader| run.election_of(leader)).map(|won| won.event);
+    let elected = leader.and_then(|leader| run.election_of(leader)).map(|win| win.step);
     if elected > appended {
         account.cite(elected);
     }
     account.cite(holders.iter().filter_map(|id| run.record.arrival_of_slot(id, slot)));
 
     // An entry on its usual way needs no cause, and one on a majority waits for a rule and not for a fault.
-    let is_cut_off = leader.is_none_or(|leader| reach::minority_of(run.view, leader).is_some());
+    let is_cut_off = leader.is_none_or(|leader| reach::find_minority(run.view, leader).is_some());
     let has_lost_copies = proposal.is_some_and(|proposal| !replicas::lost_copies(run, proposal).is_empty());
     let is_slow = run.is_notable(run.view.now.since(account.began.at));
-    let is_on_majority = run.view.unmet_quorum(node, holders).is_none() && !facts.states(Point::CopiesMissing);
+    let is_on_majority = run.view.unmet_quorum(node, holders).is_none() && !facts.has_statement(Point::CopiesMissing);
     let is_stuck = (is_cut_off || has_lost_copies || is_slow) && !is_on_majority;
     if is_stuck {
         account.situation = Situation::Uncommitted(EntryName::of(entry));
@@ -174,18 +185,18 @@ fn pending_account(run: &Run<'_>, facts: &Facts, node: NodeId, entry: &Slot, saf
 
     // The history comes last, since a lecture shows only the first sentences.
     if let Some(proposal) = proposal {
-        tell_loss_of_proposer(run, &mut account, proposal, entry);
+        explain_loss_of_proposer(run, &mut account, proposal, entry);
     }
     account
 }
 
-/// Tells if the leader that appended an uncommitted entry has lost its office, and who has taken over.
-fn tell_loss_of_proposer(run: &Run<'_>, account: &mut Account, proposal: Proposal, entry: &Slot) -> Option<()> {
-    let term = LeaderTerm { leader: proposal.leader, events: proposal.event..run.end() };
-    replicas::tell_failed_replication(run, account, entry, run.record.end_of(&term)?);
-    timeouts::tell_crash(run, account, &term);
-    timeouts::tell_resignation(run, account, &term);
-    let won = run.record.last_win(run.end()).filter(|won| won.epoch > entry.epoch.number)?;
-    account.tell(election::win(run, won));
+/// Explains if the leader that appended an uncommitted entry has lost its office, and who has taken over.
+fn explain_loss_of_proposer(run: &Run<'_>, account: &mut Account, proposal: Proposal, entry: &Slot) -> Option<()> {
+    let tenure = Tenure { leader: proposal.leader, steps: proposal.step..run.end() };
+    replicas::explain_failed_replication(run, account, entry, run.record.step_ending(&tenure)?);
+    timeouts::explain_crash(run, account, &tenure);
+    timeouts::explain_resignation(run, account, &tenure);
+    let win = run.record.last_win_before(run.end()).filter(|win| win.epoch > entry.epoch.number)?;
+    account.add(election::describe_win(run, win));
     Some(())
 }

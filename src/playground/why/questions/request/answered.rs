@@ -1,57 +1,68 @@
 //! A request has its answer: where that came from, and whether it is wrong, unknown, late or ordinary.
 
-use super::attempts::tell_detour;
+use super::attempts::explain_redirection;
 use super::logged::note_entry;
 use super::{late, missed};
 use crate::check::LINEARIZABILITY;
 use crate::kv::{Command, KvError, outcome_text};
 use crate::playground::why::finding::StoreRule;
-use crate::playground::why::mechanisms::{cite, faults, ideas, reach, serving, timing};
+use crate::playground::why::mechanisms::{cite, faults, other_protocols, reach, serving, timing};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{
-    Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, find,
+    Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, StepIndex,
+    first_fact,
 };
 use crate::protocol::view::AppliedRequest;
 use crate::protocol::{Mechanism, Point, Topic};
 use crate::types::NodeId;
 
-/// `arrival` is the event in which the client got the answer.
-pub(super) fn diagnose(run: &Run<'_>, name: RequestName, arrival: usize, original: Option<&Original<'_>>) -> Diagnosis {
+/// `arrival` is the step in which the client got the answer.
+pub(super) fn diagnose(
+    run: &Run<'_>,
+    name: RequestName,
+    arrival: StepIndex,
+    original: Option<&Original<'_>>,
+) -> Diagnosis {
     let mut facts = Facts::default();
-    cite::note_event(run, &mut facts, arrival, None);
-    if run.event(arrival).has("request-failed") {
+    cite::note_step(run, &mut facts, arrival, None);
+    if run.step(arrival).has("request-failed") {
         facts.add(Finding::OutcomeUnknown(name));
         note_entry(run, &mut facts, name);
     }
-    if run.event(arrival).has("request-expired") {
+    if run.step(arrival).has("request-expired") {
         note_forgotten_outcome(run, &mut facts, name);
     } else {
         note_execution(run, &mut facts, name, arrival);
     }
 
     let request = run.record.requests.find(name.client, name.seq);
-    let account = request.and_then(|request| account(run, &facts, request, original));
+    let account = request.and_then(|request| account_for_answer(run, &facts, request, original));
     Diagnosis::new(run, account, facts)
 }
 
 /// A wrong result takes precedence over one that is only unknown or late.
-fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, original: Option<&Original<'_>>) -> Option<Account> {
+fn account_for_answer(
+    run: &Run<'_>,
+    facts: &Facts,
+    request: &LoggedRequest,
+    original: Option<&Original<'_>>,
+) -> Option<Account> {
     let (_, answered) = *request.answer.as_ref()?;
-    let violation_account = || {
-        let mut account = violation::account(run, facts)?;
-        account.tell(find!(facts, ReadFromStore { .. }));
-        account.tell(serving::rule_for_unchecked_read(run, request));
+    let account_for_violation = || {
+        let mut account = violation::account_for_violation(run, facts)?;
+        account.add(first_fact!(facts, ReadFromStore { .. }));
+        account.add(serving::rule_for_unchecked_read(run, request));
         Some(account)
     };
     original
-        .and_then(|original| missed::lost_write_account(run, facts, request, original))
-        .or_else(|| missed::stale_read_account(run, request))
-        .or_else(|| repetition_account(run, facts, request, answered))
-        .or_else(violation_account)
-        .or_else(|| missed::missed_write_account(run, request))
-        .or_else(|| failure_account(run, facts, request, answered))
-        .or_else(|| late::account(run, facts, request))
-        .or_else(|| Some(prompt_account(run, facts, request, answered)))
+        .and_then(|original| missed::account_for_lost_write(run, facts, request, original))
+        .or_else(|| missed::account_for_stale_read(run, request))
+        .or_else(|| account_for_repeated_execution(run, facts, request, answered))
+        .or_else(account_for_violation)
+        .or_else(|| missed::account_for_missed_write(run, request))
+        .or_else(|| account_for_failed_request(run, facts, request, answered))
+        .or_else(|| late::account_for_late_answer(run, facts, request))
+        .or_else(|| Some(account_for_timely_answer(run, facts, request, answered)))
 }
 
 // ---------------------------------------------------------------------------------------------------- facts
@@ -63,27 +74,27 @@ fn note_forgotten_outcome(run: &Run<'_>, facts: &mut Facts, request: RequestName
     };
     let Some(outcome) = first.applied.outcome.as_ref().map(outcome_text) else { return };
     facts.add(Finding::OutcomeForgotten { request, slot: first.applied.slot, outcome });
-    note_lost_answer(run, facts, request, first.event);
+    note_lost_answer(run, facts, request, first.step);
 }
 
-/// Notes if the answer that a node sent to the client in the event `index` was lost.
-fn note_lost_answer(run: &Run<'_>, facts: &mut Facts, request: RequestName, index: usize) {
+/// Notes if the answer that a node sent to the client in the step `index` was lost.
+fn note_lost_answer(run: &Run<'_>, facts: &mut Facts, request: RequestName, index: StepIndex) {
     facts.cite([index]);
-    if let Some((answer, _)) = run.event(index).sent.iter().find(|(id, _)| id.to == request.client.into()) {
+    if let Some((answer, _)) = run.step(index).sent.iter().find(|(id, _)| id.to == request.client.into()) {
         faults::note_loss(run, facts, *answer);
     }
 }
 
-/// Notes where the answer came from that reached the client in the event `arrival`.
-fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arrival: usize) {
-    let Some((index, node, applied)) = execution_behind(run, request, arrival) else { return };
+/// Notes where the answer came from that reached the client in the step `arrival`.
+fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arrival: StepIndex) {
+    let Some((index, node, applied)) = find_answering_execution(run, request, arrival) else { return };
     let slot = applied.slot;
-    let at = run.event(index).at;
+    let at = run.step(index).at;
     if applied.in_log {
         facts.add(Finding::Applied { request, node, slot, at });
     } else {
         facts.add(Finding::ReadFromStore { request, node, slot, at });
-        facts.add(serving::read_by_lease(run, index));
+        facts.add(serving::find_lease_read(run, index));
     }
     if breaks_guarantee(run, index, arrival) {
         facts.add(Finding::AnswerBrokeGuarantee(request));
@@ -97,27 +108,27 @@ fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arriva
     {
         let command = applied.request.command.clone();
         facts.add(Finding::AppliedTwice { request, command, outcome, slot: first.applied.slot, again: slot });
-        note_lost_answer(run, facts, request, first.event);
+        note_lost_answer(run, facts, request, first.step);
         facts.add_statements(run.source.claims(Topic::Repeated));
     }
     facts.cite([index]);
-    facts.cite(run.record.commit_event(slot));
+    facts.cite(run.record.commit_step(slot));
     if run.assumptions_hold() {
         note_earlier_command(run, facts, applied);
     }
 }
 
-/// The event, the node and the execution whose outcome reached the client in the event `arrival`. A request that was
+/// The step, the node and the execution whose outcome reached the client in the step `arrival`. A request that was
 /// sent again can have been executed several times, with different outcomes.
-fn execution_behind<'a>(
+fn find_answering_execution<'a>(
     run: &Run<'a>,
     request: RequestName,
-    arrival: usize,
-) -> Option<(usize, NodeId, &'a AppliedRequest)> {
-    let outcome = run.event(arrival).lines.iter().find_map(|line| line.values.get("outcome"))?.to_string();
-    let sender = run.event(arrival).sender()?;
-    for index in (0..=run.record.sender_of(arrival)?).rev() {
-        for (node, applied) in &run.event(index).applied {
+    arrival: StepIndex,
+) -> Option<(StepIndex, NodeId, &'a AppliedRequest)> {
+    let outcome = run.step(arrival).events.iter().find_map(|event| event.values.get("outcome"))?.to_string();
+    let sender = run.step(arrival).sender()?;
+    for index in (0..=run.record.sending_step(arrival)?).rev() {
+        for (node, applied) in &run.step(index).applied {
             let is_same_request = *node == sender && applied.request.origin == Some(request.origin());
             if is_same_request && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == outcome) {
                 return Some((index, *node, applied));
@@ -127,14 +138,14 @@ fn execution_behind<'a>(
     None
 }
 
-/// Whether an answer broke a guarantee about answers: when a node gave it in the event `given`, or when it reached the
-/// client in the event `arrived`.
-fn breaks_guarantee(run: &Run<'_>, given: usize, arrived: usize) -> bool {
+/// Whether an answer broke a guarantee about answers: when a node gave it in the step `given`, or when it reached the
+/// client in the step `arrived`.
+fn breaks_guarantee(run: &Run<'_>, given: StepIndex, arrived: StepIndex) -> bool {
     let Some(broken) = &run.view.violation else { return false };
     match broken.invariant {
-        LINEARIZABILITY => run.event(arrived).steps == broken.steps,
+        LINEARIZABILITY => run.step(arrived).number == broken.steps,
         // If the step carried out several requests, any of them may have broken it.
-        "fresh-reads" | "exactly-once" => run.event(given).steps == broken.steps && run.event(given).applied.len() == 1,
+        "fresh-reads" | "exactly-once" => run.step(given).number == broken.steps && run.step(given).applied.len() == 1,
         _ => false,
     }
 }
@@ -163,7 +174,7 @@ fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedReque
             let command = earlier.applied.request.command.clone();
             let own = earlier.applied.request.origin == applied.request.origin;
             facts.add(Finding::LastChange { key, before, slot: earlier.applied.slot, command, own, rule });
-            facts.cite([earlier.event]);
+            facts.cite([earlier.step]);
         }
         None if run.record.committed_before == 0 => facts.add(Finding::NoChange { key, before, rule }),
         None => cite::note_unrecorded(run, facts),
@@ -173,56 +184,66 @@ fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedReque
 // ---------------------------------------------------------------------------------------------------- subjects
 
 /// `None` unless the request ran twice.
-fn repetition_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Option<Account> {
+fn account_for_repeated_execution(
+    run: &Run<'_>,
+    facts: &Facts,
+    request: &LoggedRequest,
+    answered: Stamp,
+) -> Option<Account> {
     // A get that runs twice does no harm, so there is only its delay to explain.
     let has_failed = request.result().is_none_or(|(outcome, _)| outcome.is_err());
     let situation = if has_failed { Situation::Failed(request.name()) } else { Situation::Late(request.name()) };
-    let mut account = Account::new(situation, answered, find!(facts, AppliedTwice { .. })?);
-    account.cite(run.record.ends_of(request));
+    let mut account = Account::new(situation, answered, first_fact!(facts, AppliedTwice { .. })?);
+    account.cite(run.record.answer_and_request_steps(request));
     let own = run.record.executions().filter(|it| it.applied.request.origin == request.request.origin);
-    account.cite(own.map(|execution| execution.event));
-    account.tell(find!(facts, MessageLost { .. }));
-    cite::tell_last_line(run, &mut account, "request-answered", run.record.events_of_request(request));
+    account.cite(own.map(|execution| execution.step));
+    account.add(first_fact!(facts, MessageLost { .. }));
+    cite::quote_last_event(run, &mut account, "request-answered", run.record.steps_of_request(request));
     if request.retries > 0 {
-        cite::tell_rule(run, &mut account, &[Mechanism::Retry]);
+        cite::add_rule(run, &mut account, &[Mechanism::Retry]);
     }
-    account.tell(facts.stated(&[Point::NoSessions]).or_else(|| cite::rule_for(run, Mechanism::Repetition)));
+    account.add(facts.first_statement(&[Point::NoSessions]).or_else(|| cite::rule_for(run, Mechanism::Repetition)));
     Some(account)
 }
 
 /// `None` unless the request got no result, although its client no longer waits.
-fn failure_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Option<Account> {
+fn account_for_failed_request(
+    run: &Run<'_>,
+    facts: &Facts,
+    request: &LoggedRequest,
+    answered: Stamp,
+) -> Option<Account> {
     if request.result().is_some() {
         return None;
     }
-    let mut account = Account::of_facts(run, "answered", facts);
+    let mut account = Account::from_facts(run, "answered", facts);
     account.situation = Situation::Failed(request.name());
     account.began = answered;
-    if let Some(unknown) = find!(facts, OutcomeUnknown(_)) {
+    if let Some(unknown) = first_fact!(facts, OutcomeUnknown(_)) {
         account.leading_facts.clear();
-        account.tell(unknown);
-        account.tell(facts.stated(&[Point::AcceptsMissing]).or_else(|| cite::rule_for(run, Mechanism::Commit)));
+        account.add(unknown);
+        account.add(facts.first_statement(&[Point::AcceptsMissing]).or_else(|| cite::rule_for(run, Mechanism::Commit)));
     }
     Some(account)
 }
 
-fn prompt_account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Account {
-    let mut account = Account::of_facts(run, "answered", facts);
+fn account_for_timely_answer(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Account {
+    let mut account = Account::from_facts(run, "answered", facts);
     account.began = answered;
-    account.cite(run.record.ends_of(request));
+    account.cite(run.record.answer_and_request_steps(request));
 
-    let during = run.record.events_of_request(request);
+    let during = run.record.steps_of_request(request);
     let arrival = during.end - 1;
-    account.tell(ideas::outcome_of_race(run, request));
-    tell_detour(run, &mut account, request, arrival);
-    account.tell_all(timing::slow_messages(run, during.start..arrival));
-    late::tell_replication(run, &mut account, request);
-    account.tell(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)));
+    account.add(other_protocols::find_write_conflict(run, request));
+    explain_redirection(run, &mut account, request, arrival);
+    account.add_all(timing::find_slow_messages(run, during.start..arrival));
+    late::explain_slow_replication(run, &mut account, request);
+    account.add(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)));
     if serving::unchecked_read(run, request).is_some()
-        && let Some(won) = run.record.last_win(arrival)
+        && let Some(win) = run.record.last_win_before(arrival)
     {
-        account.tell(reach::past_minority(run, won.node, during).map(Finding::ReachesMinority));
+        account.add(reach::find_past_minority(run, win.node, during).map(Finding::ReachesMinority));
     }
-    cite::tell_rule(run, &mut account, serving::read_mechanism(run, request).as_slice());
+    cite::add_rule(run, &mut account, serving::read_mechanism(run, request).as_slice());
     account
 }

@@ -1,14 +1,14 @@
-//! Tells what became of the earlier attempts of a request, whether it still waits or was answered late.
+//! Explains what became of the earlier attempts of a request, whether it still waits or was answered late.
 
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::why::finding::AttemptFailure;
 use crate::playground::why::mechanisms::{cite, faults, reach};
-use crate::playground::why::{Account, Finding, LoggedRequest, Run, Stamp};
+use crate::playground::why::{Account, Finding, LoggedRequest, Run, Stamp, StepIndex};
 use crate::protocol::Mechanism;
 use crate::types::{MessageId, NodeId, Process};
 
 pub(super) const TIMED_OUT: &str = "request-timed-out";
-/// Each way in which an attempt fails, with the kind of its line in the event list and the rule behind the wait that
+/// Each way in which an attempt fails, with the kind of its event in the event list and the rule behind the wait that
 /// follows. The most telling one comes first.
 const FAILURES: [(AttemptFailure, &str, Mechanism); 3] = [
     (AttemptFailure::TimedOut, TIMED_OUT, Mechanism::Retry),
@@ -18,93 +18,93 @@ const FAILURES: [(AttemptFailure, &str, Mechanism); 3] = [
 
 /// When a request became late: at its first retry, or after an election timeout. Until then it is the present.
 pub(super) fn late_since(run: &Run<'_>, request: &LoggedRequest) -> Stamp {
-    let overdue = run.overdue_since(run.record.event_after_steps(request.sent.steps));
+    let overdue = run.overdue_since(run.record.index_of_step(request.sent.steps));
     let moments = [Some(overdue), request.first_retry, request.answer.as_ref().map(|(_, answered)| *answered)];
     moments.into_iter().flatten().min_by_key(|moment| moment.steps).unwrap_or(overdue)
 }
 
-/// The last line of a kind about the client while this request ran, with its event.
-pub(super) fn last_client_line<'a>(
+/// The last event of a kind about the client while this request ran, with its step.
+pub(super) fn last_client_event<'a>(
     run: &Run<'a>,
     request: &LoggedRequest,
     kind: &str,
-) -> Option<(usize, &'a LoggedEvent)> {
-    let is_it = |line: &&LoggedEvent| line.kind == kind && line.line.who == Some(request.client.into());
-    let during = run.record.events_of_request(request);
-    during.rev().find_map(|index| Some((index, run.event(index).lines.iter().find(is_it)?)))
+) -> Option<(StepIndex, &'a LoggedEvent)> {
+    let is_it = |event: &&LoggedEvent| event.kind == kind && event.line.who == Some(request.client.into());
+    let during = run.record.steps_of_request(request);
+    during.rev().find_map(|index| Some((index, run.step(index).events.iter().find(is_it)?)))
 }
 
 /// `appends` is not empty. `waiting` is false if the node no longer tries to commit them.
-pub(super) fn appended(run: &Run<'_>, node: NodeId, appends: &[usize], waiting: bool) -> Finding {
-    let first = run.event(appends[0]).proposed_slot().unwrap_or(0);
+pub(super) fn describe_appends(run: &Run<'_>, node: NodeId, appends: &[StepIndex], waiting: bool) -> Finding {
+    let first = run.step(appends[0]).proposed_slot().unwrap_or(0);
     Finding::Appended { node, count: appends.len() as u64, first, waiting }
 }
 
-/// Tells if a leader has appended a request while it reached no majority. Returns whether one has.
-pub(super) fn tell_vain_attempts(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> bool {
-    let end = run.record.events_of_request(request).end;
+/// Explains if a leader has appended a request while it reached no majority. Returns whether one has.
+pub(super) fn explain_append_without_majority(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> bool {
+    let end = run.record.steps_of_request(request).end;
     for node in run.all_nodes().iter() {
-        let appends = run.record.appends(request, node);
+        let appends = run.record.append_steps(request, node);
         let Some(&first) = appends.first() else { continue };
         // What a leader reaches after the commit has nothing to do with the entry.
-        let slot = run.event(first).proposed_slot().unwrap_or(0);
-        let mut commits = run.record.commits.iter().filter(|commit| commit.event > first);
+        let slot = run.step(first).proposed_slot().unwrap_or(0);
+        let mut commits = run.record.commits.iter().filter(|commit| commit.step > first);
         let committed = commits.find(|commit| commit.node == node && commit.reaches(slot));
-        let during = first..committed.map_or(end, |commit| commit.event.min(end));
-        let Some(minority) = reach::past_minority(run, node, during) else { continue };
-        account.tell(appended(run, node, &appends, false));
-        account.tell_of(first, Finding::ReachesMinority(minority));
+        let during = first..committed.map_or(end, |commit| commit.step.min(end));
+        let Some(minority) = reach::find_past_minority(run, node, during) else { continue };
+        account.add(describe_appends(run, node, &appends, false));
+        account.add_and_cite(first, Finding::ReachesMinority(minority));
         return true;
     }
     false
 }
 
-/// Tells the last loss of a message after which the client timed out, or else the last attempt that failed.
-pub(crate) fn tell_setback(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-    if let Some((timed_out, _)) = last_client_line(run, request, TIMED_OUT)
+/// Explains the last loss of a message after which the client timed out, or else the last attempt that failed.
+pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
+    if let Some((timed_out, _)) = last_client_event(run, request, TIMED_OUT)
         && let Some((index, id)) = last_lost_message(run, request, timed_out)
     {
         account.cite([index, timed_out]);
-        tell_detour(run, account, request, index);
-        account.tell(faults::message_lost(run, id, index));
-        cite::tell_rule(run, account, &[Mechanism::Retry]);
+        explain_redirection(run, account, request, index);
+        account.add(faults::describe_lost_message(run, id, index));
+        cite::add_rule(run, account, &[Mechanism::Retry]);
         return Some(());
     }
 
     for (failure, kind, mechanism) in FAILURES {
-        let Some((index, line)) = last_client_line(run, request, kind) else { continue };
-        let node = line.node_named("node")?;
-        let at = run.event(index).at;
-        account.tell_of(index, Finding::AttemptFailed { client: request.client, node, failure, at });
-        cite::tell_rule(run, account, &[mechanism]);
+        let Some((index, event)) = last_client_event(run, request, kind) else { continue };
+        let node = event.node_named("node")?;
+        let at = run.step(index).at;
+        account.add_and_cite(index, Finding::AttemptFailed { client: request.client, node, failure, at });
+        cite::add_rule(run, account, &[mechanism]);
         return Some(());
     }
     None
 }
 
-/// Tells how a request was last redirected or forwarded, up to an event.
-pub(super) fn tell_detour(run: &Run<'_>, account: &mut Account, request: &LoggedRequest, end: usize) {
+/// Explains how a request was last redirected or forwarded, up to a step.
+pub(super) fn explain_redirection(run: &Run<'_>, account: &mut Account, request: &LoggedRequest, end: StepIndex) {
     let client = Some(request.client.into());
-    let detour_in = |index: usize| {
-        let line = run.event(index).lines.iter().find(|line| match line.kind {
-            "request-redirected" => line.line.who == client,
+    let detour_in = |index: StepIndex| {
+        let event = run.step(index).events.iter().find(|event| match event.kind {
+            "request-redirected" => event.line.who == client,
             "request-forwarded" => run.record.requester(index) == client,
             _ => false,
         })?;
-        Some(Finding::quote(run.event(index), line))
+        Some(Finding::quote(run.step(index), event))
     };
-    account.tell((run.record.events_of_request(request).start..=end).rev().find_map(detour_in));
+    account.add((run.record.steps_of_request(request).start..=end).rev().find_map(detour_in));
 }
 
-/// The last attempt of a request, or result of it, that was lost up to the event `end`, with the event of its loss.
-fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: usize) -> Option<(usize, MessageId)> {
-    let during = run.record.events_of_request(request).start..=end;
+/// The last attempt of a request, or result of it, that was lost up to the step `end`, with the step of its loss.
+fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: StepIndex) -> Option<(StepIndex, MessageId)> {
+    let during = run.record.steps_of_request(request).start..=end;
     let client = Process::Client(request.client);
 
     // An earlier request of the client can still have had a message on its way.
-    let is_own = |id: MessageId, lost_in: usize| {
+    let is_own = |id: MessageId, lost_in: StepIndex| {
         let Some(sent_in) = run.record.sent_in(id, lost_in) else { return false };
-        let sending = run.event(sent_in);
+        let sending = run.step(sent_in);
         let passes_it_on = (sending.has("request-forwarded") || sending.has("read-index-requested"))
             && run.record.requester(sent_in) == Some(client);
         let is_attempt = (id.from == client || passes_it_on) && during.contains(&sent_in);
@@ -113,7 +113,7 @@ fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: usize) -> Opti
     };
 
     during.clone().rev().find_map(|index| {
-        let &(id, _) = run.event(index).lost.iter().find(|(id, _)| is_own(*id, index))?;
+        let &(id, _) = run.step(index).lost.iter().find(|(id, _)| is_own(*id, index))?;
         Some((index, id))
     })
 }

@@ -1,15 +1,15 @@
 //! Follows the last attempt of a waiting client through the record: its request, any forwarding, and the response.
 
-use super::logged::Logged;
+use super::logged::EntryStatus;
 use crate::playground::why::mechanisms::{cite, faults, progress};
-use crate::playground::why::{Event, Facts, Finding, Run};
+use crate::playground::why::{Facts, Finding, Run, StepIndex, StepRecord};
 use crate::protocol::{Point, Topic};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
 /// The arrival of a message at a node.
 #[derive(Clone, Copy)]
 struct Arrival {
-    event: usize,
+    step: StepIndex,
     node: NodeId,
 }
 
@@ -17,22 +17,22 @@ struct Arrival {
 ///
 /// If it is pending, earlier facts have shown that a node is still working on the request. Then no response is due,
 /// and only the way of the request is told.
-pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: ClientId, logged: &Logged) {
+pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: ClientId, logged: &EntryStatus) {
     let Some((first, end)) = follow_request(run, facts, client) else { return };
     if logged.is_pending {
         follow_read_index(run, facts, end);
         return;
     }
     let node = end.node;
-    let arrival = run.event(end.event);
+    let arrival = run.step(end.step);
     let is_busy = arrival.has("busy");
     let is_rejected = is_busy || arrival.has("redirect-sent") || arrival.has("redirect-failed");
-    let is_forwarded = first.event != end.event;
+    let is_forwarded = first.step != end.step;
     if is_forwarded && is_rejected {
-        cite::note_event(run, facts, end.event, None);
+        cite::note_step(run, facts, end.step, None);
     }
 
-    let responses = || sent_since(run, end.event).map(|(id, _)| *id).filter(|id| id.to == client.into());
+    let responses = || sent_since(run, end.step).map(|(id, _)| *id).filter(|id| id.to == client.into());
     let mut from_node = responses().filter(|id| id.from == node.into());
     // A rejection is sent at once, so it is the node's first message. Otherwise its latest one counts.
     let response = if is_rejected { from_node.next() } else { from_node.next_back() };
@@ -58,17 +58,17 @@ pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: Client
 /// arrival. If it is still in flight, was lost or is older than the record, notes that instead.
 fn follow_request(run: &Run<'_>, facts: &mut Facts, client: ClientId) -> Option<(Arrival, Arrival)> {
     let sender = Process::Client(client);
-    let Some(sent) = run.record.last_event_of(sender, run.end(), |event| event.first_sent_by(sender).is_some()) else {
+    let Some(sent) = run.record.last_step_of(sender, run.end(), |step| step.first_sent_by(sender).is_some()) else {
         cite::note_unrecorded(run, facts);
         return None;
     };
     facts.cite([sent]);
 
-    let first = follow_message(run, facts, run.event(sent).first_sent_by(sender)?)?;
+    let first = follow_message(run, facts, run.step(sent).first_sent_by(sender)?)?;
     let mut end = first;
-    while run.event(end.event).has("request-forwarded") {
-        cite::note_event(run, facts, end.event, None);
-        end = follow_message(run, facts, run.event(end.event).first_sent_by(end.node.into())?)?;
+    while run.step(end.step).has("request-forwarded") {
+        cite::note_step(run, facts, end.step, None);
+        end = follow_message(run, facts, run.step(end.step).first_sent_by(end.node.into())?)?;
     }
     Some((first, end))
 }
@@ -76,57 +76,57 @@ fn follow_request(run: &Run<'_>, facts: &mut Facts, client: ClientId) -> Option<
 /// If the node still lacks the read index that it asked for on this arrival, notes whether its question or the leader's
 /// reply is in flight or was lost.
 fn follow_read_index(run: &Run<'_>, facts: &mut Facts, arrival: Arrival) -> Option<Arrival> {
-    if !facts.states(Point::ReadIndexMissing) {
+    if !facts.has_statement(Point::ReadIndexMissing) {
         return None;
     }
-    let (question, _) = run.event(arrival.event).sent.iter().find(|(_, kind)| *kind == "ReadIndex")?;
+    let (question, _) = run.step(arrival.step).sent.iter().find(|(_, kind)| *kind == "ReadIndex")?;
     let at_leader = follow_message(run, facts, *question)?;
 
     // The record does not say which read a reply is for, so it counts only if the node has asked about no other.
     let node = Process::Node(arrival.node);
-    let questions = sent_since(run, arrival.event).filter(|(id, kind)| id.from == node && *kind == "ReadIndex");
-    let mut replies = sent_since(run, at_leader.event).filter(|(id, kind)| id.to == node && *kind == "ReadIndexReply");
+    let questions = sent_since(run, arrival.step).filter(|(id, kind)| id.from == node && *kind == "ReadIndex");
+    let mut replies = sent_since(run, at_leader.step).filter(|(id, kind)| id.to == node && *kind == "ReadIndexReply");
     let (reply, _) = replies.next()?;
-    let is_held = facts.states(Point::ReadUnconfirmed) || facts.states(Point::ReadNeedsCommit);
+    let is_held = facts.has_statement(Point::ReadUnconfirmed) || facts.has_statement(Point::ReadNeedsCommit);
     if questions.count() > 1 || replies.next().is_some() || is_held {
         return None;
     }
     follow_message(run, facts, *reply)
 }
 
-/// All messages that were sent from an event on, each with its type.
-fn sent_since<'a>(run: &Run<'a>, since: usize) -> impl DoubleEndedIterator<Item = &'a (MessageId, &'static str)> {
-    run.record.events[since..].iter().flat_map(|event| &event.sent)
+/// All messages that were sent from a step on, each with its type.
+fn sent_since<'a>(run: &Run<'a>, since: StepIndex) -> impl DoubleEndedIterator<Item = &'a (MessageId, &'static str)> {
+    run.record.steps[since..].iter().flat_map(|step| &step.sent)
 }
 
 /// Notes why a node that received a request has sent no response: it has forgotten the request, or is still waiting.
-fn note_no_response(run: &Run<'_>, facts: &mut Facts, client: ClientId, arrival: Arrival, logged: &Logged) {
-    let Arrival { event, node } = arrival;
-    cite::note_event(run, facts, event, None);
-    if let Some(index) = (event + 1..run.end()).find(|index| forgets_requests(run.event(*index), node)) {
-        cite::note_event(run, facts, index, None);
-        return facts.add(Finding::Abandoned { client, node, at: run.event(index).at });
+fn note_no_response(run: &Run<'_>, facts: &mut Facts, client: ClientId, arrival: Arrival, logged: &EntryStatus) {
+    let Arrival { step, node } = arrival;
+    cite::note_step(run, facts, step, None);
+    if let Some(index) = (step + 1..run.end()).find(|index| forgets_requests(run.step(*index), node)) {
+        cite::note_step(run, facts, index, None);
+        return facts.add(Finding::Abandoned { client, node, at: run.step(index).at });
     }
 
     // The earlier facts are about the node with the most recent copy of the request, which can be another one.
-    if let Some(slot) = run.event(event).proposed_slot() {
+    if let Some(slot) = run.step(step).proposed_slot() {
         progress::note_uncommitted(run, facts, Some(node), slot);
     }
     // Such a protocol says nothing about the request.
     if !run.words.has_elections() {
-        facts.add(Finding::Unanswered { client, node, at: run.event(event).at, logged: logged.place.is_some() });
+        facts.add(Finding::Unanswered { client, node, at: run.step(step).at, logged: logged.place.is_some() });
         faults::note_stopped(run, facts, NodeSet::only(node));
         faults::note_unreachable(run, facts, node, run.all_nodes());
     }
     faults::note_writing(run, facts, NodeSet::only(node));
     // A protocol that has gone wrong can drop a request without a trace.
-    faults::note_breaches(run, facts);
+    faults::note_broken_assumptions(run, facts);
 }
 
 /// Notes if a message is in flight or was lost. If it has arrived at a node, returns that arrival instead.
 fn follow_message(run: &Run<'_>, facts: &mut Facts, id: MessageId) -> Option<Arrival> {
-    if let Some(event) = run.record.arrival_of(id) {
-        return Some(Arrival { event, node: id.to.node()? });
+    if let Some(step) = run.record.arrival_of(id) {
+        return Some(Arrival { step, node: id.to.node()? });
     }
     match run.in_flight(id) {
         Some(message) => faults::note_in_flight(run, facts, message),
@@ -135,9 +135,9 @@ fn follow_message(run: &Run<'_>, facts: &mut Facts, id: MessageId) -> Option<Arr
     None
 }
 
-/// Whether a node forgets the requests that it has not answered in this event: it crashes, stops leading or overwrites
+/// Whether a node forgets the requests that it has not answered in this step: it crashes, stops leading or overwrites
 /// entries.
-fn forgets_requests(event: &Event, node: NodeId) -> bool {
-    let removes_entries = event.has("entries-removed") && event.who.contains(&node.into());
-    event.changes_election_of(node.into()) || removes_entries
+fn forgets_requests(step: &StepRecord, node: NodeId) -> bool {
+    let removes_entries = step.has("entries-removed") && step.participants.contains(&node.into());
+    step.changes_election_of(node.into()) || removes_entries
 }

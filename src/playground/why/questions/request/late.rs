@@ -2,141 +2,150 @@
 
 use std::ops::Range;
 
-use super::attempts::{TIMED_OUT, last_client_line, late_since, tell_setback, tell_vain_attempts};
+use super::attempts::{
+    TIMED_OUT, explain_append_without_majority, explain_failed_attempt, last_client_event, late_since,
+};
 use crate::playground::why::finding::{Wait, WaitedFor};
-use crate::playground::why::mechanisms::{cite, election, ideas, progress, reach, replicas, serving, timeouts, timing};
+use crate::playground::why::mechanisms::{
+    cite, election, other_protocols, progress, reach, replicas, serving, timeouts, timing,
+};
 use crate::playground::why::run::NOTABLE_PART;
 use crate::playground::why::{
-    Account, Event, Facts, Finding, IndexChange, LeaderTerm, LoggedRequest, Proposal, Run, Situation, find,
+    Account, Facts, Finding, IndexChange, LoggedRequest, Proposal, Run, Situation, StepIndex, StepRecord, Tenure,
+    first_fact,
 };
 use crate::protocol::{Mechanism, Value};
 use crate::types::{NodeId, Span};
 
 /// `None` if the request was answered in time and without a notable wait, got no result, or began before the record.
-pub(super) fn account(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> Option<Account> {
+pub(super) fn account_for_late_answer(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> Option<Account> {
     let (outcome, answered) = request.result()?;
     let took = request.duration()?;
-    let sent = run.record.event_after_steps(request.sent.steps)?;
-    let arrival = run.record.event_after_steps(answered.steps)?;
+    let sent = run.record.index_of_step(request.sent.steps)?;
+    let arrival = run.record.index_of_step(answered.steps)?;
 
     let has_waited = longest_wait(run, request).is_some_and(|wait| run.is_notable(wait.length));
-    let has_lost_message = slow_commit(run, request).is_some_and(|commit| commit.first_loss(run).is_some());
-    let has_slow_message = run.is_notable(took) && !timing::slow_messages(run, sent..arrival).is_empty();
+    let has_lost_message = find_slow_commit(run, request).is_some_and(|commit| commit.first_loss(run).is_some());
+    let has_slow_message = run.is_notable(took) && !timing::find_slow_messages(run, sent..arrival).is_empty();
     if !request.is_late(run.longest_timeout()) && !has_waited && !has_lost_message && !has_slow_message {
         return None;
     }
 
     // Unlike `retries`, this includes the attempts that follow a redirect, as the event list does.
-    let lines = run.record.events[sent..=arrival].iter().flat_map(|event| &event.lines);
-    let sendings = lines.filter(|line| line.kind == "request-sent" && line.line.who == Some(request.client.into()));
-    let attempts = sendings.map(|line| line.number("attempt")).max().unwrap_or(1);
+    let events = run.record.steps[sent..=arrival].iter().flat_map(|step| &step.events);
+    let sendings = events.filter(|event| event.kind == "request-sent" && event.line.who == Some(request.client.into()));
+    let attempts = sendings.map(|event| event.number("attempt")).max().unwrap_or(1);
     let command = request.command();
     let headline = Finding::AnsweredLate { request: request.name(), command, took, retries: request.retries, attempts };
 
     let mut account = Account::new(Situation::Late(request.name()), late_since(run, request), headline);
     account.cite([arrival, sent]);
-    ideas::tell_abort(run, &mut account, sent..arrival, &|entry| entry.text == request.command().to_string());
-    if let Some(Finding::Applied { slot, .. }) = find!(facts, Applied { .. }) {
-        account.tell(progress::committed_entry(run.view, slot).and_then(|(_, entry)| ideas::adoption(run, entry)));
+    other_protocols::explain_abort(run, &mut account, sent..arrival, &|entry| {
+        entry.text == request.command().to_string()
+    });
+    if let Some(Finding::Applied { slot, .. }) = first_fact!(facts, Applied { .. }) {
+        account.add(
+            progress::committed_entry(run.view, slot).and_then(|(_, entry)| other_protocols::find_adoption(run, entry)),
+        );
     }
-    tell_delay(run, facts, &mut account, request);
+    explain_delay(run, facts, &mut account, request);
     if let Some(retry) = serving::skipped_retry_of(run, request) {
-        account.tell_of(retry.event, retry.finding(run));
+        account.add_and_cite(retry.step, retry.finding(run));
     }
     // The delay can have let another request go first.
     if outcome.is_err() {
-        cite::tell_last_line(run, &mut account, "request-answered", arrival..arrival + 1);
-        account.tell(find!(facts, LastChange { .. }));
+        cite::quote_last_event(run, &mut account, "request-answered", arrival..arrival + 1);
+        account.add(first_fact!(facts, LastChange { .. }));
     }
     Some(account)
 }
 
-/// Tells what held a request up in the events before its answer.
-fn tell_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) {
-    let mut during = run.record.events_of_request(request);
+/// Explains what held a request up in the steps before its answer.
+fn explain_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) {
+    let mut during = run.record.steps_of_request(request);
     during.end -= 1;
-    let has_vain_attempts = tell_vain_attempts(run, account, request);
-    tell_weak_leader(run, account, during.clone());
+    let was_appended_without_majority = explain_append_without_majority(run, account, request);
+    explain_leader_without_majority(run, account, during.clone());
 
     // While there is no leader, a client can also be waiting for one that will never answer.
     let wait = notable_wait(run, request);
     let awaited = wait.map(|wait| wait.awaited);
     let lacked_leader = matches!(awaited, Some(WaitedFor::Leader | WaitedFor::Restart(_)));
-    let has_timed_out = last_client_line(run, request, TIMED_OUT).is_some();
-    if (lacked_leader && has_timed_out) || (wait.is_none() && !has_vain_attempts) {
-        tell_setback(run, account, request);
+    let has_timed_out = last_client_event(run, request, TIMED_OUT).is_some();
+    if (lacked_leader && has_timed_out) || (wait.is_none() && !was_appended_without_majority) {
+        explain_failed_attempt(run, account, request);
     }
 
     // A new leader is what ends most waits. Then it is not for lack of replicas that a commit had to wait.
-    let has_new_leader = tell_new_leader(run, facts, account, request).is_some();
-    let is_replication_told = !has_new_leader && tell_replication(run, account, request).is_some();
+    let has_new_leader = explain_new_leader(run, facts, account, request).is_some();
+    let is_replication_told = !has_new_leader && explain_slow_replication(run, account, request).is_some();
     if !(is_replication_told && matches!(awaited, Some(WaitedFor::Commit(_)))) {
-        account.tell(wait.map(Finding::Waited));
+        account.add(wait.map(Finding::Waited));
     }
-    election::tell_failed_transfer(run, account, during.clone());
-    account.tell_all(timing::slow_messages(run, during));
+    election::explain_failed_transfer(run, account, during.clone());
+    account.add_all(timing::find_slow_messages(run, during));
 
     if let Some(confirmation @ (Mechanism::ReadIndex | Mechanism::FollowerRead)) = serving::read_mechanism(run, request)
     {
-        cite::tell_rule(run, account, &[confirmation]);
+        cite::add_rule(run, account, &[confirmation]);
     }
     let rule = match awaited {
         Some(WaitedFor::Commit(_)) if !has_new_leader && !is_replication_told => Mechanism::Commit,
         Some(WaitedFor::TransferBy(_)) => Mechanism::TransferHold,
         _ if lacked_leader && !has_timed_out && request.retries > 0 => Mechanism::NeedsLeader,
-        None if has_vain_attempts => Mechanism::Retry,
+        None if was_appended_without_majority => Mechanism::Retry,
         _ => return,
     };
-    cite::tell_rule(run, account, &[rule]);
+    cite::add_rule(run, account, &[rule]);
 }
 
-/// Tells if the leader changed while a request ran, and how the new one came to answer it.
-fn tell_new_leader(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-    let during = run.record.events_of_request(request);
-    let mut takeovers = run.record.wins().filter(|won| won.predecessor.is_some() && during.contains(&won.event));
+/// Explains if the leader changed while a request ran, and how the new one came to answer it.
+fn explain_new_leader(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) -> Option<()> {
+    let during = run.record.steps_of_request(request);
+    let mut takeovers = run.record.wins().filter(|win| win.predecessor.is_some() && during.contains(&win.step));
     let first = takeovers.next()?;
     let last = takeovers.next_back();
 
     // Without a retry, the new leader must have inherited the entry.
     let inherited =
-        if request.retries == 0 { run.record.appends(request, first.predecessor?).first().copied() } else { None };
+        if request.retries == 0 { run.record.append_steps(request, first.predecessor?).first().copied() } else { None };
     if let Some(appended) = inherited {
-        cite::tell_last_line(run, account, "entry-proposed", appended..appended + 1);
+        cite::quote_last_event(run, account, "entry-proposed", appended..appended + 1);
     }
-    for won in [first].into_iter().chain(last) {
-        election::tell_election_briefly(run, account, won);
+    for win in [first].into_iter().chain(last) {
+        election::explain_election_briefly(run, account, win);
     }
     if inherited.is_some() {
-        cite::tell_last_line(run, account, "entries-committed", during.clone());
+        cite::quote_last_event(run, account, "entries-committed", during.clone());
     }
-    account.tell(find!(facts, Applied { .. }, ReadFromStore { .. }));
+    account.add(first_fact!(facts, Applied { .. }, ReadFromStore { .. }));
     Some(())
 }
 
-/// Tells if the leader at the start of these events was without a majority in them, and what became of it.
-fn tell_weak_leader(run: &Run<'_>, account: &mut Account, during: Range<usize>) -> Option<()> {
-    let leader = run.record.last_win(during.start)?.node;
-    account.tell(Finding::ReachesMinority(reach::past_minority(run, leader, during.clone())?));
-    let term = LeaderTerm { leader, events: during };
-    timeouts::tell_resignation(run, account, &term);
-    if run.record.end_of(&term).is_none() {
-        reach::tell_regained_majority(run, account, leader, term.events);
+/// Explains if the leader at the start of these steps was without a majority in them, and what became of it.
+fn explain_leader_without_majority(run: &Run<'_>, account: &mut Account, during: Range<StepIndex>) -> Option<()> {
+    let leader = run.record.last_win_before(during.start)?.node;
+    account.add(Finding::ReachesMinority(reach::find_past_minority(run, leader, during.clone())?));
+    let tenure = Tenure { leader, steps: during };
+    timeouts::explain_resignation(run, account, &tenure);
+    if run.record.step_ending(&tenure).is_none() {
+        reach::explain_regained_majority(run, account, leader, tenure.steps);
     }
     Some(())
 }
 
-/// Tells why the commit of a request was slow, if it was.
-pub(super) fn tell_replication(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-    replicas::tell_slow_commit(run, account, slow_commit(run, request)?)
+/// Explains why the commit of a request was slow, if it was.
+pub(super) fn explain_slow_replication(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
+    replicas::explain_slow_commit(run, account, find_slow_commit(run, request)?)
 }
 
 /// `None` unless one leader both appended and committed the request, and was slow to.
-fn slow_commit(run: &Run<'_>, request: &LoggedRequest) -> Option<replicas::SlowCommit> {
+fn find_slow_commit(run: &Run<'_>, request: &LoggedRequest) -> Option<replicas::SlowCommit> {
     let slot = run.record.first_execution(request.request.origin)?.applied.slot;
     let leader = run.record.commit_of(slot)?.node;
-    let event =
-        run.record.appends(request, leader).into_iter().rfind(|it| run.event(*it).proposed_slot() == Some(slot))?;
-    replicas::SlowCommit::of(run, Proposal { leader, event }, slot)
+    let step =
+        run.record.append_steps(request, leader).into_iter().rfind(|it| run.step(*it).proposed_slot() == Some(slot))?;
+    replicas::SlowCommit::of(run, Proposal { leader, step }, slot)
 }
 
 // ---------------------------------------------------------------------------------------------------- waits
@@ -148,82 +157,86 @@ pub(crate) fn notable_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wai
 }
 
 fn longest_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wait> {
-    let during = run.record.events_of_request(request);
-    let events = &run.record.events[during.clone()];
-    let waits = [for_commit(run, request, during), for_transfer(request, events), for_leader(run, request, events)];
+    let during = run.record.steps_of_request(request);
+    let steps = &run.record.steps[during.clone()];
+    let waits = [
+        wait_for_commit(run, request, during),
+        wait_for_transfer(request, steps),
+        wait_for_leader(run, request, steps),
+    ];
     waits.into_iter().flatten().max_by_key(|wait| wait.length)
 }
 
-fn between(awaited: WaitedFor, first: &Event, last: &Event) -> Wait {
+fn wait_between(awaited: WaitedFor, first: &StepRecord, last: &StepRecord) -> Wait {
     Wait { awaited, length: last.at.since(first.at), since: first.at, until: last.at }
 }
 
 /// The time from the request's entry into a log until its commit.
-fn for_commit(run: &Run<'_>, request: &LoggedRequest, during: Range<usize>) -> Option<Wait> {
+fn wait_for_commit(run: &Run<'_>, request: &LoggedRequest, during: Range<StepIndex>) -> Option<Wait> {
     let record = run.record;
     let slot = record.first_execution(Some(request.name().origin()))?.applied.slot;
-    let commit = record.commit_of(slot).filter(|commit| during.contains(&commit.event))?;
+    let commit = record.commit_of(slot).filter(|commit| during.contains(&commit.step))?;
 
-    let before_commit = during.start..commit.event;
+    let before_commit = during.start..commit.step;
     let appended = if run.words.has_elections() {
         committed_proposal(run, request, slot, commit)?
     } else {
         // These protocols report no proposals. While the leader stays, the slot holds only this one request.
-        let has_election = record.attempts.iter().any(|attempt| before_commit.contains(&attempt.event));
+        let has_election = record.election_events.iter().any(|attempt| before_commit.contains(&attempt.step));
         let first = record.last_slots.iter().find(|change| change.reaches(slot))?;
-        (!has_election && before_commit.contains(&first.event)).then_some(first.event)?
+        (!has_election && before_commit.contains(&first.step)).then_some(first.step)?
     };
-    Some(between(WaitedFor::Commit(slot), run.event(appended), run.event(commit.event)))
+    Some(wait_between(WaitedFor::Commit(slot), run.step(appended), run.step(commit.step)))
 }
 
-/// The event that proposed the entry of a commit, if that is certain. Several leaders can have proposed the same
+/// The step that proposed the entry of a commit, if that is certain. Several leaders can have proposed the same
 /// request for the same slot.
-fn committed_proposal(run: &Run<'_>, request: &LoggedRequest, slot: u64, commit: &IndexChange) -> Option<usize> {
-    let IndexChange { event: committed, node: leader, .. } = *commit;
-    let events = &run.record.events;
-    let before_commit = run.record.events_of_request(request).start..committed;
-    let proposals = Vec::from_iter(before_commit.filter(|it| events[*it].proposes(&request.request.command, slot)));
+fn committed_proposal(run: &Run<'_>, request: &LoggedRequest, slot: u64, commit: &IndexChange) -> Option<StepIndex> {
+    let IndexChange { step: committed, node: leader, .. } = *commit;
+    let steps = &run.record.steps;
+    let before_commit = run.record.steps_of_request(request).start..committed;
+    let proposals = Vec::from_iter(before_commit.filter(|it| steps[*it].proposes(&request.request.command, slot)));
     if let [only] = proposals[..] {
         return Some(only);
     }
     // A leader keeps its own entries for as long as it leads.
-    let own = proposals.into_iter().rfind(|index| events[*index].who.contains(&leader.into()))?;
-    let has_led_since = !events[own + 1..committed].iter().any(|event| event.changes_election_of(leader.into()));
+    let own = proposals.into_iter().rfind(|index| steps[*index].participants.contains(&leader.into()))?;
+    let has_led_since = !steps[own + 1..committed].iter().any(|step| step.changes_election_of(leader.into()));
     has_led_since.then_some(own)
 }
 
 /// The time from when a leader first held the request back until its transfer ended.
-fn for_transfer(request: &LoggedRequest, events: &[Event]) -> Option<Wait> {
+fn wait_for_transfer(request: &LoggedRequest, steps: &[StepRecord]) -> Option<Wait> {
     let command = Value::text(&request.request.command);
-    let (held_in, held) = events.iter().enumerate().find_map(|(index, event)| {
-        let is_from_client = event.arrived.iter().any(|id| id.from == request.client.into());
-        let line = event.line("request-held")?;
-        let is_same_command = line.values.get("command") == Some(&command);
-        (is_from_client && is_same_command).then_some((index, line))
+    let (held_in, held) = steps.iter().enumerate().find_map(|(index, step)| {
+        let is_from_client = step.arrived.iter().any(|id| id.from == request.client.into());
+        let event = step.event("request-held")?;
+        let is_same_command = event.values.get("command") == Some(&command);
+        (is_from_client && is_same_command).then_some((index, event))
     })?;
 
     // The transfer ends when the leader gives it up or stops leading.
     let node = held.line.who?;
-    let gives_up = |event: &Event| event.has("transfer-aborted") && event.who.contains(&node);
-    let end = events[held_in..].iter().find(|event| gives_up(event) || event.changes_election_of(node))?;
-    Some(between(WaitedFor::TransferBy(node), &events[held_in], end))
+    let gives_up = |step: &StepRecord| step.has("transfer-aborted") && step.participants.contains(&node);
+    let end = steps[held_in..].iter().find(|step| gives_up(step) || step.changes_election_of(node))?;
+    Some(wait_between(WaitedFor::TransferBy(node), &steps[held_in], end))
 }
 
-/// The time between these events during which no node led, if the request needs a leader.
-fn for_leader(run: &Run<'_>, request: &LoggedRequest, events: &[Event]) -> Option<Wait> {
-    let leaderless = events.windows(2).filter(|pair| !pair[0].has_leader);
+/// The time between these steps during which no node led, if the request needs a leader.
+fn wait_for_leader(run: &Run<'_>, request: &LoggedRequest, steps: &[StepRecord]) -> Option<Wait> {
+    let leaderless = steps.windows(2).filter(|pair| !pair[0].has_leader);
     let length = Span(leaderless.map(|pair| pair[1].at.since(pair[0].at).0).sum());
     if length == Span::ZERO || !run.has_leaders() || serving::is_local_read(run, request) {
         return None;
     }
-    let awaited = sole_leader(run).map_or(WaitedFor::Leader, WaitedFor::Restart);
-    Some(Wait { length, ..between(awaited, events.first()?, events.last()?) })
+    let awaited = irreplaceable_leader(run).map_or(WaitedFor::Leader, WaitedFor::Restart);
+    Some(Wait { length, ..wait_between(awaited, steps.first()?, steps.last()?) })
 }
 
 /// The node that has crashed as the leader, in a protocol in which no other one can take its place.
-fn sole_leader(run: &Run<'_>) -> Option<NodeId> {
-    if run.has_epochs() || !run.record.attempts.is_empty() {
+fn irreplaceable_leader(run: &Run<'_>) -> Option<NodeId> {
+    if run.has_epochs() || !run.record.election_events.is_empty() {
         return None;
     }
-    run.record.events.iter().rfind(|event| event.ex_leader.is_some() && event.stops_a_node)?.ex_leader
+    run.record.steps.iter().rfind(|step| step.ex_leader.is_some() && step.stops_a_node)?.ex_leader
 }

@@ -6,7 +6,7 @@ use crate::types::NodeId;
 
 /// Where the entry of a request stands.
 #[derive(Default)]
-pub(super) struct Logged {
+pub(super) struct EntryStatus {
     /// The node whose log has it, and its slot there. A snapshot does not count.
     pub place: Option<(NodeId, u64)>,
     pub committed: Option<Finding>,
@@ -15,15 +15,15 @@ pub(super) struct Logged {
     pub is_pending: bool,
 }
 
-pub(super) fn note_entry(run: &Run<'_>, facts: &mut Facts, request: RequestName) -> Logged {
+pub(super) fn note_entry(run: &Run<'_>, facts: &mut Facts, request: RequestName) -> EntryStatus {
     let place = run.source.slot_of(request.origin());
     let view = run.source.view(place.map(|(_, slot)| slot));
     let superseded = place.and_then(|(node, slot)| progress::superseded_entry(&view, node, slot));
-    let mut logged = Logged { place, ..Logged::default() };
+    let mut logged = EntryStatus { place, ..EntryStatus::default() };
 
     // A superseded copy in a log says less than a snapshot that includes the request.
     if (place.is_none() || superseded.is_some())
-        && let Some((slot, applied)) = compacted_execution(run, request)
+        && let Some((slot, applied)) = find_compacted_execution(run, request)
     {
         facts.add(applied);
         logged.committed = Some(note_committed(run, facts, slot));
@@ -49,16 +49,16 @@ pub(super) fn note_entry(run: &Run<'_>, facts: &mut Facts, request: RequestName)
 }
 
 /// The slot in which the request was last applied and the finding that says so, if a snapshot includes that slot.
-fn compacted_execution(run: &Run<'_>, request: RequestName) -> Option<(u64, Finding)> {
+fn find_compacted_execution(run: &Run<'_>, request: RequestName) -> Option<(u64, Finding)> {
     let last = run.record.executions().rfind(|it| it.applied.request.origin == Some(request.origin()))?;
-    let event = run.event(last.event);
-    let &(node, _) = event.applied.first()?;
+    let step = run.step(last.step);
+    let &(node, _) = step.applied.first()?;
     let slot = last.applied.slot;
-    run.view.has_compacted(slot).then_some((slot, Finding::Applied { request, node, slot, at: event.at }))
+    run.view.has_compacted(slot).then_some((slot, Finding::Applied { request, node, slot, at: step.at }))
 }
 
 fn note_committed(run: &Run<'_>, facts: &mut Facts, slot: u64) -> Finding {
     facts.add(Finding::Committed(slot));
-    facts.cite(run.record.commit_event(slot));
+    facts.cite(run.record.commit_step(slot));
     Finding::Committed(slot)
 }

@@ -3,52 +3,57 @@
 use std::ops::RangeInclusive;
 
 use crate::kv::Command;
-use crate::playground::why::mechanisms::{cite, ideas, serving};
+use crate::playground::why::mechanisms::{cite, other_protocols, serving};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Original, Run, Situation, Stamp, experiments};
 use crate::protocol::Mechanism;
 use crate::types::Time;
 
 /// `None` unless the request is a get with a stale result.
-pub(super) fn stale_read_account(run: &Run<'_>, read: &LoggedRequest) -> Option<Account> {
+pub(super) fn account_for_stale_read(run: &Run<'_>, read: &LoggedRequest) -> Option<Account> {
     let missed = run.record.requests.missed_write(read)?;
     let (_, Stamp { at, .. }) = missed.result()?;
     let get = read.command();
     let headline = Finding::StaleRead { read: read.name(), get, writer: missed.client, write: missed.command(), at };
-    account(run, read, missed, headline)
+    account_for_stale_result(run, read, missed, headline)
 }
 
 /// `None` unless the request is a write that a later get has missed.
-pub(super) fn missed_write_account(run: &Run<'_>, missed: &LoggedRequest) -> Option<Account> {
+pub(super) fn account_for_missed_write(run: &Run<'_>, missed: &LoggedRequest) -> Option<Account> {
     let read = run.record.requests.read_that_missed(missed)?;
     let (_, Stamp { at, .. }) = missed.result()?;
     let (_, Stamp { at: read_at, .. }) = read.result()?;
     let write = missed.command();
     let headline =
         Finding::WriteMissed { request: missed.name(), write, at, reader: read.client, get: read.command(), read_at };
-    account(run, read, missed, headline)
+    account_for_stale_result(run, read, missed, headline)
 }
 
-fn account(run: &Run<'_>, read: &LoggedRequest, write: &LoggedRequest, headline: Finding) -> Option<Account> {
+fn account_for_stale_result(
+    run: &Run<'_>,
+    read: &LoggedRequest,
+    write: &LoggedRequest,
+    headline: Finding,
+) -> Option<Account> {
     let (_, answered) = read.result()?;
     let mut account = Account::new(Situation::StaleRead { read: read.name(), write: write.name() }, answered, headline);
-    account.cite(run.record.ends_of(read));
-    account.cite(run.record.ends_of(write).next());
+    account.cite(run.record.answer_and_request_steps(read));
+    account.cite(run.record.answer_and_request_steps(write).next());
 
     let origin = read.request.origin;
-    if let Some(index) = run.record.last_event(|it| it.steps < answered.steps && it.execution_of(origin).is_some()) {
+    if let Some(index) = run.record.last_step(|it| it.number < answered.steps && it.execution_of(origin).is_some()) {
         account.cite([index]);
-        serving::tell_outdated_copy(run, &mut account, index, read, write);
+        serving::explain_outdated_copy(run, &mut account, index, read, write);
     }
-    account.tell(ideas::winning_write(run, write, Some(read)));
-    let mechanism = serving::unchecked_read(run, read).or_else(|| loss_of_write(run, write, answered.at));
-    cite::tell_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
+    account.add(other_protocols::find_winning_write(run, write, Some(read)));
+    let mechanism = serving::unchecked_read(run, read).or_else(|| mechanism_that_undid_write(run, write, answered.at));
+    cite::add_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
     Some(account)
 }
 
 /// `None` unless no get has missed an acknowledged write yet, but one that is sent now would. Only an experiment can
 /// show that.
-pub(super) fn lost_write_account(
+pub(super) fn account_for_lost_write(
     run: &Run<'_>,
     facts: &Facts,
     write: &LoggedRequest,
@@ -62,31 +67,31 @@ pub(super) fn lost_write_account(
     let headline = experiments::try_new_read(run, situation, now, original)?;
     let mut account = Account::new(situation, now, Finding::Tested(Box::new(headline)));
 
-    let acknowledged = run.record.ends_of(write).next();
+    let acknowledged = run.record.answer_and_request_steps(write).next();
     account.cite(acknowledged);
-    if let Some(won) = run.record.wins().find(|it| it.is_win() && Some(it.event) > acknowledged) {
-        account.cite([won.event]);
-        violation::tell_winner(run, facts, &mut account, won.event);
+    if let Some(win) = run.record.wins().find(|it| it.is_win() && Some(it.step) > acknowledged) {
+        account.cite([win.step]);
+        violation::explain_unsafe_win(run, facts, &mut account, win.step);
     }
-    account.tell(ideas::winning_write(run, write, None));
-    let mechanism = loss_of_write(run, write, now.at).or(run.source.unchecked_reads());
-    cite::tell_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
+    account.add(other_protocols::find_winning_write(run, write, None));
+    let mechanism = mechanism_that_undid_write(run, write, now.at).or(run.source.unchecked_reads());
+    cite::add_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
     Some(account)
 }
 
 /// What may have undone a write between its first attempt and the time `until`.
-fn loss_of_write(run: &Run<'_>, write: &LoggedRequest, until: Time) -> Option<Mechanism> {
+fn mechanism_that_undid_write(run: &Run<'_>, write: &LoggedRequest, until: Time) -> Option<Mechanism> {
     let during = write.sent.at..=until;
-    let loss = run.breaches().iter().find_map(|breach| match breach {
+    let loss = run.broken_assumptions().iter().find_map(|assumption| match assumption {
         Finding::DataLost { at, .. } if during.contains(at) => Some(Mechanism::StableStorage),
         Finding::ClusterForced { at, .. } if during.contains(at) => Some(Mechanism::ForcedCluster),
         _ => None,
     });
-    loss.or_else(|| has_rival_run_again(run, write, &during).then_some(Mechanism::Repetition))
+    loss.or_else(|| has_other_write_run_twice(run, write, &during).then_some(Mechanism::Repetition))
 }
 
 /// Whether another write of the same key was carried out for a second time in this period.
-fn has_rival_run_again(run: &Run<'_>, write: &LoggedRequest, during: &RangeInclusive<Time>) -> bool {
+fn has_other_write_run_twice(run: &Run<'_>, write: &LoggedRequest, during: &RangeInclusive<Time>) -> bool {
     let mut seen = Vec::new();
     for execution in run.record.executions() {
         let request = &execution.applied.request;
@@ -95,7 +100,7 @@ fn has_rival_run_again(run: &Run<'_>, write: &LoggedRequest, during: &RangeInclu
         if !is_write || !is_rival {
             continue;
         }
-        if seen.contains(&request.origin) && during.contains(&run.event(execution.event).at) {
+        if seen.contains(&request.origin) && during.contains(&run.step(execution.step).at) {
             return true;
         }
         seen.push(request.origin);

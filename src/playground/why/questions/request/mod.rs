@@ -8,7 +8,7 @@ mod logged;
 mod missed;
 mod waiting;
 
-pub(crate) use attempts::tell_setback;
+pub(crate) use attempts::explain_failed_attempt;
 pub(crate) use late::notable_wait;
 
 use crate::playground::why::mechanisms::cite;
@@ -41,7 +41,7 @@ pub(super) fn diagnose(
     if let Some(running) = running.filter(|running| running.seq == seq) {
         return Ok(waiting::diagnose(run, card, running));
     }
-    let Some(arrival) = run.record.last_event(|event| event.answered.contains(&(client, seq))) else {
+    let Some(arrival) = run.record.last_step(|step| step.answered.contains(&(client, seq))) else {
         facts.add(Finding::Answered(name));
         cite::note_unrecorded(run, &mut facts);
         return Ok(Diagnosis::new(run, None, facts));

@@ -1,17 +1,17 @@
-//! The retired kinds that sum up the last stretch of elections: who started them and why, and how leaders were lost.
+//! The retired kinds that sum up the last series of elections: who started them and why, and how leaders were lost.
 
-use super::{harmless_duration, retired};
+use super::{find_sufficient_election_time, retired};
 use crate::playground::why::mechanisms::cite;
-use crate::playground::why::questions::{is_over, last_stretch, note_stretch};
+use crate::playground::why::questions::{has_ended, last_election_series, note_election_series};
 use crate::playground::why::subjects::takeover;
 use crate::playground::why::wording::times;
-use crate::playground::why::{Attempt, Event, Facts, Finding, Run};
+use crate::playground::why::{ElectionEvent, Facts, Finding, Run, StepRecord};
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Mechanism, Point, claim};
 use crate::sim::LossReason;
 use crate::types::{NodeId, NodeSet};
 
-/// A stretch that spans so many epochs is unstable, and a node that has lost so many elections is worth naming.
+/// A series that spans so many epochs is unstable, and a node that has lost so many elections is worth naming.
 const MANY_EPOCHS: u64 = 4;
 
 /// How a node came to start an election, other than for lack of a leader.
@@ -37,26 +37,28 @@ const CHALLENGES: [(Challenge, &str, &str); 6] = [
 
 /// For the question `changes`.
 pub(super) fn note_changes(run: &Run<'_>, facts: &mut Facts) {
-    let stretch = last_stretch(run);
-    note_summary(run, facts, stretch);
-    if !is_over(run, stretch) {
+    let series = last_election_series(run);
+    note_summary(run, facts, series);
+    if !has_ended(run, series) {
         note_sufficient_timeout(run, facts);
     }
 }
 
-/// A question about the present includes the stretch only if that spans many epochs and is still going on.
+/// A question about the present includes the series only if that spans many epochs and is still going on.
 pub(super) fn note_if_unstable(run: &Run<'_>, facts: &mut Facts) {
-    let stretch = last_stretch(run);
-    let lowest = stretch.iter().map(|attempt| attempt.epoch).min().unwrap_or(0);
-    let highest = stretch.iter().map(|attempt| attempt.epoch).max().unwrap_or(0);
-    if highest - lowest + 1 >= MANY_EPOCHS && !is_over(run, stretch) {
-        note_stretch(run, facts, stretch);
-        note_summary(run, facts, stretch);
+    let series = last_election_series(run);
+    let lowest = series.iter().map(|election| election.epoch).min().unwrap_or(0);
+    let highest = series.iter().map(|election| election.epoch).max().unwrap_or(0);
+    if highest - lowest + 1 >= MANY_EPOCHS && !has_ended(run, series) {
+        note_election_series(run, facts, series);
+        note_summary(run, facts, series);
     }
 }
 
 fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
-    if let Some(duration @ Finding::Stated(Point::ElectionInTime { total, timeout }, _)) = harmless_duration(run) {
+    if let Some(duration @ Finding::Stated(Point::ElectionInTime { total, timeout }, _)) =
+        find_sufficient_election_time(run)
+    {
         facts.add(duration);
         facts.add(retired(claim!(
             "timeout-sufficient"(total, timeout),
@@ -65,17 +67,18 @@ fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
     }
 }
 
-fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
-    let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else { return };
+fn note_summary(run: &Run<'_>, facts: &mut Facts, series: &[ElectionEvent]) {
+    let (Some(first), Some(last)) = (series.first(), series.last()) else { return };
     // The displayed claim counts only the takeovers that have the same cause.
-    let takeovers: Vec<&Attempt> = stretch.iter().filter(|attempt| attempt.predecessor.is_some()).collect();
+    let takeovers: Vec<&ElectionEvent> = series.iter().filter(|election| election.predecessor.is_some()).collect();
     facts.add(takeover::headline(&takeovers));
-    facts.add(most_elections(run, stretch));
-    facts.add(leaders_gone(run, first, last, true));
-    facts.add(leaders_gone(run, first, last, false));
+    facts.add(find_most_frequent_loser(run, series));
+    facts.add(count_lost_leaders(run, first, last, true));
+    facts.add(count_lost_leaders(run, first, last, false));
 
-    let starts = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Started);
-    let starts: Vec<(&Attempt, Option<Challenge>)> = starts.map(|start| (start, challenge_of(run, start))).collect();
+    let starts = series.iter().filter(|election| election.kind == LeadAttempt::Started);
+    let starts: Vec<(&ElectionEvent, Option<Challenge>)> =
+        starts.map(|start| (start, classify_challenge(run, start))).collect();
     for (challenge, why, circumstances) in CHALLENGES {
         for node in run.all_nodes().iter() {
             let count =
@@ -93,19 +96,19 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, stretch: &[Attempt]) {
 
     // Lost heartbeats may be why a node did not hear its leader.
     if starts.iter().any(|(_, challenge)| *challenge == Some(Challenge::Unheard)) {
-        facts.add(messages_lost(run, first, last));
+        facts.add(count_lost_messages(run, first, last));
     }
 
     let has_takeover = !takeovers.is_empty();
     for (start, challenge) in starts {
-        if let Some(mechanism) = mechanism_of_election(run.event(start.event), challenge, has_takeover) {
+        if let Some(mechanism) = mechanism_of_election(run.step(start.step), challenge, has_takeover) {
             facts.add(cite::rule_for(run, mechanism));
         }
     }
 }
 
-/// The rule behind an election. If its stretch `has_takeover`, the rule also says what it does to the old leader.
-fn mechanism_of_election(start: &Event, challenge: Option<Challenge>, has_takeover: bool) -> Option<Mechanism> {
+/// The rule behind an election. If its series `has_takeover`, the rule also says what it does to the old leader.
+fn mechanism_of_election(start: &StepRecord, challenge: Option<Challenge>, has_takeover: bool) -> Option<Mechanism> {
     Some(match challenge {
         Some(Challenge::Told) if has_takeover => Mechanism::RequestedElection,
         Some(Challenge::Told) => Mechanism::Election,
@@ -113,15 +116,15 @@ fn mechanism_of_election(start: &Event, challenge: Option<Challenge>, has_takeov
         Some(Challenge::Refused) => Mechanism::StaleHeartbeats,
         Some(_) if has_takeover => Mechanism::LaterEpoch,
         Some(_) => Mechanism::Timeout,
-        None if has_takeover && !start.is_forced => Mechanism::Timeout,
+        None if has_takeover && !start.is_timer_forced => Mechanism::Timeout,
         None => return None,
     })
 }
 
-/// The node that has started most elections of a stretch, if it has won none.
-fn most_elections(run: &Run<'_>, stretch: &[Attempt]) -> Option<Finding> {
-    let count_of = |nodes: NodeSet, step: LeadAttempt| {
-        stretch.iter().filter(|attempt| nodes.contains(attempt.node) && attempt.step == step).count() as u64
+/// The node that has started most elections of a series, if it has won none.
+fn find_most_frequent_loser(run: &Run<'_>, series: &[ElectionEvent]) -> Option<Finding> {
+    let count_of = |nodes: NodeSet, kind: LeadAttempt| {
+        series.iter().filter(|election| nodes.contains(election.node) && election.kind == kind).count() as u64
     };
     let starts_of = |node: &NodeId| count_of(NodeSet::only(*node), LeadAttempt::Started);
     let node = run.all_nodes().iter().max_by_key(starts_of)?;
@@ -132,20 +135,20 @@ fn most_elections(run: &Run<'_>, stretch: &[Attempt]) -> Option<Finding> {
         return None;
     }
     Some(retired(claim!(
-        "most-elections"(node, count, started, since = stretch.first()?.at, until = stretch.last()?.at),
+        "most-elections"(node, count, started, since = series.first()?.at, until = series.last()?.at),
         "{node} alone started {count} of the last {started} attempts to lead, and won none."
     )))
 }
 
-/// Counts the leaders that `crashed` during a stretch, or else those that stepped down for lack of a majority.
-fn leaders_gone(run: &Run<'_>, first: &Attempt, last: &Attempt, crashed: bool) -> Option<Finding> {
+/// Counts the leaders that `crashed` during a series, or else those that stepped down for lack of a majority.
+fn count_lost_leaders(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEvent, crashed: bool) -> Option<Finding> {
     let endings = if crashed { ["crashed", "write-torn"] } else { ["quorum-lost", "ballot-abandoned"] };
-    // A leadership ends an election timeout before the next election, so look back from the start of the stretch.
+    // A leadership ends an election timeout before the next election, so look back from the start of the series.
     let stable_period = run.stable_period();
-    let is_counted = |event: &&Event| {
-        event.ex_leader.is_some() && event.at + stable_period >= first.at && endings.iter().any(|kind| event.has(kind))
+    let is_counted = |step: &&StepRecord| {
+        step.ex_leader.is_some() && step.at + stable_period >= first.at && endings.iter().any(|kind| step.has(kind))
     };
-    let losses: Vec<&Event> = run.record.events[..last.event].iter().filter(is_counted).collect();
+    let losses: Vec<&StepRecord> = run.record.steps[..last.step].iter().filter(is_counted).collect();
     let count = losses.len() as u64;
     Some(retired(claim!(
         "leaders-gone"(since = losses.first()?.at, until = last.at, count, crashed),
@@ -155,8 +158,8 @@ fn leaders_gone(run: &Run<'_>, first: &Attempt, last: &Attempt, crashed: bool) -
     )))
 }
 
-fn messages_lost(run: &Run<'_>, first: &Attempt, last: &Attempt) -> Option<Finding> {
-    let losses = run.record.events[first.event..=last.event].iter().flat_map(|event| &event.lost);
+fn count_lost_messages(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEvent) -> Option<Finding> {
+    let losses = run.record.steps[first.step..=last.step].iter().flat_map(|step| &step.lost);
     let count = losses.filter(|(_, why)| *why == LossReason::Random).count() as u64;
     if count == 0 {
         return None;
@@ -168,13 +171,13 @@ fn messages_lost(run: &Run<'_>, first: &Attempt, last: &Attempt) -> Option<Findi
     )))
 }
 
-fn challenge_of(run: &Run<'_>, start: &Attempt) -> Option<Challenge> {
+fn classify_challenge(run: &Run<'_>, start: &ElectionEvent) -> Option<Challenge> {
     let record = run.record;
-    let event = run.event(start.event);
+    let step = run.step(start.step);
     // Many scripts begin with a timeout, only to choose their first leader.
-    let is_first = record.is_complete && record.attempts.first() == Some(start) && start.other_leader.is_none();
-    let is_forced = event.is_forced && !is_first;
-    if is_forced || event.is_election_for("transfer") || event.is_election_for("operator") {
+    let is_first = record.is_complete && record.election_events.first() == Some(start) && start.other_leader.is_none();
+    let is_forced = step.is_timer_forced && !is_first;
+    if is_forced || step.is_election_for("transfer") || step.is_election_for("operator") {
         return Some(Challenge::Told);
     }
 
@@ -185,13 +188,13 @@ fn challenge_of(run: &Run<'_>, start: &Attempt) -> Option<Challenge> {
     if leader.is_link_cut {
         return Some(Challenge::CutOff);
     }
-    let last_of_leader = |kind| record.last_line_of(leader.id, kind, start.event).map(|(index, _)| index);
+    let last_of_leader = |kind| record.last_event_of(leader.id, kind, start.step).map(|(index, _)| index);
     if last_of_leader("paused") > last_of_leader("resumed").max(last_of_leader("restarted")) {
         return Some(Challenge::LeaderPaused);
     }
-    let previous_start = record.last_start(start.node, start.event).map(|previous| previous.event);
-    let refusal = record.last_line_of(start.node, "stale-append", start.event);
+    let previous_start = record.last_start(start.node, start.step).map(|previous| previous.step);
+    let refusal = record.last_event_of(start.node, "stale-append", start.step);
     let has_refused =
-        refusal.is_some_and(|(index, line)| Some(index) > previous_start && line.number("term") == leader.epoch);
+        refusal.is_some_and(|(index, event)| Some(index) > previous_start && event.number("term") == leader.epoch);
     Some(if has_refused { Challenge::Refused } else { Challenge::Unheard })
 }

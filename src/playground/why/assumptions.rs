@@ -7,7 +7,7 @@ use crate::protocol::{AdminCommand, NO_BUG};
 use crate::sim::{DiskOp, Step};
 
 /// What voids the guarantees in a run that started with this bug, has these options, and got these steps.
-pub(crate) fn breaches(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Finding> {
+pub(crate) fn broken_assumptions(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Finding> {
     let breach_by = |name: &str, value: &str| {
         let is_unsafe = if name == "bug" {
             value != NO_BUG
@@ -17,12 +17,12 @@ pub(crate) fn breaches(bug: Option<&str>, options: &[OptionCard], script: &[Reco
         };
         is_unsafe.then(|| Finding::UnsafeOption { option: name.to_string(), value: value.to_string() })
     };
-    let mut breaches: Vec<Finding> = bug.and_then(|bug| breach_by("bug", bug)).into_iter().collect();
+    let mut broken_assumptions: Vec<Finding> = bug.and_then(|bug| breach_by("bug", bug)).into_iter().collect();
     for option in options {
-        breaches.extend(breach_by(option.name, &option.initial));
+        broken_assumptions.extend(breach_by(option.name, &option.initial));
     }
     for RecordedStep { when, step, .. } in script {
-        breaches.extend(match step {
+        broken_assumptions.extend(match step {
             Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore), _) => {
                 Some(Finding::DataLost { node: *node, at: when.at, wiped: *op == DiskOp::Wipe })
             }
@@ -60,5 +60,5 @@ pub(crate) fn breaches(bug: Option<&str>, options: &[OptionCard], script: &[Reco
             | Step::Spread => None,
         });
     }
-    breaches
+    broken_assumptions
 }

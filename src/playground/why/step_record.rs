@@ -8,18 +8,21 @@ use crate::protocol::{AdminCommand, Answer, Value};
 use crate::sim::{LossReason, SimEvent};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
+/// The position of a step in a [`Record`](super::Record), which need not start at the start of the run.
+pub(crate) type StepIndex = usize;
+
 /// One step with its effects.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Event {
+pub(super) struct StepRecord {
     /// The number of the step in the run.
-    pub steps: u64,
+    pub number: u64,
     pub at: Time,
     /// The step as a text.
-    pub step: String,
+    pub text: String,
     /// What the event log says about it.
-    pub lines: Vec<LoggedEvent>,
+    pub events: Vec<LoggedEvent>,
     /// The nodes and clients that took part.
-    pub who: Vec<Process>,
+    pub participants: Vec<Process>,
     /// Those of them with a change that can matter later: in an election, in a log, or any that the event log mentions.
     pub changed: Vec<Process>,
     /// The nodes that crashed or restarted, or whose role, epoch, vote, leader or tally changed.
@@ -41,7 +44,7 @@ pub(super) struct Event {
     /// The node whose timer fired.
     pub timer_fired: Option<NodeId>,
     /// Whether a person made that timer fire early.
-    pub is_forced: bool,
+    pub is_timer_forced: bool,
     /// Whether an operator forced a node to start a new cluster.
     pub forces_cluster: bool,
     /// Whether the step is a crash or a pause from outside. The crash that follows a panic does not count.
@@ -55,7 +58,7 @@ pub(super) struct Event {
     /// See [`Protocol::is_late_copy`](crate::protocol::Protocol::is_late_copy).
     pub late_copy_receiver: Option<NodeId>,
     /// The elections that nodes started or won.
-    pub attempts: Vec<(NodeId, LeadAttempt)>,
+    pub lead_attempts: Vec<(NodeId, LeadAttempt)>,
     pub refusals: Vec<NodeRefusal>,
     /// The rules that nodes followed.
     pub rules: Vec<Rule>,
@@ -95,28 +98,28 @@ pub(super) enum LinkFault {
 pub(crate) struct Rule {
     pub text: &'static str,
     pub section: &'static str,
-    /// The weight of the event that it explains.
+    /// The weight of the step that it explains.
     pub weight: Weight,
 }
 
-impl Event {
-    /// Whether the event list has a line of this kind for the step.
+impl StepRecord {
+    /// Whether the event list has an event of this kind for the step.
     pub(super) fn has(&self, kind: &str) -> bool {
-        self.line(kind).is_some()
+        self.event(kind).is_some()
     }
 
-    pub(super) fn line(&self, kind: &str) -> Option<&LoggedEvent> {
-        self.lines.iter().find(|line| line.kind == kind)
+    pub(super) fn event(&self, kind: &str) -> Option<&LoggedEvent> {
+        self.events.iter().find(|event| event.kind == kind)
     }
 
-    /// The line of this kind about a node.
-    pub(super) fn line_of(&self, node: NodeId, kind: &str) -> Option<&LoggedEvent> {
-        self.lines.iter().find(|line| line.kind == kind && line.node() == Some(node))
+    /// The event of this kind about a node.
+    pub(super) fn event_of(&self, node: NodeId, kind: &str) -> Option<&LoggedEvent> {
+        self.events.iter().find(|event| event.kind == kind && event.node() == Some(node))
     }
 
-    /// The line that marks the timeline in this way.
-    pub(super) fn marks(&self, landmark: Landmark) -> Option<&LoggedEvent> {
-        self.lines.iter().find(|line| line.line.event.landmark == Some(landmark))
+    /// The event that marks the timeline in this way.
+    pub(super) fn event_marked_as(&self, landmark: Landmark) -> Option<&LoggedEvent> {
+        self.events.iter().find(|event| event.line.event.landmark == Some(landmark))
     }
 
     /// The first message that this process sent in the step.
@@ -125,7 +128,7 @@ impl Event {
     }
 
     /// The type of a message that was sent in the step, such as `AppendEntries`.
-    pub(super) fn type_of(&self, message: MessageId) -> Option<&'static str> {
+    pub(super) fn type_of_sent(&self, message: MessageId) -> Option<&'static str> {
         self.sent.iter().find(|(id, _)| *id == message).map(|(_, kind)| *kind)
     }
 
@@ -135,7 +138,7 @@ impl Event {
     }
 
     /// The messages that were dropped by hand or lost at random, and not because of a cut link or a crash.
-    pub(super) fn chance_losses(&self) -> impl Iterator<Item = (MessageId, LossReason)> {
+    pub(super) fn drops_and_random_losses(&self) -> impl Iterator<Item = (MessageId, LossReason)> {
         self.lost.iter().copied().filter(|(_, why)| matches!(why, LossReason::Manual | LossReason::Random))
     }
 
@@ -145,9 +148,9 @@ impl Event {
 
     /// Whether the user has delayed or dropped a message to a node.
     pub(super) fn holds_back_message_to(&self, node: NodeId) -> bool {
-        let is_delayed = |line: &LoggedEvent| line.kind == "message-delayed" && line.node_named("to") == Some(node);
+        let is_delayed = |event: &LoggedEvent| event.kind == "message-delayed" && event.node_named("to") == Some(node);
         let is_dropped = |(id, why): &(MessageId, LossReason)| id.to == node.into() && *why == LossReason::Manual;
-        self.is_intervention && (self.lines.iter().any(is_delayed) || self.lost.iter().any(is_dropped))
+        self.is_intervention && (self.events.iter().any(is_delayed) || self.lost.iter().any(is_dropped))
     }
 
     pub(super) fn changes_election_of(&self, process: Process) -> bool {
@@ -155,13 +158,13 @@ impl Event {
     }
 
     /// Whether it is an action of the user that can put nodes back in touch.
-    pub(super) fn may_repair(&self) -> bool {
-        self.is_intervention && !self.is_forced && !self.stops_a_node
+    pub(super) fn may_reconnect_nodes(&self) -> bool {
+        self.is_intervention && !self.is_timer_forced && !self.stops_a_node
     }
 
     /// Whether it is an action of the user, other than a heartbeat that only moves a story along.
-    pub(super) fn is_interference(&self) -> bool {
-        self.is_intervention && (!self.is_forced || self.is_election_timeout())
+    pub(super) fn is_disturbance(&self) -> bool {
+        self.is_intervention && (!self.is_timer_forced || self.is_election_timeout())
     }
 
     pub(super) fn loses_disk(&self) -> bool {
@@ -172,10 +175,10 @@ impl Event {
         self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()))
     }
 
-    /// The leader that steps down because it learns of a later term, with the line that says so.
+    /// The leader that steps down because it learns of a later term, with the event that says so.
     pub(super) fn step_down(&self) -> Option<(NodeId, &LoggedEvent)> {
         let leader = self.ex_leader?;
-        Some((leader, self.line_of(leader, "stepped-down")?))
+        Some((leader, self.event_of(leader, "stepped-down")?))
     }
 
     /// The node that applied or answered this request, and how.
@@ -186,7 +189,7 @@ impl Event {
 
     /// For a step that starts an election: whether it has the reason of this kind.
     pub(super) fn is_election_for(&self, reason: &str) -> bool {
-        self.lines.iter().filter_map(|line| line.values.get("why")).any(|why| why.to_string() == reason)
+        self.events.iter().filter_map(|event| event.values.get("why")).any(|why| why.to_string() == reason)
     }
 
     /// The slot for which a node proposed a request. Raft calls it `index`, and Multi-Paxos `slot`.
@@ -201,25 +204,27 @@ impl Event {
 
     /// The slot and the command of each proposal.
     pub(super) fn proposals(&self) -> impl Iterator<Item = (u64, &Value)> {
-        self.lines.iter().filter(|line| matches!(line.kind, "entry-proposed" | "slot-proposed")).filter_map(|line| {
-            let Value::Number(slot) = line.values.get("index").or(line.values.get("slot"))? else { return None };
-            Some((*slot, line.values.get("command")?))
-        })
+        self.events.iter().filter(|event| matches!(event.kind, "entry-proposed" | "slot-proposed")).filter_map(
+            |event| {
+                let Value::Number(slot) = event.values.get("index").or(event.values.get("slot"))? else { return None };
+                Some((*slot, event.values.get("command")?))
+            },
+        )
     }
 
     /// For a protocol that reports no attempts to lead: a node starts one if its timer takes it to a later epoch, and
     /// wins if it becomes the leader other than by a restart.
-    pub(super) fn infer_attempts(&mut self, id: NodeId, before: &NodeSummary, after: &NodeSummary) {
-        let is_reported = self.attempts.iter().any(|(node, _)| *node == id);
+    pub(super) fn infer_lead_attempts(&mut self, id: NodeId, before: &NodeSummary, after: &NodeSummary) {
+        let is_reported = self.lead_attempts.iter().any(|(node, _)| *node == id);
         if is_reported || !before.election.is_up {
             return;
         }
         let is_later = after.election.epoch > before.election.epoch;
         if is_later && self.timer_fired == Some(id) {
-            self.attempts.push((id, LeadAttempt::Started));
+            self.lead_attempts.push((id, LeadAttempt::Started));
         }
         if after.leads && (is_later || !before.leads) {
-            self.attempts.push((id, LeadAttempt::Won));
+            self.lead_attempts.push((id, LeadAttempt::Won));
         }
     }
 
@@ -230,7 +235,7 @@ impl Event {
             self.rules.push(Rule { text, section, weight });
         }
         self.applied.extend(note.applied_request().map(|applied| (node, applied)));
-        self.attempts.extend(note.lead_attempt().map(|step| (node, step)));
+        self.lead_attempts.extend(note.lead_attempt().map(|attempt| (node, attempt)));
         if note.is_refusal() {
             self.refusals.push(NodeRefusal { node, description: note.describe_with_kind(), rule });
         }
@@ -253,7 +258,7 @@ impl Event {
             SimEvent::Duplicated { copy, .. } => self.copies.push(*copy),
             SimEvent::TimerFired { node, forced, .. } => {
                 self.timer_fired = Some(*node);
-                self.is_forced = *forced;
+                self.is_timer_forced = *forced;
             }
             SimEvent::EnvironmentChanged(_) => self.environment_changed = true,
             SimEvent::RequestSent { client, .. } | SimEvent::RequestTimedOut(client, _) => {
@@ -288,18 +293,17 @@ impl Event {
     }
 
     fn add_process(&mut self, process: Process) {
-        if !self.who.contains(&process) {
-            self.who.push(process);
+        if !self.participants.contains(&process) {
+            self.participants.push(process);
         }
     }
 
     /// Counts as changed all clients that took part, and the nodes that the event log mentions, not only in a detail.
-    pub(super) fn add_other_changes(&mut self) {
-        for &process in &self.who {
-            let is_logged = |LoggedEvent { line, .. }: &LoggedEvent| {
-                line.who == Some(process) && line.event.weight > Weight::Detail
-            };
-            if process.node().is_none() || self.lines.iter().any(is_logged) {
+    pub(super) fn mark_other_changes(&mut self) {
+        for &process in &self.participants {
+            let is_logged =
+                |event: &LoggedEvent| event.line.who == Some(process) && event.line.event.weight > Weight::Detail;
+            if process.node().is_none() || self.events.iter().any(is_logged) {
                 self.changed.push(process);
             }
         }
