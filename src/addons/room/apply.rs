@@ -1,4 +1,4 @@
-//! `raft-playground apply`: gives a room server scenarios and lectures, all or none of them.
+//! `raft-playground apply`: uploads scenarios and lectures to a room server, all or none of them.
 //!
 //! The files are checked here first, so that a mistake in one shows even if no room server is running. The room server
 //! checks them again, and also looks up the scenarios that a lecture names.

@@ -1,8 +1,8 @@
 //! How `apply` and `steer` find a room server and talk to it. `wire/` has the messages.
 //!
-//! A room server of this user on this computer needs no options: it has announced its address and its folder, where the
-//! key is. Any other is named with `--master`, and gets only a key that the user names, too. So a mistyped address
-//! never receives the key of a local room server.
+//! A room server that this user runs on this computer needs no options: it has announced its address and its folder,
+//! where the key is. Any other is named with `--master`, and gets only a key that the user names, too. So a mistyped
+//! address never receives the key of a local room server.
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -55,7 +55,7 @@ pub(super) struct Connection {
     socket: WebSocket<MaybeTlsStream<TcpStream>>,
     /// The same socket, to set its time limits.
     stream: TcpStream,
-    /// Of the room server, for people.
+    /// The room server's URL, for error messages.
     pub(super) url: String,
     last_id: u64,
     /// Messages that `receive` has yet to return.
@@ -126,8 +126,7 @@ impl ServerArgs {
         }
     }
 
-    /// The address, and the folder if the room server is one of this user. Only such a room server gets a key from its
-    /// folder.
+    /// The address, and the state folder if this user runs the room server. Only then is the key read from that folder.
     fn find(&self) -> Result<(String, Option<PathBuf>), Refused> {
         let mut running = match &self.state {
             Some(folder) => Vec::from_iter(Address::in_folder(folder)),

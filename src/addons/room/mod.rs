@@ -45,7 +45,7 @@
 //! | `teams.rs`, `teams/`, `decisions.rs` | seats and rounds; which decisions a round asks; what a node knows and has to decide |
 //! | `requests.rs`, `other_runs.rs`, `left_runs.rs` | the simulated clients and their messages, for `steer`; those of the runs that are not on screen |
 //! | `pushes.rs`, `wire/` | makes the messages; declares them, for both ends |
-//! | `server/` | the command `master`, which serves rooms |
+//! | `server/` | the room server, which the command `master` starts |
 //! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a room server, and their connection |
 
 mod decisions;

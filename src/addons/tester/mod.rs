@@ -1,5 +1,5 @@
 //! Tests a user's Raft implementation. `command` runs its processes and plays the network between them, while `checker`
-//! checks their messages. The checker does no I/O, so the web app can replay a saved run with it.
+//! looks for violations in their messages. The checker does no I/O, so the web app can replay a saved run with it.
 
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub(crate) mod command;

@@ -1,9 +1,9 @@
 // The connection of a page to its room server: the latest state, commands with their replies, and a new socket after
 // each loss.
 //
-// The room server runs the simulation and owns the state of a room, and a page only shows it. Each message of the room
-// server replaces what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone
-// that has slept needs no history: it connects again, and shows the end of the newest scene.
+// The room server runs the simulation and owns the state of a room, and a page only shows it. Each message from it
+// replaces what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone that has
+// slept needs no history: it connects again, and shows the end of the newest scene.
 //
 // Losing the socket is ordinary, since phones lock their screens and change networks. One timer drives the whole cycle:
 //
@@ -234,7 +234,7 @@ export class Connection {
     this.#update();
   }
 
-  /** The room server sends the claims of a question with IDs, and the names of the servers with the scene. */
+  /** The room server sends the claims of a question with IDs, and the names of the nodes with the scene. */
   #nameServersInReasons() {
     const { room, notes, scene } = this;
     const view = scene?.views.at(-1);

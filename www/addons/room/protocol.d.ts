@@ -243,7 +243,7 @@ export interface Program {
   values: Array<string>;
 }
 
-/** A message of the room server. On connecting, a client gets `hello`, and then the latest states in this order. */
+/** A message from the room server. On connecting, a client gets `hello`, and then the latest states in this order. */
 export type Push =
   | { type: 'hello' } & Hello
   | { type: 'program' } & Program

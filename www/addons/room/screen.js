@@ -4,7 +4,7 @@
 //   screen.html?code=KQ7M&view=notes    the presenter's window
 //
 // Both windows are this script, each with its own connection. Whatever the class must share, such as the scene or a
-// poll, is a command to the room server, and shows only when the room server has answered. The keys, the presenter's
+// poll, is a command to the room server, and shows only after its reply. The keys, the presenter's
 // panel and what concerns only the projector are those of every lecture; see teaching/lecture/windows.js.
 
 import { html, nothing, render } from 'lit-html';

@@ -6,7 +6,7 @@
 /**
  * Views share the parts that are equal, so nobody may change them.
  *
- * @param {any} message of the room server
+ * @param {any} message from the room server
  * @returns {RoomScene}
  */
 export function unpackScene({ tables, ...scene }) {

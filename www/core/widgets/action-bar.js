@@ -25,7 +25,7 @@ import { live } from 'lit-html/directives/live.js';
  * @property {string} [invitation] a visible label for Play
  * @property {(() => unknown) | undefined} back undefined at the start
  * @property {() => unknown} togglePlay
- * @property {() => unknown} [next] a room has neither this nor a speed, since its room server sets the pace
+ * @property {() => unknown} [next] a room has neither this nor a speed, since the room server sets the pace
  * @property {boolean} [isAtEnd] whether Next has nothing more to show
  * @property {(direction: 1 | -1) => unknown} [stepEvent] while a stage is paused
  * @property {{ value: number, choices: [value: number, label: string][], choose(value: number): unknown }} [speed]

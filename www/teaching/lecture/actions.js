@@ -25,7 +25,7 @@ const PART_KEYS = '1234567890ABCDEFGHIJKLMNOPQRSTUVWXYZ';
  */
 
 /**
- * What both a room server and a lecture without one understand.
+ * The commands that work both in a room and in a lecture without a room server.
  *
  * @typedef {{ do: 'ask' | 'again' | 'pass' | 'return' } | { do: 'open', part: number }} TalkCommand
  */

@@ -1,8 +1,8 @@
 //! Who is the presenter: whoever has the key, or a ticket that is exchanged for it.
 //!
 //! Only tickets appear in addresses, because a terminal or an address bar may be on the projector. A ticket works once
-//! and expires, and the one that the room server prints at its start works only on the room server's computer, unless
-//! that is behind a proxy.
+//! and expires, and the one that the room server prints at its start works only on its own computer, unless it runs
+//! behind a proxy.
 
 use std::sync::Mutex;
 use std::time::SystemTime;

@@ -51,7 +51,8 @@ pub(super) const BURST: u32 = 50;
 
 /// Connections of one participant: tabs, and those that a phone has lost without notice.
 pub(super) const TABS: usize = 4;
-/// Rooms of one room server, with those that have stopped. Each keeps a thread, and a place in every overview.
+/// The most rooms that can exist, including those that have stopped. Each keeps a thread, and a place in every
+/// overview.
 pub(super) const ROOMS: usize = 100;
 /// Commands that wait for one room. Each connection has at most one, so this is more than all guests can fill.
 pub(super) const QUEUE: usize = 4096;

@@ -1,4 +1,4 @@
-//! What needs a fault inside of the room server, or shorter time limits. tests/addons/room/ has all else.
+//! Tests that need a fault inside the room server, or shorter time limits. All others are in tests/addons/room/.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;

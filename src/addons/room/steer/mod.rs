@@ -1,4 +1,4 @@
-//! The command `steer`: a terminal interface to the rooms of a room server.
+//! The command `steer`: a terminal interface to a room server and its rooms.
 //!
 //! It shows the room server's overview as a tree of rooms, clients and requests, and sends commands to the selected
 //! room. It keeps no state of its own beyond the selection, so several presenters can steer at once.
@@ -38,7 +38,7 @@ use crate::host::net;
 use crate::sim::Refused;
 use app::{App, News};
 
-/// How long news of the room server may wait to be drawn.
+/// How long news from the room server may wait to be drawn.
 const POLL: Duration = Duration::from_millis(30);
 /// The least time between two requests for a history, each of which makes a room replay its past.
 const HISTORY_EVERY: Duration = Duration::from_millis(300);

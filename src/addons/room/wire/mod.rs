@@ -42,7 +42,7 @@ pub(crate) use teams::*;
 /// phone that is open during an upgrade, so don't raise it for a field that an older page can ignore.
 pub(crate) const PROTOCOL: &str = "raft-room-1";
 
-/// A message of the room server. On connecting, a client gets `hello`, and then the latest states in this order.
+/// A message from the room server. On connecting, a client gets `hello`, and then the latest states in this order.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "type", rename_all = "lowercase")]

@@ -1,7 +1,7 @@
 //! Classifies a JSON body as one of Raft's messages. Its fields decide, and its name helps where they leave a doubt.
 //!
-//! Whatever can't be read with confidence is left unread, be it the log in a request or the whole message. That makes
-//! the checker check less, whereas a wrong guess could make it accuse a correct program.
+//! Whatever can't be read with confidence is left unread, be it the log in a request or the whole message. That can
+//! only make the checker miss a violation, whereas a wrong guess could make it accuse a correct program.
 
 use serde_json::Value;
 

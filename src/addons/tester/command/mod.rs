@@ -1,4 +1,5 @@
-//! `raft-playground test`: starts copies of a user's Raft, plays the network between them, and lets `checker` judge.
+//! `raft-playground test`: starts copies of a user's Raft, plays the network between them, and passes their messages to
+//! `checker`.
 //!
 //! | file | content |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-// A room with a real room server: a projector, three phones, and the presenter's start page.
+// A room on a running room server: a projector, three phones, and the presenter's start page.
 //
 // As in a lecture hall, the pages come over plain http from another host than localhost, so they are no secure context.
 

@@ -50,12 +50,12 @@ impl Drop for Announcement {
 }
 
 impl Address {
-    /// Of the room server that runs with this state.
+    /// The address of the room server that runs with this state.
     pub(in crate::addons::room) fn in_folder(folder: &Path) -> Option<Address> {
         Some(Address { folder: folder.into(), ..Address::read(&folder.join(ADDRESS_FILE))? })
     }
 
-    /// Of all running room servers of this user.
+    /// The addresses of all room servers that this user is running.
     pub(in crate::addons::room) fn all() -> Vec<Address> {
         announced().iter().filter_map(|path| Address::read(path)).collect()
     }

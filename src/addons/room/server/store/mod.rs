@@ -1,4 +1,4 @@
-//! The state of a room server, in a folder that only one room server can use at a time.
+//! The state of a room server, in a folder that only one process can use at a time.
 //!
 //! `presenter.key` has the key, `definitions.json` all revisions, and `rooms/CODE.json` a room. Each file is replaced
 //! as a whole, so damage to one of them costs nothing else.

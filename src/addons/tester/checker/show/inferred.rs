@@ -106,7 +106,7 @@ impl Inferred {
         let mut first_bases = BTreeMap::new();
         for (event_index, event) in record.events.iter().enumerate() {
             let step = event_index + 1;
-            // This checker also checks rules that the run ignored, so only a finding that was saved counts.
+            // This checker also applies rules that the run ignored, so only a finding that was saved counts.
             let has_finding = checker.observe(event).is_some();
             let breaks_rule = has_finding && record.findings.iter().any(|saved| saved.event == event_index);
             match &event.what {

@@ -1,4 +1,5 @@
-//! Tests that each force one difficult situation. They only steer messages, and leave all checking to the checker.
+//! Tests that each force one difficult situation. They only steer messages, and leave it to the checker to find
+//! violations.
 //!
 //! A test works with whichever leader it gets, because choosing one takes many elections. Pre-votes are let through
 //! wherever that keeps the situation possible.

@@ -1,7 +1,7 @@
 //! Works out what a program's own fields and status values mean, from a run in which the right answers are known.
 //!
 //! A meaning is accepted only if every sample supports it and no other field fits as well. Whatever is not established
-//! in this way stays unknown, so the checker checks less instead of accusing on a guess.
+//! in this way stays unknown, so the checker skips some rules instead of accusing on a guess.
 
 mod fields;
 mod statuses;
