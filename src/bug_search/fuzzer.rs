@@ -53,7 +53,7 @@ pub struct FoundFailure {
     pub scenario: String,
 }
 
-enum Finding {
+enum FailureToShrink {
     /// A seed that failed. Without a shrinker it cannot be shrunk.
     Seed(Box<FailedSeed>, Option<Shrinker>),
     /// A schedule of the exploration.
@@ -91,7 +91,7 @@ pub struct Fuzzer {
     /// `None` if there is nothing to explore, or nothing more.
     exploration: Option<BugExploration>,
     turn: Turn,
-    found: Option<Finding>,
+    found: Option<FailureToShrink>,
 }
 
 impl Fuzzer {
@@ -171,8 +171,10 @@ impl Fuzzer {
     /// deterministic.
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
         match &mut self.found {
-            Some(Finding::Seed(_, None)) => Ok(false),
-            Some(Finding::Seed(_, Some(shrinker)) | Finding::Schedule(_, shrinker)) => Ok(shrinker.advance(steps)),
+            Some(FailureToShrink::Seed(_, None)) => Ok(false),
+            Some(FailureToShrink::Seed(_, Some(shrinker)) | FailureToShrink::Schedule(_, shrinker)) => {
+                Ok(shrinker.advance(steps))
+            }
             None => {
                 self.search(steps)?;
                 Ok(self.has_more_to_do())
@@ -221,7 +223,7 @@ impl Fuzzer {
             Status::Running => return Ok(()),
             Status::Found => {
                 if let Some((schedule, run)) = exploration.found()? {
-                    self.found = Some(Finding::Schedule(schedule, Shrinker::for_audience(run, self.audience)?));
+                    self.found = Some(FailureToShrink::Schedule(schedule, Shrinker::for_audience(run, self.audience)?));
                 }
             }
             Status::Exhausted | Status::Full => {}
@@ -245,7 +247,7 @@ impl Fuzzer {
                         Some(run) => Some(Shrinker::for_audience(run?, self.audience)?),
                         None => None,
                     };
-                    self.found = Some(Finding::Seed(Box::new(failed), shrinker));
+                    self.found = Some(FailureToShrink::Seed(Box::new(failed), shrinker));
                     return Ok(());
                 }
             }
@@ -263,8 +265,10 @@ impl Fuzzer {
     fn has_more_to_do(&self) -> bool {
         match &self.found {
             None => true,
-            Some(Finding::Seed(_, None)) => false,
-            Some(Finding::Seed(_, Some(shrinker)) | Finding::Schedule(_, shrinker)) => !shrinker.progress().done,
+            Some(FailureToShrink::Seed(_, None)) => false,
+            Some(FailureToShrink::Seed(_, Some(shrinker)) | FailureToShrink::Schedule(_, shrinker)) => {
+                !shrinker.progress().done
+            }
         }
     }
 
@@ -275,18 +279,18 @@ impl Fuzzer {
     /// As [`Fuzzer::advance`].
     pub fn skip_failure(&mut self) -> Result<(), Refused> {
         match self.found.take() {
-            Some(Finding::Seed(..)) => self.start_next_seed(),
-            Some(Finding::Schedule(..)) | None => Ok(()),
+            Some(FailureToShrink::Seed(..)) => self.start_next_seed(),
+            Some(FailureToShrink::Schedule(..)) | None => Ok(()),
         }
     }
 
     /// The current status.
     pub fn status(&self) -> FuzzerStatus {
-        let found = self.found.as_ref().map(|finding| match finding {
-            Finding::Seed(failed, Some(shrinker)) => {
+        let found = self.found.as_ref().map(|failure| match failure {
+            FailureToShrink::Seed(failed, Some(shrinker)) => {
                 shrunk_failure(Some(self.seed), failed.invariant(), failed.failure.to_string(), shrinker)
             }
-            Finding::Seed(failed, None) => {
+            FailureToShrink::Seed(failed, None) => {
                 let steps = failed.taken.len() as u64;
                 FoundFailure {
                     seed: Some(self.seed),
@@ -298,7 +302,7 @@ impl Fuzzer {
                     scenario: failed.scenario(self.config.span).to_string(),
                 }
             }
-            Finding::Schedule(schedule, shrinker) => {
+            FailureToShrink::Schedule(schedule, shrinker) => {
                 shrunk_failure(None, schedule.invariant, schedule.text.clone(), shrinker)
             }
         });

@@ -46,16 +46,16 @@ pub(super) fn inspect_requests(name: &str, stamps: &[Stamp], file: &mut HistoryF
     let position = file.position(second);
     let line = file.sources[second].line;
     match client_evidence(stamps, &starts, file) {
-        Evidence::Strong => file.warnings.push(format!(
+        ClientEvidence::Strong => file.warnings.push(format!(
             "{name}:{line}: a second run seems to begin in {position}, where the timestamps start over and a client's \
              requests overlap its earlier ones: the whole file is checked as one history, so {ADVICE}"
         )),
         // A file in no particular order has many restarts.
-        Evidence::Weak if starts.len() == 1 => {
+        ClientEvidence::Weak if starts.len() == 1 => {
             let sign = format!("The timestamps start over in {position}.");
             file.run_hint = Some(RunHint { sign, starts });
         }
-        Evidence::Weak | Evidence::None => {}
+        ClientEvidence::Weak | ClientEvidence::None => {}
     }
 }
 
@@ -81,7 +81,7 @@ fn find_restarts(stamps: &[Stamp]) -> Vec<usize> {
 }
 
 /// What the clients say about whether the parts of a file are runs.
-enum Evidence {
+enum ClientEvidence {
     /// Each client waits for its answers within a part, but some client's requests overlap those of another part.
     Strong,
     /// Some client occurs in two parts.
@@ -97,7 +97,7 @@ struct Answered<'a> {
     end: &'a Number,
 }
 
-fn client_evidence(stamps: &[Stamp], starts: &[usize], file: &HistoryFile<'_>) -> Evidence {
+fn client_evidence(stamps: &[Stamp], starts: &[usize], file: &HistoryFile<'_>) -> ClientEvidence {
     let mut requests = Vec::new();
     for request in by_request(stamps) {
         if let [call, end] = request {
@@ -114,13 +114,13 @@ fn client_evidence(stamps: &[Stamp], starts: &[usize], file: &HistoryFile<'_>) -
     let overlaps_within_run = any_neighbors(&requests, |one, next| one.run == next.run && overlap(one, next));
     let has_client_in_two_runs = any_neighbors(&requests, |one, next| one.run != next.run);
     if overlaps_within_run || !has_client_in_two_runs {
-        return Evidence::None;
+        return ClientEvidence::None;
     }
 
     // Without the run in the sort key, a client's requests from different runs interleave.
     requests
         .sort_unstable_by(|one, other| (&one.client, one.call, one.end).cmp(&(&other.client, other.call, other.end)));
-    if any_neighbors(&requests, overlap) { Evidence::Strong } else { Evidence::Weak }
+    if any_neighbors(&requests, overlap) { ClientEvidence::Strong } else { ClientEvidence::Weak }
 }
 
 /// Whether any two consecutive requests of one client are as wanted.

@@ -83,11 +83,11 @@ pub(super) struct SavedShow {
     run: String,
     /// How many lines of its script are still to come.
     lines_left: usize,
-    progress: Progress,
+    progress: ShowProgress,
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
-struct Progress {
+struct ShowProgress {
     scene: PlayedScene,
     /// The scenes before it since the run was changed. Those of the script can be played again.
     earlier: Vec<PlayedScene>,
@@ -100,7 +100,7 @@ struct Progress {
 
 pub(super) struct Show {
     run: Run,
-    progress: Progress,
+    progress: ShowProgress,
     /// A copy that has played a script without sentences to its end, once a scene has needed that.
     ahead: Option<Box<Show>>,
 }
@@ -135,7 +135,7 @@ pub(super) fn count_scenes(scenario: &Scenario) -> Option<usize> {
 }
 
 impl Show {
-    fn new(scenario: &Scenario, progress: Progress) -> Result<Show, String> {
+    fn new(scenario: &Scenario, progress: ShowProgress) -> Result<Show, String> {
         let mut run = Run::new(scenario).map_err(|Refused(why)| why)?;
         run.record();
         Ok(Show { run, progress, ahead: None })
@@ -143,7 +143,7 @@ impl Show {
 
     /// Plays a scenario up to the scene with this number, or to its last one.
     pub(super) fn open(scenario: &Scenario, number: usize) -> Result<Show, String> {
-        let mut show = Show::new(scenario, Progress::default())?;
+        let mut show = Show::new(scenario, ShowProgress::default())?;
         loop {
             show.next();
             if show.scene().number >= number || show.is_over() {
@@ -157,7 +157,7 @@ impl Show {
         let scenario = Scenario::parse(CLASS).map_err(|error| error.to_string())?;
         let mut show = Show::new(
             &Scenario { title: CLASS_TITLE.to_string(), ..scenario },
-            Progress { is_changed: true, ..Progress::default() },
+            ShowProgress { is_changed: true, ..ShowProgress::default() },
         )?;
         show.run.cluster_mut().advance(Span::secs(1)).map_err(|Refused(why)| why)?;
         show.next();

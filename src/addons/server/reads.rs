@@ -35,11 +35,11 @@ pub(super) struct Reads {
     /// The number of that request. It must differ from those before a restart, whose responses may still arrive.
     number: u64,
     /// When that request was last handed to the core.
-    last_attempt: Option<Attempt>,
+    last_attempt: Option<ReadAttempt>,
 }
 
 #[derive(Clone, Copy)]
-struct Attempt {
+struct ReadAttempt {
     term: Term,
     time: Instant,
 }
@@ -67,7 +67,7 @@ impl Reads {
         if self.current.is_empty() || is_in_flight {
             return None;
         }
-        self.last_attempt = Some(Attempt { term, time: now });
+        self.last_attempt = Some(ReadAttempt { term, time: now });
         // The key doesn't matter. The replica only waits for the response, and then reads its own state machine.
         Some(Request::with_read(READS, self.number, Command::Get { key: "".into() }, Read::Follower))
     }

@@ -25,7 +25,7 @@ struct Key {
 }
 
 #[derive(Clone, Copy)]
-struct Attempt {
+struct WriteAttempt {
     /// The last term in which the write may have been appended to a log.
     last_term: Term,
     time: Instant,
@@ -36,7 +36,7 @@ struct Waiting {
     reply: Reply,
     arrived: Instant,
     /// `None` while the write can't take effect: it wasn't sent yet, or every attempt is known to have failed.
-    sent: Option<Attempt>,
+    sent: Option<WriteAttempt>,
 }
 
 #[derive(Default)]
@@ -61,7 +61,7 @@ impl Writes {
             let Some(write) = self.waiting.get_mut(&key) else { continue };
             // Never lower the term, which would undo `lose_track`.
             let last_term = write.sent.map_or(term, |earlier| earlier.last_term.max(term));
-            write.sent = Some(Attempt { last_term, time: now });
+            write.sent = Some(WriteAttempt { last_term, time: now });
             requests.push(write.request.clone());
         }
         requests

@@ -4,7 +4,7 @@
 //! only puts, gets and deletes. This file decides which of them runs. `store_text.rs` puts their conflicts into words.
 
 use super::conflict::{ReducedConflict, find_minimal};
-use super::general::{Attempt, Conflict, LastKey, Refutation, Subject, Verdicts, judge_keys};
+use super::general::{Conflict, KeyAttempt, LastKey, Refutation, Subject, Verdicts, judge_keys};
 use super::key_history::KeyHistory;
 use super::limit::Limit;
 use super::model::{After, Before, Model, Operation};
@@ -92,12 +92,12 @@ impl Store {
         // Each search decides histories that the other does not, so they take turns of about the same time.
         let mut take_turns = |places: &[usize], share: Limit<'_>| {
             let mut attempt = self.special_attempt(&converted, places, share.at_most(share.steps / STEP_RATIO));
-            if matches!(attempt, Attempt::GivenUp) {
+            if matches!(attempt, KeyAttempt::GivenUp) {
                 attempt = general(places, share);
             }
             // A key stays undecided only after each search has had all the steps that the limit allows.
             let is_last_turn = share.steps == limit.steps;
-            if is_last_turn && matches!(attempt, Attempt::GivenUp) {
+            if is_last_turn && matches!(attempt, KeyAttempt::GivenUp) {
                 attempt = self.special_attempt(&converted, places, share);
             }
             attempt
@@ -106,17 +106,17 @@ impl Store {
     }
 
     /// Runs the special search on one key, and reports its result as the general one would.
-    fn special_attempt(self, history: &History, places: &[usize], limit: Limit<'_>) -> Attempt {
+    fn special_attempt(self, history: &History, places: &[usize], limit: Limit<'_>) -> KeyAttempt {
         let (result, _) = self.special_search(history, places, limit);
         match result {
-            SearchResult::Order(order) => Attempt::Order(order),
+            SearchResult::Order(order) => KeyAttempt::Order(order),
             SearchResult::NoOrder(blocked_at) => {
                 let end = |place: &usize| history.requests[*place].returned.as_ref().map(|(end, _)| *end);
                 let last_to_return =
                     places.iter().copied().filter(|place| end(place) <= Some(blocked_at)).max_by_key(end);
-                Attempt::NoOrder { blocked: last_to_return.unwrap_or(places[0]), local_conflict: None }
+                KeyAttempt::NoOrder { blocked: last_to_return.unwrap_or(places[0]), local_conflict: None }
             }
-            SearchResult::GivenUp => Attempt::GivenUp,
+            SearchResult::GivenUp => KeyAttempt::GivenUp,
         }
     }
 

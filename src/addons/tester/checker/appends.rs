@@ -9,7 +9,7 @@ use super::evidence::{PendingRequest, Proved};
 use super::hint::Hint;
 use super::leader_terms::Position;
 use super::numbering::LogSlice;
-use super::{Finding, MessageChecker, Rule};
+use super::{MessageChecker, Rule, RuleFinding};
 
 impl MessageChecker {
     /// Checks the log that a RequestVote describes against both bounds. This is the only message from which the
@@ -63,7 +63,7 @@ impl MessageChecker {
                  lastLogIndex and lastLogTerm do not describe its last entry.",
             )
         };
-        self.accuse(node, Finding::new(Rule::PossibleLog, text, likely).proved_by(proof));
+        self.accuse(node, RuleFinding::new(Rule::PossibleLog, text, likely).proved_by(proof));
     }
 
     /// A correct node loses entries only when a leader overwrites them, when it installs a snapshot, or when it crashes
@@ -103,7 +103,7 @@ impl MessageChecker {
                  lastLogIndex and lastLogTerm do not describe its last entry.",
             )
         };
-        self.accuse(node, Finding::new(Rule::KeepEntries, text, likely).proved_by(proof));
+        self.accuse(node, RuleFinding::new(Rule::KeepEntries, text, likely).proved_by(proof));
     }
 
     /// Checks and records the part of its log that the leader of `term` shows in an AppendEntries.
@@ -144,7 +144,7 @@ impl MessageChecker {
 
         // The RequestVote shows the log with which the leader was elected.
         let request_vote = self.leader_terms.by_term.get(&term).and_then(|won| won.base_shown_by);
-        self.accuse(node, Finding::new(Rule::PossibleLog, text, likely).proved_by(request_vote).proved_by([id]));
+        self.accuse(node, RuleFinding::new(Rule::PossibleLog, text, likely).proved_by(request_vote).proved_by([id]));
     }
 
     /// The index up to which a positive reply to the AppendEntries in `pending` confirms the leader's log. It is 0 if
@@ -261,7 +261,7 @@ impl MessageChecker {
         let entry = self.entry_text(slice.prev);
         let text = format!("{name} accepts an AppendEntries that follows {entry}, which it cannot have{instead}.");
         let proof = pending.min_log.proof.iter().copied().chain([pending.request.id, id]);
-        self.accuse(node, Finding::new(Rule::PreviousEntry, text, likely).proved_by(proof));
+        self.accuse(node, RuleFinding::new(Rule::PreviousEntry, text, likely).proved_by(proof));
     }
 
     /// Widens the upper bounds to cover a request that `node` may have executed. Call this when a request stops being

@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::hint::{Cause as Explanation, Hint};
+use super::hint::{Hint, LikelyCause};
 use super::judge::SentMessage;
 use super::record::{Applied, SnapshotStep, SnapshotUse};
 use super::request::{Kind, Meaning};
-use super::services::{Application, AppliedCommands, Cause, Change};
-use super::{Finding, MessageChecker, Rule};
+use super::services::{Application, AppliedCommands, Change, ChangeSource};
+use super::{MessageChecker, Rule, RuleFinding};
 
 const STALE_TAIL: Hint<'_> = Hint::new(
     "A follower has committed a leftover entry of an earlier leader. An AppendEntries vouches only for the entries up \
@@ -110,7 +110,7 @@ impl MessageChecker {
         service.note_known(applied.index);
         if applied.index > service.last_index {
             service.last_index = applied.index;
-            service.last_change = Some(Change { event, cause: Cause::Command });
+            service.last_change = Some(Change { event, source: ChangeSource::Command });
             service.is_resuming = false;
         }
     }
@@ -121,7 +121,7 @@ impl MessageChecker {
         let name = &applied.node;
         let index = applied.index;
         let previous = (index - 1).saturating_sub(applied.no_ops);
-        let cause = service.last_change.map(|change| change.cause);
+        let source = service.last_change.map(|change| change.source);
         let mut events = service.latest_events();
         let mut snapshot_request = None;
 
@@ -135,11 +135,11 @@ impl MessageChecker {
 
             events.extend(lost_snapshot);
             let last_request = service.last_snapshot_request;
-            let (likely, cited_request) = match cause {
+            let (likely, cited_request) = match source {
                 _ if lost_snapshot.is_some() => (LOST_SNAPSHOT, None),
                 _ if may_skip => (NEVER_APPLIED, None),
                 _ if service.is_resuming => (GAP_AFTER_RESTART, None),
-                Some(Cause::OlderSnapshot { .. }) => (OLD_SNAPSHOT, last_request),
+                Some(ChangeSource::OlderSnapshot { .. }) => (OLD_SNAPSHOT, last_request),
                 _ if self.is_end_of_a_snapshot(previous) => (GAP_WITH_SNAPSHOTS, last_request),
                 None => (FIRST_INDEX, None),
                 Some(_) => (GAP, None),
@@ -149,7 +149,7 @@ impl MessageChecker {
             let state = if may_skip { format!("it has never applied index {previous}") } else { service.state_text() };
             (format!("{name} applies index {index}, although {state}."), likely)
         } else if index <= service.last_index && applied.strict {
-            let likely = if matches!(cause, Some(Cause::Command)) { REPEAT } else { REPEAT_AFTER_SNAPSHOT };
+            let likely = if matches!(source, Some(ChangeSource::Command)) { REPEAT } else { REPEAT_AFTER_SNAPSHOT };
             let last = service.last_index;
             (format!("{name} applies index {index}, although it has all commands up to index {last} already."), likely)
         } else {
@@ -157,7 +157,10 @@ impl MessageChecker {
         };
 
         events.push(self.event_index);
-        self.accuse(node, Finding::new(Rule::SameCommands, text, likely).proved_by(snapshot_request).shown_by(events));
+        self.accuse(
+            node,
+            RuleFinding::new(Rule::SameCommands, text, likely).proved_by(snapshot_request).shown_by(events),
+        );
     }
 
     fn may_have_applied_before_crash(&self, node: usize, index: i64) -> bool {
@@ -189,21 +192,21 @@ impl MessageChecker {
         // The node that is wrong may have been the first to apply its command.
         let suspects = if self.applied.has_mismatch { &[][..] } else { &[current, first] };
         let explained = suspects.iter().find_map(|suspect| Some((suspect.node, self.explain_commit(suspect)?)));
-        let (node, Explanation { messages, likely }) = explained.unwrap_or_else(|| {
+        let (node, LikelyCause { messages, likely }) = explained.unwrap_or_else(|| {
             let likely = if first.node == current.node { OWN_ENTRY_CHANGED } else { DIFFERENT_ENTRIES };
             let trigger =
                 if self.applied.has_mismatch { None } else { self.evidence[current.node].suspects.last_arrival };
-            (current.node, Explanation::new(Hint::new(likely), trigger))
+            (current.node, LikelyCause::new(Hint::new(likely), trigger))
         });
 
-        let finding = Finding::new(Rule::SameCommands, text, likely).proved_by(messages);
+        let finding = RuleFinding::new(Rule::SameCommands, text, likely).proved_by(messages);
         self.accuse(node, finding.shown_by([first.event, current.event]));
         self.applied.has_mismatch = true;
     }
 
     /// Looks for an AppendEntries that announced the commit of an applied index, although its leader had not confirmed
     /// the follower's entry there.
-    fn explain_commit(&self, application: &Application) -> Option<Explanation> {
+    fn explain_commit(&self, application: &Application) -> Option<LikelyCause> {
         let index = application.applied.index;
         let received = &self.applied.services[application.node].appends[..application.appends_received];
         let announces_commit = |id: &&u64| {
@@ -231,7 +234,7 @@ impl MessageChecker {
         } else {
             Hint::new(UNCHECKED_COMMIT)
         };
-        Some(Explanation { messages: [announcement].into_iter().chain(rejection).collect(), likely })
+        Some(LikelyCause { messages: [announcement].into_iter().chain(rejection).collect(), likely })
     }
 
     /// Whether a node lacks the previous entry of an AppendEntries that it has accepted, or has yet to reply to.
@@ -268,7 +271,7 @@ impl MessageChecker {
                 None => "its bytes are not those of any snapshot".to_string(),
             };
             let text = format!("{} delivers a snapshot with SnapshotIndex {index}, but {content}.", snapshot.node);
-            self.accuse(node, Finding::new(Rule::SameCommands, text, WRONG_SNAPSHOT).shown_by([event]));
+            self.accuse(node, RuleFinding::new(Rule::SameCommands, text, WRONG_SNAPSHOT).shown_by([event]));
         }
 
         let service = &mut self.applied.services[node];
@@ -277,16 +280,16 @@ impl MessageChecker {
             return;
         }
         // Going back breaks no rule by itself, as long as the node then applies the later commands again.
-        let cause = match service.last_change {
-            Some(undone) if index < service.last_index => Cause::OlderSnapshot { undone: undone.event },
-            _ if step == SnapshotStep::Restore => Cause::RestoredSnapshot,
-            _ => Cause::InstalledSnapshot,
+        let source = match service.last_change {
+            Some(undone) if index < service.last_index => ChangeSource::OlderSnapshot { undone: undone.event },
+            _ if step == SnapshotStep::Restore => ChangeSource::RestoredSnapshot,
+            _ => ChangeSource::InstalledSnapshot,
         };
         if step == SnapshotStep::Install {
             service.is_resuming = false;
         }
         service.note_known(index);
         service.last_index = index;
-        service.last_change = Some(Change { event, cause });
+        service.last_change = Some(Change { event, source });
     }
 }

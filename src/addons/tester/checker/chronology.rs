@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::{Finding, Happening, Record};
+use super::{Happening, Record, RuleFinding};
 
 /// A message that takes longer than this is late. One that the test lets pass usually takes a few milliseconds.
 const MAX_TIMELY_MICROS: u64 = 50_000;
@@ -99,7 +99,7 @@ impl Chronology {
 
     /// The evidence of a finding in order of delivery, with the crashes and restarts of the accused node since the
     /// first of it happened. `record` must be the one that this chronology was made of.
-    pub(crate) fn exhibits(&self, record: &Record, finding: &Finding) -> Vec<Exhibit> {
+    pub(crate) fn exhibits(&self, record: &Record, finding: &RuleFinding) -> Vec<Exhibit> {
         let mut exhibits: Vec<Exhibit> = finding.messages.iter().flat_map(|id| self.cite(*id, finding.event)).collect();
         exhibits.extend(finding.events.iter().map(|event| Exhibit { event: *event, message: None }));
         exhibits.retain(|exhibit| exhibit.event <= finding.event && exhibit.event < record.events.len());

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::hint::Hint;
-use super::{Event, Finding, Happening, Rule};
+use super::{Event, Happening, Rule, RuleFinding};
 use crate::check::linearizability::{Action, Judgement, Limit, Operation, Outcome, Store};
 use crate::types::excerpt;
 
@@ -53,7 +53,7 @@ pub(crate) enum HistoryVerdict {
     Linearizable {
         answers: u64,
     },
-    Violation(Box<Finding>),
+    Violation(Box<RuleFinding>),
     /// The search gave up.
     Undecided,
 }
@@ -109,7 +109,7 @@ fn conflict_finding(
     conflicting: &[&ClientRequest<'_>],
     refused: &[ClientRequest<'_>],
     events: &[Event],
-) -> Option<Finding> {
+) -> Option<RuleFinding> {
     let answered_at = |request: &ClientRequest<'_>| request.operation.returned.as_ref().map(|(event, _)| *event);
     let last_answered = conflicting.iter().max_by_key(|request| answered_at(request))?;
     let asked_at = usize::try_from(last_answered.operation.call).ok()?;
@@ -141,8 +141,8 @@ fn conflict_finding(
 
     let involved = conflicting.iter().copied().chain(refused_but_read);
     let proof = involved.flat_map(|request| request.messages.iter().copied());
-    let finding = Finding::new(Rule::Linearizable, text, likely).proved_by(proof);
-    Some(Finding { node: Some(node.to_string()), event, ..finding })
+    let finding = RuleFinding::new(Rule::Linearizable, text, likely).proved_by(proof);
+    Some(RuleFinding { node: Some(node.to_string()), event, ..finding })
 }
 
 /// Whether any message other than a client's was both sent and delivered to `node` within these events.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::hint::{Cause, Hint};
+use super::hint::{Hint, LikelyCause};
 use super::suspects::{Exchange, ReceivedAck, first_and_last};
 use super::{Kind, MessageChecker};
 
@@ -75,7 +75,7 @@ impl EarlyCommit {
 
 impl MessageChecker {
     /// The mistake that best explains an early commit. The more specific evidence is tried first.
-    pub(super) fn cause_of_early_commit(&self, commit: EarlyCommit) -> Cause {
+    pub(super) fn cause_of_early_commit(&self, commit: EarlyCommit) -> LikelyCause {
         let evidence = &self.evidence[commit.leader];
         let won_at = self.leader_terms.by_term.get(&commit.term).map_or(0, |won| won.won_at);
         let confirms = |ack: &&ReceivedAck| ack.term == commit.term && commit.is_within(ack.end_index);
@@ -94,13 +94,13 @@ impl MessageChecker {
         let mut causes = Vec::new();
         let holders = confirmers.len() + 1;
         if holders * 2 == self.names.len() {
-            causes.push(Cause::new(HALF, []));
+            causes.push(LikelyCause::new(HALF, []));
         }
 
         // First the replies to requests that reach as far as the entry.
         if let Some(old) = old_acks().rfind(|ack| commit.is_within(ack.end_index)) {
             let likely = if old.arrived_at > won_at { OLD_TERM_REPLY } else { OLD_MATCH_INDEX };
-            causes.push(Cause::new(likely, old.exchange));
+            causes.push(LikelyCause::new(likely, old.exchange));
         }
         let unconfirmed = current_acks().filter(|ack| commit.is_within(ack.prev_index));
         causes.extend(shown_by(UNCONFIRMED_POSITION, unconfirmed.map(|ack| ack.exchange)));
@@ -108,7 +108,7 @@ impl MessageChecker {
         causes.extend(shown_by(COUNTED_REJECTION, rejecting.map(|rejection| rejection.exchange)));
         let followers_needed = self.majority() - 1;
         if let Some(counted) = confirming.get(..followers_needed) {
-            causes.push(Cause::new(REPEATED_REPLY, counted.iter().flat_map(|ack| ack.exchange)));
+            causes.push(LikelyCause::new(REPEATED_REPLY, counted.iter().flat_map(|ack| ack.exchange)));
         }
 
         // Then any others that arrived while the leader had the entry.
@@ -133,11 +133,14 @@ impl MessageChecker {
         } else {
             COMMITTED_UNASKED
         };
-        Cause::likeliest_of(causes, fallback)
+        LikelyCause::likeliest_of(causes, fallback)
     }
 }
 
 /// A cause for the first of these suspects, and one for the last.
-fn shown_by(likely: Hint<'static>, suspects: impl DoubleEndedIterator<Item = Exchange>) -> impl Iterator<Item = Cause> {
-    first_and_last(suspects).map(move |exchange| Cause::new(likely, exchange))
+fn shown_by(
+    likely: Hint<'static>,
+    suspects: impl DoubleEndedIterator<Item = Exchange>,
+) -> impl Iterator<Item = LikelyCause> {
+    first_and_last(suspects).map(move |exchange| LikelyCause::new(likely, exchange))
 }

@@ -12,11 +12,11 @@ use serde_json::Value;
 use super::commit_bounds::StoredPrefix;
 use super::commit_causes::EarlyCommit;
 use super::evidence::PendingRequest;
-use super::hint::{Cause, Hint};
+use super::hint::{Hint, LikelyCause};
 use super::leader_terms::{Acknowledged, Position};
 use super::request::Rpc;
 use super::suspects::ReceivedAck;
-use super::{ClientAnswer, Finding, Kind, MessageChecker, Rule};
+use super::{ClientAnswer, Kind, MessageChecker, Rule, RuleFinding};
 
 /// A message in which a node treats an entry as committed.
 struct CommitClaim {
@@ -196,7 +196,7 @@ impl MessageChecker {
     }
 
     /// Words the finding for an unjustified claim, and collects the messages that prove it.
-    fn early_commit_finding(&self, claim: &CommitClaim, rule: Rule) -> Finding {
+    fn early_commit_finding(&self, claim: &CommitClaim, rule: Rule) -> RuleFinding {
         let name = &self.names[claim.node];
         let term = claim.term;
         let leader = self.leader_behind(claim);
@@ -213,7 +213,7 @@ impl MessageChecker {
             let text = format!("{subject} {action}, but no entry of term {term} is on a majority yet.");
             let likely = "The leader advances commitIndex to N without checking that log[N].term is currentTerm. It is \
                           not enough to check its last entry, or the one that was just acknowledged.";
-            Finding::new(rule, text, Hint::new(likely).like("commit_old_term"))
+            RuleFinding::new(rule, text, Hint::new(likely).like("commit_old_term"))
         } else {
             let needed = self.majority();
             let count = self.names.len();
@@ -221,14 +221,14 @@ impl MessageChecker {
             let text =
                 format!("{subject} {action}, but it cannot know that {needed} of the {count} nodes store the entry.");
             let cause = self.cause_of(claim);
-            Finding::new(rule, text, cause.likely).proved_by(cause.messages)
+            RuleFinding::new(rule, text, cause.likely).proved_by(cause.messages)
         };
         finding.depends_on_numbering = self.claim_depends_on_numbering(claim);
         finding.proved_by(self.early_commit_proof(claim))
     }
 
     /// The likely mistake behind a claim that lacks a majority.
-    fn cause_of(&self, claim: &CommitClaim) -> Cause {
+    fn cause_of(&self, claim: &CommitClaim) -> LikelyCause {
         let term = claim.term;
         let leader = self.leader_behind(claim);
         let commit = match claim.source {

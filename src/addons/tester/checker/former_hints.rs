@@ -1,6 +1,6 @@
 //! Finds the injected bug for a finding that was saved before 0.1.5, when findings didn't name one.
 
-use super::Finding;
+use super::RuleFinding;
 
 /// Each injected bug with a hint that describes it. These texts are in users' files, so they stay as they are when a
 /// hint is reworded.
@@ -77,7 +77,7 @@ const FORMER_HINTS: &[(&str, &str)] = &[
     ),
 ];
 
-impl Finding {
+impl RuleFinding {
     pub(super) fn bug_of_former_hint(&self) -> Option<&'static str> {
         // Votes got this hint too, but the injected bug affects only AppendEntries.
         let is_term_unchecked = self.likely.starts_with("The handler does not begin by refusing a term below");

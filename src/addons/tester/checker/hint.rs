@@ -25,20 +25,20 @@ impl<'a> From<&'a str> for Hint<'a> {
 }
 
 /// A likely mistake, with the IDs of the messages that point to it.
-pub(super) struct Cause {
+pub(super) struct LikelyCause {
     pub(super) likely: Hint<'static>,
     pub(super) messages: Vec<u64>,
 }
 
-impl Cause {
-    pub(super) fn new(likely: Hint<'static>, messages: impl IntoIterator<Item = u64>) -> Cause {
-        Cause { likely, messages: messages.into_iter().collect() }
+impl LikelyCause {
+    pub(super) fn new(likely: Hint<'static>, messages: impl IntoIterator<Item = u64>) -> LikelyCause {
+        LikelyCause { likely, messages: messages.into_iter().collect() }
     }
 
     /// Takes the hint of the first of `causes`, or `fallback` if there is none. It keeps the messages of all of them,
     /// so that the evidence includes the real cause even if the guess is wrong.
-    pub(super) fn likeliest_of(causes: Vec<Cause>, fallback: Hint<'static>) -> Cause {
+    pub(super) fn likeliest_of(causes: Vec<LikelyCause>, fallback: Hint<'static>) -> LikelyCause {
         let likely = causes.first().map_or(fallback, |cause| cause.likely);
-        Cause::new(likely, causes.into_iter().flat_map(|cause| cause.messages))
+        LikelyCause::new(likely, causes.into_iter().flat_map(|cause| cause.messages))
     }
 }

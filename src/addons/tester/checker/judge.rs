@@ -12,7 +12,7 @@ use super::numbering::Numbering;
 use super::recognition::Recognition;
 use super::request::{Meaning, Request};
 use super::services::AppliedCommands;
-use super::{Dialect, Event, Finding, Happening, Rule};
+use super::{Dialect, Event, Happening, Rule, RuleFinding};
 
 /// A message between two nodes, with what the receiver can learn from it once it arrives.
 pub(super) struct SentMessage {
@@ -48,7 +48,7 @@ pub(crate) struct MessageChecker {
     /// The index of the current event in the run.
     pub(super) event_index: usize,
     /// The violations that the current event has revealed so far.
-    findings: Vec<Finding>,
+    findings: Vec<RuleFinding>,
     /// These rules are not checked.
     pub(crate) ignored: BTreeSet<Rule>,
     /// Whether `leaderCommit` is left unchecked, because the program may number it in a way of its own.
@@ -79,7 +79,7 @@ impl MessageChecker {
     }
 
     /// Processes the next event of the run, and returns the first violation that it reveals.
-    pub(crate) fn observe(&mut self, event: &Event) -> Option<Finding> {
+    pub(crate) fn observe(&mut self, event: &Event) -> Option<RuleFinding> {
         match &event.what {
             // A name that is not a node's belongs to a client.
             Happening::Send { id, from, to, body } => match (self.node(from), self.node(to)) {
@@ -158,8 +158,8 @@ impl MessageChecker {
     }
 
     /// Reports that the current event shows a violation by `node`.
-    pub(super) fn accuse(&mut self, node: usize, finding: Finding) {
-        self.findings.push(Finding { node: Some(self.names[node].clone()), event: self.event_index, ..finding });
+    pub(super) fn accuse(&mut self, node: usize, finding: RuleFinding) {
+        self.findings.push(RuleFinding { node: Some(self.names[node].clone()), event: self.event_index, ..finding });
     }
 
     pub(super) fn majority(&self) -> usize {

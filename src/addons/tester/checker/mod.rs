@@ -87,7 +87,7 @@ pub(crate) use dialect::{Dialect, FieldNames, Status};
 pub(crate) use judge::{Leader, MessageChecker};
 pub(crate) use leader_terms::NO_TERM;
 pub(crate) use outcome::Flags;
-pub(crate) use record::{Applied, Event, Finding, Happening, Record, SnapshotStep, SnapshotUse};
+pub(crate) use record::{Applied, Event, Happening, Record, RuleFinding, SnapshotStep, SnapshotUse};
 pub(crate) use request::{Kind, Meaning};
 pub(crate) use rule::Rule;
 pub(crate) use spelling::Field;

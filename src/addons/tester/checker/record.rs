@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::hint::{Cause, Hint};
+use super::hint::{Hint, LikelyCause};
 use super::{Dialect, Rule};
 use crate::sim::Refused;
 use crate::types::excerpt;
@@ -27,7 +27,7 @@ pub(crate) struct Record {
     pub(crate) nodes: Vec<String>,
     #[serde(flatten)]
     pub(crate) dialect: Dialect,
-    pub(crate) findings: Vec<Finding>,
+    pub(crate) findings: Vec<RuleFinding>,
     pub(crate) events: Vec<Event>,
 }
 
@@ -150,7 +150,8 @@ impl Happening {
 
 /// A broken rule.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Finding {
+#[serde(expecting = "struct Finding")] // The error message for a damaged file quotes this.
+pub(crate) struct RuleFinding {
     pub(crate) rule: Rule,
     /// If false, the report words it as a question: the program may follow a convention that the checker does not know.
     pub(crate) certain: bool,
@@ -177,11 +178,11 @@ pub(crate) struct Finding {
     pub(crate) depends_on_numbering: bool,
 }
 
-impl Finding {
+impl RuleFinding {
     /// A certain finding without a proof. The caller fills in the node and the event.
-    pub(crate) fn new<'a>(rule: Rule, text: String, likely: impl Into<Hint<'a>>) -> Finding {
+    pub(crate) fn new<'a>(rule: Rule, text: String, likely: impl Into<Hint<'a>>) -> RuleFinding {
         let likely = likely.into();
-        Finding {
+        RuleFinding {
             rule,
             certain: true,
             node: None,
@@ -197,14 +198,14 @@ impl Finding {
     }
 
     /// Replaces the likely mistake, and adds the messages that point to it.
-    pub(super) fn caused_by(self, cause: Cause) -> Finding {
+    pub(super) fn caused_by(self, cause: LikelyCause) -> RuleFinding {
         let likely = cause.likely.text.to_string();
         let bug = cause.likely.bug.map(str::to_string);
-        Finding { likely, bug, ..self }.proved_by(cause.messages)
+        RuleFinding { likely, bug, ..self }.proved_by(cause.messages)
     }
 
     /// Adds messages to the proof, in any order. IDs increase in the order of sending, so sorting restores that order.
-    pub(crate) fn proved_by(mut self, messages: impl IntoIterator<Item = u64>) -> Finding {
+    pub(crate) fn proved_by(mut self, messages: impl IntoIterator<Item = u64>) -> RuleFinding {
         self.messages.extend(messages);
         self.messages.sort_unstable();
         self.messages.dedup();
@@ -212,7 +213,7 @@ impl Finding {
     }
 
     /// Adds events of the state machines to the proof, in any order.
-    pub(crate) fn shown_by(mut self, events: impl IntoIterator<Item = usize>) -> Finding {
+    pub(crate) fn shown_by(mut self, events: impl IntoIterator<Item = usize>) -> RuleFinding {
         self.events.extend(events);
         self.events.sort_unstable();
         self.events.dedup();

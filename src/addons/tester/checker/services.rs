@@ -49,11 +49,12 @@ pub(super) struct Service {
 #[derive(Clone, Copy)]
 pub(super) struct Change {
     pub(super) event: usize,
-    pub(super) cause: Cause,
+    pub(super) source: ChangeSource,
 }
 
+/// What has changed a node's state machine.
 #[derive(Clone, Copy)]
-pub(super) enum Cause {
+pub(super) enum ChangeSource {
     Command,
     RestoredSnapshot,
     InstalledSnapshot,
@@ -86,13 +87,13 @@ impl Service {
     /// Such as "it has applied nothing before".
     pub(super) fn state_text(&self) -> String {
         let index = self.last_index;
-        match self.last_change.map(|change| change.cause) {
+        match self.last_change.map(|change| change.source) {
             None if self.is_resuming => "it has applied nothing since its restart, and has restored no snapshot".into(),
             None => "it has applied nothing before".into(),
-            Some(Cause::Command) => format!("it has applied only the commands up to index {index}"),
-            Some(Cause::RestoredSnapshot) => format!("it has restarted from a snapshot up to index {index}"),
-            Some(Cause::InstalledSnapshot) => format!("it has installed a snapshot up to index {index}"),
-            Some(Cause::OlderSnapshot { .. }) => format!("a snapshot has taken it back to index {index}"),
+            Some(ChangeSource::Command) => format!("it has applied only the commands up to index {index}"),
+            Some(ChangeSource::RestoredSnapshot) => format!("it has restarted from a snapshot up to index {index}"),
+            Some(ChangeSource::InstalledSnapshot) => format!("it has installed a snapshot up to index {index}"),
+            Some(ChangeSource::OlderSnapshot { .. }) => format!("a snapshot has taken it back to index {index}"),
         }
     }
 
@@ -100,7 +101,7 @@ impl Service {
     pub(super) fn latest_events(&self) -> Vec<usize> {
         match self.last_change {
             None => Vec::new(),
-            Some(Change { event, cause: Cause::OlderSnapshot { undone } }) => vec![undone, event],
+            Some(Change { event, source: ChangeSource::OlderSnapshot { undone } }) => vec![undone, event],
             Some(Change { event, .. }) => vec![event],
         }
     }

@@ -1,12 +1,12 @@
 //! Notes the messages that `suspects.rs` describes, as they arrive.
 
 use super::evidence::PendingRequest;
-use super::hint::{Cause, Hint};
+use super::hint::{Hint, LikelyCause};
 use super::leader_terms::Position;
 use super::numbering::LogSlice;
 use super::request::Meaning;
 use super::suspects::{ReceivedRefusal, RepeatingAppend, StaleCommit};
-use super::{Finding, MessageChecker};
+use super::{MessageChecker, RuleFinding};
 
 impl MessageChecker {
     /// Notes what an accepted AppendEntries could do to a faulty node. Call it before the bounds take it into account.
@@ -67,7 +67,7 @@ impl MessageChecker {
 
     /// Revises a finding that a node has given a wrong answer or applied a wrong command, if the messages between the
     /// nodes suggest why.
-    pub(crate) fn explain_wrong_state(&self, finding: Finding) -> Finding {
+    pub(crate) fn explain_wrong_state(&self, finding: RuleFinding) -> RuleFinding {
         let node = finding.node.as_ref().and_then(|name| self.node(name));
         let Some(suspect) = node.and_then(|node| self.evidence[node].suspects.commit_over_stale_entries) else {
             return finding;
@@ -92,6 +92,6 @@ impl MessageChecker {
             )
             .like("commit_without_minimum")
         };
-        finding.caused_by(Cause::new(likely, suspect.exchange))
+        finding.caused_by(LikelyCause::new(likely, suspect.exchange))
     }
 }

@@ -1,7 +1,7 @@
 //! Chooses the likely mistake behind a wrong term, vote or election, from the messages that have reached the node.
 
 use super::evidence::{GrantedVote, PendingRequest, Proved};
-use super::hint::{Cause, Hint};
+use super::hint::{Hint, LikelyCause};
 use super::suspects::{ReceivedRefusal, first_and_last};
 use super::{Kind, MessageChecker};
 
@@ -75,17 +75,17 @@ const MISCOUNT: Hint<'_> =
 
 impl MessageChecker {
     /// Why `node` may have accepted the request in `pending`, whose term it had left behind.
-    pub(super) fn cause_of_accepting_old_term(&self, node: usize, pending: &PendingRequest) -> Cause {
+    pub(super) fn cause_of_accepting_old_term(&self, node: usize, pending: &PendingRequest) -> LikelyCause {
         let mut causes = Vec::new();
         if pending.min_term.is_before_crash {
-            causes.push(Cause::new(TERM_NOT_STORED, []));
+            causes.push(LikelyCause::new(TERM_NOT_STORED, []));
         }
         causes.extend(self.late_refusals(node, pending.min_term.value, pending.request.term));
         causes.extend(self.higher_refusals(node, pending.min_term.value, pending.request.term));
 
         let is_append = pending.request.kind() == Kind::Append;
         let fallback = if is_append { TERM_UNCHECKED.like("accept_old_term_appends") } else { TERM_UNCHECKED };
-        Cause::likeliest_of(causes, fallback)
+        LikelyCause::likeliest_of(causes, fallback)
     }
 
     /// Why `node` may have voted for `candidate` in `term`, after its `first_vote` for another node.
@@ -95,7 +95,7 @@ impl MessageChecker {
         term: i64,
         first_vote: &Proved<usize>,
         candidate: usize,
-    ) -> Cause {
+    ) -> LikelyCause {
         let evidence = &self.evidence[node];
         let was_own_vote = first_vote.value == node;
         let has_won = self.leader_terms.by_term.get(&term).is_some_and(|won| won.leader == node);
@@ -108,39 +108,39 @@ impl MessageChecker {
             } else {
                 OWN_VOTE_NOT_STORED
             };
-            causes.push(Cause::new(likely, []));
+            causes.push(LikelyCause::new(likely, []));
         }
         causes.extend(self.late_refusals(node, term, term));
         causes.extend(self.higher_refusals(node, term, term));
 
         if candidate == node {
-            causes.push(Cause::new(FOREIGN_TERM, []));
+            causes.push(LikelyCause::new(FOREIGN_TERM, []));
         } else if has_won {
             let votes = evidence.received_votes.iter().filter(|vote| vote.term == term);
-            causes.push(Cause::new(WINNER_CLEARS_VOTE, votes.map(|vote| vote.reply)));
+            causes.push(LikelyCause::new(WINNER_CLEARS_VOTE, votes.map(|vote| vote.reply)));
         } else if evidence.newest_leader_term >= term {
-            causes.push(Cause::new(FOLLOWER_CLEARS_VOTE, evidence.followed_term.proof.iter().copied()));
+            causes.push(LikelyCause::new(FOLLOWER_CLEARS_VOTE, evidence.followed_term.proof.iter().copied()));
         }
-        Cause::likeliest_of(causes, if was_own_vote { OWN_VOTE_UNCHECKED } else { VOTE_UNCHECKED })
+        LikelyCause::likeliest_of(causes, if was_own_vote { OWN_VOTE_UNCHECKED } else { VOTE_UNCHECKED })
     }
 
     /// Why `node` may act as the leader of `term`, in which too few nodes have voted for it.
-    pub(super) fn cause_of_leading_without_majority(&self, node: usize, term: i64) -> Cause {
+    pub(super) fn cause_of_leading_without_majority(&self, node: usize, term: i64) -> LikelyCause {
         let evidence = &self.evidence[node];
         let mut causes = Vec::from_iter(self.late_refusals(node, term + 1, term));
         let Some(campaign) = evidence.campaigns.get(&term) else {
-            causes.push(Cause::new(STAYS_LEADER, evidence.suspects.first_news_of_term.get(&term).copied()));
-            return Cause::likeliest_of(causes, STAYS_LEADER);
+            causes.push(LikelyCause::new(STAYS_LEADER, evidence.suspects.first_news_of_term.get(&term).copied()));
+            return LikelyCause::likeliest_of(causes, STAYS_LEADER);
         };
 
         let voters = self.voters(node, term);
         let votes_from_others = evidence.received_votes.iter().filter(|vote| vote.term == term && vote.voter != node);
         let other_voters = voters.iter().filter(|voter| **voter != node);
         if votes_from_others.count() > other_voters.count() {
-            causes.push(Cause::new(REPEATED_VOTE, []));
+            causes.push(LikelyCause::new(REPEATED_VOTE, []));
         }
         if voters.len() * 2 == self.names.len() {
-            causes.push(Cause::new(HALF, []));
+            causes.push(LikelyCause::new(HALF, []));
         }
 
         // The last vote is suspect even if it came before the campaign, because the node may have handled it late.
@@ -149,27 +149,27 @@ impl MessageChecker {
         for vote in evidence.received_votes[first_suspect..].iter().filter(is_stale).rev() {
             let has_led_that_term = self.acting_leader(vote.term) == Some(node);
             let likely = if has_led_that_term { CAMPAIGNS_WHILE_LEADING } else { OLD_VOTE };
-            causes.push(Cause::new(likely, [vote.request, vote.reply]));
+            causes.push(LikelyCause::new(likely, [vote.request, vote.reply]));
         }
 
         let refuses_this_campaign =
             |refusal: &&ReceivedRefusal| refusal.request.kind == Kind::Vote && refusal.request.term == term;
         let refusals = evidence.suspects.refusals.iter().filter(refuses_this_campaign).take(self.majority());
-        causes.extend(refusals.map(|refusal| Cause::new(MISCOUNT, refusal.exchange)));
-        Cause::likeliest_of(causes, MISCOUNT)
+        causes.extend(refusals.map(|refusal| LikelyCause::new(MISCOUNT, refusal.exchange)));
+        LikelyCause::likeliest_of(causes, MISCOUNT)
     }
 
     /// The refusals that should have taken `node` beyond `reached_term`, but whose requests lead back to `acted_term`.
-    fn higher_refusals(&self, node: usize, reached_term: i64, acted_term: i64) -> impl Iterator<Item = Cause> {
+    fn higher_refusals(&self, node: usize, reached_term: i64, acted_term: i64) -> impl Iterator<Item = LikelyCause> {
         let suspects = self.evidence[node].suspects.refusals.iter().filter(move |refusal| {
             let is_higher = refusal.term > Some(refusal.receiver_term);
             is_higher && refusal.receiver_term >= reached_term && refusal.request.term <= acted_term
         });
-        first_and_last(suspects).map(|refusal| Cause::new(TERM_OF_REQUEST, refusal.exchange))
+        first_and_last(suspects).map(|refusal| LikelyCause::new(TERM_OF_REQUEST, refusal.exchange))
     }
 
     /// The refusals that may have taken `node` from `reached_term` back to `acted_term`, or cleared its vote there.
-    fn late_refusals(&self, node: usize, reached_term: i64, acted_term: i64) -> Option<Cause> {
+    fn late_refusals(&self, node: usize, reached_term: i64, acted_term: i64) -> Option<LikelyCause> {
         let is_suspect = |refusal: &&ReceivedRefusal| {
             let Some(term) = refusal.term else { return false };
             // A reply with a lower term than its request's has simply not been filled in.
@@ -184,6 +184,6 @@ impl MessageChecker {
             let refusals = self.evidence[node].suspects.refusals.iter().filter(|refusal| refusal.request.kind == kind);
             messages.extend(first_and_last(refusals.filter(is_suspect)).flat_map(|refusal| refusal.exchange));
         }
-        if messages.is_empty() { None } else { Some(Cause::new(LATE_REFUSAL, messages)) }
+        if messages.is_empty() { None } else { Some(LikelyCause::new(LATE_REFUSAL, messages)) }
     }
 }

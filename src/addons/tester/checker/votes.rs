@@ -9,7 +9,7 @@ use super::hint::Hint;
 use super::judge::SentMessage;
 use super::leader_terms::{Acknowledged, LeaderTerm, Position};
 use super::vote_causes::TERM_NOT_STORED;
-use super::{Finding, Kind, MessageChecker, Rule};
+use super::{Kind, MessageChecker, Rule, RuleFinding};
 
 impl MessageChecker {
     /// Checks a RequestVote and records the campaign. `log` is the log that the request describes, if it is known.
@@ -55,7 +55,7 @@ impl MessageChecker {
         }
         let name = &self.names[node];
         let text = format!("{name} was in term {before} before its crash, and starts an election for term {term}.");
-        let finding = Finding::new(Rule::CurrentTerm, text, TERM_NOT_STORED);
+        let finding = RuleFinding::new(Rule::CurrentTerm, text, TERM_NOT_STORED);
         self.accuse(node, finding.proved_by(durable_term.proof).proved_by([id]));
     }
 
@@ -113,7 +113,7 @@ impl MessageChecker {
         let text =
             format!("{name} {action} for term {term}, although it was already in term {}.", term_on_arrival.value);
         let cause = self.cause_of_accepting_old_term(node, pending);
-        let finding = Finding::new(Rule::CurrentTerm, text, cause.likely)
+        let finding = RuleFinding::new(Rule::CurrentTerm, text, cause.likely)
             .proved_by(cause.messages)
             .proved_by(term_on_arrival.proof.iter().copied())
             .proved_by([pending.request.id, id]);
@@ -150,7 +150,7 @@ impl MessageChecker {
 
         let cause = self.cause_of_second_vote(node, term, &first_vote, candidate);
         let messages = [&first_vote.proof, proof, &cause.messages].concat();
-        self.accuse(node, Finding::new(Rule::OneVotePerTerm, text, cause.likely).proved_by(messages));
+        self.accuse(node, RuleFinding::new(Rule::OneVotePerTerm, text, cause.likely).proved_by(messages));
     }
 
     /// A node must not vote for a candidate whose log is less up to date than its own (§5.4.1).
@@ -204,7 +204,7 @@ impl MessageChecker {
         };
         let either = [wrong_comparison.text, alternative].concat();
         let likely = if alternative.is_empty() { wrong_comparison } else { Hint::new(&either) };
-        let finding = Finding::new(Rule::UpToDateVote, text, likely)
+        let finding = RuleFinding::new(Rule::UpToDateVote, text, likely)
             .proved_by(voter_log.proof.iter().copied())
             .proved_by([pending.request.id, id])
             .proved_by(late_append.into_iter().flatten());
@@ -265,7 +265,7 @@ impl MessageChecker {
         let text = format!("{} leads term {term}, which {} leads already.", self.names[node], self.names[other]);
         let likely = "A candidate counts a refusal or an old reply as a vote, or a node has voted twice in this term, \
                       or a deposed leader sends AppendEntries with its new term.";
-        self.accuse(node, Finding::new(Rule::MajorityToLead, text, likely).proved_by(first_append).proved_by([id]));
+        self.accuse(node, RuleFinding::new(Rule::MajorityToLead, text, likely).proved_by(first_append).proved_by([id]));
     }
 
     /// Records a vote that reaches its candidate. With a majority, the candidate may become leader and append entries,
@@ -334,7 +334,7 @@ impl MessageChecker {
 
         let votes = self.evidence[node].received_votes.iter().filter(|vote| vote.term == term && vote.voter != node);
         let cause = self.cause_of_leading_without_majority(node, term);
-        let finding = Finding::new(Rule::MajorityToLead, text, cause.likely)
+        let finding = RuleFinding::new(Rule::MajorityToLead, text, cause.likely)
             .proved_by(cause.messages)
             .proved_by(votes.flat_map(|vote| [vote.request, vote.reply]))
             .proved_by(request_vote)

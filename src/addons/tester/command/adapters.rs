@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::setup::Stop;
-use crate::addons::tester::checker::{Finding, Kind, Rule};
+use crate::addons::tester::checker::{Kind, Rule, RuleFinding};
 
 const SNAPSHOT_BLOCKS: &str = "A call of Snapshot has not returned. It comes from the goroutine that reads applyCh, \
     so it waits forever if Raft holds its lock while it sends on applyCh. Release the lock before each send.";
@@ -70,7 +70,7 @@ impl Adapters {
     }
 
     /// Turns a finding into the end of the test, in view of what only the adapter knows.
-    pub(super) fn stop_for(&self, mut finding: Finding) -> Stop {
+    pub(super) fn stop_for(&self, mut finding: RuleFinding) -> Stop {
         // Snapshots may be unfinished, but the skeleton's empty `Snapshot` neither panics nor blocks.
         let fails_even_if_unfinished = match finding.rule {
             Rule::KeepRunning => !self.are_snapshots_optional,
@@ -132,7 +132,7 @@ mod tests {
                     nodes_in_snapshot,
                     ..Adapters::default()
                 };
-                let stop = adapters.stop_for(Finding::new(rule, String::new(), ""));
+                let stop = adapters.stop_for(RuleFinding::new(rule, String::new(), ""));
                 assert_eq!(matches!(stop, Stop::Found(_)), is_reported && !are_snapshots_optional, "{rule:?}");
             }
         }

@@ -9,7 +9,7 @@ use super::case::{Case, Steps};
 use super::deadline::{Deadline, GRACE, finish_or_abandon};
 use super::network::{MAX_MEGABYTES, Network};
 use super::random;
-use super::result::{Observations, TestResult, Verdict};
+use super::result::{Observations, TestResult, TestVerdict};
 use super::setup::{Patience, Setup, Stop};
 use super::steps::INIT_TIMEOUT;
 use crate::addons::tester::checker::{Happening, HistoryVerdict, Kind, Rule, judge_history};
@@ -30,7 +30,7 @@ pub(super) fn attempt(case: Case, setup: &Setup, first_number: usize, patience: 
     };
     let should_end = || deadline.has_passed() || setup.check_cancelled().is_err();
     finish_or_abandon(work, should_end, GRACE).unwrap_or_else(|| {
-        let verdict = if deadline.has_passed() { Verdict::TimedOut } else { Verdict::NotRun };
+        let verdict = if deadline.has_passed() { TestVerdict::TimedOut } else { TestVerdict::NotRun };
         TestResult { time: start.elapsed(), ..TestResult::without_run(case, verdict, setup) }
     })
 }
@@ -47,7 +47,7 @@ pub(super) fn run(
         Ok(folder) => folder,
         Err(error) => {
             let why = format!("cannot create a temporary directory ({error}): set TMPDIR to a writable directory");
-            return TestResult::without_run(case, Verdict::Unusable(why), setup);
+            return TestResult::without_run(case, TestVerdict::Unusable(why), setup);
         }
     };
     let mut network = Network::new(setup, setup.new_record(case, first_number), folder, patience, deadline);
@@ -157,12 +157,12 @@ fn check_whole_run(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(
 }
 
 /// Turns the end of a test into its verdict. A finding is added to the record, with the accused node's last output.
-fn conclude(network: &mut Network<'_>, end: Result<(), Stop>) -> Verdict {
+fn conclude(network: &mut Network<'_>, end: Result<(), Stop>) -> TestVerdict {
     match end {
-        Ok(()) => Verdict::Passed,
+        Ok(()) => TestVerdict::Passed,
         // The checker never reports an ignored rule, but an exit or a lack of progress stops a test regardless.
         Err(Stop::Found(finding)) if network.setup.ignored.contains(&finding.rule) => {
-            Verdict::Missed(format!("a run that keeps the rule {}", finding.rule.name()))
+            TestVerdict::Missed(format!("a run that keeps the rule {}", finding.rule.name()))
         }
         Err(Stop::Found(mut finding)) => {
             // What the node prints about this moment may still be in the pipe.
@@ -170,13 +170,13 @@ fn conclude(network: &mut Network<'_>, end: Result<(), Stop>) -> Verdict {
             let node = finding.node.as_ref().and_then(|name| network.checker.node(name));
             finding.output = node.map(|node| network.nodes[node].output.last(OUTPUT_LINES)).unwrap_or_default();
             network.record.findings.push(*finding);
-            Verdict::Failed
+            TestVerdict::Failed
         }
-        Err(Stop::Missed(what)) => Verdict::Missed(what),
-        Err(Stop::Full) => Verdict::Missed(format!("its end within {MAX_MEGABYTES} MB of messages")),
-        Err(Stop::TimedOut) => Verdict::TimedOut,
-        Err(Stop::Unusable(why)) => Verdict::Unusable(why),
-        Err(Stop::NotApplicable(why)) => Verdict::NotJudged(why),
-        Err(Stop::Cancelled) => Verdict::NotRun,
+        Err(Stop::Missed(what)) => TestVerdict::Missed(what),
+        Err(Stop::Full) => TestVerdict::Missed(format!("its end within {MAX_MEGABYTES} MB of messages")),
+        Err(Stop::TimedOut) => TestVerdict::TimedOut,
+        Err(Stop::Unusable(why)) => TestVerdict::Unusable(why),
+        Err(Stop::NotApplicable(why)) => TestVerdict::NotJudged(why),
+        Err(Stop::Cancelled) => TestVerdict::NotRun,
     }
 }

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::report::{Report, gap_text, lesson};
-use super::result::{TestResult, Verdict};
-use crate::addons::tester::checker::{Chronology, CitedMessage, Event, Finding, Happening, Record};
+use super::result::{TestResult, TestVerdict};
+use crate::addons::tester::checker::{Chronology, CitedMessage, Event, Happening, Record, RuleFinding};
 
 impl Report {
     pub(super) fn json(&self) -> Value {
@@ -34,14 +34,14 @@ fn test_json(result: &TestResult) -> Value {
     })
 }
 
-fn verdict_json(verdict: &Verdict) -> &'static str {
+fn verdict_json(verdict: &TestVerdict) -> &'static str {
     match verdict {
-        Verdict::Passed => "passed",
-        Verdict::Failed => "failed",
-        Verdict::Question(_) => "question",
-        Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => "inconclusive",
-        Verdict::NotJudged(_) => "not_judged",
-        Verdict::NotRun => "not_run",
+        TestVerdict::Passed => "passed",
+        TestVerdict::Failed => "failed",
+        TestVerdict::Question(_) => "question",
+        TestVerdict::Missed(_) | TestVerdict::TimedOut | TestVerdict::Unusable(_) => "inconclusive",
+        TestVerdict::NotJudged(_) => "not_judged",
+        TestVerdict::NotRun => "not_run",
     }
 }
 
@@ -49,7 +49,7 @@ fn finding_json(result: &TestResult) -> Option<Value> {
     let finding = result.finding()?;
     let record = &result.record;
     let is_cited = |event: &&Event| matches!(&event.what, Happening::Send { id, .. } if finding.messages.contains(id));
-    let doubt = if let Verdict::Question(doubt) = &result.verdict { Some(doubt) } else { None };
+    let doubt = if let TestVerdict::Question(doubt) = &result.verdict { Some(doubt) } else { None };
     Some(json!({
         "test": result.case.name,
         "rule": finding.rule,
@@ -69,7 +69,7 @@ fn finding_json(result: &TestResult) -> Option<Value> {
 }
 
 /// The evidence in order of delivery. An item that isn't a message is an event, as in a saved run.
-fn evidence_json(record: &Record, finding: &Finding) -> Value {
+fn evidence_json(record: &Record, finding: &RuleFinding) -> Value {
     let exhibits = Chronology::of(record).exhibits(record, finding);
     let items = exhibits.iter().map(|exhibit| {
         let event = &record.events[exhibit.event];

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::report::{OverallVerdict, Report, seconds};
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use crate::host::output::printable;
 
 /// How JUnit reports a test that has not passed.
@@ -59,14 +59,16 @@ impl Report {
     /// not run counts as skipped only if another one has failed, or if it doesn't apply to the program.
     fn junit_problem(&self, result: &TestResult) -> Option<Problem> {
         match result.verdict {
-            Verdict::Passed => None,
-            Verdict::Failed => Some(Problem::Failure),
-            Verdict::NotJudged(_) if self.setup.why_not_judged(&result.case).is_some() => Some(Problem::Error),
-            Verdict::NotJudged(_) => Some(Problem::Skipped),
-            Verdict::NotRun if self.verdict() == OverallVerdict::Failed => Some(Problem::Skipped),
-            Verdict::NotRun | Verdict::Question(_) | Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => {
-                Some(Problem::Error)
-            }
+            TestVerdict::Passed => None,
+            TestVerdict::Failed => Some(Problem::Failure),
+            TestVerdict::NotJudged(_) if self.setup.why_not_judged(&result.case).is_some() => Some(Problem::Error),
+            TestVerdict::NotJudged(_) => Some(Problem::Skipped),
+            TestVerdict::NotRun if self.verdict() == OverallVerdict::Failed => Some(Problem::Skipped),
+            TestVerdict::NotRun
+            | TestVerdict::Question(_)
+            | TestVerdict::Missed(_)
+            | TestVerdict::TimedOut
+            | TestVerdict::Unusable(_) => Some(Problem::Error),
         }
     }
 }

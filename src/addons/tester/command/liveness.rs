@@ -8,7 +8,7 @@ use super::network::{ClientOp, Network};
 use super::packet::Packet;
 use super::setup::Stop;
 use super::steps::KEY;
-use crate::addons::tester::checker::{ClientAnswer, Event, Finding, Happening, Kind, Rule};
+use crate::addons::tester::checker::{ClientAnswer, Event, Happening, Kind, Rule, RuleFinding};
 
 impl Network<'_> {
     /// Sends client requests to these nodes until one succeeds. The nodes must be a connected majority, so if none
@@ -75,7 +75,7 @@ impl Network<'_> {
         }
 
         let likely = if has_fallen_silent { SILENCE } else { likely_cause_of_no_progress(&self.packets, &meanwhile) };
-        let finding = Finding::new(Rule::Progress, text, likely).proved_by(last_few.iter().map(|packet| packet.id));
+        let finding = RuleFinding::new(Rule::Progress, text, likely).proved_by(last_few.iter().map(|packet| packet.id));
         let accused = self.leader_among(among).map_or(among[0], |leader| leader.node);
         self.accuse(accused, finding)
     }

@@ -72,7 +72,7 @@ use case::{CALM, Case, Need};
 use names::Names;
 use process::Program;
 use report::{OverallVerdict, Report};
-use result::Verdict;
+use result::TestVerdict;
 use setup::{CommandLine, DEFAULT_SECONDS, Search, Setup};
 use status_line::StatusLine;
 use suite::{Observer, all_cases};
@@ -238,7 +238,7 @@ impl Test {
         let calm = results.last().expect("the calm test has run");
         let unused_fields = field_option::unused_in(&calm.record, &self.field);
         // This cancels the other tests at their start, and they are listed as not run.
-        let is_decided = calm.stops_every_test() || (calm.verdict == Verdict::Failed && !self.keep_going);
+        let is_decided = calm.stops_every_test() || (calm.verdict == TestVerdict::Failed && !self.keep_going);
         setup.is_decided.store(is_decided, Ordering::Relaxed);
         // Crashes don't need `--crashes` if an MIT solution persists its state, or if `--only` names a crash test.
         let solution_persists = setup.is_mit && calm.observed.has_persisted;
@@ -407,7 +407,7 @@ mod tests {
         let deadline = deadline::Deadline::new(long_ago, Duration::ZERO, Duration::ZERO);
 
         let result = attempt::run(CALM, &setup, 1, setup::Patience::Short, deadline);
-        assert!(result.verdict == Verdict::TimedOut, "{:?}", result.reason());
+        assert!(result.verdict == TestVerdict::TimedOut, "{:?}", result.reason());
         assert!(result.line().starts_with("inconclusive calm"));
     }
 }

@@ -15,7 +15,7 @@ use super::deadline::Deadline;
 use super::packet::{Delivery, Packet};
 use super::process::{Line, Output, Process, plain_excerpt};
 use super::setup::{Patience, Setup, Stop};
-use crate::addons::tester::checker::{ClientAnswer, Event, Finding, Happening, Kind, MessageChecker, Record, Rule};
+use crate::addons::tester::checker::{ClientAnswer, Event, Happening, Kind, MessageChecker, Record, Rule, RuleFinding};
 use crate::types::excerpt;
 
 /// The limit on the total size of one test's messages, in megabytes.
@@ -392,7 +392,7 @@ impl<'a> Network<'a> {
 
         let likely = "Its output should name the cause. A common one is an index outside the log, after nextIndex has \
                       fallen for each of several late refusals, or after the node has stepped down.";
-        let finding = Finding::new(Rule::KeepRunning, format!("{name} {ending}."), likely);
+        let finding = RuleFinding::new(Rule::KeepRunning, format!("{name} {ending}."), likely);
         self.accuse(node, finding.proved_by(self.last_delivered_to(node)))
     }
 
@@ -406,9 +406,9 @@ impl<'a> Network<'a> {
     }
 
     /// Stops the test with a violation that no message shows, and attaches it to the latest event.
-    pub(super) fn accuse(&self, node: usize, finding: Finding) -> Stop {
+    pub(super) fn accuse(&self, node: usize, finding: RuleFinding) -> Stop {
         let event = self.record.events.len().saturating_sub(1);
-        self.adapter.stop_for(Finding { node: Some(self.name(node)), event, ..finding })
+        self.adapter.stop_for(RuleFinding { node: Some(self.name(node)), event, ..finding })
     }
 
     /// Sends the messages in a line of a node's standard output. Anything else in it counts as the node's log output.

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::addons::tester::checker::{Chronology, CitedMessage, Fate, Finding, Happening, Lateness, Record};
+use crate::addons::tester::checker::{Chronology, CitedMessage, Fate, Happening, Lateness, Record, RuleFinding};
 use crate::host::output::shortened;
 
 /// A longer value is abbreviated, so that it doesn't bury the rest of its line.
@@ -13,7 +13,7 @@ const MAX_ITEMS: usize = 4;
 /// The evidence of a finding in order of delivery: one line for each item, and a second one below a late message.
 ///
 /// `name_of` returns what the text calls a node.
-pub(super) fn proof(record: &Record, finding: &Finding, name_of: &dyn Fn(&str) -> String) -> Vec<String> {
+pub(super) fn proof(record: &Record, finding: &RuleFinding, name_of: &dyn Fn(&str) -> String) -> Vec<String> {
     let mut lines = Vec::new();
     for exhibit in Chronology::of(record).exhibits(record, finding) {
         let event = &record.events[exhibit.event];
@@ -167,8 +167,8 @@ mod tests {
             { "at": 5000, "event": "apply", "node": "n1", "index": 1, "command": 7 },
         ]);
         record.events = serde_json::from_value(events).unwrap();
-        let finding = Finding::new(Rule::SameCommands, String::new(), "").shown_by([0, 4]);
-        let finding = Finding { node: Some("n1".into()), event: 4, ..finding };
+        let finding = RuleFinding::new(Rule::SameCommands, String::new(), "").shown_by([0, 4]);
+        let finding = RuleFinding { node: Some("n1".into()), event: 4, ..finding };
         let expected = [
             "0.001 s  n1 (peer 0) applies 5 (from c1) at index 1",
             "0.003 s  n1 (peer 0) is killed, and started again",

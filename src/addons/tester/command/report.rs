@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use super::gap::Gap;
 use super::proof::{indented, one_line, proof};
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use super::setup::Setup;
-use crate::addons::tester::checker::{Finding, Rule};
+use crate::addons::tester::checker::{Rule, RuleFinding};
 use crate::host::output::quoted_path;
 use crate::host::stop::Signal;
 
@@ -48,15 +48,15 @@ impl OverallVerdict {
     }
 }
 
-impl Verdict {
+impl TestVerdict {
     fn label(&self) -> &'static str {
         match self {
-            Verdict::Passed => "passed",
-            Verdict::Failed => "failed",
-            Verdict::Question(_) => "question",
-            Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => "inconclusive",
-            Verdict::NotJudged(_) => "not judged",
-            Verdict::NotRun => "not run",
+            TestVerdict::Passed => "passed",
+            TestVerdict::Failed => "failed",
+            TestVerdict::Question(_) => "question",
+            TestVerdict::Missed(_) | TestVerdict::TimedOut | TestVerdict::Unusable(_) => "inconclusive",
+            TestVerdict::NotJudged(_) => "not judged",
+            TestVerdict::NotRun => "not run",
         }
     }
 }
@@ -65,12 +65,14 @@ impl TestResult {
     /// Why it has not passed.
     pub(super) fn reason(&self) -> Option<String> {
         match &self.verdict {
-            Verdict::Passed => None,
-            Verdict::Failed | Verdict::Question(_) => self.finding().map(|finding| finding.text.clone()),
-            Verdict::Missed(what) => Some(format!("In {} attempts it waited in vain for {what}.", self.attempts)),
-            Verdict::TimedOut => Some(format!("It had not ended after {} s, and was stopped.", self.time.as_secs())),
-            Verdict::Unusable(why) | Verdict::NotJudged(why) => Some(why.clone()),
-            Verdict::NotRun => Some("The tests ended before this one did.".to_string()),
+            TestVerdict::Passed => None,
+            TestVerdict::Failed | TestVerdict::Question(_) => self.finding().map(|finding| finding.text.clone()),
+            TestVerdict::Missed(what) => Some(format!("In {} attempts it waited in vain for {what}.", self.attempts)),
+            TestVerdict::TimedOut => {
+                Some(format!("It had not ended after {} s, and was stopped.", self.time.as_secs()))
+            }
+            TestVerdict::Unusable(why) | TestVerdict::NotJudged(why) => Some(why.clone()),
+            TestVerdict::NotRun => Some("The tests ended before this one did.".to_string()),
         }
     }
 
@@ -81,7 +83,7 @@ impl TestResult {
         let time = seconds(self.time);
         let nodes = if case.is_random() { format!(", {} nodes", self.record.nodes.len()) } else { String::new() };
         let again = if self.attempts > 1 { format!(" (attempt {})", self.attempts) } else { String::new() };
-        let about = if let Verdict::NotJudged(why) = &self.verdict { why } else { case.about };
+        let about = if let TestVerdict::NotJudged(why) = &self.verdict { why } else { case.about };
         format!("{verdict:<13}{:<17}{time:>5} s  {about}{nodes}{again}", case.name)
     }
 }
@@ -94,16 +96,16 @@ pub(super) fn seconds(time: Duration) -> String {
 impl Report {
     /// The test whose run is saved: the first that failed, or else raised a question, or else stalled.
     pub(super) fn worst(&self) -> Option<&TestResult> {
-        let failed = self.results.iter().find(|result| result.verdict == Verdict::Failed);
-        let question = self.results.iter().find(|result| matches!(result.verdict, Verdict::Question(_)));
+        let failed = self.results.iter().find(|result| result.verdict == TestVerdict::Failed);
+        let question = self.results.iter().find(|result| matches!(result.verdict, TestVerdict::Question(_)));
         // An attempt that had to be abandoned has no run.
         let stalled = self.results.iter().find(|result| result.has_stalled() && !result.record.events.is_empty());
         failed.or(question).or(stalled)
     }
 
     pub(super) fn verdict(&self) -> OverallVerdict {
-        let is_clean = |result: &TestResult| matches!(result.verdict, Verdict::Passed | Verdict::NotJudged(_));
-        if self.results.iter().any(|result| result.verdict == Verdict::Failed) {
+        let is_clean = |result: &TestResult| matches!(result.verdict, TestVerdict::Passed | TestVerdict::NotJudged(_));
+        if self.results.iter().any(|result| result.verdict == TestVerdict::Failed) {
             OverallVerdict::Failed
         } else if self.results.iter().all(is_clean) && self.setup.gaps.is_empty() {
             OverallVerdict::Passed
@@ -115,7 +117,7 @@ impl Report {
     /// Why the program cannot be tested, if a test has found that.
     pub(super) fn why_unusable(&self) -> Option<&str> {
         self.results.iter().find_map(|result| match &result.verdict {
-            Verdict::Unusable(why) => Some(why.as_str()),
+            TestVerdict::Unusable(why) => Some(why.as_str()),
             _ => None,
         })
     }
@@ -134,7 +136,7 @@ impl Report {
             let name = result.case.name;
             let text = self.with_peer_numbers(&one_line(&finding.text));
             // It would be confusing to ask whether a rule is broken, and then to declare that it is.
-            let proves_it = |other: &&TestResult| other.verdict == Verdict::Failed && other.breaks(finding.rule);
+            let proves_it = |other: &&TestResult| other.verdict == TestVerdict::Failed && other.breaks(finding.rule);
             if !finding.certain
                 && let Some(failed) = self.results.iter().find(proves_it)
             {
@@ -150,12 +152,12 @@ impl Report {
             return Some(format!("{name} seems to show the same mistake as {}: {text}", first.case.name));
         }
         match result.verdict {
-            Verdict::Missed(_) | Verdict::TimedOut => {
+            TestVerdict::Missed(_) | TestVerdict::TimedOut => {
                 let why = result.reason()?;
                 Some(format!("{} is inconclusive. {why}\n{}", result.case.name, self.commands(result)))
             }
             // The reason itself is printed as the command's error.
-            Verdict::Unusable(_) if !result.observed.output.is_empty() => {
+            TestVerdict::Unusable(_) if !result.observed.output.is_empty() => {
                 Some(format!("A node's last output:{}", indented(&result.observed.output)))
             }
             _ => None,
@@ -186,7 +188,7 @@ impl Report {
     }
 
     /// The full account of a finding: the rule, the proof, the likely mistake, and what to do next.
-    pub(super) fn finding_text(&self, result: &TestResult, finding: &Finding) -> String {
+    pub(super) fn finding_text(&self, result: &TestResult, finding: &RuleFinding) -> String {
         let rule = finding.rule.description();
         let heading =
             if finding.certain { "Broken rule" } else { "A mistake, or a convention that is unknown here? Rule" };
@@ -197,7 +199,7 @@ impl Report {
             format!("{}{evidence}", self.with_peer_numbers(&one_line(&finding.text))),
             format!("Likely mistake: {}", finding.likely),
         ];
-        if let Verdict::Question(doubt) = &result.verdict {
+        if let TestVerdict::Question(doubt) = &result.verdict {
             paragraphs.push(one_line(doubt));
         }
         if let Some(node) = &finding.node

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::attempt::attempt;
 use super::case::Steps;
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use super::setup::{Patience, Search, Setup};
 use crate::addons::tester::checker::Rule;
 
@@ -34,7 +34,7 @@ pub(super) fn choose_commands(results: &mut [TestResult], setup: &Setup) {
             searched += time / 2;
         }
         let is_new = !earlier.iter().any(|other| other.has_same_finding_as(result));
-        if result.verdict == Verdict::Failed && is_new {
+        if result.verdict == TestVerdict::Failed && is_new {
             choose_command(result, searched.as_secs(), setup);
         }
     }
@@ -72,7 +72,7 @@ fn measure_recurrence(result: &mut TestResult, setup: &Setup) -> Search {
     });
 
     // A run that misses its situation counts as neither, because the command repeats such a run by itself.
-    let passes = trials.iter().filter(|trial| trial.verdict == Verdict::Passed).count();
+    let passes = trials.iter().filter(|trial| trial.verdict == TestVerdict::Passed).count();
     let failures = trials.iter().filter(|trial| trial.breaks_same_rule_as(result)).count();
     let is_reliable = passes == 0 && failures > 0;
     if is_reliable || setup.check_cancelled().is_err() {

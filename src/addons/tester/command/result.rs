@@ -7,10 +7,10 @@ use super::calm::Lessons;
 use super::case::Case;
 use super::network::Oddities;
 use super::setup::Setup;
-use crate::addons::tester::checker::{Finding, Kind, Record, Rule};
+use crate::addons::tester::checker::{Kind, Record, Rule, RuleFinding};
 
 #[derive(Clone, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum TestVerdict {
     Passed,
     Failed,
     /// It has a finding that is not certain. The text says why not, and what to do about it.
@@ -30,7 +30,7 @@ pub(super) enum Verdict {
 /// The result of a test, which is that of its last attempt.
 pub(super) struct TestResult {
     pub(super) case: Case,
-    pub(super) verdict: Verdict,
+    pub(super) verdict: TestVerdict,
     /// The number in the name of the first node.
     pub(super) first_number: usize,
     pub(super) attempts: u32,
@@ -63,7 +63,7 @@ pub(super) struct Observations {
 
 impl TestResult {
     /// The result of a test that has not started any node.
-    pub(super) fn without_run(case: Case, verdict: Verdict, setup: &Setup) -> TestResult {
+    pub(super) fn without_run(case: Case, verdict: TestVerdict, setup: &Setup) -> TestResult {
         let first_number = setup.names.first();
         TestResult {
             case,
@@ -77,7 +77,7 @@ impl TestResult {
         }
     }
 
-    pub(super) fn finding(&self) -> Option<&Finding> {
+    pub(super) fn finding(&self) -> Option<&RuleFinding> {
         self.record.findings.first()
     }
 
@@ -88,17 +88,17 @@ impl TestResult {
     /// Whether this result of the calm test makes it pointless to run any other, even with `--keep-going`.
     pub(super) fn stops_every_test(&self) -> bool {
         let is_alive = !self.breaks(Rule::Progress) && !self.breaks(Rule::KeepRunning);
-        let can_go_on = is_alive && matches!(self.verdict, Verdict::Passed | Verdict::Failed);
+        let can_go_on = is_alive && matches!(self.verdict, TestVerdict::Passed | TestVerdict::Failed);
         self.case.is_calm() && !can_go_on
     }
 
     pub(super) fn is_missed(&self) -> bool {
-        matches!(self.verdict, Verdict::Missed(_))
+        matches!(self.verdict, TestVerdict::Missed(_))
     }
 
     /// Whether it has stopped before its last step, for a reason that says nothing certain about the program.
     pub(super) fn has_stalled(&self) -> bool {
-        matches!(self.verdict, Verdict::Missed(_) | Verdict::TimedOut)
+        matches!(self.verdict, TestVerdict::Missed(_) | TestVerdict::TimedOut)
     }
 
     /// Turns a failure into a question. `doubt` says why the finding is not certain, and what to do about it.
@@ -106,7 +106,7 @@ impl TestResult {
         for finding in &mut self.record.findings {
             finding.certain = false;
         }
-        TestResult { verdict: Verdict::Question(doubt), ..self }
+        TestResult { verdict: TestVerdict::Question(doubt), ..self }
     }
 
     pub(super) fn breaks_same_rule_as(&self, other: &TestResult) -> bool {

@@ -5,7 +5,7 @@ use std::thread;
 
 use super::attempt::attempt;
 use super::case::Case;
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use super::setup::{Patience, Setup};
 use super::steps::INIT_TIMEOUT;
 use crate::addons::tester::checker::{Kind, Rule};
@@ -66,7 +66,7 @@ fn rule_out_misreading(first: TestResult, setup: &Setup) -> TestResult {
     let mut lenient = setup.clone();
     lenient.ignored.extend(Rule::ALL.into_iter().filter(|rule| rule.is_shown_by_messages()));
     let again = attempt(first.case, &lenient, first.first_number, Patience::Short);
-    if matches!(again.verdict, Verdict::Unusable(_)) { again } else { first }
+    if matches!(again.verdict, TestVerdict::Unusable(_)) { again } else { first }
 }
 
 /// A node that the program can't address never catches up, so wrong names can also make a test miss its situation.
@@ -76,7 +76,7 @@ fn pass_with_other_names(missed: &TestResult, setup: &Setup) -> Option<TestResul
         return None;
     }
     let mut runs = (0..CALM_ATTEMPTS).map(|_| attempt(missed.case, setup, 0, Patience::Short));
-    let passed = runs.find(|run| run.verdict == Verdict::Passed)?;
+    let passed = runs.find(|run| run.verdict == TestVerdict::Passed)?;
     // The other tests miss their situations by bad luck too often for that to decide the names.
     if missed.case.is_calm() {
         setup.names.switch_to_zero();
@@ -88,8 +88,8 @@ fn pass_with_other_names(missed: &TestResult, setup: &Setup) -> Option<TestResul
 fn confirm_unless_cut_short(first: TestResult, setup: &Setup) -> TestResult {
     let record = first.record.clone();
     let result = confirm(first, setup);
-    let is_interrupted = result.verdict == Verdict::NotRun && stop::interruption().is_some();
-    let is_cut_short = is_interrupted || result.verdict == Verdict::TimedOut;
+    let is_interrupted = result.verdict == TestVerdict::NotRun && stop::interruption().is_some();
+    let is_cut_short = is_interrupted || result.verdict == TestVerdict::TimedOut;
     if !is_cut_short || record.findings.is_empty() {
         return result;
     }
@@ -117,7 +117,7 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
     };
     let try_names_from_zero = || {
         let mut runs = Vec::new();
-        let is_final = |run: &TestResult| is_like_wrong_names(run) || matches!(run.verdict, Verdict::Unusable(_));
+        let is_final = |run: &TestResult| is_like_wrong_names(run) || matches!(run.verdict, TestVerdict::Unusable(_));
         while runs.len() < RUNS_FROM_ZERO && !runs.iter().any(is_final) {
             runs.push(run(0));
         }
@@ -126,9 +126,9 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
     let (again, runs_from_zero) = at_once(repeat_with_same_names, try_names_from_zero);
 
     let has_always_recurred = is_like_wrong_names(&again);
-    let has_found_something_else = again.verdict == Verdict::Failed && !has_always_recurred;
+    let has_found_something_else = again.verdict == TestVerdict::Failed && !has_always_recurred;
     let was_only_slow = was_stuck && !has_always_recurred;
-    if again.verdict == Verdict::NotRun || has_found_something_else || was_only_slow {
+    if again.verdict == TestVerdict::NotRun || has_found_something_else || was_only_slow {
         return again;
     }
     if runs_from_zero.iter().any(is_like_wrong_names) {
@@ -139,7 +139,7 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
     // A finding says more than a pass, and a pass more than a missed situation.
     let rank = |run: &TestResult| (run.finding().is_none(), run.has_stalled());
     let from_zero = runs_from_zero.into_iter().min_by_key(rank).expect("there are runs");
-    if from_zero.verdict == Verdict::NotRun {
+    if from_zero.verdict == TestVerdict::NotRun {
         return from_zero;
     }
     if has_always_recurred && !from_zero.has_stalled() {
@@ -160,16 +160,16 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
 fn may_be_due_to_names(result: &TestResult, setup: &Setup) -> bool {
     let began_with_n1 = result.first_number == 1;
     // Another wait for a program that never answers would only delay the error message.
-    let has_timed_out = matches!(result.verdict, Verdict::Unusable(_)) && result.time > INIT_TIMEOUT / 2;
+    let has_timed_out = matches!(result.verdict, TestVerdict::Unusable(_)) && result.time > INIT_TIMEOUT / 2;
     !setup.names.are_fixed() && began_with_n1 && is_like_wrong_names(result) && !has_timed_out
 }
 
 /// Whether a test went as it would with names that the program doesn't expect.
 fn is_like_wrong_names(result: &TestResult) -> bool {
     match result.verdict {
-        Verdict::Failed => result.breaks(Rule::Progress) || result.breaks(Rule::KeepRunning),
+        TestVerdict::Failed => result.breaks(Rule::Progress) || result.breaks(Rule::KeepRunning),
         // Nodes that talk to each other have got past their names, even if their messages are not understood.
-        Verdict::Unusable(_) => {
+        TestVerdict::Unusable(_) => {
             let observed = &result.observed;
             let were_silent = observed.kinds.is_empty() && observed.unknown_types.is_empty();
             result.case.is_calm() && (were_silent || observed.oddities.unknown_receiver.is_some())

@@ -11,7 +11,7 @@ use super::inference::Inference;
 use super::names::Names;
 use super::process::Program;
 use super::usual_flags::UsualFlags;
-use crate::addons::tester::checker::{Dialect, Finding, Rule};
+use crate::addons::tester::checker::{Dialect, Rule, RuleFinding};
 use crate::host::stop;
 
 /// The default of `--seconds`.
@@ -81,7 +81,7 @@ impl Patience {
 /// Why a test ends before its last step.
 pub(super) enum Stop {
     /// A rule is broken.
-    Found(Box<Finding>),
+    Found(Box<RuleFinding>),
     /// The situation did not arise; the text says what the test waited for.
     Missed(String),
     /// The program cannot be tested; one sentence with the reason and what to do.

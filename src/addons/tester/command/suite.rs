@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use super::case::{CALM, Case, Steps};
 use super::gap::Part;
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use super::retry::{Machine, run_with_retries};
 use super::setup::Setup;
 use super::{directed, mit};
@@ -56,7 +56,7 @@ pub(super) fn run_calm(setup: &mut Setup) -> Vec<TestResult> {
         }
         // The run that led to an inference was not judged with it, so the test begins anew.
         if let Some(inference) = lessons.inference
-            && result.verdict != Verdict::Failed
+            && result.verdict != TestVerdict::Failed
         {
             inference.add_to(&mut setup.dialect);
             setup.inference = Some(inference);
@@ -105,7 +105,7 @@ pub(super) fn run(cases: &[Case], keeps_going: bool, setup: &Setup, observer: &d
     let results = Mutex::new(BTreeMap::new());
     let failed_tests = Mutex::new(BTreeSet::new());
     let machine = Machine::default();
-    let not_run = |case| TestResult::without_run(case, Verdict::NotRun, setup);
+    let not_run = |case| TestResult::without_run(case, TestVerdict::NotRun, setup);
 
     let run_one = |case: Case| {
         // Further rounds or repetitions of a test would only find the same mistake again.
@@ -114,14 +114,14 @@ pub(super) fn run(cases: &[Case], keeps_going: bool, setup: &Setup, observer: &d
             return not_run(case);
         }
         if let Some(why) = setup.why_not_judged(&case) {
-            return TestResult::without_run(case, Verdict::NotJudged(why), setup);
+            return TestResult::without_run(case, TestVerdict::NotJudged(why), setup);
         }
         let result = run_with_retries(case, setup, &machine);
-        let has_failed = result.verdict == Verdict::Failed;
+        let has_failed = result.verdict == TestVerdict::Failed;
         if has_failed {
             failed_tests.lock().expect("no test panics").insert(case.name);
         }
-        let decides = (has_failed && !keeps_going) || matches!(result.verdict, Verdict::Unusable(_));
+        let decides = (has_failed && !keeps_going) || matches!(result.verdict, TestVerdict::Unusable(_));
         // Only the first such result is reported, even if two tests end at the same moment.
         if decides && setup.is_decided.swap(true, Ordering::Relaxed) { not_run(case) } else { result }
     };
@@ -147,11 +147,11 @@ pub(super) fn run(cases: &[Case], keeps_going: bool, setup: &Setup, observer: &d
 
 /// Lists a test as not run at most once for each size of its cluster, and not at all if one of its runs has failed.
 fn drop_canceled_repetitions(results: &mut Vec<TestResult>) {
-    let failed = results.iter().filter(|result| result.verdict == Verdict::Failed);
+    let failed = results.iter().filter(|result| result.verdict == TestVerdict::Failed);
     let failed_tests: BTreeSet<&str> = failed.map(|result| result.case.name).collect();
     let mut listed = BTreeSet::new();
     results.retain(|result| {
         let Case { name, nodes, .. } = result.case;
-        result.verdict != Verdict::NotRun || (!failed_tests.contains(name) && listed.insert((name, nodes)))
+        result.verdict != TestVerdict::NotRun || (!failed_tests.contains(name) && listed.insert((name, nodes)))
     });
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::proof::one_line;
 use super::report::{OverallVerdict, Report, seconds};
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use crate::addons::tester::checker::{Kind, Rule};
 
 /// A status with more unknown values than this probably holds free text, which would flood the summary.
@@ -42,13 +42,16 @@ impl Report {
         let mut unfinished = 0;
         for result in &self.results {
             match result.verdict {
-                Verdict::Passed => passed += 1,
-                Verdict::Failed => failed += 1,
-                Verdict::Question(_) | Verdict::Missed(_) | Verdict::TimedOut | Verdict::Unusable(_) => {
+                TestVerdict::Passed => passed += 1,
+                TestVerdict::Failed => failed += 1,
+                TestVerdict::Question(_)
+                | TestVerdict::Missed(_)
+                | TestVerdict::TimedOut
+                | TestVerdict::Unusable(_) => {
                     inconclusive += 1;
                 }
-                Verdict::NotJudged(_) => not_judged += 1,
-                Verdict::NotRun => unfinished += 1,
+                TestVerdict::NotJudged(_) => not_judged += 1,
+                TestVerdict::NotRun => unfinished += 1,
             }
         }
 
@@ -69,9 +72,10 @@ impl Report {
 
     /// Advice for a run in which a failure has ended other tests.
     fn how_to_go_on(&self) -> Option<String> {
-        let failed = self.results.iter().find(|result| result.verdict == Verdict::Failed)?;
+        let failed = self.results.iter().find(|result| result.verdict == TestVerdict::Failed)?;
         let name = failed.case.name;
-        let is_other_unfinished = |result: &TestResult| result.verdict == Verdict::NotRun && result.case.name != name;
+        let is_other_unfinished =
+            |result: &TestResult| result.verdict == TestVerdict::NotRun && result.case.name != name;
         if self.keeps_going || failed.stops_every_test() || !self.results.iter().any(is_other_unfinished) {
             return None;
         }
@@ -140,7 +144,7 @@ impl Report {
     fn tests_not_judged(&self) -> Vec<String> {
         let mut names_by_reason: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for result in self.results.iter().filter(|result| !result.case.takes_snapshots) {
-            if let Verdict::NotJudged(why) = &result.verdict {
+            if let TestVerdict::NotJudged(why) = &result.verdict {
                 names_by_reason.entry(why).or_default().insert(result.case.name);
             }
         }
@@ -176,11 +180,11 @@ impl Report {
 
     fn snapshots_not_judged(&self) -> String {
         let verdicts = self.results.iter().filter(|result| result.case.takes_snapshots).map(|result| &result.verdict);
-        if verdicts.clone().any(|verdict| matches!(verdict, Verdict::Passed | Verdict::Failed)) {
+        if verdicts.clone().any(|verdict| matches!(verdict, TestVerdict::Passed | TestVerdict::Failed)) {
             return "the messages after a snapshot".to_string();
         }
         for verdict in verdicts {
-            if let Verdict::NotJudged(why) = verdict {
+            if let TestVerdict::NotJudged(why) = verdict {
                 return format!("snapshots ({why})");
             }
         }

@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use super::case::Case;
-use super::result::{TestResult, Verdict};
+use super::result::{TestResult, TestVerdict};
 use super::status_line::StatusLine;
 use super::suite::Observer;
 use crate::addons::tester::checker::Record;
@@ -60,11 +60,11 @@ impl Observer for Table<'_> {
     }
 
     fn on_end(&self, result: &mut TestResult) {
-        if result.verdict != Verdict::NotRun {
+        if result.verdict != TestVerdict::NotRun {
             self.print(&result.line());
         }
         let mut state = self.state.lock().expect("no test panics");
-        if result.verdict == Verdict::Passed {
+        if result.verdict == TestVerdict::Passed {
             let events = std::mem::take(&mut result.record.events);
             let mut run = result.record.clone();
             run.events = events;

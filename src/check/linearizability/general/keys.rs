@@ -20,7 +20,7 @@ const FIRST_STEPS: u64 = 100_000;
 const GROWTH: u64 = 4;
 
 /// The result of one attempt at a key.
-pub(in crate::check::linearizability) enum Attempt {
+pub(in crate::check::linearizability) enum KeyAttempt {
     /// The places of its requests, in an order that explains their answers.
     Order(Vec<usize>),
     /// The fields are those of [`Refutation`].
@@ -74,7 +74,7 @@ pub(crate) struct Verdicts {
 pub(in crate::check::linearizability) fn judge_keys<O, A>(
     history: &[Operation<O, A>],
     limit: Limit<'_>,
-    attempt: &mut dyn FnMut(&[usize], Limit<'_>) -> Attempt,
+    attempt: &mut dyn FnMut(&[usize], Limit<'_>) -> KeyAttempt,
     last_key: LastKey,
 ) -> Verdicts {
     // Once a key has an order, that replaces its places. The other variables refer to keys by their indexes here.
@@ -93,18 +93,18 @@ pub(in crate::check::linearizability) fn judge_keys<O, A>(
         let gets_all_steps = is_last && last_key == LastKey::GetsAllSteps;
         let share = if gets_all_steps { limit } else { limit.at_most(share_of_steps(places.len(), last_steps)) };
         match attempt(places, share) {
-            Attempt::Order(order) => *places = order,
-            Attempt::NoOrder { blocked, local_conflict } => {
+            KeyAttempt::Order(order) => *places = order,
+            KeyAttempt::NoOrder { blocked, local_conflict } => {
                 refuted = Some((index, Refutation { key: key.clone(), blocked, local_conflict }));
                 break;
             }
-            Attempt::GivenUp if limit.must_stop() => {
+            KeyAttempt::GivenUp if limit.must_stop() => {
                 undecided.push(index);
                 used_up = (limit.used_up)();
                 break;
             }
-            Attempt::GivenUp if share.steps == limit.steps => undecided.push(index),
-            Attempt::GivenUp => retries.push(Reverse(Turn { last_steps: share.steps, index })),
+            KeyAttempt::GivenUp if share.steps == limit.steps => undecided.push(index),
+            KeyAttempt::GivenUp => retries.push(Reverse(Turn { last_steps: share.steps, index })),
         }
     }
     // Retries are left over if the loop has ended early.

@@ -28,12 +28,12 @@ use super::model::{Model, Operation};
 use crate::types::Text;
 pub use conflict::Conflict;
 use conflict::{RawConflict, Reducer};
-pub(super) use keys::{Attempt, LastKey, judge_keys};
+pub(super) use keys::{KeyAttempt, LastKey, judge_keys};
 #[cfg(feature = "histories")]
 pub(crate) use keys::{KeyStatus, Verdicts};
 pub(super) use problem::Subject;
 use problem::{Problem, Role};
-use search::{Progress, Search};
+use search::{Search, SearchStatus};
 use tester::Scope;
 
 /// The verdict on a history. Requests are given by their places in it.
@@ -110,7 +110,7 @@ impl<M: Model + ?Sized> Subject<'_, M> {
     /// To prove that there is no order, the search would have to backtrack through all the past. So whenever it stops
     /// making progress, it pauses for a cheaper proof: a conflict among the requests around the point where it is
     /// stuck.
-    pub(super) fn judge_key(&self, places: &[usize], mut limit: Limit<'_>) -> Attempt {
+    pub(super) fn judge_key(&self, places: &[usize], mut limit: Limit<'_>) -> KeyAttempt {
         let roles = places.iter().map(|place| (*place, Role::Answered));
         let mut search = Search::new(Problem::new(self.model, self.history, roles, Some(&self.initial)));
         let first_patience = FIRST_PATIENCE + 2 * places.len() as u64;
@@ -120,10 +120,12 @@ impl<M: Model + ?Sized> Subject<'_, M> {
         let mut reducer = None;
         loop {
             match search.run(limit, patience) {
-                Progress::Found => return Attempt::Order(search.order()),
-                Progress::Exhausted => return Attempt::NoOrder { blocked: search.blocked, local_conflict: None },
-                Progress::Paused if limit.must_stop() => return Attempt::GivenUp,
-                Progress::Paused => {}
+                SearchStatus::Found => return KeyAttempt::Order(search.order()),
+                SearchStatus::Exhausted => {
+                    return KeyAttempt::NoOrder { blocked: search.blocked, local_conflict: None };
+                }
+                SearchStatus::Paused if limit.must_stop() => return KeyAttempt::GivenUp,
+                SearchStatus::Paused => {}
             }
             let is_first_pause = last_blocked.is_none();
             if last_blocked != Some(search.blocked) {
@@ -138,7 +140,7 @@ impl<M: Model + ?Sized> Subject<'_, M> {
                 let granted = patience.min((limit.steps - search.steps()) / 2);
                 reducer.tester.limit.steps = granted;
                 if let Some(conflict) = reducer.find_local(search.blocked) {
-                    return Attempt::NoOrder { blocked: search.blocked, local_conflict: Some(conflict) };
+                    return KeyAttempt::NoOrder { blocked: search.blocked, local_conflict: Some(conflict) };
                 }
                 let used = granted - reducer.tester.limit.steps;
                 limit.steps -= used;
@@ -149,11 +151,14 @@ impl<M: Model + ?Sized> Subject<'_, M> {
                 reducer.tester.limit = limit.at_most(GUESS_FACTOR * first_patience);
                 if let Some(RawConflict { requests, scope }) = reducer.find_guessed() {
                     let blocked = requests[0];
-                    return Attempt::NoOrder { blocked, local_conflict: (scope == Scope::Local).then_some(requests) };
+                    return KeyAttempt::NoOrder {
+                        blocked,
+                        local_conflict: (scope == Scope::Local).then_some(requests),
+                    };
                 }
             }
             if !has_steps_left {
-                return Attempt::GivenUp;
+                return KeyAttempt::GivenUp;
             }
             patience = patience.saturating_mul(PATIENCE_GROWTH);
         }

@@ -93,7 +93,7 @@ struct Furthest {
 }
 
 /// Why [`Search::run`] has returned.
-pub(super) enum Progress {
+pub(super) enum SearchStatus {
     /// An order exists; see [`Search::order`].
     Found,
     /// There is no order.
@@ -143,7 +143,7 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
 
     /// Starts or resumes the search. It pauses at `limit`, which also counts the steps of earlier runs, or at a dead
     /// end after more than `patience` steps without getting further.
-    pub(super) fn run(&mut self, limit: Limit<'_>, patience: u64) -> Progress {
+    pub(super) fn run(&mut self, limit: Limit<'_>, patience: u64) -> SearchStatus {
         // The step count at which to look at the limit again. Reading the clock for every move would be too slow.
         let mut next_stop = 0;
         // The best move from the newest position, which bypasses the queue.
@@ -157,10 +157,10 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
                 None => {
                     let is_stalled = self.steps() - self.furthest.steps > patience;
                     if is_stalled && !self.untried.is_empty() {
-                        return Progress::Paused;
+                        return SearchStatus::Paused;
                     }
                     let Some(QueuedMove { from, how, state, .. }) = self.untried.pop() else {
-                        return Progress::Exhausted;
+                        return SearchStatus::Exhausted;
                     };
                     Edge { from, how, state }
                 }
@@ -171,7 +171,7 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
                     // The highest priority makes the next run resume with this very move.
                     let Edge { from, how, state } = edge;
                     self.untried.push(QueuedMove { priority: i64::MAX, from, preference: 0, how, state });
-                    return Progress::Paused;
+                    return SearchStatus::Paused;
                 }
             }
 
@@ -183,7 +183,7 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
             let has_open_requests = self.open_lists.len() > position.open_start as usize;
             if !has_open_requests {
                 self.positions.push(position);
-                return Progress::Found;
+                return SearchStatus::Found;
             }
             if self.keep(position) {
                 next = self.expand(narrow(self.positions.len() - 1), None);
@@ -433,7 +433,7 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         self.problem.usage[needed as usize].writers_end == 0 && !self.problem.computes
     }
 
-    /// The order that the search has found, as places in the history. Call this only after [`Progress::Found`], and
+    /// The order that the search has found, as places in the history. Call this only after [`SearchStatus::Found`], and
     /// only for a problem without [`Role::Optional`], since all requests that were left out are taken to be hidden.
     pub(super) fn order(mut self) -> Vec<usize> {
         let solution = narrow(self.positions.len() - 1);

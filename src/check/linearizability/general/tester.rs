@@ -9,7 +9,7 @@ use std::collections::HashSet;
 use foldhash::fast::FixedState;
 
 use super::problem::{Problem, Role, Subject, end};
-use super::search::{Progress, Search};
+use super::search::{Search, SearchStatus};
 use crate::check::linearizability::limit::Limit;
 use crate::check::linearizability::model::{After, Before, Model};
 
@@ -69,7 +69,7 @@ impl<'a, M: Model + ?Sized> Tester<'a, M> {
             Scope::Local => None,
             Scope::Whole => Some(&self.subject.initial),
         };
-        matches!(self.search(selected, places, scope, start), Progress::Exhausted)
+        matches!(self.search(selected, places, scope, start), SearchStatus::Exhausted)
     }
 
     /// Like [`Tester::is_conflict`], but slower and more thorough in a local test.
@@ -81,9 +81,9 @@ impl<'a, M: Model + ?Sized> Tester<'a, M> {
             return self.is_conflict(selected, places, scope);
         }
         match self.search(selected, places, scope, None) {
-            Progress::Exhausted => return true,
-            Progress::Paused => return false,
-            Progress::Found => {}
+            SearchStatus::Exhausted => return true,
+            SearchStatus::Paused => return false,
+            SearchStatus::Found => {}
         }
 
         let StartClues { needed, excluded, computing, has_opaque_condition } = self.start_clues(selected, places);
@@ -98,7 +98,7 @@ impl<'a, M: Model + ?Sized> Tester<'a, M> {
         let mut tried = HashSet::with_hasher(FixedState::default());
         for start in std::iter::once(unmentioned).chain(origins) {
             let is_new = tried.insert(start.clone());
-            if is_new && !matches!(self.search(selected, places, scope, Some(&start)), Progress::Exhausted) {
+            if is_new && !matches!(self.search(selected, places, scope, Some(&start)), SearchStatus::Exhausted) {
                 return false;
             }
         }
@@ -133,22 +133,22 @@ impl<'a, M: Model + ?Sized> Tester<'a, M> {
     }
 
     /// Runs the search of one test, and charges it to the limit. Without a `start`, the key may hold anything at first.
-    fn search(&mut self, selected: &[usize], places: &[usize], scope: Scope, start: Option<&M::State>) -> Progress {
+    fn search(&mut self, selected: &[usize], places: &[usize], scope: Scope, start: Option<&M::State>) -> SearchStatus {
         if self.is_exhausted() {
             // Callers only look at the steps to decide whether to go on.
             self.limit.steps = 0;
             self.gave_up = true;
-            return Progress::Paused;
+            return SearchStatus::Paused;
         }
         let roles = self.roles(selected, places, scope).into_iter();
         let mut search = Search::new(Problem::new(self.subject.model, self.subject.history, roles, start));
         // One hard search must leave steps for the others.
-        let progress = search.run(self.limit.at_most(self.limit.steps / 2), self.patience);
+        let status = search.run(self.limit.at_most(self.limit.steps / 2), self.patience);
         // `roles` has read all places. At least one step is charged, so that any loop of tests ends.
         let overhead = places.len() as u64 / 2 + 1;
         self.limit.steps = self.limit.steps.saturating_sub(search.steps() + overhead);
-        self.gave_up |= matches!(progress, Progress::Paused);
-        progress
+        self.gave_up |= matches!(status, SearchStatus::Paused);
+        status
     }
 }
 

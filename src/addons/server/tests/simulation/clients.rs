@@ -37,7 +37,7 @@ pub(super) struct Request {
     returned: Option<(u64, ClientResult)>,
 }
 
-struct Attempt {
+struct ClientAttempt {
     /// Its place in the history.
     request: usize,
     node: NodeId,
@@ -48,7 +48,7 @@ struct Attempt {
 
 #[derive(Default)]
 struct Client {
-    attempt: Option<Attempt>,
+    attempt: Option<ClientAttempt>,
     /// When it sends its next request, or gives up on its attempt.
     due: Duration,
 }
@@ -149,7 +149,7 @@ impl Clients {
         self.clients[place] = Client { attempt: Some(self.send(world, node, request, reuses_id)), due };
     }
 
-    fn send(&self, world: &mut World, node: NodeId, request: usize, reuses_id: bool) -> Attempt {
+    fn send(&self, world: &mut World, node: NodeId, request: usize, reuses_id: bool) -> ClientAttempt {
         let Request { command, overwrites, id, .. } = self.history[request].clone();
         let other = Command::Delete { key: "reused".into() };
         let (command, overwrites) = match reuses_id {
@@ -160,10 +160,10 @@ impl Clients {
             Command::Get { key } => replica.get(key, reply, now),
             command => replica.write(command, IfExists::from_overwrites(overwrites), id.as_deref(), reply, now),
         });
-        Attempt { request, node, answer, reuses_id }
+        ClientAttempt { request, node, answer, reuses_id }
     }
 
-    fn end(&mut self, world: &mut World, attempt: &Attempt, answer: ClientResult) -> Checked {
+    fn end(&mut self, world: &mut World, attempt: &ClientAttempt, answer: ClientResult) -> Checked {
         let request = &mut self.history[attempt.request];
         let reuses_id = attempt.reuses_id;
         if let Some(histories) = &world.histories {

@@ -24,7 +24,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::record::{Applied, SnapshotUse};
-use super::{Chronology, Finding, Happening, Kind, Lateness, Meaning, MessageChecker, Record, Rule};
+use super::{Chronology, Happening, Kind, Lateness, Meaning, MessageChecker, Record, Rule, RuleFinding};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, excerpt};
 use inferred::Inferred;
@@ -153,7 +153,7 @@ impl TestRun {
         }
     }
 
-    fn describe_finding(&self, finding: &Finding) -> TestFinding {
+    fn describe_finding(&self, finding: &RuleFinding) -> TestFinding {
         let description = finding.rule.description();
         let exhibits = self.chronology.exhibits(&self.record, finding);
         TestFinding {
@@ -179,7 +179,7 @@ impl TestRun {
 
     /// The part of Figure 2 that a finding violates, by its name in `www/views/why/figure-2.js`. There, `state` is the
     /// list of what must be persisted.
-    fn figure_2_rule(&self, finding: &Finding) -> Option<&'static str> {
+    fn figure_2_rule(&self, finding: &RuleFinding) -> Option<&'static str> {
         let offending = self.message_at(self.step_of(finding)).map(|message| message.meaning).unwrap_or_default();
         let is_crash = |step| matches!(self.event(step), Some(Happening::Crash { .. }));
         let has_crashed = self.proof_scenes(finding).iter().any(|scene| is_crash(scene.first_step));
@@ -198,7 +198,7 @@ impl TestRun {
     }
 
     /// The step that reveals a finding, or the last step if the finding points beyond the end of the run.
-    fn step_of(&self, finding: &Finding) -> usize {
+    fn step_of(&self, finding: &RuleFinding) -> usize {
         finding.event.saturating_add(1).min(self.record.events.len())
     }
 
@@ -218,7 +218,7 @@ impl TestRun {
 
     /// Whether a state machine applies a command or uses a snapshot in a step, without that being evidence.
     fn is_routine_of_state_machine(&self, step: usize) -> bool {
-        let is_evidence = |finding: &Finding| finding.events.contains(&(step - 1));
+        let is_evidence = |finding: &RuleFinding| finding.events.contains(&(step - 1));
         matches!(self.event(step), Some(Happening::Apply(_) | Happening::Snapshot(_)))
             && !self.record.findings.iter().any(is_evidence)
     }

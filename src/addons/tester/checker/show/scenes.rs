@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::TestRun;
 use super::inferred::node_id;
 use super::words::TestMessage;
-use crate::addons::tester::checker::{Finding, Happening, Kind, Rule};
+use crate::addons::tester::checker::{Happening, Kind, Rule, RuleFinding};
 use crate::playground::view::View;
 use crate::types::{MessageId, NodeId};
 
@@ -93,7 +93,7 @@ impl TestRun {
 
     /// The scenes that prove a finding. The first one states the finding, the following ones show the evidence in
     /// chronological order, and the last one returns to the violation.
-    pub(super) fn proof_scenes(&self, finding: &Finding) -> Vec<ProofScene> {
+    pub(super) fn proof_scenes(&self, finding: &RuleFinding) -> Vec<ProofScene> {
         let finding_step = self.step_of(finding);
         let statement = || ProofScene { first_step: finding_step, second_step: None, sentence: finding.text.clone() };
         // If the cluster is stuck or a process has exited, the proof merely lists the last messages. None is at fault.
@@ -145,7 +145,7 @@ impl TestRun {
     }
 
     /// The steps of a finding's evidence. A message has one for its sending, and one for each delivery or loss.
-    fn proof_steps(&self, finding: &Finding) -> BTreeSet<usize> {
+    fn proof_steps(&self, finding: &RuleFinding) -> BTreeSet<usize> {
         let mut steps = BTreeSet::new();
         for exhibit in self.chronology.exhibits(&self.record, finding) {
             steps.insert(exhibit.event + 1);
@@ -184,7 +184,7 @@ impl TestRun {
         steps.filter(|step| is_notable(*step) || self.findings_at(*step).next().is_some()).collect()
     }
 
-    pub(super) fn findings_at(&self, step: usize) -> impl Iterator<Item = &Finding> {
+    pub(super) fn findings_at(&self, step: usize) -> impl Iterator<Item = &RuleFinding> {
         self.record.findings.iter().filter(move |finding| self.step_of(finding) == step)
     }
 

@@ -168,8 +168,8 @@ fn only_a_newer_message_of_the_same_kind_and_link_overtakes_one() {
     for id in [timely, timely, overtaken] {
         script.add(Happening::Deliver { id });
     }
-    let finding = Finding::new(Rule::Progress, String::new(), "").proved_by([overtaken, timely, lost, too_late]);
-    script.record.findings = vec![Finding { event: script.record.events.len() - 1, ..finding }];
+    let finding = RuleFinding::new(Rule::Progress, String::new(), "").proved_by([overtaken, timely, lost, too_late]);
+    script.record.findings = vec![RuleFinding { event: script.record.events.len() - 1, ..finding }];
     script.add(Happening::Deliver { id: too_late });
     let expected = [
         "n0 asks n2 for its vote in term 2 (undelivered)",
@@ -275,7 +275,7 @@ fn applied_commands_must_fit_their_run() {
 fn no_single_message_is_blamed_for_a_lack_of_progress() {
     let mut script = Script::new();
     let asked = script.send("n0", "n1", request_vote(1));
-    script.record.findings.push(Finding::new(Rule::Progress, "Nobody leads.".into(), "").proved_by([asked]));
+    script.record.findings.push(RuleFinding::new(Rule::Progress, "Nobody leads.".into(), "").proved_by([asked]));
     let expected = ["Nobody leads.", "n0 asks n1 for its vote in term 1.", "Nobody leads."];
     assert_eq!(sentences(&script.open(), Some(0)), expected);
 }

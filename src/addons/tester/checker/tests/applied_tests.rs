@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::addons::tester::checker::{Dialect, Event, Finding, MessageChecker, Record, Rule};
+use crate::addons::tester::checker::{Dialect, Event, MessageChecker, Record, Rule, RuleFinding};
 
 fn apply(node: &str, index: i64, command: i64) -> Value {
     json!({ "event": "apply", "node": node, "index": index, "command": command })
@@ -54,7 +54,7 @@ fn run(events: &[Value]) -> Record {
 }
 
 #[track_caller]
-fn only_finding(events: &[Value]) -> Finding {
+fn only_finding(events: &[Value]) -> RuleFinding {
     let findings = run(events).findings;
     assert_eq!(findings.len(), 1, "{findings:?}");
     assert_eq!(findings[0].rule, Rule::SameCommands);

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use crate::addons::tester::checker::{
-    Dialect, Event, Finding, Happening, HistoryVerdict, MessageChecker, Rule, judge_history,
+    Dialect, Event, Happening, HistoryVerdict, MessageChecker, Rule, RuleFinding, judge_history,
 };
 use crate::kv::Command;
 use crate::protocol::{Answer, Bugs, Protocol};
@@ -17,7 +17,7 @@ use crate::types::{MessageId, NodeId, Span, Time};
 struct Listener {
     checker: MessageChecker,
     events: Vec<Event>,
-    found: Option<Finding>,
+    found: Option<RuleFinding>,
     /// The index of an empty log.
     base: i64,
     has_ids: bool,
@@ -143,7 +143,7 @@ impl Listener {
         }
     }
 
-    fn judge_clients(mut self, names: &[String]) -> Option<Finding> {
+    fn judge_clients(mut self, names: &[String]) -> Option<RuleFinding> {
         let run = std::mem::take(&mut self.events);
         for key in std::mem::take(&mut self.keys) {
             self.send(key.clone(), names[0].clone(), json!({ "type": "write", "key": key, "value": number(DELETED) }));
@@ -163,7 +163,7 @@ fn number(value: &str) -> u64 {
 }
 
 /// The first finding of a run, and how often each rule was applied. The seed also chooses the program's conventions.
-fn checker(seed: u64, config: Config) -> (Option<Finding>, BTreeMap<Rule, u64>) {
+fn checker(seed: u64, config: Config) -> (Option<RuleFinding>, BTreeMap<Rule, u64>) {
     let nodes = config.nodes;
     let end = Time::START + Span::secs(5);
     let names: Vec<String> = NodeId::all(nodes).map(|node| node.to_string()).collect();

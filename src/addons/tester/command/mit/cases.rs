@@ -2,7 +2,7 @@
 
 use super::lost_entries::{snapshot_late, snapshot_prefix};
 use super::snapshot_steps::{apply_new_write, apply_up_to, leave_follower_behind_snapshot, take_first_snapshot};
-use crate::addons::tester::checker::{ClientAnswer, Finding, Happening, Kind, Rule};
+use crate::addons::tester::checker::{ClientAnswer, Happening, Kind, Rule, RuleFinding};
 use crate::addons::tester::command::case::{Case, Need};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::Delivery;
@@ -134,7 +134,7 @@ fn snapshot_commit(network: &mut Network<'_>) -> Result<(), Stop> {
 }
 
 /// The finding for a leader that has confirmed the client request `write` while it could reach only `partner`.
-fn minority_commit_finding(network: &Network<'_>, leader: usize, partner: usize, write: u64) -> Finding {
+fn minority_commit_finding(network: &Network<'_>, leader: usize, partner: usize, write: u64) -> RuleFinding {
     let text = format!(
         "{} applies a write and confirms it, although it could reach only {} since that write arrived. So at most 2 of \
          the 5 nodes store the entry.",
@@ -149,7 +149,7 @@ fn minority_commit_finding(network: &Network<'_>, leader: usize, partner: usize,
         Happening::Send { id, from, to, .. } if *from == client || *to == client => Some(*id),
         _ => None,
     });
-    Finding::new(Rule::MajorityToCommit, text, likely).proved_by(exchange)
+    RuleFinding::new(Rule::MajorityToCommit, text, likely).proved_by(exchange)
 }
 
 /// All nodes restart: two from snapshots that they have taken, and one from a snapshot that it has installed.

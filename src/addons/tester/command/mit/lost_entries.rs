@@ -8,7 +8,7 @@ use super::snapshot_steps::{
     apply_new_write, apply_up_to, highest_applied, leave_follower_behind_snapshot, next_snapshot_index,
     take_first_snapshot,
 };
-use crate::addons::tester::checker::{ClientAnswer, Finding, Kind, Leader, NO_TERM, Rule};
+use crate::addons::tester::checker::{ClientAnswer, Kind, Leader, NO_TERM, Rule, RuleFinding};
 use crate::addons::tester::command::directed::lose_if;
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::packet::{Delivery, Packet};
@@ -205,7 +205,7 @@ fn successor(network: &Network<'_>, roles: Roles) -> Option<usize> {
 }
 
 /// Points a finding to the snapshot if a committed entry has been lost. That can also make a node panic or get stuck.
-fn explain_loss(network: &Network<'_>, roles: Roles, snapshot: Packet, mut finding: Finding) -> Finding {
+fn explain_loss(network: &Network<'_>, roles: Roles, snapshot: Packet, mut finding: RuleFinding) -> RuleFinding {
     if successor(network, roles) != Some(roles.outsider) && !network.checker.has_applied_different_commands() {
         return finding;
     }

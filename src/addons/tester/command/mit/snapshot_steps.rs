@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use crate::addons::tester::checker::{Finding, Kind, Rule};
+use crate::addons::tester::checker::{Kind, Rule, RuleFinding};
 use crate::addons::tester::command::network::{ClientOp, Network};
 use crate::addons::tester::command::setup::Stop;
 use crate::addons::tester::command::steps::FILLER_KEY;
@@ -102,7 +102,7 @@ fn await_applied(network: &mut Network<'_>, among: &[usize], index: i64) -> Resu
 }
 
 /// The finding for a node that has not caught up while the packets from index `first_packet` on were sent.
-fn lagging_finding(network: &Network<'_>, node: usize, first_packet: usize, text: String) -> Finding {
+fn lagging_finding(network: &Network<'_>, node: usize, first_packet: usize, text: String) -> RuleFinding {
     const CITED_MESSAGES: usize = 6;
     let meanwhile = || network.packets[first_packet..].iter().filter(|packet| packet.involves(node));
     let has_got_snapshot = meanwhile().any(|packet| packet.to == node && packet.is_request(Kind::Snapshot));
@@ -116,5 +116,5 @@ fn lagging_finding(network: &Network<'_>, node: usize, first_packet: usize, text
         "The follower doesn't advance commitIndex, or doesn't send committed entries on applyCh."
     };
     let last_few = meanwhile().rev().take(CITED_MESSAGES).map(|packet| packet.id);
-    Finding::new(Rule::Progress, text, likely).proved_by(last_few)
+    RuleFinding::new(Rule::Progress, text, likely).proved_by(last_few)
 }
