@@ -14,10 +14,11 @@ use crate::types::NodeId;
 
 /// The leader with the highest epoch, if it is not paused and reaches a quorum that has not gone on to a later epoch.
 pub(crate) fn working_leader(cluster: &Playground) -> Option<NodeId> {
-    working_roles(cluster).leader
+    roles_with_working_leader(cluster).leader
 }
 
-fn working_roles(cluster: &Playground) -> Roles {
+/// The nodes that words such as `leader` stand for. A leader that is not the [`working_leader`] is left out.
+fn roles_with_working_leader(cluster: &Playground) -> Roles {
     let view = cluster.with_details(cluster.brief_view(Some(1), ShownKeys::None));
     // The ballots 2.1 and 2.2 have the same number, so they are compared as in the condition `term n1 < 2.2`.
     let rank = |card: &NodeCard| card.node.epoch.as_ref().map(|epoch| (epoch.number, number_in(&epoch.text)));
@@ -54,7 +55,7 @@ pub(crate) fn read_condition(text: &str, cluster: &Playground) -> Result<String,
 /// What is true instead of the condition; `None` if it holds.
 pub(crate) fn why_unmet(condition: &str, cluster: &Playground) -> Result<Option<String>, String> {
     let names_role = condition.split(' ').any(Roles::named_in);
-    let roles = if names_role { working_roles(cluster) } else { Roles::default() };
+    let roles = if names_role { roles_with_working_leader(cluster) } else { Roles::default() };
     let formula = match Formula::read(condition, roles) {
         Ok(formula) => formula,
         // No node has the role.

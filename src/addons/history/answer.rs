@@ -106,7 +106,7 @@ fn refuse_contradicted_success(unknown: &Object<'_>, error: Option<Json<'_>>) ->
 
 /// Refuses a `value` of a get that is not its answer, because the check would overlook it.
 pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Outcome>) -> Result<(), String> {
-    let Some(value) = value.filter(is_something) else { return Ok(()) };
+    let Some(value) = value.filter(is_meaningful) else { return Ok(()) };
     if let Some(Outcome::Value(read)) = answer
         && value.text().as_deref() == Some(&**read)
     {
@@ -147,7 +147,7 @@ const UNKNOWN: &str = r#""timeout" if the request may have taken effect (omit re
 const RESULTS: &str = r#"`{"ok":true}`, with a `"value"` for a get, or `{"ok":false}`"#;
 
 /// Programs have many ways to say that there was no error, or no value.
-fn is_something(field: &Json<'_>) -> bool {
+fn is_meaningful(field: &Json<'_>) -> bool {
     !field.is_empty() && !matches!(field.word().as_deref(), Some("0" | "false" | "none" | "null" | "ok"))
 }
 
@@ -155,7 +155,7 @@ fn is_something(field: &Json<'_>) -> bool {
 /// JavaScript's `undefined` is no such word: it is also what a timeout without an error code prints.
 fn is_error(field: &Json<'_>) -> bool {
     let is_nothing = |word: String| matches!(blanks::trim(&word), "" | "nil" | "<nil>");
-    is_something(field) && !field.word().is_some_and(is_nothing)
+    is_meaningful(field) && !field.word().is_some_and(is_nothing)
 }
 
 /// The only way in which the store refuses an operation.

@@ -16,7 +16,7 @@ use crate::types::{MessageId, NodeId};
 const SHOWN_ENTRIES: usize = 3;
 
 /// How many nodes the run had at its start; none if its protocol is not Raft.
-pub(super) fn first_nodes(cluster: &Playground) -> Option<usize> {
+pub(super) fn initial_node_count(cluster: &Playground) -> Option<usize> {
     cluster.states::<Raft>()?;
     Some(Raft::node_count(&cluster.settings().setup::<Raft>().ok()?.protocol).into())
 }
@@ -141,7 +141,7 @@ impl Records<'_> {
     }
 
     /// The difficulty of a decision, and the values that tell it from others of its node, kind and term.
-    fn weigh(&self, kind: DecisionKind, from: u64) -> Option<(Difficulty, Vec<u64>)> {
+    fn difficulty_and_facts(&self, kind: DecisionKind, from: u64) -> Option<(Difficulty, Vec<u64>)> {
         if let Some(&[term, own, _]) = self.values(Rule::VoteTerm).or(self.values(Rule::AppendTerm))
             && term < own
         {
@@ -230,7 +230,7 @@ impl Decided {
         };
 
         let [node, from, _] = *records.values(Rule::Input)? else { return None };
-        let (difficulty, facts) = records.weigh(kind, from)?;
+        let (difficulty, facts) = records.difficulty_and_facts(kind, from)?;
         let node = NodeId(node.try_into().ok()?);
         let from = NodeId(from.try_into().ok()?);
 
@@ -256,7 +256,7 @@ impl Decided {
     }
 
     /// What is no news once it has been asked: its case and, after a yes, the plain decisions of its topic.
-    pub(super) fn marks(&self) -> impl Iterator<Item = String> {
+    pub(super) fn covered_cases(&self) -> impl Iterator<Item = String> {
         [self.case.clone()].into_iter().chain(self.is_yes.then(|| self.topic()))
     }
 

@@ -38,7 +38,7 @@ pub(crate) enum Sender<'a> {
 
 /// How a picture comes onto the screens.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Entrance {
+pub(super) enum SceneStart {
     /// Its steps play.
     Moving,
     /// It shows its end at once, as after `back`.
@@ -81,7 +81,7 @@ pub(crate) struct SavedRoom {
     pub(super) plays: bool,
     pub(super) takes_writes: bool,
     /// Whether a write may have other words than the listed ones. A room of a release without lists goes on as it was.
-    #[serde(default = "before_lists")]
+    #[serde(default = "free_text_if_missing")]
     pub(super) free_text: bool,
     pub(super) admits: bool,
     /// In the order in which they came.
@@ -97,7 +97,7 @@ impl SavedRoom {
     }
 }
 
-fn before_lists() -> bool {
+fn free_text_if_missing() -> bool {
     true
 }
 
@@ -218,7 +218,7 @@ impl Room {
             }
             _ if self.is_stopped() => return Err("this room has ended".to_string()),
             (Sender::Presenter, command) => result = json!(self.steer(command)?),
-            (Sender::Participant(token), command) => self.take_part(token, command)?,
+            (Sender::Participant(token), command) => self.participant_command(token, command)?,
             (Sender::Screen, _) => {
                 return Err("this screen is view-only: commands require the presenter key".to_string());
             }
@@ -227,7 +227,7 @@ impl Room {
         Ok(result)
     }
 
-    fn take_part(&mut self, token: &str, command: Command) -> Result<(), String> {
+    fn participant_command(&mut self, token: &str, command: Command) -> Result<(), String> {
         if !self.saved.participants.iter().any(|known| known == token) {
             return Err("you have not joined this room".to_string());
         }
@@ -255,7 +255,7 @@ impl Room {
         match command {
             Command::Next => self.next()?,
             Command::Back => self.back()?,
-            Command::Open { part } => self.open(part, 1, Entrance::Moving)?,
+            Command::Open { part } => self.open(part, 1, SceneStart::Moving)?,
             Command::Class => self.show_class()?,
             Command::Return => self.return_to_lecture()?,
             Command::Step { step } => {

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::machine::{Entrance, Room, SavedRoom, Shown};
+use super::machine::{Room, SavedRoom, SceneStart, Shown};
 use super::picture::{Picture, Topic};
 use super::poll::Phase;
 use super::requests;
@@ -182,7 +182,7 @@ impl Room {
         let shown = self.saved.shown.to;
         if let Some(end) = self.saved.teams.as_mut().and_then(Teams::resolve) {
             self.show_mut().into_iter().for_each(|show| show.extend(end));
-            return self.present(shown, end, Entrance::Moving);
+            return self.present(shown, end, SceneStart::Moving);
         }
         if !self.is_whole() {
             return self.present_until_decision(shown);
@@ -192,7 +192,7 @@ impl Room {
             return if is_end {
                 Err("this is the end".to_string())
             } else {
-                self.open(self.saved.part + 1, 1, Entrance::Moving)
+                self.open(self.saved.part + 1, 1, SceneStart::Moving)
             };
         };
         if show.is_changed() {
@@ -219,13 +219,13 @@ impl Room {
             return Ok(());
         }
         if self.show_mut().is_some_and(Show::take_back) {
-            return self.present_scene(Entrance::Finished);
+            return self.present_scene(SceneStart::Finished);
         }
         match self.show() {
             _ if self.saved.is_class => Err("the cluster of the class has nothing more to undo".to_string()),
             Some(show) if show.is_changed() => self.return_to_lecture(),
-            Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, Entrance::Finished),
-            _ => self.open((self.saved.part - 1).max(-1), usize::MAX, Entrance::Finished),
+            Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, SceneStart::Finished),
+            _ => self.open((self.saved.part - 1).max(-1), usize::MAX, SceneStart::Finished),
         }
     }
 
@@ -233,7 +233,7 @@ impl Room {
         if !self.can_return() {
             return Ok(());
         }
-        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), Entrance::Finished)?;
+        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), SceneStart::Finished)?;
         self.saved.polls.end_detour(self.saved.shown.id);
         Ok(())
     }
@@ -255,7 +255,7 @@ impl Room {
     }
 
     /// Goes to a scene of a part. `part` is -1 for the title page, and the number of parts for the end.
-    pub(super) fn open(&mut self, part: isize, scene: usize, entrance: Entrance) -> Result<(), String> {
+    pub(super) fn open(&mut self, part: isize, scene: usize, scene_start: SceneStart) -> Result<(), String> {
         let end = self.scenarios.len().cast_signed();
         if !(-1..=end).contains(&part) {
             return Err(format!(
@@ -282,7 +282,7 @@ impl Room {
         self.saved.is_class = false;
         self.saved.takes_writes = false;
         self.saved.plays &= part < end;
-        self.present_scene(entrance)
+        self.present_scene(scene_start)
     }
 
     pub(super) fn show_class(&mut self) -> Result<(), String> {
@@ -294,7 +294,7 @@ impl Room {
         }
         self.saved.polls.answered_before_detour = self.answered_in_lecture();
         self.saved.is_class = true;
-        self.present_scene(Entrance::Finished)
+        self.present_scene(SceneStart::Finished)
     }
 
     pub(super) fn inject(&mut self, text: &str) -> Result<(), String> {
@@ -308,7 +308,7 @@ impl Room {
         let steps = &mut self.saved.steps;
         steps.push((steps.last().map_or(1, |(number, _)| number + 1), step));
         steps.drain(..steps.len().saturating_sub(SHOWN_STEPS));
-        self.present_scene(Entrance::Moving)
+        self.present_scene(SceneStart::Moving)
     }
 
     /// Ends the poll and the round.
@@ -318,12 +318,12 @@ impl Room {
     }
 
     /// Shows the scene that the presenter has jumped to.
-    fn present_scene(&mut self, entrance: Entrance) -> Result<(), String> {
+    fn present_scene(&mut self, scene_start: SceneStart) -> Result<(), String> {
         self.interrupt();
         let (from, to) = self.show().map_or((0, 0), |show| (show.scene().from, show.scene().to));
-        match entrance {
-            Entrance::Finished => self.present(from, to, entrance),
-            Entrance::Moving => self.present_until_decision(from),
+        match scene_start {
+            SceneStart::Finished => self.present(from, to, scene_start),
+            SceneStart::Moving => self.present_until_decision(from),
         }
     }
 
@@ -333,7 +333,7 @@ impl Room {
         self.saved.teams.iter_mut().for_each(Teams::cancel);
         // `self.show()` would borrow all of `self`, but the teams are changed below.
         let show = if self.saved.is_class { &self.class } else { &self.lecture };
-        let Some(show) = show else { return self.present(from, 0, Entrance::Moving) };
+        let Some(show) = show else { return self.present(from, 0, SceneStart::Moving) };
         let mut to = show.scene().to;
         if self.saved.polls.current.is_none()
             && let Some(teams) = &mut self.saved.teams
@@ -342,13 +342,13 @@ impl Room {
             let before_decision = teams.hold(next_picture_id, show.cluster(), from, to, show.is_changed());
             to = before_decision.unwrap_or(to);
         }
-        self.present(from, to, Entrance::Moving)
+        self.present(from, to, SceneStart::Moving)
     }
 
     /// Puts the steps after `from` and up to `to` on screen, as a new picture.
-    fn present(&mut self, from: u64, to: u64, entrance: Entrance) -> Result<(), String> {
+    fn present(&mut self, from: u64, to: u64, scene_start: SceneStart) -> Result<(), String> {
         let has_round = self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
-        let is_finished = entrance == Entrance::Finished;
+        let is_finished = scene_start == SceneStart::Finished;
         self.saved.shown = Shown { id: self.saved.shown.id + 1, from, to, is_finished, has_round };
         self.draw()?;
         let Some(Picture { cluster, .. }) = &self.picture else { return Ok(()) };

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::decisions::{Decided, first_nodes};
+use super::decisions::{Decided, initial_node_count};
 use super::wire::{self, Card, Question, RoundOutcome, RoundPhase, Team, TeamTally};
 use crate::playground::Playground;
 use crate::types::NodeId;
@@ -124,20 +124,21 @@ impl Teams {
 
     /// Takes the cards of the teams from the present moment.
     pub(crate) fn follow(&mut self, cluster: &Playground) {
-        self.cards = (0..first_nodes(cluster).unwrap_or(0)).map(|team| Card::of(cluster, node_of(team), 0)).collect();
+        self.cards =
+            (0..initial_node_count(cluster).unwrap_or(0)).map(|team| Card::of(cluster, node_of(team), 0)).collect();
     }
 
     /// Opens a round if a team has to decide in the recorded steps after `from` and up to `to`, and returns the number
     /// of steps before that decision. If no script follows (`is_free`), the round may end after `to`.
     pub(crate) fn hold(&mut self, id: u64, cluster: &Playground, from: u64, to: u64, is_free: bool) -> Option<u64> {
         self.round = None;
-        if first_nodes(cluster) != Some(self.cards.len()) {
+        if initial_node_count(cluster) != Some(self.cards.len()) {
             self.follow(cluster);
         }
         let teams = self.online.iter().filter_map(|token| self.team_of(token)).collect();
         let (held, mut seated) = Planner { teams, asked: &self.asked }.plan(cluster, from, to, is_free)?;
         seated.sort_by_key(|seated| seated.decided.node);
-        self.asked.extend(seated.iter().flat_map(|seated| seated.decided.marks()));
+        self.asked.extend(seated.iter().flat_map(|seated| seated.decided.covered_cases()));
         let end = seated.iter().map(|seated| seated.decided.step).max()?;
         let decision = |Seated { decided: Decided { node, question, is_yes, rules, .. }, card, team }| {
             let node = node.to_string();

@@ -93,7 +93,7 @@ impl Backlog {
     }
 
     /// Takes this time off the wait of each pending write.
-    pub(super) fn discount(&mut self, time: Duration) {
+    pub(super) fn exclude_from_wait(&mut self, time: Duration) {
         for write in &mut self.pending {
             write.began += time;
         }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
-use super::joining::Floor;
+use super::joining::JoinPoint;
 use super::machine::{ID_KEY, Machine};
 use super::remedies::{FIND_RIGHT_DATA, advise};
 use crate::kv::{Command, Request};
@@ -38,7 +38,7 @@ impl Identity {
         if to != *node || from.node == *node {
             return Err(format!("that is the address of {node}: check --peers"));
         }
-        if self.began_differently(from) {
+        if self.has_other_founders_than(from) {
             let observation = format!(
                 "{node} started in a cluster of size {founders}, but {} in one of size {}, and either may have the \
                  only copy of your data",
@@ -50,7 +50,7 @@ impl Identity {
     }
 
     /// Whether this node and another one have founded clusters with the same name but different members.
-    pub(crate) fn began_differently(&self, other: &Identity) -> bool {
+    pub(crate) fn has_other_founders_than(&self, other: &Identity) -> bool {
         let are_both_founders = self.founders > 0 && other.founders > 0;
         let is_peer = self.cluster == other.cluster && self.node != other.node;
         is_peer && are_both_founders && self.founders != other.founders
@@ -68,7 +68,7 @@ pub(super) fn different_ids(node: NodeId, own: impl fmt::Display, peer: NodeId, 
 /// What a node learns once, and must remember besides the state of Raft.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Facts {
-    pub floor: Option<Floor>,
+    pub join_point: Option<JoinPoint>,
     pub cluster_id: Option<ClusterId>,
     /// Whether a founder has ever seen other members than the founders. A snapshot hides a change that was undone.
     #[serde(deserialize_with = "false_if_missing")]

@@ -110,7 +110,7 @@ const WITH_ID: ClientId = ClientId(1);
 const WITHOUT_ID: ClientId = ClientId(2);
 /// The reads of one node that share a read index.
 const READS: ClientId = ClientId(3);
-/// A joining node's questions for its floor.
+/// A joining node's requests for its join point.
 const JOINING: ClientId = ClientId(4);
 
 /// What a put does if its key has a value.

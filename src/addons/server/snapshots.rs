@@ -108,7 +108,7 @@ impl Snapshots {
     }
 
     /// Takes this time off the current wait for the disk.
-    pub(super) fn discount(&mut self, time: Duration) {
+    pub(super) fn exclude_from_wait(&mut self, time: Duration) {
         if let Some(wait) = &mut self.wait {
             wait.began += time;
         }

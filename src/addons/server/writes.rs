@@ -59,7 +59,7 @@ impl Writes {
         for key in self.due.drain(..) {
             // A write that was due for a retry may have been answered since.
             let Some(write) = self.waiting.get_mut(&key) else { continue };
-            // Never lower the term, which would undo `lose_track`.
+            // Never lower the term, which would undo `mark_outcomes_unknown`.
             let last_term = write.sent.map_or(term, |earlier| earlier.last_term.max(term));
             write.sent = Some(WriteAttempt { last_term, time: now });
             requests.push(write.request.clone());
@@ -79,7 +79,7 @@ impl Writes {
 
     /// Call this when a snapshot has replaced entries that this node never saw. Any write that was sent may be among
     /// them, so no later term can prove that it failed.
-    pub(super) fn lose_track(&mut self) {
+    pub(super) fn mark_outcomes_unknown(&mut self) {
         for write in self.waiting.values_mut() {
             if let Some(attempt) = &mut write.sent {
                 attempt.last_term = Term(u64::MAX);

@@ -118,11 +118,11 @@ impl Words {
             return None;
         }
         let mut words = self.0.iter().take(MAX_COMPARED_WORDS).map(String::as_str);
-        self.repunctuated(typed).or_else(|| words.find(|word| is_slip(typed, word)))
+        self.repunctuated(typed).or_else(|| words.find(|word| is_typo_of(typed, word)))
     }
 }
 
-fn is_slip(typed: &str, word: &str) -> bool {
+fn is_typo_of(typed: &str, word: &str) -> bool {
     // `x:1` is a key with its value.
     if typed.split_once(':').is_some_and(|(key, _)| key == word) {
         return true;

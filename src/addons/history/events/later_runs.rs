@@ -29,20 +29,20 @@ impl Gap {
 }
 
 /// A process that goes on after an `info`.
-pub(super) struct Revival {
+pub(super) struct ResumedProcess {
     pub(super) process: String,
     pub(super) line: usize,
     /// The numbers of the events from the `info` to the next invocation.
     pub(super) events: RangeInclusive<u64>,
 }
 
-impl Revival {
+impl ResumedProcess {
     /// A second run can begin wherever no answer is outstanding between the two events.
     pub(super) fn hint(self, file: &HistoryFile<'_>) -> RunHint {
         // Each costs a search. The last ones are the likeliest, because all processes of a run start together.
         const MAX_STARTS: usize = 8;
 
-        let Revival { process, line, events } = self;
+        let ResumedProcess { process, line, events } = self;
         let mut starts = Vec::new();
         let mut last_answer = 0;
         for (place, request) in file.operations.iter().enumerate() {

@@ -36,7 +36,7 @@ use super::{FailedWrite, FileFormat, HistoryFile, Source, outcome_of, prefix, wr
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 use crate::types::excerpt;
 use arguments::Arguments;
-use later_runs::Revival;
+use later_runs::ResumedProcess;
 use order::{Order, RunStart};
 
 const EXAMPLE: &str = "{:process 0, :type :invoke, :f :write, :value 1}";
@@ -165,7 +165,7 @@ struct Reader<'a> {
     waiting: HashMap<Cow<'a, str>, Invocation<'a>>,
     /// The processes whose last request ended in `info`, with the number of that event. Jepsen never uses them again.
     crashed: HashMap<Cow<'a, str>, u64>,
-    revival: Option<Revival>,
+    resumed_process: Option<ResumedProcess>,
     /// The first line with a request that ended, by its `time`, before an earlier one began.
     misordered_line: Option<usize>,
     /// Has the aliases of operations only once a client has invoked one.
@@ -199,7 +199,7 @@ impl<'a> Reader<'a> {
             arguments: Arguments::new(interner),
             waiting: HashMap::new(),
             crashed: HashMap::new(),
-            revival: None,
+            resumed_process: None,
             misordered_line: None,
             vocabulary: Vocabulary::Standard,
             later_runs: Vec::new(),
@@ -331,11 +331,11 @@ impl<'a> Reader<'a> {
     fn invoke(&mut self, process: Cow<'a, str>, name: OpName, event: &Event<'a>) -> Result<(), String> {
         let place = self.file.operations.len();
         self.later_runs.extend(self.order.invoke(process.clone(), event.time, self.line, place));
-        if self.revival.is_none()
+        if self.resumed_process.is_none()
             && let Some(&crash) = self.crashed.get(&process)
         {
             let process = excerpt(&process).into_owned();
-            self.revival = Some(Revival { process, line: self.line, events: crash..=self.event_number });
+            self.resumed_process = Some(ResumedProcess { process, line: self.line, events: crash..=self.event_number });
         }
         // A register is read and written, so these words suggest a key-value store.
         if matches!(name, OpName::Get | OpName::Put) {
@@ -493,7 +493,7 @@ impl<'a> Reader<'a> {
         remove_marked(&mut file.operations, &is_failed);
         remove_marked(&mut file.sources, &is_failed);
         file.failed = is_failed.len() - file.operations.len();
-        file.run_hint = self.revival.map(|revival| revival.hint(&file));
+        file.run_hint = self.resumed_process.map(|resumed_process| resumed_process.hint(&file));
         Ok(file)
     }
 }

@@ -51,7 +51,7 @@ pub(super) fn upgrade(
     let stopping = server.stopping.subscribe();
     upgrade.read_buffer_size(limits::GUEST_MESSAGE_BYTES).write_buffer_size(0).on_upgrade(async move |mut socket| {
         let last = match client {
-            Ok(client) => attend(&server, &client, &mut socket, stopping.clone()).await,
+            Ok(client) => serve_client(&server, &client, &mut socket, stopping.clone()).await,
             Err(refusal) => Some(refusal),
         };
         drop(timeout(limits::BYE_TIME, close(&server, socket, last)).await);
@@ -92,7 +92,7 @@ fn identify(server: &RoomServer, offered: &[&str], code: Option<&str>, from: Loc
 }
 
 /// Returns the last message, unless the connection is lost.
-async fn attend(
+async fn serve_client(
     server: &Arc<RoomServer>,
     client: &Client,
     socket: &mut WebSocket,
@@ -111,7 +111,7 @@ async fn attend(
         sleep(limits::FINISH_TIME).await;
     };
     let last = tokio::select! {
-        Err(last) = converse(server, client, socket) => last,
+        Err(last) = exchange_messages(server, client, socket) => last,
         () = too_late => Some(shutdown()),
     };
     client.room.iter().for_each(RoomHandle::wake);
@@ -133,7 +133,7 @@ fn shutdown() -> Bye {
     Bye::new(ByeReason::Shutdown, "the server has shut down, and its rooms will resume when it restarts")
 }
 
-async fn converse(
+async fn exchange_messages(
     server: &Arc<RoomServer>,
     client: &Client,
     socket: &mut WebSocket,

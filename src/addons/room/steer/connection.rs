@@ -24,7 +24,12 @@ fn backoff() -> impl Iterator<Item = Duration> {
 
 /// Passes commands to the room server and its messages back, and reconnects whenever the room server is lost. Runs
 /// until nobody reads the news.
-pub(super) fn keep(server: &ServerArgs, mut connection: Connection, commands: &Receiver<Request>, news: &Sender<News>) {
+pub(super) fn stay_connected(
+    server: &ServerArgs,
+    mut connection: Connection,
+    commands: &Receiver<Request>,
+    news: &Sender<News>,
+) {
     let mut waits = backoff();
     loop {
         let mut unanswered = BTreeMap::new();

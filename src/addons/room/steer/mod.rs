@@ -71,7 +71,7 @@ impl Steer {
         }
         let (commands, outbox) = mpsc::channel();
         let (inbox, news) = mpsc::channel();
-        let thread = std::thread::spawn(move || connection::keep(&self.server, connection, &outbox, &inbox));
+        let thread = std::thread::spawn(move || connection::stay_connected(&self.server, connection, &outbox, &inbox));
         let result = watch_signals().and_then(|signals| show(&commands, &news, &[thread, signals]));
         drop(ratatui::try_restore());
         result.map_err(|why| Refused(format!("cannot use the terminal: {why}")))

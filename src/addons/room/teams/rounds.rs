@@ -31,7 +31,7 @@ pub(super) struct Seated {
 pub(super) struct Planner<'a> {
     /// Those with a connected member.
     pub(super) teams: BTreeSet<usize>,
-    /// The [`Decided::marks`] of earlier rounds.
+    /// The [`Decided::covered_cases`] of earlier rounds.
     pub(super) asked: &'a BTreeSet<String>,
 }
 
@@ -85,7 +85,9 @@ impl Planner<'_> {
             Difficulty::Plain => !asked.contains(&decided.topic()),
             Difficulty::Idle => false,
         };
-        is_new && (self.teams.contains(&decided.node.index()) || self.teams.iter().any(|team| is_out(*team, cluster)))
+        is_new
+            && (self.teams.contains(&decided.node.index())
+                || self.teams.iter().any(|team| is_node_inactive(*team, cluster)))
     }
 
     /// The decisions that can be asked at the moment of `held`. They end before one that needs a round of its own.
@@ -104,7 +106,7 @@ impl Planner<'_> {
             let card = (!is_second && is_in_flight).then(|| decided.card(held)).flatten();
             match card.filter(|card| card_on_arrival().as_ref() == Some(card)) {
                 Some(card) => {
-                    asked.extend(decided.marks());
+                    asked.extend(decided.covered_cases());
                     gathered.push((decided.clone(), card));
                 }
                 None if is_due => break,
@@ -118,7 +120,7 @@ impl Planner<'_> {
     fn seat(&self, mut gathered: Vec<(Decided, Card)>, held: &Playground) -> Vec<Seated> {
         let is_free = |team: &usize| gathered.iter().all(|(decided, _)| decided.node.index() != *team);
         let mut free: Vec<usize> = self.teams.iter().copied().filter(is_free).collect();
-        free.sort_by_cached_key(|team| is_out(*team, held));
+        free.sort_by_cached_key(|team| is_node_inactive(*team, held));
         gathered.sort_by_key(|(decided, _)| decided.difficulty);
         let seated = gathered.into_iter().filter_map(|(decided, card)| {
             let team = self.teams.get(&decided.node.index()).copied().or_else(|| free.pop())?;
@@ -136,6 +138,6 @@ fn gives_away(shown: &Decided, round: &[Seated]) -> bool {
 }
 
 /// Whether the node of a team is down, paused or no member. The team would then never be asked.
-fn is_out(team: usize, cluster: &Playground) -> bool {
+fn is_node_inactive(team: usize, cluster: &Playground) -> bool {
     !Card::of(cluster, node_of(team), 0).is_active
 }

@@ -74,7 +74,7 @@ fn by_figure_2(team: &Value) -> bool {
 
 /// Checks each decision of a run, and counts them by kind and verdict.
 fn check_cards(name: &str, cluster: &Playground, seen: &mut BTreeMap<String, usize>) {
-    let mut teams = class(cluster, first_nodes(cluster).expect("Raft"));
+    let mut teams = class(cluster, initial_node_count(cluster).expect("Raft"));
     let mut from = 0;
     let mut shown = cluster.copy_at(0).expect("the start");
     while teams.hold(1, &shown, from, cluster.steps(), false).is_some() {
@@ -173,7 +173,7 @@ fn a_rejected_heartbeat_is_a_decision() {
 fn each_refusal_rejection_and_overwrite_is_asked_once() {
     for name in ["figure_7", "figure_8_overwritten", "figure_8_committed", "election_restriction", "split_vote"] {
         let cluster = story(name);
-        let asked = rounds(&cluster, first_nodes(&cluster).expect("Raft")).concat();
+        let asked = rounds(&cluster, initial_node_count(&cluster).expect("Raft")).concat();
         let mut run = cluster.copy_at(0).expect("the start");
         let mut seen = BTreeSet::new();
         while run.steps() < cluster.steps() {

@@ -10,47 +10,47 @@ use crate::types::{MAX_NODES, NodeId};
 
 impl Replica {
     /// Whether the replica may process a frame. `cluster_id` is the sender's, if the sender knows it. This also updates
-    /// the set of foreign peers, and learns the floor from the frame that brings it.
+    /// the set of foreign peers, and learns the join point from the frame that brings it.
     pub(super) fn admit(&mut self, from: NodeId, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
-        self.check_cluster_id(from, cluster_id) && self.check_floor(frame, cluster_id)
+        self.check_cluster_id(from, cluster_id) && self.check_join_point(frame, cluster_id)
     }
 
     /// Whether a leader sent a frame before this node joined, which means that it was meant for a former member with
     /// the same name.
     pub(super) fn is_for_former_member(&self, trailer: Option<Trailer>) -> bool {
-        let (Some(floor), Some(trailer)) = (self.facts.floor, trailer) else { return false };
-        floor.is_above(trailer.commit)
+        let (Some(join_point), Some(trailer)) = (self.facts.join_point, trailer) else { return false };
+        join_point.is_after(trailer.commit)
     }
 
-    /// A node that joined later must not become a candidate before its log has reached its floor.
+    /// A node that joined later must not become a candidate before its log has reached its join point.
     pub(super) fn may_campaign(&self) -> bool {
-        self.facts.floor.is_none_or(|floor| floor.is_reached_by(self.core.log()))
+        self.facts.join_point.is_none_or(|join_point| join_point.is_reached_by(self.core.log()))
     }
 
-    /// Sends another request for the floor, if the node still lacks one. It knows no members yet, so it asks every
+    /// Sends another request for the join point, if the node still lacks one. It knows no members yet, so it asks every
     /// possible node.
-    pub(super) fn ask_for_floor(&mut self) {
-        let Some(floor_requests) = &mut self.floor_requests else { return };
-        let request = floor_requests.next_request();
+    pub(super) fn request_join_point(&mut self) {
+        let Some(join_point_requests) = &mut self.join_point_requests else { return };
+        let request = join_point_requests.next_request();
         for to in NodeId::all(MAX_NODES).filter(|id| *id != self.id) {
             self.frames.push((to, Frame::Raft(request.clone())));
         }
     }
 
-    /// Whether a joining node may get its floor now.
+    /// Whether a joining node may get its join point now.
     ///
     /// No entry names the founders, so a joining node normally learns the members from the entry that adds it. If it
     /// has taken the place of a member that was never removed, there is no such entry. It would count as a voter
     /// without knowing that, and never campaign, even if only its log could win. So the leader first commits an entry
-    /// that repeats the members, and whoever reaches the floor has that entry, too.
-    pub(super) fn may_send_floor_to(&self, joiner: NodeId) -> bool {
+    /// that repeats the members, and whoever reaches the join point has that entry, too.
+    pub(super) fn may_send_join_point_to(&self, joiner: NodeId) -> bool {
         let is_member = self.core.members().all().contains(joiner);
         let has_repeated_members = self.members_repeated_term == self.core.term();
         let is_committed = self.core.members_index() <= self.core.commit();
         !is_member || (has_repeated_members && is_committed)
     }
 
-    /// Appends the entry that [`Replica::may_send_floor_to`] waits for, if this node leads and hasn't done so yet.
+    /// Appends the entry that [`Replica::may_send_join_point_to`] waits for, if this node leads and hasn't done so yet.
     pub(super) fn repeat_members_once(&mut self) {
         if self.members_repeated_term < self.core.term() && self.core.repeat_members() {
             self.members_repeated_term = self.core.term();
@@ -110,17 +110,17 @@ impl Replica {
         }
     }
 
-    /// Returns false if the floor rules out the frame. A node that is still asking for its floor takes no Raft message
-    /// at all, and only looks for the response among them.
-    fn check_floor(&mut self, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
+    /// Returns false if the join point rules out the frame. A node that is still asking for its join point takes no
+    /// Raft message at all, and only looks for the response among them.
+    fn check_join_point(&mut self, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
         let Frame::Raft(message) = frame else { return true };
-        if let Some(floor_requests) = &self.floor_requests {
-            if let Some(floor) = floor_requests.floor_in(message) {
-                self.floor_requests = None;
-                self.learn(Facts { floor: Some(floor), cluster_id, ..self.facts });
+        if let Some(join_point_requests) = &self.join_point_requests {
+            if let Some(join_point) = join_point_requests.join_point_in(message) {
+                self.join_point_requests = None;
+                self.learn(Facts { join_point: Some(join_point), cluster_id, ..self.facts });
             }
             return false;
         }
-        self.facts.floor.is_none_or(|floor| floor.admits(message, &self.core))
+        self.facts.join_point.is_none_or(|join_point| join_point.admits(message, &self.core))
     }
 }

@@ -58,7 +58,7 @@ impl Replica {
         if let Write::Install { snapshot, .. } = &write {
             self.machine = Machine::decode(&snapshot.data).expect("it was checked with its last part");
             self.applied = snapshot.index;
-            self.writes.lose_track();
+            self.writes.mark_outcomes_unknown();
             self.output.notices.push(format!("{} installs a snapshot up to {}", self.id, snapshot.index));
         }
         self.backlog.begin(&write, self.now);

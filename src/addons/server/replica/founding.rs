@@ -10,10 +10,10 @@ use crate::types::{LogIndex, NodeId, NodeSet};
 
 impl Replica {
     /// Call this when a greeting or a refusal shows that the node `peer` has a cluster ID.
-    pub(crate) fn meet_established(&mut self, peer: &Identity) {
+    pub(crate) fn on_established_peer(&mut self, peer: &Identity) {
         let own = &self.status.identity;
         let is_own_founder = NodeSet::first(own.founders).contains(peer.node);
-        if is_own_founder && own.began_differently(peer) {
+        if is_own_founder && own.has_other_founders_than(peer) {
             self.stop_if_founding(peer.node, &format!("that started with size {}", peer.founders));
         }
     }

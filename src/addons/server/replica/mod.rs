@@ -33,7 +33,7 @@ use super::backlog::Backlog;
 use super::digests;
 use super::goals::{GOAL_TIME, Goal};
 use super::identity::Facts;
-use super::joining::FloorRequests;
+use super::joining::JoinPointRequests;
 use super::machine::Machine;
 use super::reads::{Query, Reads};
 use super::settings::Settings;
@@ -114,8 +114,8 @@ pub(crate) struct Replica {
     /// The entry with the cluster ID, if the node started with it in its log. A restart resets the commit index, but
     /// this entry is still known to be committed.
     id_index: Option<LogIndex>,
-    /// Set while this node is joining and doesn't know its floor yet.
-    floor_requests: Option<FloorRequests>,
+    /// Set while this node is joining and doesn't know its join point yet.
+    join_point_requests: Option<JoinPointRequests>,
     pub(super) machine: Machine,
     /// The last entry that `machine` has applied.
     applied: LogIndex,
@@ -153,8 +153,9 @@ impl Replica {
         let identity = &storage.files.identity;
         let facts = storage.facts;
         let core = Hosted::start(identity.node, Config { nodes: identity.founders, ..settings.config }, &storage.disk);
-        // A node that has joined with an earlier release has a log, but no floor.
-        let is_joining = identity.founders == 0 && facts.floor.is_none() && core.log().last_index() == LogIndex::ZERO;
+        // A node that has joined with an earlier release has a log, but no join point.
+        let is_joining =
+            identity.founders == 0 && facts.join_point.is_none() && core.log().last_index() == LogIndex::ZERO;
         let machine = match core.snapshot() {
             Some(snapshot) => Machine::decode(&snapshot.data)?,
             None => Machine::default(),
@@ -163,7 +164,7 @@ impl Replica {
             id: identity.node,
             facts,
             id_index: facts.cluster_id.and_then(|id| id.index_in(core.log())),
-            floor_requests: is_joining.then(|| FloorRequests::new(seed)),
+            join_point_requests: is_joining.then(|| JoinPointRequests::new(seed)),
             machine,
             applied: core.commit(),
             applied_term: Term::default(),
@@ -281,7 +282,7 @@ impl Replica {
                 self.carry_out(received);
             }
             // The joining node repeats this request until it gets a response.
-            Message::ReadIndex { request: (JOINING, _), .. } if !self.may_send_floor_to(from) => {
+            Message::ReadIndex { request: (JOINING, _), .. } if !self.may_send_join_point_to(from) => {
                 self.repeat_members_once();
             }
             // The core can't decode snapshot data, so it would install a snapshot that the state machine can't load.
@@ -349,8 +350,8 @@ impl Replica {
     fn set_time(&mut self, now: Instant) {
         let suspension = now - self.running_until(now);
         if !suspension.is_zero() {
-            self.backlog.discount(suspension);
-            self.snapshots.discount(suspension);
+            self.backlog.exclude_from_wait(suspension);
+            self.snapshots.exclude_from_wait(suspension);
         }
         self.now = now;
     }
@@ -443,7 +444,7 @@ impl Replica {
         if self.watch.as_ref().is_some_and(|watch| watch.is_abandoned(now)) {
             self.watch = None;
         }
-        self.ask_for_floor();
+        self.request_join_point();
         self.review_goals();
     }
 

@@ -37,7 +37,7 @@ impl Replica {
 
     /// Takes what [`Replica::committed`] has returned at the peer `from`. Raft never sees it: it can only change what
     /// this node says about itself, or stop a node that is about to found a second cluster.
-    pub(crate) fn hear_of_members(&mut self, from: NodeId, commit: LogIndex, members: NodeSet) {
+    pub(crate) fn on_members_report(&mut self, from: NodeId, commit: LogIndex, members: NodeSet) {
         // A node that has joined knows no members until its log names some.
         if !members.is_empty() {
             self.status.add_report(MembersReport { from, commit, members });
@@ -69,7 +69,7 @@ impl Replica {
     }
 
     /// Like [`Replica::obstacle`], but also reports a missing leader, which a request would simply wait for.
-    pub(crate) fn why_unfit(&self, now: Instant) -> Option<String> {
+    pub(crate) fn why_unhealthy(&self, now: Instant) -> Option<String> {
         if let Some(obstacle) = self.obstacle(now) {
             return Some(obstacle);
         }

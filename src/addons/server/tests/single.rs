@@ -130,7 +130,7 @@ fn a_node_that_was_suspended_does_not_blame_its_disk() {
 fn only_a_node_without_data_stops_for_a_founder_that_began_differently() {
     let stops = |mut node: Node, id, cluster: &str, founders| {
         node.run(1);
-        node.replica.meet_established(&Identity { node: NodeId(id), cluster: cluster.into(), founders });
+        node.replica.on_established_peer(&Identity { node: NodeId(id), cluster: cluster.into(), founders });
         node.run(1);
         node.stop.is_some()
     };
@@ -151,7 +151,7 @@ fn only_a_node_without_data_stops_for_a_founder_that_began_differently() {
 fn a_founder_stops_only_if_the_removed_founders_are_a_majority_that_includes_it() {
     for (members, stops) in [(&[2][..], true), (&[2, 4, 5], true), (&[2, 3], false), (&[1], false), (&[], false)] {
         let mut node = Node::start(3, Vec::new());
-        node.replica.hear_of_members(NodeId(2), LogIndex(9), members.iter().copied().map(NodeId).collect());
+        node.replica.on_members_report(NodeId(2), LogIndex(9), members.iter().copied().map(NodeId).collect());
         node.run(1);
         assert_eq!(node.stop.is_some(), stops, "{members:?}");
     }
@@ -169,7 +169,7 @@ fn only_the_latest_members_of_a_peer_that_is_ahead_show_a_removal() {
         (6, NodeSet::first(3), false),
         (5, others, false),
     ] {
-        node.replica.hear_of_members(NodeId(2), LogIndex(commit), members);
+        node.replica.on_members_report(NodeId(2), LogIndex(commit), members);
         assert_eq!(node.replica.obstacle(node.now).is_some(), is_removed, "{members} at {commit}");
     }
 }

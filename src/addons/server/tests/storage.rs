@@ -441,9 +441,9 @@ fn a_batch_takes_one_fsync_and_a_snapshot_shrinks_the_log() {
     assert_eq!(folder(6).names().unwrap(), ["has-wal", "snapshot", "synced", "wal"]);
 }
 
-/// No route shows the floor, so `tests/addons/server/released.rs` checks everything else in these folders.
+/// No route shows the join point, so `tests/addons/server/released.rs` checks everything else in these folders.
 #[test]
-fn a_joined_node_of_each_release_keeps_its_floor() {
+fn a_joined_node_of_each_release_keeps_its_join_point() {
     let releases = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).unwrap();
     let folders = releases.map(|release| release.unwrap().path().join("node"));
     let folders: Vec<_> = folders.filter(|folder| folder.exists()).collect();
@@ -456,7 +456,7 @@ fn a_joined_node_of_each_release_keeps_its_floor() {
         let (storage, warning) = memory.open(NodeId(2), 0).unwrap();
         assert_eq!(warning, None);
         // The node joined in term 1, when entry 3 was the last committed one.
-        assert_eq!(serde_json::json!(storage.facts.floor), serde_json::json!([1, 3]), "{folder:?}");
+        assert_eq!(serde_json::json!(storage.facts.join_point), serde_json::json!([1, 3]), "{folder:?}");
     }
 }
 

@@ -54,11 +54,12 @@ pub(crate) enum Fate {
 /// When the messages of a run were sent and delivered. Events are identified by their index.
 pub(crate) struct Chronology {
     /// By message ID.
-    journeys: BTreeMap<u64, Journey>,
+    by_message: BTreeMap<u64, MessageEvents>,
     late_deliveries: BTreeMap<usize, Lateness>,
 }
 
-struct Journey {
+/// The indexes of the events at which a message was sent and delivered.
+struct MessageEvents {
     sent: usize,
     deliveries: Vec<usize>,
 }
@@ -66,30 +67,30 @@ struct Journey {
 impl Chronology {
     pub(crate) fn of(record: &Record) -> Chronology {
         let events = &record.events;
-        let mut journeys = BTreeMap::new();
+        let mut by_message = BTreeMap::new();
         let mut late_deliveries = BTreeMap::new();
         // For each sender, receiver and type: when the newest message that has arrived was sent. Types are kept apart
         // because replies routinely pass the requests that queue up for a busy node.
         let mut newest_arrived = BTreeMap::new();
         for (index, event) in events.iter().enumerate() {
             if let Happening::Send { id, .. } = event.what {
-                journeys.insert(id, Journey { sent: index, deliveries: Vec::new() });
+                by_message.insert(id, MessageEvents { sent: index, deliveries: Vec::new() });
             }
             let Happening::Deliver { id } = event.what else { continue };
-            let Some(journey) = journeys.get_mut(&id) else { continue };
-            journey.deliveries.push(index);
+            let Some(message_events) = by_message.get_mut(&id) else { continue };
+            message_events.deliveries.push(index);
 
-            let sending = &events[journey.sent];
+            let sending = &events[message_events.sent];
             let Happening::Send { from, to, body, .. } = &sending.what else { continue };
-            let newest = newest_arrived.entry((from, to, body["type"].as_str())).or_insert(journey.sent);
-            if *newest > journey.sent {
+            let newest = newest_arrived.entry((from, to, body["type"].as_str())).or_insert(message_events.sent);
+            if *newest > message_events.sent {
                 late_deliveries.insert(index, Lateness::Overtaken);
             } else if event.at.saturating_sub(sending.at) > MAX_TIMELY_MICROS {
                 late_deliveries.insert(index, Lateness::Delayed);
             }
-            *newest = journey.sent.max(*newest);
+            *newest = message_events.sent.max(*newest);
         }
-        Chronology { journeys, late_deliveries }
+        Chronology { by_message, late_deliveries }
     }
 
     /// `None` unless this event delivers a message late.
@@ -120,7 +121,7 @@ impl Chronology {
 
     /// One exhibit for each delivery of a message up to `last_event`, or one for its sending if there was none.
     fn cite(&self, id: u64, last_event: usize) -> Vec<Exhibit> {
-        let Some(Journey { sent, deliveries }) = self.journeys.get(&id) else { return Vec::new() };
+        let Some(MessageEvents { sent, deliveries }) = self.by_message.get(&id) else { return Vec::new() };
         let exhibit = |event, fate| {
             let message = CitedMessage { id, sent: *sent, fate, lateness: self.lateness(event) };
             Exhibit { event, message: Some(message) }

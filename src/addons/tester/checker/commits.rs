@@ -199,7 +199,7 @@ impl MessageChecker {
     fn early_commit_finding(&self, claim: &CommitClaim, rule: Rule) -> RuleFinding {
         let name = &self.names[claim.node];
         let term = claim.term;
-        let leader = self.leader_behind(claim);
+        let leader = self.leader_of_claim(claim);
         let is_follower = leader != claim.node;
         let as_follower = format!("{name} relies on {}, the leader of term {term}, and", self.names[leader]);
         let action = match claim.source {
@@ -230,7 +230,7 @@ impl MessageChecker {
     /// The likely mistake behind a claim that lacks a majority.
     fn cause_of(&self, claim: &CommitClaim) -> LikelyCause {
         let term = claim.term;
-        let leader = self.leader_behind(claim);
+        let leader = self.leader_of_claim(claim);
         let commit = match claim.source {
             ClaimSource::LeaderCommit { entry, .. } => {
                 let since = self.commits.first_appearance(entry, self.event_index);
@@ -255,7 +255,7 @@ impl MessageChecker {
                 proof.extend([reply_to.request, reply]);
             }
         }
-        if self.leader_behind(claim) != claim.node {
+        if self.leader_of_claim(claim) != claim.node {
             // This is probably what told the follower of the commit.
             proof.extend(self.evidence[claim.node].suspects.last_arrival);
         }
@@ -282,7 +282,7 @@ impl MessageChecker {
     /// Whether the leader may have received a reply to a request that it sent after the message `write`. Message IDs
     /// increase in the order of sending.
     fn may_have_reply_since(&self, claim: &CommitClaim, write: u64) -> bool {
-        let acks = self.evidence[self.leader_behind(claim)].received_acks.iter();
+        let acks = self.evidence[self.leader_of_claim(claim)].received_acks.iter();
         let acknowledged_requests = acks.map(|ReceivedAck { exchange: [request, _], .. }| *request);
         // A message that has not been paired may be a reply to any request before it.
         let last_messages = self.acknowledged_in(claim.term).iter().filter_map(|known| known.last_message);
@@ -290,7 +290,7 @@ impl MessageChecker {
         acknowledged_requests.chain(last_requests).any(|request| request > write)
     }
 
-    fn leader_behind(&self, claim: &CommitClaim) -> usize {
+    fn leader_of_claim(&self, claim: &CommitClaim) -> usize {
         self.leader_terms.by_term.get(&claim.term).map_or(claim.node, |won| won.leader)
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use super::calm::{self, Lessons};
+use super::calm::{self, Calibration};
 use super::case::{Case, Steps};
 use super::deadline::{Deadline, GRACE, finish_or_abandon};
 use super::network::{MAX_MEGABYTES, Network};
@@ -52,8 +52,8 @@ pub(super) fn run(
     };
     let mut network = Network::new(setup, setup.new_record(case, first_number), folder, patience, deadline);
     let start = Instant::now();
-    let mut lessons = Lessons::default();
-    let end = play(case, &mut network, &mut lessons);
+    let mut calibration = Calibration::default();
+    let end = play(case, &mut network, &mut calibration);
     let end = check_whole_run(&mut network, end);
     let verdict = conclude(&mut network, end);
     let doubt = setup
@@ -73,7 +73,7 @@ pub(super) fn run(
         has_unreadable_entries,
         unknown_statuses,
         oddities,
-        lessons,
+        calibration,
         has_persisted: record.nodes.iter().any(|name| folder.path().join(name).join("persister").exists()),
         output: nodes.iter().map(|node| node.output.last(OUTPUT_LINES)).max_by_key(Vec::len).unwrap_or_default(),
     };
@@ -101,8 +101,8 @@ fn unknown_statuses(network: &Network<'_>) -> BTreeSet<String> {
     values
 }
 
-/// Starts the nodes and runs the steps of a test. The calm test also fills in `lessons`.
-fn play(case: Case, network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(), Stop> {
+/// Starts the nodes and runs the steps of a test. The calm test also fills in `calibration`.
+fn play(case: Case, network: &mut Network<'_>, calibration: &mut Calibration) -> Result<(), Stop> {
     network.setup.check_cancelled()?;
     let started = network.start_all(&network.all());
     // In later tests, the program has already shown that it can start, so a timeout there is only a missed situation.
@@ -115,7 +115,7 @@ fn play(case: Case, network: &mut Network<'_>, lessons: &mut Lessons) -> Result<
     }
     started?;
     match case.steps {
-        Steps::Calm => calm::calm(network, lessons),
+        Steps::Calm => calm::calm(network, calibration),
         Steps::Directed(steps) => {
             steps(network)?;
             network.adapter.require_released_replies_seen()

@@ -14,7 +14,7 @@ use crate::addons::tester::checker::Kind;
 
 /// What the calm test has learned about the program. If the test fails, this holds what it had learned by then.
 #[derive(Default)]
-pub(super) struct Lessons {
+pub(super) struct Calibration {
     pub(super) timeout: Option<Duration>,
     /// Set if the test has studied messages that it didn't understand, instead of running to its end.
     pub(super) inference: Option<Inference>,
@@ -24,9 +24,9 @@ pub(super) struct Lessons {
 
 /// Writes and reads through every node, and then cuts one follower off. The time until that follower campaigns is the
 /// program's election timeout.
-pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(), Stop> {
+pub(super) fn calm(network: &mut Network<'_>, calibration: &mut Calibration) -> Result<(), Stop> {
     await_first_message(network)?;
-    lessons.timeout = Some(network.timeout);
+    calibration.timeout = Some(network.timeout);
     let all = network.all();
     // A leader may stay silent until it gets a request, and its messages may not be understood.
     network.run_while(network.timeout * 2, |network| network.checker.leader().is_none())?;
@@ -42,23 +42,23 @@ pub(super) fn calm(network: &mut Network<'_>, lessons: &mut Lessons) -> Result<(
     network.await_success(&all, ClientOp::Read)?;
 
     gap_search::check_requests_are_recognized(network, Kind::Append)?;
-    lessons.gaps = gap_search::find_gaps(network);
+    calibration.gaps = gap_search::find_gaps(network);
     // The checks that a gap rules out would be guesses for the rest of this run, too.
-    network.checker.ignored.extend(lessons.gaps.iter().flat_map(Gap::rules_left_out));
-    if !lessons.gaps.is_empty() && network.setup.inference.is_none() {
+    network.checker.ignored.extend(calibration.gaps.iter().flat_map(Gap::rules_left_out));
+    if !calibration.gaps.is_empty() && network.setup.inference.is_none() {
         let probe = probe::run(network)?;
-        lessons.inference = Some(inference::study(&network.record, &probe));
+        calibration.inference = Some(inference::infer(&network.record, &probe));
         return Ok(());
     }
 
     let leader = network.settle()?;
     let lonely = network.others(leader.node)[0];
     let timeout = cut_off_until_it_campaigns(network, lonely)?;
-    lessons.timeout = Some(timeout);
+    calibration.timeout = Some(timeout);
     network.commit(&network.others(lonely))?;
     // Some programs appoint their first leader, so this may have been the first RequestVote.
-    lessons.gaps = gap_search::find_gaps(network);
-    lessons.usual_flags = UsualFlags::of(&network.record, &network.checker, &network.packets);
+    calibration.gaps = gap_search::find_gaps(network);
+    calibration.usual_flags = UsualFlags::of(&network.record, &network.checker, &network.packets);
     Ok(())
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::calm::Lessons;
+use super::calm::Calibration;
 use super::case::Case;
 use super::network::Oddities;
 use super::setup::Setup;
@@ -54,7 +54,7 @@ pub(super) struct Observations {
     pub(super) unknown_statuses: BTreeSet<String>,
     pub(super) oddities: Oddities,
     /// Only the calm test fills this in.
-    pub(super) lessons: Lessons,
+    pub(super) calibration: Calibration,
     /// Whether the adapter for Go has stored a node's state.
     pub(super) has_persisted: bool,
     /// The last lines of the node that printed the most.

@@ -123,7 +123,7 @@ fn confirm(first: TestResult, setup: &Setup) -> TestResult {
         }
         runs
     };
-    let (again, runs_from_zero) = at_once(repeat_with_same_names, try_names_from_zero);
+    let (again, runs_from_zero) = in_parallel(repeat_with_same_names, try_names_from_zero);
 
     let has_always_recurred = is_like_wrong_names(&again);
     let has_found_something_else = again.verdict == TestVerdict::Failed && !has_always_recurred;
@@ -178,7 +178,7 @@ fn is_like_wrong_names(result: &TestResult) -> bool {
     }
 }
 
-fn at_once<A: Send, B>(one: impl FnOnce() -> A + Send, other: impl FnOnce() -> B) -> (A, B) {
+fn in_parallel<A: Send, B>(one: impl FnOnce() -> A + Send, other: impl FnOnce() -> B) -> (A, B) {
     thread::scope(|scope| {
         let one = scope.spawn(one);
         let other = other();

@@ -15,7 +15,7 @@ pub(super) fn require(has_happened: bool, what: &str) -> Result<(), Stop> {
 
 impl Network<'_> {
     /// Whether a node has shown a term above `term`, or has been told of one.
-    pub(super) fn may_have_left(&self, node: usize, term: i64) -> bool {
+    pub(super) fn may_have_left_term(&self, node: usize, term: i64) -> bool {
         // A pre-vote names a term that has not begun, and the term of an unknown message may mean anything.
         let has_later_term = |packet: &&Packet| {
             let is_binding = !matches!(packet.meaning.kind, Kind::PreVote | Kind::Other);
@@ -28,11 +28,11 @@ impl Network<'_> {
     }
 
     pub(super) fn require_in_term(&self, node: usize, term: i64) -> Result<(), Stop> {
-        require(!self.may_have_left(node, term), "a node to stay in its term until a message arrived")
+        require(!self.may_have_left_term(node, term), "a node to stay in its term until a message arrived")
     }
 
-    pub(super) fn require_in_office(&self, leader: Leader) -> Result<(), Stop> {
-        require(!self.may_have_left(leader.node, leader.term), "a leader to stay in office")
+    pub(super) fn require_still_leader(&self, leader: Leader) -> Result<(), Stop> {
+        require(!self.may_have_left_term(leader.node, leader.term), "a leader to stay in office")
     }
 
     /// Ends the attempt if `follower` has rejected every AppendEntries since the message `after_id` for its term alone.

@@ -221,7 +221,7 @@ impl Network<'_> {
     /// Sends a leader `count` writes, at least one, and gives it a moment to append them. The caller must already have
     /// kept the leader from reaching a majority.
     pub(super) fn give_uncommittable_writes(&mut self, leader: Leader, count: usize) -> Result<(), Stop> {
-        self.require_in_office(leader)?;
+        self.require_still_leader(leader)?;
         let last_before = self.last_index(leader.term);
         let first_write = self.next_request_number();
         for _ in 0..count {

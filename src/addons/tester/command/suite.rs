@@ -41,13 +41,13 @@ pub(super) fn run_calm(setup: &mut Setup) -> Vec<TestResult> {
     let mut questions = Vec::new();
     loop {
         let mut result = run_with_retries(CALM, setup, &machine);
-        let lessons = std::mem::take(&mut result.observed.lessons);
+        let calibration = std::mem::take(&mut result.observed.calibration);
         // A finding about indexes in a run without faults may just be a numbering that the checker doesn't know.
         if let Some(finding) = result.finding()
             && finding.depends_on_numbering
         {
             let rule = finding.rule;
-            leave_out_checks_behind(rule, setup);
+            disable_checks_for(rule, setup);
             questions.push(result.into_question(format!(
                 "The later tests have left out what depends on it. If it is a convention, add `--ignore {}`.",
                 rule.name()
@@ -55,7 +55,7 @@ pub(super) fn run_calm(setup: &mut Setup) -> Vec<TestResult> {
             continue;
         }
         // The run that led to an inference was not judged with it, so the test begins anew.
-        if let Some(inference) = lessons.inference
+        if let Some(inference) = calibration.inference
             && result.verdict != TestVerdict::Failed
         {
             inference.add_to(&mut setup.dialect);
@@ -67,22 +67,22 @@ pub(super) fn run_calm(setup: &mut Setup) -> Vec<TestResult> {
         }
 
         // Entries that can't be read explain every question about them.
-        if lessons.gaps.iter().any(|gap| gap.part == Part::Entries) {
+        if calibration.gaps.iter().any(|gap| gap.part == Part::Entries) {
             questions.clear();
         }
-        if let Some(timeout) = lessons.timeout {
+        if let Some(timeout) = calibration.timeout {
             setup.timeout = timeout.max(MIN_TIMEOUT);
         }
-        setup.ignored.extend(lessons.gaps.iter().flat_map(|gap| gap.rules_left_out()));
-        setup.gaps = lessons.gaps;
-        setup.usual_flags = lessons.usual_flags;
+        setup.ignored.extend(calibration.gaps.iter().flat_map(|gap| gap.rules_left_out()));
+        setup.gaps = calibration.gaps;
+        setup.usual_flags = calibration.usual_flags;
         questions.push(result);
         return questions;
     }
 }
 
 /// Turns off the checks that may have raised a question about `rule`.
-fn leave_out_checks_behind(rule: Rule, setup: &mut Setup) {
+fn disable_checks_for(rule: Rule, setup: &mut Setup) {
     let is_about_commit = matches!(rule, Rule::MajorityToCommit | Rule::CommitOwnTerm);
     if is_about_commit && !setup.ignores_commit_index {
         // It may be only `leaderCommit` that is numbered differently, so give up as little as possible first.

@@ -163,7 +163,7 @@ async fn pursue(node: &Node, goal: Goal) -> Result<Response, Error> {
 
 fn status(node: &Node) -> Response {
     let mut status = node.replica.lock().status();
-    status["problem"] = node.replica.lock().why_unfit(Instant::now()).into();
+    status["problem"] = node.replica.lock().why_unhealthy(Instant::now()).into();
     status["pid"] = std::process::id().into();
     status["instance"] = node.peers.own.instance.as_str().into();
     status["peers"] = node.peers.json();
@@ -173,7 +173,7 @@ fn status(node: &Node) -> Response {
 /// Succeeds if a majority confirms a read.
 async fn health(node: &Node) -> Result<Response, Error> {
     // Health checks have short timeouts, so fail at once instead of waiting for an election as a read would.
-    let problem = node.replica.lock().why_unfit(Instant::now());
+    let problem = node.replica.lock().why_unhealthy(Instant::now());
     if let Some(why) = problem {
         return Err(Error::new(StatusCode::SERVICE_UNAVAILABLE, "unavailable", why));
     }

@@ -49,14 +49,14 @@ impl Peers {
         self.check_identity(&hello)?;
         let is_foreign = self.is_foreign(hello.cluster_id.as_deref());
         if is_foreign {
-            self.check_foreigner(&hello, remote)?;
+            self.check_same_cluster(&hello, remote)?;
         }
         let id = hello.from.node;
         self.add(id, hello.address(), Source::Learned);
 
         match self.find_occupant(&hello).await {
             Occupant::TheCaller => {}
-            Occupant::Namesake => return Err(self.refuse_namesake(&hello, remote)),
+            Occupant::Namesake => return Err(self.refuse_duplicate_name(&hello, remote)),
             // A peer knows its own address better than whoever named it earlier, but `--peers` takes precedence.
             Occupant::Nobody => self.with_link(id, |link| {
                 if link.would_move_to(hello.address()) {
@@ -70,7 +70,7 @@ impl Peers {
                 self.add(*id, address, Source::Learned);
             }
             if let Some((commit, members)) = hello.committed {
-                self.replica.input(|replica, _| replica.hear_of_members(id, commit, members));
+                self.replica.input(|replica, _| replica.on_members_report(id, commit, members));
             }
         }
         self.with_link(id, |link| link.signals.has_called.notify_waiters());
@@ -102,9 +102,9 @@ impl Peers {
     fn check_identity(&self, hello: &Hello) -> Result<(), String> {
         let own = &self.own.identity;
         let Err(why) = own.admit(&hello.from, hello.to) else { return Ok(()) };
-        if hello.to == own.node && own.began_differently(&hello.from) {
+        if hello.to == own.node && own.has_other_founders_than(&hello.from) {
             if hello.cluster_id.is_some() {
-                self.replica.input(|replica, _| replica.meet_established(&hello.from));
+                self.replica.input(|replica, _| replica.on_established_peer(&hello.from));
             }
             if self.cluster_id().is_some() {
                 self.warn_once(format!("{} rejected {} at {}: {why}", own.node, hello.from.node, hello.address()));
@@ -115,7 +115,7 @@ impl Peers {
 
     /// Refuses a caller from another cluster, so that it can't become the address of its name. If `--peers` fixes that
     /// address, the caller passes: the replica then ignores its frames, and can tell clients what is wrong.
-    fn check_foreigner(&self, hello: &Hello, remote: IpAddr) -> Result<(), String> {
+    fn check_same_cluster(&self, hello: &Hello, remote: IpAddr) -> Result<(), String> {
         let id = hello.from.node;
         let is_given = lock(&self.links).get(&id).is_some_and(|link| link.source == Source::Given);
         if is_given {
@@ -157,7 +157,7 @@ impl Peers {
     }
 
     /// Warns about a second process with a peer's name, and returns the same sentence for that process.
-    fn refuse_namesake(&self, hello: &Hello, remote: IpAddr) -> String {
+    fn refuse_duplicate_name(&self, hello: &Hello, remote: IpAddr) -> String {
         let id = hello.from.node;
         let (address, source) = self.with_link(id, |link| (link.address.clone(), link.source));
         let reason = match source {

@@ -48,7 +48,7 @@ impl Peers {
                 && !self.is_foreign(status.cluster_id.as_deref())
                 && let Some(members) = status.committed_members()
             {
-                self.replica.input(|replica, _| replica.hear_of_members(id, status.commit_index, members));
+                self.replica.input(|replica, _| replica.on_members_report(id, status.commit_index, members));
             }
         }
     }

@@ -56,7 +56,7 @@ impl Peers {
                 Ok(Err(Unreachable::Rejected { why, response })) => {
                     if let Ok(Refuser { identity, cluster_id: Some(_) }) = Refuser::deserialize(&response["refused_by"])
                     {
-                        self.replica.input(|replica, _| replica.meet_established(&identity));
+                        self.replica.input(|replica, _| replica.on_established_peer(&identity));
                     }
                     Some(why)
                 }

@@ -18,9 +18,9 @@ pub(super) struct Checker {
     committed: BTreeMap<LogIndex, u64>,
     last_committed: Position,
     /// For each node, the last committed entry at the time when it joined.
-    floors: [Position; NODES as usize],
-    /// Lets a test go on after a vote below a floor, to show the harm that it does.
-    pub ignores_floors: bool,
+    join_points: [Position; NODES as usize],
+    /// Lets a test go on after a vote below a join point, to show the harm that it does.
+    pub ignores_join_points: bool,
     /// The best log with which each candidate has asked for votes or pre-votes in a term.
     candidates: BTreeMap<(NodeId, Term), Position>,
     /// How often a put of each value is in the committed log.
@@ -68,7 +68,7 @@ impl Checker {
     /// The node has an empty folder now, and a former member of its name may have helped to commit anything so far.
     pub(super) fn joined(&mut self, id: NodeId) {
         self.stored(id, &Disk::default());
-        self.floors[id.index()] = self.last_committed;
+        self.join_points[id.index()] = self.last_committed;
     }
 
     /// A node finds what it has stored, unless it `may_forget`.
@@ -126,9 +126,9 @@ impl Checker {
             },
             _ => return Ok(()),
         };
-        let floor = self.floors[from.index()];
-        require(position >= floor || self.ignores_floors, || {
-            format!("{from} has joined after the entry {floor:?}, but supports {candidate} with only {position:?}")
+        let join_point = self.join_points[from.index()];
+        require(position >= join_point || self.ignores_join_points, || {
+            format!("{from} has joined after the entry {join_point:?}, but supports {candidate} with only {position:?}")
         })
     }
 

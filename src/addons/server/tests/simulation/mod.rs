@@ -215,7 +215,7 @@ const QUICK_SAFEGUARDS: [Safeguard; 7] = [
     (Without::Mark, Operation::Careful, "without something that it has stored"),
     (Without::ClusterId, Operation::Careful, "commit"),
     (Without::PresenceCheck, Operation::Careful, "its disk does not back"),
-    (Without::Floor, Operation::Careful, "has joined after the entry"),
+    (Without::JoinPoint, Operation::Careful, "has joined after the entry"),
     (Without::Digests, Operation::Careless, "commits a log"),
     (Without::Append, Operation::Careless, "commits a log"),
 ];

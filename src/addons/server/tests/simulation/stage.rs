@@ -32,7 +32,7 @@ impl Stage {
     /// Three founders, of which `leader` leads.
     pub(super) fn new(settings: Settings, without: Without, leader: NodeId) -> Stage {
         let mut stage = Stage { world: World::new(Dice(1.into()), 3, settings, without), clients: Clients::default() };
-        stage.world.checker.as_mut().unwrap().ignores_floors = without == Without::Floor;
+        stage.world.checker.as_mut().unwrap().ignores_join_points = without == Without::JoinPoint;
         stage.reach(leader, Goal::Leader(leader));
         stage.put(leader, "x", "old");
         stage.world.run_for(SECOND).unwrap();

@@ -34,11 +34,11 @@ impl Stage {
     }
 }
 
-/// Asserts that the scenario passes, and that without a joining node's floor it fails with this message.
+/// Asserts that the scenario passes, and that without a joining node's join point it fails with this message.
 #[track_caller]
-fn assert_needs_the_floor(scenario: impl Fn(Without) -> Checked, failure: &str) {
+fn assert_needs_the_join_point(scenario: impl Fn(Without) -> Checked, failure: &str) {
     assert_eq!(scenario(Without::Nothing), Ok(()));
-    let why = scenario(Without::Floor).unwrap_err();
+    let why = scenario(Without::JoinPoint).unwrap_err();
     assert!(why.contains(failure), "{why}");
 }
 
@@ -52,7 +52,7 @@ fn an_empty_joiner_does_not_elect_a_node_that_has_missed_its_removal() {
         stage.world.start(N2)?;
         stage.leave_n2_with_n3()
     };
-    assert_needs_the_floor(scenario, "without the committed entry");
+    assert_needs_the_join_point(scenario, "without the committed entry");
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn neither_does_a_joiner_with_the_beginning_of_the_log_even_after_a_power_cut() 
         assert_eq!(stage.last_index(N3), 1);
         stage.leave_n2_with_n3()
     };
-    assert_needs_the_floor(scenario, "without the committed entry");
+    assert_needs_the_join_point(scenario, "without the committed entry");
 }
 
 #[test]
@@ -96,12 +96,12 @@ fn an_empty_joiner_does_not_confirm_a_deposed_leader() {
         stage.world.run_for(now + 20 * SECOND - stage.world.now)?;
         stage.leave_n2_with_n3()
     };
-    assert_needs_the_floor(scenario, "not linearizable");
+    assert_needs_the_join_point(scenario, "not linearizable");
 }
 
 /// Dissertation, §4.1.
 #[test]
-fn a_joiner_that_lacks_its_floor_votes_for_a_node_that_has_it() {
+fn a_joiner_that_lacks_its_join_point_votes_for_a_node_that_has_it() {
     let mut settings = settings();
     settings.config.batch = 1;
     settings.config.window = 1;

@@ -165,7 +165,7 @@ fn restored_members_do_not_go_on_serving_beside_a_node_that_has_joined_since() {
     let mut stage = Stage::new(settings(), Without::Nothing, N1);
     stage.world.checker = None;
     let copies = [N2, N3].map(|id| (id, stage.world.node(id).folder.after_kill(None)));
-    // The new n1 gets a floor of a later term than the copies will reach.
+    // The new n1 gets a join point of a later term than the copies will reach.
     [N2, N3, N2, N3].into_iter().for_each(|id| stage.reach(id, Goal::Leader(id)));
     stage.reach(N3, Goal::Removed(N1));
     stage.world.join(N1).unwrap();

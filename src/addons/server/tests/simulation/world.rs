@@ -12,7 +12,7 @@ use super::network::Network;
 use super::releases::Release;
 use super::{Checked, MILLISECOND, NODES};
 use crate::addons::server::identity::Facts;
-use crate::addons::server::joining::Floor;
+use crate::addons::server::joining::JoinPoint;
 use crate::addons::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::Memory;
@@ -39,7 +39,7 @@ const STOPS: [&str; 8] = [
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Without {
     Nothing,
-    Floor,
+    JoinPoint,
     Mark,
     ClusterId,
     PresenceCheck,
@@ -229,8 +229,8 @@ impl World {
             Ok(opened) => opened,
             Err(why) => return self.stop(id, why),
         };
-        if self.without == Without::Floor {
-            storage.facts = Facts { floor: Some(Floor::default()), ..storage.facts };
+        if self.without == Without::JoinPoint {
+            storage.facts = Facts { join_point: Some(JoinPoint::default()), ..storage.facts };
         }
         let replica = Replica::new(&storage, self.settings.clone(), seed, node.clock + self.now).unwrap();
         if !node.is_foreign

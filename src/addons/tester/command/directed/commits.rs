@@ -148,7 +148,7 @@ pub(super) fn figure_8_five(network: &mut Network<'_>) -> Result<(), Stop> {
     let last_before = network.last_index(new.term);
     network.give_uncommittable_writes(new, 1)?;
     network.await_sent("one follower to store a new write", |packet| packet.acknowledges_beyond(last_before))?;
-    network.require_in_office(new)?;
+    network.require_still_leader(new)?;
     network.linger()
 }
 
@@ -228,7 +228,7 @@ pub(super) fn reelected_leader(network: &mut Network<'_>) -> Result<(), Stop> {
     let has_sent_all = |network: &Network<'_>| network.last_index(old.term) >= last_committed + i64::from(LOST_WRITES);
     network.run_while(network.timeout / 2, |network| !has_sent_all(network))?;
     network.catch_up(partner)?;
-    network.require_in_office(old)?;
+    network.require_still_leader(old)?;
     network.set_filter(move |packet| hold_if(packet.from == partner && packet.acknowledges_beyond(last_committed)));
     network.ask(old.node, ClientOp::Write, FILLER_KEY)?;
 
@@ -247,7 +247,7 @@ pub(super) fn reelected_leader(network: &mut Network<'_>) -> Result<(), Stop> {
     })?;
     // If the leader commits before the held replies arrive, the report can tell that they are not the cause.
     network.pause(network.timeout / 3)?;
-    network.require_in_office(reelected)?;
+    network.require_still_leader(reelected)?;
     let covers_new_write = network.held().any(|held| held.to == old.node && held.acknowledges_beyond(last_before));
     network.release(|_| true)?;
     network.linger()?;
@@ -276,7 +276,7 @@ pub(super) fn minority(network: &mut Network<'_>) -> Result<(), Stop> {
     network.give_uncommittable_writes(leader, 1)?;
     if network.can_follow_replication() {
         network.await_sent("one follower to store a write", |packet| packet.acknowledges_beyond(last_before))?;
-        network.require_in_office(leader)?;
+        network.require_still_leader(leader)?;
     }
     network.linger()?;
 

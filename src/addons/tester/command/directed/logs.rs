@@ -92,7 +92,7 @@ pub(super) fn late_append(network: &mut Network<'_>) -> Result<(), Stop> {
     let late = network.await_held("an AppendEntries with entries", |held| held.meaning.has_entries())?;
     network.commit(&network.all())?;
     network.catch_up(follower)?;
-    if network.may_have_left(follower, late.meaning.term) {
+    if network.may_have_left_term(follower, late.meaning.term) {
         return Err(stop_for_outdated_append(network, late));
     }
     // Cut off from the leader, the follower can't get back any entries that it deletes.

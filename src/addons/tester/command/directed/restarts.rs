@@ -1,7 +1,7 @@
 //! Tests of what a node must have on disk. Each restarts a node right after one kind of promise, before it has another
 //! reason to save its state.
 
-use super::rivals::{Favorite, RivalRequests, vote_for_one_of_two_rivals};
+use super::rivals::{RivalRequests, VoteWinner, vote_for_one_of_two_rivals};
 use super::{hold_if, lose_if, settle_three};
 use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::{ClientOp, Network};
@@ -10,13 +10,13 @@ use crate::addons::tester::command::setup::Stop;
 
 /// A voter restarts between the requests of two candidates in the same term, and must remember its vote.
 pub(super) fn restart_voter(network: &mut Network<'_>) -> Result<(), Stop> {
-    let rivals = vote_for_one_of_two_rivals(network, Favorite::LastToAsk)?;
+    let rivals = vote_for_one_of_two_rivals(network, VoteWinner::LastToAsk)?;
     restart_and_ask(network, rivals.second)
 }
 
 /// A candidate refuses its rival, restarts, and is asked again. It must remember that it has voted for itself.
 pub(super) fn restart_candidate(network: &mut Network<'_>) -> Result<(), Stop> {
-    let rivals = vote_for_one_of_two_rivals(network, Favorite::FormerVoter)?;
+    let rivals = vote_for_one_of_two_rivals(network, VoteWinner::FormerVoter)?;
     let request = await_request_to_winner(network, &rivals)?;
     // Until it replies to someone, a correct candidate may still be writing its vote to disk.
     network.deliver_copy(request)?;
@@ -27,7 +27,7 @@ pub(super) fn restart_candidate(network: &mut Network<'_>) -> Result<(), Stop> {
 /// The winner of an election restarts, and is then asked by the loser. Unlike in [`restart_candidate`], it has not
 /// handled any request since it voted for itself, so a handler that always persists can't cover up for it.
 pub(super) fn restart_winner(network: &mut Network<'_>) -> Result<(), Stop> {
-    let rivals = vote_for_one_of_two_rivals(network, Favorite::FormerVoter)?;
+    let rivals = vote_for_one_of_two_rivals(network, VoteWinner::FormerVoter)?;
     let request = await_request_to_winner(network, &rivals)?;
     network.set_filter(|packet| lose_if(packet.is_reply(Kind::Append)));
     rivals.release_vote(network)?;

@@ -15,7 +15,7 @@ pub(super) struct RivalRequests {
 
 /// Which of two candidates gets the vote.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Favorite {
+pub(super) enum VoteWinner {
     /// It has the most time left before it gives up.
     LastToAsk,
     /// One that has voted for its rival in the term before. If it persists its new term together with that old vote, it
@@ -28,13 +28,16 @@ pub(super) enum Favorite {
 ///
 /// The old leader is the voter because it has no election timer that could make it a third candidate. But it may refuse
 /// to vote while it leads, or step down and campaign, so this can take several rounds.
-pub(super) fn vote_for_one_of_two_rivals(network: &mut Network<'_>, favorite: Favorite) -> Result<RivalRequests, Stop> {
+pub(super) fn vote_for_one_of_two_rivals(
+    network: &mut Network<'_>,
+    vote_winner: VoteWinner,
+) -> Result<RivalRequests, Stop> {
     const ROUNDS: usize = 4;
     let (old_leader, followers) = settle_three(network)?;
     let voter = old_leader.node;
-    let chosen = match favorite {
-        Favorite::LastToAsk => None,
-        Favorite::FormerVoter => Some(let_one_follower_vote_for_the_other(network, voter)?),
+    let chosen = match vote_winner {
+        VoteWinner::LastToAsk => None,
+        VoteWinner::FormerVoter => Some(let_one_follower_vote_for_the_other(network, voter)?),
     };
 
     // Holding the heartbeats makes the followers time out, and holding the votes keeps either from winning.

@@ -86,7 +86,7 @@ pub(super) fn falling_leader(network: &mut Network<'_>) -> Result<(), Stop> {
 
     let reelected = network.elect(node)?;
     network.cut_off(&[node])?;
-    network.require_in_office(reelected)?;
+    network.require_still_leader(reelected)?;
     network.await_condition("a follower to pass its leader's term", |network| {
         (network.checker.term_of(refuser) > network.checker.term_of(node)).then_some(())
     })?;

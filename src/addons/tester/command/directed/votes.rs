@@ -1,6 +1,6 @@
 //! Tests of who may vote for whom in a term, and of how votes are counted (§5.1, §5.2).
 
-use super::rivals::{Favorite, vote_for_one_of_two_rivals};
+use super::rivals::{VoteWinner, vote_for_one_of_two_rivals};
 use super::{lose_if, settle_three};
 use crate::addons::tester::checker::Kind;
 use crate::addons::tester::command::network::Network;
@@ -12,7 +12,7 @@ use crate::addons::tester::command::setup::Stop;
 pub(super) fn two_candidates(network: &mut Network<'_>) -> Result<(), Stop> {
     /// A winner with several threads may handle the first of these before the vote.
     const COPIES: usize = 3;
-    let rivals = vote_for_one_of_two_rivals(network, Favorite::LastToAsk)?;
+    let rivals = vote_for_one_of_two_rivals(network, VoteWinner::LastToAsk)?;
     if let Some(request) = rivals.request_to_loser(network) {
         network.deliver_and_await_answer(request)?;
     }

@@ -51,7 +51,7 @@ struct Sample<'a> {
 }
 
 /// Studies the messages of the run that `probe.rs` has steered.
-pub(super) fn study(record: &Record, probe: &Probe) -> Inference {
+pub(super) fn infer(record: &Record, probe: &Probe) -> Inference {
     let mut inference = Inference::default();
     // Each step can read more of the messages than the one before.
     for infer_fields in [fields::beside_omitted_zeros, fields::of_append_entries, fields::of_request_vote] {

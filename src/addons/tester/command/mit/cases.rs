@@ -120,7 +120,7 @@ fn snapshot_commit(network: &mut Network<'_>) -> Result<(), Stop> {
         let reply = network.last_sent(|packet| packet.id > written_at && packet.from == partner);
         (reply.is_some() || network.answers[&write].is_some()).then_some(())
     })?;
-    let stayed_in_office = network.require_in_office(leader);
+    let stayed_in_office = network.require_still_leader(leader);
     network.await_answers(&[write])?;
 
     // The checker doesn't judge messages after a snapshot, but the partition alone proves this answer wrong.

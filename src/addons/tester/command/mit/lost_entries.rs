@@ -147,7 +147,7 @@ fn hold_acknowledgment(
             Delivery::Lose
         }
     });
-    network.require_in_office(roles.leader)?;
+    network.require_still_leader(roles.leader)?;
     for _ in 0..writes {
         network.ask(roles.leader.node, ClientOp::Write, KEY)?;
     }
