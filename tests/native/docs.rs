@@ -115,21 +115,27 @@ mod bugs {
 
     use super::{check_generated, code};
 
-    /// The sections of `docs/bugs.md`, in their order.
-    const TOPICS: [&str; 5] =
-        ["Leader election", "Log replication", "Reads and client sessions", "Membership changes", "Multi-Paxos"];
-
-    /// Raft's bugs are declared by topic, and the first of each topic is named here. Bugs that were added later come
-    /// last, because their position is part of a format, so each of them is named too.
-    const FIRST_OF_TOPIC: [(&str, &str); 7] = [
-        ("forget_vote", "Leader election"),
-        ("commit_old_term", "Log replication"),
-        ("local_read", "Reads and client sessions"),
-        ("one_step_swap", "Membership changes"),
-        ("late_refusal_confirms_read", "Reads and client sessions"),
-        ("late_ack_after_rejoin", "Membership changes"),
-        ("apply_rejected_put", "Multi-Paxos"),
+    /// The sections of `docs/bugs.md` in their order: a group in Break it, and its heading in the manual.
+    const SECTIONS: [(&str, &str); 5] = [
+        ("Elections", "Leader election"),
+        ("Replication", "Log replication"),
+        ("Clients", "Reads and client sessions"),
+        ("Membership", "Membership changes"),
+        ("Multi-Paxos", "Multi-Paxos"),
     ];
+
+    /// The group in which Break it lists a bug. That list is the only record of a bug's topic, because the public
+    /// [`Bug`] can't get a field for it.
+    fn group_of(bug: &Bug) -> &'static str {
+        let rules = include_str!("../../www/views/break-it/rules.js");
+        let Some((before_bug, _)) = rules.split_once(&format!(" {}: ", bug.name)) else {
+            panic!("add {} to www/views/break-it/rules.js", bug.name);
+        };
+        let group = before_bug.lines().rev().find_map(|line| line.strip_suffix(": {")).expect("a group");
+        let group = group.trim().trim_matches('\'');
+        assert!(SECTIONS.iter().any(|(known, _)| *known == group), "add the group {group} to `SECTIONS`");
+        group
+    }
 
     fn describe(bug: &Bug) -> String {
         let faults = bug.needs.iter().map(|need| need.text().to_string());
@@ -150,19 +156,13 @@ mod bugs {
 
     #[test]
     fn the_documented_bugs_are_those_of_each_protocol() {
-        let mut described = Vec::new();
-        let mut topic = TOPICS[0];
-        for bug in protocols().into_iter().flat_map(|card| bugs(card.words.protocol).expect("a protocol")) {
-            if let Some((_, next_topic)) = FIRST_OF_TOPIC.iter().find(|(name, _)| *name == bug.name) {
-                topic = next_topic;
-            }
-            described.push((topic, describe(bug)));
-        }
+        let all_bugs: Vec<&Bug> =
+            protocols().into_iter().flat_map(|card| bugs(card.words.protocol).expect("a protocol")).collect();
 
         let mut blocks = Vec::new();
-        for title in TOPICS {
-            blocks.push(format!("## {title}"));
-            blocks.extend(described.iter().filter(|(topic, _)| *topic == title).map(|(_, text)| text.clone()));
+        for (group, heading) in SECTIONS {
+            blocks.push(format!("## {heading}"));
+            blocks.extend(all_bugs.iter().filter(|bug| group_of(bug) == group).map(|bug| describe(bug)));
         }
         check_generated("bugs.md", "bugs", &blocks);
     }

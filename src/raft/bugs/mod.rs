@@ -8,8 +8,7 @@
 
 // To add a bug:
 //
-// 1. Add an entry at the end of the list, because its position is its bit in `Bugs`. Give it a topic in
-//    `FIRST_OF_TOPIC` in `tests/native/docs.rs`.
+// 1. Add an entry at the end of the list, because its position is its bit in `Bugs`.
 // 2. Guard the faulty code with `config.has_bug(RaftBug::NAME)`. Report a `Breach` wherever the bug changes the outcome
 //    (see `src/raft/breaches.rs`), and add its caption to `BREACHES` in `www/core/texts/*/narration.js`, under its kind
 //    without the `bug-` prefix.
@@ -18,7 +17,8 @@
 // 4. Save the printed scenario, without its `expect violation`, as `src/host/bug_runs/NAME.toml`, where `run bug/NAME`
 //    finds it. Keep its `format` line, so that later rules don't change the run. Edit it so that the bug damages a
 //    write such as `x=1`, unless `www/test/break.test.js` exempts that invariant.
-// 5. In `www/views/break-it/rules.js`, describe the rule that the bug breaks, for the list in Break it.
+// 5. In `www/views/break-it/rules.js`, describe the rule that the bug breaks, in the group for its topic. The group
+//    decides where both Break it and `docs/bugs.md` list the bug.
 // 6. Regenerate `docs/bugs.md`, and run `cargo test bug`. The fuzzer must find the bug within 1,000 seeds
 //    (`tests/native/aimed_faults.rs`).
 //
@@ -36,7 +36,6 @@ use crate::raft::Config;
 injected_bugs! {
     RaftBug in Config:
 
-    // Elections: terms, votes and timers.
     ForgetVote = "forget_vote" {
         label: "forget the vote in a crash",
         sentence: "A node that restarts forgets its vote, so it can vote twice in the same term.",
@@ -191,8 +190,6 @@ injected_bugs! {
         right: "if own > other && refusals < 2 { refuse }",
         wrong: "if own > other { refuse }",
     }
-
-    // Replication: appending, acknowledging and committing entries.
     CommitOldTerm = "commit_old_term" {
         label: "commit old terms by counting",
         sentence: "A leader commits an entry of an earlier term as soon as a majority has it.",
@@ -314,8 +311,6 @@ injected_bugs! {
         right: "if part.index > commit { install, and keep later entries }",
         wrong: "install, and delete the log",
     }
-
-    // Reads, client sessions and changes of members.
     LocalRead = "local_read" {
         label: "read without asking a majority",
         sentence: "A leader answers reads without checking that no other node has become leader.",
@@ -415,8 +410,6 @@ injected_bugs! {
         right: "voters.filter(holds).len() >= majority",
         wrong: "voters.with(me).filter(holds).len() >= majority",
     }
-
-    // Answers that arrive very late.
     LateRefusalConfirmsRead = "late_refusal_confirms_read" {
         label: "confirm a read with a late refusal",
         sentence: "A node that leads again confirms a read with the refusal of a message from its earlier term.",

@@ -3,7 +3,8 @@
 /** @typedef {import('../../core/model/types.js').BugRule} Rule */
 
 /**
- * The groups of each protocol, with their rules by the name of the bug.
+ * The groups of each protocol, with their rules by the name of the bug. tests/native/docs.rs reads the groups from
+ * this text, to sort the bugs in the manual by topic.
  *
  * @type {Record<string, Record<string, Record<string, string>>>}
  */
