@@ -49,9 +49,9 @@ const withFewerWords = (frames) =>
  * @param {number} lastEntry
  */
 function withHighRows(layout, lastEntry) {
-  const { floor, headY, radius, statusHeight, firstRow, rowHeight, u } = layout;
-  const room = floor - headY - radius - 0.85 * statusHeight;
-  return { ...layout, rowHeight: Math.max(rowHeight, Math.min(7.5 * u, room / (lastEntry - firstRow + 1))) };
+  const { logBottom, headY, radius, statusHeight, firstRow, rowHeight, unit } = layout;
+  const room = logBottom - headY - radius - 0.85 * statusHeight;
+  return { ...layout, rowHeight: Math.max(rowHeight, Math.min(7.5 * unit, room / (lastEntry - firstRow + 1))) };
 }
 
 /**

@@ -7,9 +7,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
-import { animate, clockAt } from '../views/stage/animation.js';
+import { animate, toAnimationTime } from '../views/stage/animation.js';
 import { Canvas } from '../views/stage/canvas.js';
-import { isInFlight, pinMessages, sharesOf } from '../views/stage/flight-progress.js';
+import { isInFlight, pinMessages, routeSharesOf } from '../views/stage/flight-progress.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { PausedMessages } from '../views/stage/paused-messages.js';
 import { LAYERS, drawPicture } from '../views/stage/picture.js';
@@ -119,7 +119,7 @@ class Screen {
   }
 
   canvasAt(time) {
-    return new Canvas(this.animation, clockAt(this.animation, time), this.layout, this.options);
+    return new Canvas(this.animation, toAnimationTime(this.animation, time), this.layout, this.options);
   }
 
   draw(time, options) {
@@ -127,9 +127,9 @@ class Screen {
   }
 
   freeze(time, options) {
-    this.options = { ...this.options, frozenAt: clockAt(this.animation, time) };
+    this.options = { ...this.options, frozenAt: toAnimationTime(this.animation, time) };
     this.options.pins = pinMessages(this.canvasAt(time));
-    return this.draw(time, { ...options, stays: true });
+    return this.draw(time, { ...options, isFreezeFrame: true });
   }
 }
 
@@ -139,8 +139,8 @@ function checkMotion(screen, where, { from = 0, until = Infinity, ...options } =
   const moments = [];
   let isEmpty = false;
   for (let time = from; time < Math.min(until, animation.duration); time += screen.frameMs) {
-    const clock = clockAt(animation, time);
-    const staysEmpty = isEmpty && !animation.flights.some((flight) => flight.from <= clock && clock < flight.end);
+    const clock = toAnimationTime(animation, time);
+    const staysEmpty = isEmpty && !animation.flights.some((flight) => flight.appearsAt <= clock && clock < flight.end);
     const messages = staysEmpty ? [] : checkPicture(screen.draw(time, options), { ...where, time });
     isEmpty = messages.length === 0;
     moments.push({ time, clock, messages });
@@ -167,7 +167,9 @@ function checkFlicker(moments, where) {
 /** A sign that has found no place to rest is small, and may lie behind others. */
 function checkSigns({ animation, layout }, moments, where) {
   for (const { time, clock, messages } of moments) {
-    const signs = messages.filter(({ key, isSign, scale }) => isSign && scale > 0.9 * layout.u && !/^lost/.test(key));
+    const signs = messages.filter(
+      ({ key, isSign, scale }) => isSign && scale > 0.9 * layout.unit && !/^lost/.test(key),
+    );
     for (const message of messages.filter(({ words }) => words.length > 0)) {
       const { start, end } = animation.flights.find((flight) => flight.message.id === message.id);
       const sign = start < clock && clock < end && signs.find((each) => covers(message, each, each.boxes));
@@ -186,7 +188,7 @@ function findReadableShares({ animation, layout }, moments) {
   }
   return [...broadcasts.values()].flatMap((copies) => {
     const isCopy = (id) => copies.some(({ message }) => message.id === id);
-    const isReadable = ({ id, words, scale }) => isCopy(id) && words.length > 0 && scale > 0.75 * layout.u;
+    const isReadable = ({ id, words, scale }) => isCopy(id) && words.length > 0 && scale > 0.75 * layout.unit;
     const inFlight = moments.filter(({ clock }) => copies.some(({ start, end }) => start <= clock && clock < end));
     const readable = inFlight.filter(({ messages }) => messages.some(isReadable));
     return inFlight.length > 0 ? readable.length / inFlight.length : [];
@@ -216,7 +218,7 @@ function checkStep(frames, from, to, setup, where) {
   const pausedMessages = new PausedMessages();
   const before = new Screen(frames, { part: { from, to: from, shares: {} } }, setup);
   before.freeze(0, { pausedMessages });
-  const step = new Screen(frames, { part: { from, to, shares: sharesOf(before.canvasAt(0)) } }, setup);
+  const step = new Screen(frames, { part: { from, to, shares: routeSharesOf(before.canvasAt(0)) } }, setup);
   checkMotion(step, { ...where, how: 'stepping' }, { pausedMessages });
 }
 
@@ -226,7 +228,7 @@ function checkScene(frames, carried, setup, { name, isStory, pick }) {
   const screen = new Screen(frames, { carried }, setup);
   const { duration, events, flights, nodes } = screen.animation;
   const where = { scene: `${name}, step ${frames.at(-1).step}, ${setup.size}`, how: 'playing' };
-  const shares = sharesOf(screen.canvasAt(duration));
+  const shares = routeSharesOf(screen.canvasAt(duration));
   const isSkipped = !IS_LONG && pick([true, true, false]);
   if (flights.length === 0 || isSkipped) return shares;
 
@@ -290,7 +292,7 @@ function findScene({ seed, story, step, size }) {
   for (const frames of scenes) {
     const screen = new Screen(frames, { carried }, setup);
     if (frames.at(-1).step === step) return { frames, screen, setup };
-    carried = sharesOf(screen.canvasAt(screen.animation.duration));
+    carried = routeSharesOf(screen.canvasAt(screen.animation.duration));
   }
   return assert.fail(`the run ${story ?? seed} has changed: no scene ends at step ${step}`);
 }

@@ -13,10 +13,10 @@ const framesOf = (lines) => record(`num_nodes = 5\nscript = '''\ntimeout n3\nset
 const TWO_CANDIDATES = framesOf('crash n3\ntimeout n1\ntimeout n5\nsay "Look."');
 
 /** The marks of the messages, after a share of the scene. */
-function drawPaused(frames, room, { share = 1, stays = true, pausedMessages = new PausedMessages() } = {}) {
+function drawPaused(frames, room, { share = 1, isFreezeFrame = true, pausedMessages = new PausedMessages() } = {}) {
   const animation = animate(frames);
   const layout = layoutScene(frames, animation, room);
-  const options = { epochWord: 'term', pausedMessages, stays };
+  const options = { epochWord: 'term', pausedMessages, isFreezeFrame };
   const { marks } = drawPicture(animation, share * animation.duration, layout, options);
   return marks.filter(({ thing }) => thing?.kind === 'message');
 }
@@ -44,8 +44,8 @@ function assertApart(marks, { width, height, top }) {
 for (const [name, room] of Object.entries(ROOMS)) {
   test(`eight vote requests keep their words and cover nothing: ${name}`, () => {
     const addresses = ['n1→n2', 'n1→n3', 'n1→n4', 'n1→n5', 'n5→n1', 'n5→n2', 'n5→n3', 'n5→n4'];
-    for (const stays of [true, false]) {
-      const marks = drawPaused(TWO_CANDIDATES, room, { stays });
+    for (const isFreezeFrame of [true, false]) {
+      const marks = drawPaused(TWO_CANDIDATES, room, { isFreezeFrame });
       assert.deepEqual(
         marks.map(textOf).sort(),
         addresses.map((address) => `vote? ${address}`),

@@ -6,9 +6,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
-import { animate, clockAt } from '../views/stage/animation.js';
+import { animate, toAnimationTime } from '../views/stage/animation.js';
 import { Canvas } from '../views/stage/canvas.js';
-import { pinMessages, sharesOf } from '../views/stage/flight-progress.js';
+import { pinMessages, routeSharesOf } from '../views/stage/flight-progress.js';
 import { frameOf } from '../views/stage/frame.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { PausedMessages } from '../views/stage/paused-messages.js';
@@ -79,14 +79,14 @@ function* playStory(core) {
 /** Draws the end of an animation as `Stage.draw` does. */
 function drawAtRest({ frames, epochWord }, animation, { room, language: { translate }, isPaused }) {
   const layout = layoutScene(frames, animation, ROOMS[room]);
-  const time = clockAt(animation, animation.duration);
+  const time = toAnimationTime(animation, animation.duration);
   const options = { epochWord: translate(epochWord), translate };
   const measure = () => new Canvas(animation, time, layout, options);
   if (isPaused) {
-    Object.assign(options, { pausedMessages: new PausedMessages(), stays: true, frozenAt: time });
+    Object.assign(options, { pausedMessages: new PausedMessages(), isFreezeFrame: true, frozenAt: time });
     options.pins = pinMessages(measure());
   }
-  return { picture: drawPicture(animation, animation.duration, layout, options), shares: sharesOf(measure()) };
+  return { picture: drawPicture(animation, animation.duration, layout, options), shares: routeSharesOf(measure()) };
 }
 
 const results = new Map(KINDS.map((kind) => [kind, { comparisons: 0, mismatches: [] }]));

@@ -9,7 +9,7 @@ import { epochClass } from '../core/model/epoch-colors.js';
 import { frameOf } from '../views/stage/frame.js';
 import { initialLog, recordLogChange } from '../views/stage/log-changes.js';
 import { sameData } from '../views/stage/same-data.js';
-import { FUSE_MS } from '../views/stage/timing.js';
+import { MERGE_MS } from '../views/stage/timing.js';
 import { openText } from './packages.js';
 import { seededPicker } from './seeded-picker.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -123,7 +123,7 @@ function isBehindCommit({ epoch }, decision) {
 
 /** A copy of a committed entry is lost only to a bug, a crash, a replaced disk, or a late message of an earlier leader. */
 function checkLog({ protocol, byIndex }, { old, node, log, at, mayLoseData }, where) {
-  for (const { entry } of log.filter(({ until, isSnapshot }) => until === at && !isSnapshot)) {
+  for (const { entry } of log.filter(({ overwrittenAt, isSnapshot }) => overwrittenAt === at && !isSnapshot)) {
     const wasCommitted = old.entries.find(({ index }) => index === entry.index)?.isCommitted;
     const isExcused = mayLoseData || (wasCommitted && isBehindCommit(node, byIndex.get(entry.index)));
     const describe = () => `${where}: ${node.id} strikes out ${entry.text} at ${entry.index}`;
@@ -131,7 +131,10 @@ function checkLog({ protocol, byIndex }, { old, node, log, at, mayLoseData }, wh
   }
 
   const rest = at + STEP_MS / 2;
-  const drawn = log.filter(({ from, until, fusedAt }) => from <= rest && rest < Math.min(until, fusedAt + FUSE_MS));
+  const drawn = log.filter(
+    ({ appearsAt, overwrittenAt, mergedAt }) =>
+      appearsAt <= rest && rest < Math.min(overwrittenAt, mergedAt + MERGE_MS),
+  );
   for (const { index, text, epoch, isCommitted } of node.entries) {
     const boxes = drawn.filter(({ entry, isSnapshot }) => entry.index === index && !isSnapshot);
     const shown = boxes.map(({ entry, committedAt }) => [entry.text, entry.epoch.text, committedAt <= rest]).join();
@@ -140,7 +143,7 @@ function checkLog({ protocol, byIndex }, { old, node, log, at, mayLoseData }, wh
 
     const before = old.entries.find((entry) => entry.index === index);
     if (protocol !== 'multi_paxos' || before?.text !== text || before.epoch.text === epoch.text) continue;
-    const isStruck = log.some(({ entry, until }) => entry.index === index && until === at);
+    const isStruck = log.some(({ entry, overwrittenAt }) => entry.index === index && overwrittenAt === at);
     check('a command that is accepted again is not struck out', !isStruck, describe);
   }
 }

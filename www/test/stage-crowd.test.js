@@ -39,7 +39,7 @@ function play(frames, room) {
   const layout = layoutScene(frames, animation, room);
   return Array.from({ length: MOMENTS + 1 }, (_, i) => {
     const time = (i / MOMENTS) * animation.duration;
-    const nodes = [...animation.nodes.values()].map((track) => changeAt(track, time * animation.pace).value);
+    const nodes = [...animation.nodes.values()].map((track) => changeAt(track, time * animation.speed).value);
     return { layout, nodes, marks: drawPicture(animation, time, layout, { epochWord: 'term' }).marks };
   });
 }
@@ -89,7 +89,7 @@ test('rows that scroll keep their size, stay below the counts, and are solid onl
       logOf(marks, id).flatMap((mark) => {
         const entry = entries.find(({ index }) => index === mark.thing?.index);
         const { top, bottom } = outlineOf(mark);
-        const hasLanded = mark.transform.endsWith(`scale(${Math.round(100 * layout.u) / 100})`);
+        const hasLanded = mark.transform.endsWith(`scale(${Math.round(100 * layout.unit) / 100})`);
         if (bottom <= top) return `${mark.key} has no height`;
         if (hasLanded && top < layout.headY + layout.radius + layout.statusHeight - 1) return `${mark.key} is too high`;
         return entry && !entry.isCommitted && mark.classes.includes('committed') ? `${mark.key} is solid` : [];

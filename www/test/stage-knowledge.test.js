@@ -8,7 +8,7 @@ import { layoutScene } from '../views/stage/layout.js';
 import { drawMessage } from '../views/stage/message-shapes.js';
 import { drawPicture } from '../views/stage/picture.js';
 import { describeScene } from '../views/stage/scene-table.js';
-import { sayWord } from '../views/stage/text.js';
+import { localizeWord } from '../views/stage/text.js';
 import { animationEvidence } from '../views/stage/verdicts.js';
 import { ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';
@@ -133,7 +133,7 @@ test('the part of a store that a room leaves out is counted', () => {
 
 test('a batch with too many terms for the sky still counts all its entries', () => {
   const runs = Array.from({ length: 10 }, (_, at) => ({ count: 2, epoch: { number: at + 1, text: `${at + 1}` } }));
-  const shapes = drawMessage({ kind: 'entry', text: '+20', runs }, { epochWord: 'term', min: 3 });
+  const shapes = drawMessage({ kind: 'entry', text: '+20', runs }, { epochWord: 'term', minFontSize: 3 });
   assert.equal(textsIn(shapes).join(' '), '×2 t1 ×2 t2 ×2 t3 ×2 t4 ×2 t5 ×2 t6 ×2 t7 ×6');
 });
 
@@ -149,7 +149,7 @@ test('a batch of many terms keeps its words between neighbors, although replies 
 test('the everyday words of the picture are translated, but not a caption that consists of one', async () => {
   const { translate } = await loadLanguage('de');
   for (const word of ['read', 'from', 'store', 'empty']) {
-    assert.notEqual(sayWord({ translate }, word), word);
+    assert.notEqual(localizeWord({ translate }, word), word);
     assert.equal(translate(word), word);
   }
 });

@@ -68,9 +68,9 @@ test('entries fuse into a snapshot', () => {
 test('a snapshot flies to a node that is behind, and then stands for its log', () => {
   const { animation, textsOf } = play(`${BEHIND}\ntell n1 compact\nsay "Send it."\nrestart n3\nat 140ms`);
   const { start, end, message } = animation.flights.find(({ message }) => message.kind === 'snapshot');
-  assert.deepEqual(textsOf(`message ${message.id}`, (start + end) / 2 / animation.pace), ['snapshot', '1–2']);
+  assert.deepEqual(textsOf(`message ${message.id}`, (start + end) / 2 / animation.speed), ['snapshot', '1–2']);
   assert.deepEqual(
-    [textsOf('entry n3', end / animation.pace), textsOf('entry n3')],
+    [textsOf('entry n3', end / animation.speed), textsOf('entry n3')],
     [[], ['snapshot', '1–2', 'term 1']],
   );
 });
@@ -101,7 +101,7 @@ test('both bands are solid before the entry is', () => {
   const solid = times.find(
     (time) => shapesOf('band', time).filter(([, each]) => each.class === 'band settled').length === 2,
   );
-  assert.ok(solid * animation.pace < firstCommitAt(animation));
+  assert.ok(solid * animation.speed < firstCommitAt(animation));
 });
 
 test('a scene that ends with the commit of the joint entry rests on both majorities', () => {
@@ -119,7 +119,7 @@ test('a scene that ends with the commit of the joint entry rests on both majorit
 });
 
 test('in a narrow column, no word loses only one letter, and a full count keeps its number', () => {
-  const pen = { epochWord: 'term', min: 3 };
+  const pen = { epochWord: 'term', minFontSize: 3 };
   const wordings = (draw) => [...new Set(Array.from({ length: 40 }, (_, i) => draw(30 - i / 2).at(-1)[2]))];
   const candidate = { isUp: true, role: 'candidate', mark: 'seeking' };
   assert.deepEqual(
@@ -318,7 +318,7 @@ test('an invitation above the first server leaves the client in sight', () => {
   const edges = (key) => {
     const { transform, draw } = marks.find((mark) => mark.key === key);
     const [[, { x, width }]] = draw();
-    return [x, x + width].map((edge) => parseFloat(transform.slice('translate('.length)) + edge * layout.u);
+    return [x, x + width].map((edge) => parseFloat(transform.slice('translate('.length)) + edge * layout.unit);
   };
   assert.ok(edges('callout')[0] > edges('note c1')[1]);
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate, changeAt, clockAt } from '../views/stage/animation.js';
+import { animate, changeAt, toAnimationTime } from '../views/stage/animation.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { drawPicture } from '../views/stage/picture.js';
 import { FULL_COUNT_MS, LANDING_MS } from '../views/stage/timing.js';
@@ -44,8 +44,8 @@ function findFaults(animation, time) {
   const allowed = isCounted && time < at + FULL_COUNT_MS ? [frame, before] : [frame];
   if (!allowed.some((each) => JSON.stringify(stateOf(each)) === shown)) faults.push('another state');
 
-  for (const { node, entry, from, until, fusedAt, committedAt } of animation.entries) {
-    const isInLog = from <= time && time < Math.min(until, fusedAt);
+  for (const { node, entry, appearsAt, overwrittenAt, mergedAt, committedAt } of animation.entries) {
+    const isInLog = appearsAt <= time && time < Math.min(overwrittenAt, mergedAt);
     if (!isInLog || committedAt === -Infinity) continue;
     const logs = allowed.map(({ nodes }) => nodes.find(({ id }) => id === node));
     const copies = logs.flatMap(({ entries }) => entries.filter(({ index }) => index === entry.index));
@@ -55,10 +55,10 @@ function findFaults(animation, time) {
     const isSolidLate = committedAt > time && copies.length > 0 && copies.every(({ isCommitted }) => isCommitted);
     if (isSolidLate) faults.push(`entry ${entry.index} of ${node} is still dashed`);
   }
-  for (const { message, from, end, isWaiting, isLost } of animation.flights) {
+  for (const { message, appearsAt, end, isInFlightAtEnd, isLost } of animation.flights) {
     const goneAt = isLost ? end : end + LANDING_MS;
-    const flies = isWaiting || time < goneAt;
-    if (from <= time && flies !== isInFlight(frame, message.id)) faults.push(`${message.id} is out of step`);
+    const flies = isInFlightAtEnd || time < goneAt;
+    if (appearsAt <= time && flies !== isInFlight(frame, message.id)) faults.push(`${message.id} is out of step`);
   }
   return faults.map((fault) => `step ${frame.step}: ${fault}`);
 }
@@ -68,8 +68,8 @@ function timesOfChanges({ frames, nodes, clients, network, entries, flights }) {
   const tracks = [frames, network, ...nodes.values(), ...clients.values()];
   const times = [
     ...tracks.flat().map(({ at }) => at),
-    ...entries.flatMap(({ from, until, committedAt }) => [from, until, committedAt]),
-    ...flights.flatMap(({ from, end }) => [from, end, end + LANDING_MS]),
+    ...entries.flatMap(({ appearsAt, overwrittenAt, committedAt }) => [appearsAt, overwrittenAt, committedAt]),
+    ...flights.flatMap(({ appearsAt, end }) => [appearsAt, end, end + LANDING_MS]),
   ];
   return [...new Set(times.filter(Number.isFinite))];
 }
@@ -96,7 +96,7 @@ test('every message that can be clicked is in flight in the frame', () => {
     const layout = layoutScene(frames, animation, ROOMS.laptop);
     for (const share of [0.15, 0.3, 0.45, 0.6, 0.8]) {
       const time = share * animation.duration;
-      const frame = changeAt(animation.frames, clockAt(animation, time)).value;
+      const frame = changeAt(animation.frames, toAnimationTime(animation, time)).value;
       const { marks } = drawPicture(animation, time, layout, { epochWord: 'term' });
       const messages = marks.filter(({ thing }) => thing?.kind === 'message');
       for (const { thing } of messages) assert.ok(isInFlight(frame, thing.id), `${name}: ${thing.id}`);
@@ -110,7 +110,7 @@ test('a part of a scene ends on its last frame, with nothing of a later step', (
     for (const [i, to] of events.entries()) {
       const from = events[i - 1] ?? 0;
       const animation = animate(frames, {}, { part: { from, to, shares: {} } });
-      const times = [0, animation.duration].map((time) => clockAt(animation, time));
+      const times = [0, animation.duration].map((time) => toAnimationTime(animation, time));
       const shown = times.map((time) => changeAt(animation.frames, time).value.step);
       assert.deepEqual(shown, [frames[from].step, frames[to].step], name);
       assert.deepEqual(findFaults(animation, times[1]), [], name);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { animate, clockAt } from '../views/stage/animation.js';
+import { animate, toAnimationTime } from '../views/stage/animation.js';
 import { overlap } from '../views/stage/boxes.js';
 import { Canvas } from '../views/stage/canvas.js';
 import { pointAt } from '../views/stage/curves.js';
@@ -33,10 +33,10 @@ function* picturesOf(frames, room) {
   const pausedMessages = new PausedMessages();
   for (let i = 0; i <= SAMPLES; i++) {
     const time = (i / SAMPLES) * animation.duration;
-    const pins = pinMessages(new Canvas(animation, clockAt(animation, time), layout, plain));
+    const pins = pinMessages(new Canvas(animation, toAnimationTime(animation, time), layout, plain));
     yield draw(time);
-    yield draw(time, { pins, stays: true });
-    yield draw(time, { pins, stays: true, pausedMessages: new PausedMessages() });
+    yield draw(time, { pins, isFreezeFrame: true });
+    yield draw(time, { pins, isFreezeFrame: true, pausedMessages: new PausedMessages() });
     yield draw(time, { pausedMessages });
   }
   yield draw(animation.duration, { isStill: true });
@@ -132,7 +132,7 @@ test('a cut link is one mark that is no path, and it stops messages only in a di
       ['cut n1 n3', 'cut n5 n3'],
     );
     assert.ok(cuts.flatMap(({ draw }) => draw()).every(([, shape]) => shape.class !== 'path'));
-    const [bothWays, oneWay] = cuts.map(({ target }) => target.x);
+    const [bothWays, oneWay] = cuts.map(({ hitBox }) => hitBox.x);
     for (const mark of withKey(marks, /^(message|lost|path) n3->n1/)) assertOnSideOf('n3', mark, marks, bothWays);
     for (const mark of withKey(marks, /^(message|lost|path) n5->n3/)) assertOnSideOf('n5', mark, marks, oneWay);
     for (const path of withKey(marks, /^path n3->n5/)) assert.ok(extentOf(path).right > oneWay);
@@ -150,7 +150,7 @@ test('in a busy sky, each cut is clear of the other cuts, the clients and the re
     assert.equal(withKey(marks, /^cut/).length, 4);
     const inFront = withKey(marks, /^(cut|client|message) /).filter(({ key }) => !key.endsWith('behind'));
     for (const cut of withKey(marks, /^cut/)) {
-      const covering = inFront.filter((mark) => mark !== cut && overlap(mark.target, cut.target));
+      const covering = inFront.filter((mark) => mark !== cut && overlap(mark.hitBox, cut.hitBox));
       assert.deepEqual(
         covering.map(({ key }) => key),
         [],
@@ -169,6 +169,6 @@ test('no resting message hides the arrow of a one-way cut', () => {
   for (const { key, transform } of withKey(marks, /^cut/)) {
     const [x, y, unit] = numbersOf(transform);
     const arrow = { x: x + 3.4 * unit, y, halfWidth: unit, halfHeight: unit };
-    assert.ok(!messages.some(({ target }) => overlap(target, arrow)), key);
+    assert.ok(!messages.some(({ hitBox }) => overlap(hitBox, arrow)), key);
   }
 });

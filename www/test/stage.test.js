@@ -37,8 +37,8 @@ test('a write flies to the followers, is stored, and is then committed', () => {
   assert.equal(copies[0].start, copies[1].start, 'what is sent together flies together');
   for (const { message, end } of copies) {
     const stored = entries.find(({ node }) => node === message.to);
-    assert.ok(stored && stored.from >= end, `${message.to} stores the entry before it arrives`);
-    assert.ok(stored.committedAt > stored.from && stored.committedAt < duration);
+    assert.ok(stored && stored.appearsAt >= end, `${message.to} stores the entry before it arrives`);
+    assert.ok(stored.committedAt > stored.appearsAt && stored.committedAt < duration);
   }
   const answers = flights.filter(({ isCounted }) => isCounted).map(({ end }) => end);
   assert.ok(Math.abs(answers[0] - answers[1]) >= 200, 'the eye can count the answers');
@@ -48,7 +48,7 @@ test('a write flies to the followers, is stored, and is then committed', () => {
 test('all copies of an entry turn solid together, and flash, but not one that arrives committed', () => {
   const frames = record(WRITE)[1];
   const marksAt = (frames, time) =>
-    drawPicture(animate(frames), time / animate(frames).pace, layoutOf(frames), { epochWord: 'term' }).marks;
+    drawPicture(animate(frames), time / animate(frames).speed, layoutOf(frames), { epochWord: 'term' }).marks;
   const count = (marks, pattern) => marks.filter(({ key, classes }) => pattern.test(`${key} ${classes}`)).length;
   const [{ committedAt }] = animate(frames).entries;
   const solidAndFlashing = (time) => [/^entry.*committed/, /^flash/].map((each) => count(marksAt(frames, time), each));
@@ -59,8 +59,8 @@ test('all copies of an entry turn solid together, and flash, but not one that ar
   const late = record(
     WRITE.replace('put c1 x 7', 'crash n3\nput c1 x 7\nsettle\nsay "Back."\nrestart n3\nat 200ms'),
   ).at(-1);
-  const { from } = animate(late).entries.find(({ node }) => node === 'n3');
-  const arriving = marksAt(late, from + 100);
+  const { appearsAt } = animate(late).entries.find(({ node }) => node === 'n3');
+  const arriving = marksAt(late, appearsAt + 100);
   assert.deepEqual([count(arriving, /^entry n3.*committed/), count(arriving, /^flash/)], [1, 0]);
 });
 
@@ -93,8 +93,8 @@ test('1 to 9 columns fit side by side, whatever the partition', () => {
       });
       const groups = count > 1 ? [ids.slice(0, 1), ids.slice(1)] : [ids];
       const centers = [...columnCenters(layout, groups).values()];
-      assert.ok(centers[0] - layout.blockWidth / 2 > 0 && (centers.at(-1) ?? 0) + layout.blockWidth / 2 < width);
-      assert.ok(centers.every((x, i) => i === 0 || x - centers[i - 1] >= layout.blockWidth));
+      assert.ok(centers[0] - layout.entryWidth / 2 > 0 && (centers.at(-1) ?? 0) + layout.entryWidth / 2 < width);
+      assert.ok(centers.every((x, i) => i === 0 || x - centers[i - 1] >= layout.entryWidth));
     }
   }
 });

@@ -1,6 +1,6 @@
 // The answers to a question about nodes, as bars above the nodes.
 
-import { fitSize, round, smallSize, textAt, textWidth } from '../../views/stage/text.js';
+import { fitSize, round, smallFontSize, textAt, textWidth } from '../../views/stage/text.js';
 
 /** @typedef {import('./protocol.js').Poll} Poll */
 /**
@@ -32,13 +32,13 @@ export function barsOf(choices, counts, graded) {
  * @returns {(canvas: import('../../views/stage/canvas.js').Canvas) => void}
  */
 export const paintBars = (bars, ofYou) => (canvas) => {
-  const { u, radius, headY, columnWidth } = canvas.layout;
+  const { unit, radius, headY, columnWidth } = canvas.layout;
   // All bars begin above the place of a crown, so that they can be compared, and stay there when a node wins.
-  const base = headY - radius - 9 * u;
-  const room = canvas.units(base) - COUNT_SIZE - 2;
-  const width = canvas.units(columnWidth);
+  const base = headY - radius - 9 * unit;
+  const room = canvas.toUnits(base) - COUNT_SIZE - 2;
+  const width = canvas.toUnits(columnWidth);
   const half = round(Math.min(5.5, width / 3.4));
-  const small = smallSize(canvas.pen);
+  const small = smallFontSize(canvas.pen);
   const labelOf = (/** @type {Bar} */ { count, isRight }) => `${isRight ? '✓' : ''}${count}`;
   const size = Math.min(...bars.map((bar) => fitSize(labelOf(bar), COUNT_SIZE, width)));
   const wordWidth = textWidth(ofYou, small);
@@ -50,7 +50,7 @@ export const paintBars = (bars, ofYou) => (canvas) => {
     const height = round(Math.max(0.3, bar.share * room));
     const mark = {
       classes: bar.isRight ? 'poll-bar right' : 'poll-bar',
-      transform: canvas.at(head.x, base),
+      transform: canvas.transformAt(head.x, base),
       content: [text, height, width, size, hasWord].join(),
     };
     const box = { x: -half, y: -height, width: 2 * half, height, rx: 0.7 };

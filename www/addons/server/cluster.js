@@ -91,9 +91,9 @@ function listNodes({ cards }) {
 function paintMore(canvas) {
   const { columnWidth, radius, headY } = canvas.layout;
   page.style.setProperty('--column-width', `${columnWidth}px`);
-  const width = canvas.units(columnWidth);
+  const width = canvas.toUnits(columnWidth);
   for (const node of [...canvas.nodes.values()].filter(({ isUp }) => !isUp)) {
-    const transform = canvas.at(canvas.heads.get(node.id)?.x ?? 0, headY + radius);
+    const transform = canvas.transformAt(canvas.heads.get(node.id)?.x ?? 0, headY + radius);
     // The stage writes a role only below a node that is up, and cluster-scenes.js has put the reason in its place.
     const draw = () => drawRole({ ...node, isUp: true, mark: 'absent' }, width, canvas.pen);
     canvas.add({ key: `absent ${node.id}`, layer: 'paths', transform, content: node.role + width, draw });

@@ -3,7 +3,7 @@
 // for an empty one.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
-import { courseOf, placeOn } from '../../views/stage/barriers.js';
+import { courseOf, pointOnCourse } from '../../views/stage/barriers.js';
 import { boxAround } from '../../views/stage/boxes.js';
 import { Canvas } from '../../views/stage/canvas.js';
 import { split } from '../../views/stage/curves.js';
@@ -12,7 +12,7 @@ import { rowY } from '../../views/stage/layout.js';
 import { drawMessage } from '../../views/stage/message-shapes.js';
 import { paintPath } from '../../views/stage/paint-paths.js';
 import { placeMessages } from '../../views/stage/resting-places.js';
-import { smallSize, textAt, textWidth } from '../../views/stage/text.js';
+import { smallFontSize, textAt, textWidth } from '../../views/stage/text.js';
 import { LANDING_MS, LOSS_MS } from '../../views/stage/timing.js';
 
 /** @typedef {import('../../views/stage/animation.js').Flight} Flight */
@@ -53,8 +53,8 @@ export function paintNotes(canvas, { ending, deed, unknownLogs }) {
  */
 function paintDeed(canvas, { node, label }) {
   const head = canvas.heads.get(node);
-  const { radius, u } = canvas.layout;
-  if (head) paintWord(canvas, `deed ${node}`, label, { x: head.x, y: head.y - radius - CROWN_ROOM * u });
+  const { radius, unit } = canvas.layout;
+  if (head) paintWord(canvas, `deed ${node}`, label, { x: head.x, y: head.y - radius - CROWN_ROOM * unit });
 }
 
 /**
@@ -65,32 +65,32 @@ function paintDeed(canvas, { node, label }) {
  * @param {{ isLate: boolean }} how
  */
 function paintEndedMessage(canvas, flight, { isLate }) {
-  const { message, end, isLost, isWaiting } = flight;
+  const { message, end, isLost, isInFlightAtEnd } = flight;
   const goneAt = end + (isLost ? LOSS_MS : LANDING_MS);
   const course = courseOf(canvas, flight);
-  if (!course || isWaiting || canvas.time < goneAt) return;
+  if (!course || isInFlightAtEnd || canvas.time < goneAt) return;
   const { share: reached } = progressOf(canvas, flight);
   // A still has this path already.
   if (!canvas.options.isStill) paintPath(canvas, `ended ${message.id}`, split(course.route, reached)[0], { share: 1 });
 
-  const { u } = canvas.layout;
+  const { unit } = canvas.layout;
   const shapes = drawMessage(message, canvas.pen);
-  const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], u);
-  const place = placeOn(course, isLost ? reached : freeShare(canvas, flight), halfWidth);
+  const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], unit);
+  const place = pointOnCourse(course, isLost ? reached : freeShare(canvas, flight), halfWidth);
   canvas.add({
     key: `ended ${message.id}`,
     layer: 'messages',
     classes: `message ended ${message.kind} ${epochClass(message.epoch)}`,
-    transform: canvas.at(place.x, place.y),
+    transform: canvas.transformAt(place.x, place.y),
     opacity: isLost ? 0.5 : 1,
     content: message.id,
     draw: () => shapes,
   });
   const arrival = isLate ? 'arrived late' : 'arrived';
   const word = isLost ? 'lost' : arrival;
-  const halfWordWidth = (textWidth(word, smallSize(canvas.pen)) / 2) * u;
-  const above = { x: place.x, y: place.y - halfHeight - WORD_GAP * u };
-  const beside = { x: place.x + halfWidth + WORD_GAP * u + halfWordWidth, y: place.y + halfHeight / 2 };
+  const halfWordWidth = (textWidth(word, smallFontSize(canvas.pen)) / 2) * unit;
+  const above = { x: place.x, y: place.y - halfHeight - WORD_GAP * unit };
+  const beside = { x: place.x + halfWidth + WORD_GAP * unit + halfWordWidth, y: place.y + halfHeight / 2 };
   // The clients and their name stand above the way of their messages.
   const concernsClient = message.kind === 'request' || message.kind === 'answer';
   paintWord(canvas, message.id, word, concernsClient ? beside : above);
@@ -103,7 +103,7 @@ function paintEndedMessage(canvas, flight, { isLate }) {
  * @param {Flight} flight
  */
 function freeShare(canvas, flight) {
-  const waiting = canvas.animation.flights.filter(({ isWaiting }) => isWaiting);
+  const waiting = canvas.animation.flights.filter(({ isInFlightAtEnd }) => isInFlightAtEnd);
   const wanted = (/** @type {Flight} */ each) => (each === flight ? ARRIVED_SHARE : progressOf(canvas, each).share);
   // Placing paints the clients in order to measure them, so it gets a canvas that is never shown.
   const scratch = new Canvas(canvas.animation, canvas.time, canvas.sceneLayout, canvas.options);
@@ -134,13 +134,13 @@ function paintUnknownLog(canvas, id) {
  *   close by
  */
 function paintWord(canvas, id, word, { x, y }) {
-  const { width, u } = canvas.layout;
-  const size = smallSize(canvas.pen);
-  const margin = (textWidth(word, size) / 2) * u;
+  const { width, unit } = canvas.layout;
+  const size = smallFontSize(canvas.pen);
+  const margin = (textWidth(word, size) / 2) * unit;
   canvas.add({
     key: `note ${id}`,
     layer: 'hints',
-    transform: canvas.at(Math.max(margin, Math.min(x, width - margin)), y),
+    transform: canvas.transformAt(Math.max(margin, Math.min(x, width - margin)), y),
     content: word,
     draw: () => [textAt('label-word note-word', word, 0, 0, size)],
   });

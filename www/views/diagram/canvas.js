@@ -45,7 +45,7 @@ const MIN_RADIUS_FOR_NAME = 11;
 
 /** The pixels in a unit of the stage's marks, at which their text is large enough. */
 export const UNIT = 3.2;
-export const PEN = { epochWord: '', min: 11 / UNIT };
+export const PEN = { epochWord: '', minFontSize: 11 / UNIT };
 
 export class Canvas {
   /** @type {Mark[]} */

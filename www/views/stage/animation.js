@@ -8,15 +8,15 @@
 // step, and an action at that step keeps all that the reader has seen.
 
 import { findPartitions } from '../../core/model/partitions.js';
-import { isFull, isNewYes, withNamedCounts, withShownCounts, withYes } from './counts.js';
+import { isFull, isNewYes, withCountKinds, withShownCounts, withYes } from './counts.js';
 import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient } from './frame-changes.js';
-import { findCommitHeartbeats, findDisputedHeartbeats, findShownHeartbeats } from './heartbeats.js';
+import { findCommitHeartbeats, findRejectedRounds, findShownHeartbeats } from './heartbeats.js';
 import { initialLog, recordLogChange } from './log-changes.js';
 import { sameData } from './same-data.js';
 import { trackTimer } from './timers.js';
 import {
   APPEND_MS,
-  CANYON_OPENING_MS,
+  WALL_FADE_IN_MS,
   COMMIT_MS,
   FLIGHT_MS,
   FULL_COUNT_MS,
@@ -52,17 +52,17 @@ import {
  * @typedef {object} Flight
  * @property {FrameMessage} message
  * @property {number} sentAt when the step shows that has it in flight first
- * @property {number} from when it appears
+ * @property {number} appearsAt when it appears
  * @property {number} start when it starts to move
  * @property {number} end when it stops moving along its route, to land or to fall
  * @property {boolean} isLost whether it is lost at `end`
- * @property {boolean} isWaiting whether it is still on its way when the scene ends
- * @property {boolean} isResumed whether it was already on its way when the scene began
+ * @property {boolean} isInFlightAtEnd whether it is still on its way when the scene ends
+ * @property {boolean} isInFlightAtStart whether it was already on its way when the scene began
  * @property {number} [share] of its route that a resumed message has behind it, if an earlier picture has shown that
  * @property {number} [heldAt] when it reached a paused node, which has yet to read it
  * @property {boolean} [isVote] whether it answers a request for votes; unknown if it was sent before the scene
  * @property {boolean} isCounted whether it is a yes that the receiver counts
- * @property {number} place its position among the answers that the receiver counts, from 0
+ * @property {number} discIndex its position among the answers that the receiver counts, from 0
  */
 
 /**
@@ -72,8 +72,8 @@ import {
 /**
  * @typedef {object} Animation
  * @property {number} duration in real milliseconds
- * @property {number} pace above 1 if a long scene plays faster: all other times here are `pace` times the real ones
- * @property {number} origin the time at which it starts: 0, unless it is a later part of its scene
+ * @property {number} speed above 1 if a long scene plays faster: all other times here are `speed` times the real ones
+ * @property {number} startTime the time at which it starts: 0, unless it is a later part of its scene
  * @property {Track<Frame>} frames when the changes of each step begin, in the order of the steps
  * @property {number[]} events the indexes of the frames whose step does something visible
  * @property {Map<string, Track<FrameNode>>} nodes
@@ -123,7 +123,7 @@ import {
 /**
  * @typedef {object} Heartbeats
  * @property {Set<string>} shown the IDs of those that a scene shows
- * @property {Set<string>} disputed those among them whose replies it shows, too
+ * @property {Set<string>} inRejectedRounds those among them whose replies it shows, too
  */
 
 /** The longest scene, in milliseconds. Longer ones play faster. */
@@ -151,9 +151,9 @@ export function changeAt(track, time) {
  * @param {Animation} animation
  * @param {number} time real milliseconds since its start
  */
-export function clockAt({ origin, pace }, time) {
+export function toAnimationTime({ startTime, speed }, time) {
   // Rounding must not keep a change from showing at its own time.
-  return Math.round((origin + time * pace) * 1000) / 1000;
+  return Math.round((startTime + time * speed) * 1000) / 1000;
 }
 
 /**
@@ -166,14 +166,14 @@ export function clockAt({ origin, pace }, time) {
  * @returns {Animation}
  */
 export function animate(frames, look = {}, how = {}) {
-  const disputed = findDisputedHeartbeats(frames);
-  const usual = new Set([...findShownHeartbeats(frames, look), ...disputed]);
+  const inRejectedRounds = findRejectedRounds(frames);
+  const usual = new Set([...findShownHeartbeats(frames, look), ...inRejectedRounds]);
   const all = new Set([...usual, ...findCommitHeartbeats(frames)]);
-  if (how.part || all.size === usual.size) return schedule(frames, look, { shown: all, disputed }, how);
+  if (how.part || all.size === usual.size) return schedule(frames, look, { shown: all, inRejectedRounds }, how);
 
   // Heartbeats announce a commit after every write. So that nobody has to wait for them, the scene plays faster.
-  const { duration } = schedule(frames, look, { shown: usual, disputed }, how);
-  return schedule(frames, { ...look, maxDuration: duration }, { shown: all, disputed }, how);
+  const { duration } = schedule(frames, look, { shown: usual, inRejectedRounds }, how);
+  return schedule(frames, { ...look, maxDuration: duration }, { shown: all, inRejectedRounds }, how);
 }
 
 /**
@@ -199,7 +199,13 @@ function schedule(frames, look, heartbeats, { carried, part }) {
 }
 
 /** A flight counts as waiting until a later step delivers or loses its message. */
-const NEW_FLIGHT = { isLost: false, isWaiting: true, isResumed: false, isCounted: false, place: 0 };
+const FLIGHT_DEFAULTS = {
+  isLost: false,
+  isInFlightAtEnd: true,
+  isInFlightAtStart: false,
+  isCounted: false,
+  discIndex: 0,
+};
 
 /**
  * Lets a message appear that has been left out so far.
@@ -208,7 +214,7 @@ const NEW_FLIGHT = { isLost: false, isWaiting: true, isResumed: false, isCounted
  * @param {number} at
  */
 function reveal(flight, at) {
-  if (flight.from === Infinity) Object.assign(flight, { sentAt: at, from: at });
+  if (flight.appearsAt === Infinity) Object.assign(flight, { sentAt: at, appearsAt: at });
 }
 
 /**
@@ -246,9 +252,9 @@ class Scheduler {
   /** The earliest time for the next round of heartbeats. */
   #nextHeartbeatAt = 0;
   /** When everything so far is over. */
-  #restsAt;
+  #idleAt;
   /** When all changes so far have begun. No later step may show before this. */
-  #earliest;
+  #nextStepAt;
   /** When the messages of the scene before fly on, all together. @type {number | undefined} */
   #resumesAt;
 
@@ -259,10 +265,10 @@ class Scheduler {
    * @param {Shares | undefined} carried
    */
   constructor(frames, look, heartbeats, carried) {
-    const first = { ...frames[0], nodes: frames[0].nodes.map(withNamedCounts) };
+    const first = { ...frames[0], nodes: frames[0].nodes.map(withCountKinds) };
     this.#look = look;
-    this.#restsAt = look.isSteady ? 0 : LEAD_IN_MS;
-    this.#earliest = this.#restsAt;
+    this.#idleAt = look.isSteady ? 0 : LEAD_IN_MS;
+    this.#nextStepAt = this.#idleAt;
     this.#shownFrame = first;
     this.#steps = [{ at: -Infinity, frame: frames[0] }];
     this.#nodes = new Map(first.nodes.map((node) => [node.id, startTrack(node)]));
@@ -289,7 +295,7 @@ class Scheduler {
     const expired = arrived ? undefined : findExpiredTimer(before, after);
     const causedAt = arrived ? this.#timeOfArrival(arrived) : this.#timeWithoutMessage(before, after, sent, expired);
     const fallsAt = falling.map((flight) => this.#timeOfLoss(flight, before));
-    const startsAt = Math.max(this.#earliest, causedAt, ...fallsAt);
+    const startsAt = Math.max(this.#nextStepAt, causedAt, ...fallsAt);
     for (const flight of landing) this.#land(flight, startsAt);
 
     const shown = { ...after, nodes: after.nodes.map((node) => this.#withShownCounts(node, after, arrived)) };
@@ -304,10 +310,10 @@ class Scheduler {
     const isEvent = movesMessage || hasVisibleChange(this.#shownFrame, shown);
     this.#steps.push({ at: startsAt, frame: after, expired, isEvent });
     this.#shownFrame = shown;
-    this.#restsAt = Math.max(this.#restsAt, endsAt);
-    if (isEvent) this.#earliest = startsAt + delay;
+    this.#idleAt = Math.max(this.#idleAt, endsAt);
+    if (isEvent) this.#nextStepAt = startsAt + delay;
     // A wall must stand before it stops a message, and be gone before one passes.
-    if (before.cuts.join() !== after.cuts.join()) this.#earliest = endsAt;
+    if (before.cuts.join() !== after.cuts.join()) this.#nextStepAt = endsAt;
   }
 
   /**
@@ -329,8 +335,8 @@ class Scheduler {
    * @returns {number} when the step shows
    */
   #timeWithoutMessage(before, after, sent, expired) {
-    let at = this.#restsAt;
-    const hasMessageInAir = before.messages.some(({ id }) => this.#flights.get(id)?.isWaiting);
+    let at = this.#idleAt;
+    const hasMessageInAir = before.messages.some(({ id }) => this.#flights.get(id)?.isInFlightAtEnd);
     // A timer that runs out while messages fly gets no time of its own. It follows them closely, as in a split vote.
     if (expired && !hasMessageInAir) {
       at += TIMEOUT_MS;
@@ -341,10 +347,10 @@ class Scheduler {
       this.#nextHeartbeatAt = at + (this.#look.isSteady ? STEADY_HEARTBEAT_MS : HEARTBEAT_MS);
     } else if (sent.length === 0) {
       // Such a step at most loses a message, which need not wait until everything else is over.
-      return this.#earliest;
+      return this.#nextStepAt;
     }
     // Messages of the scene before that arrive after this step must not fly on before it.
-    if (at > this.#restsAt) this.#resumesAt = undefined;
+    if (at > this.#idleAt) this.#resumesAt = undefined;
     return at;
   }
 
@@ -357,10 +363,10 @@ class Scheduler {
     const flight = this.#flights.get(id);
     const lastArrival = this.#lastArrivals.get(to) ?? -Infinity;
     // Nobody sees this message, so its effect need not wait for the motions that are still going on.
-    if (!flight) return Math.max(this.#restsAt - FLIGHT_MS, lastArrival);
+    if (!flight) return Math.max(this.#idleAt - FLIGHT_MS, lastArrival);
 
-    if (flight.isResumed) this.#resumesAt ??= this.#restsAt;
-    const arrivesAt = flight.isResumed ? Number(this.#resumesAt) + HALF_FLIGHT_MS : flight.start + FLIGHT_MS;
+    if (flight.isInFlightAtStart) this.#resumesAt ??= this.#idleAt;
+    const arrivesAt = flight.isInFlightAtStart ? Number(this.#resumesAt) + HALF_FLIGHT_MS : flight.start + FLIGHT_MS;
     return Math.max(arrivesAt, lastArrival + LANDING_GAP_MS) + LANDING_MS;
   }
 
@@ -370,8 +376,8 @@ class Scheduler {
    * @param {Flight} flight
    * @param {Frame} frame before the loss
    */
-  #timeOfLoss({ message, isResumed, start }, { cuts }) {
-    const fallsInPlace = isResumed && !cuts.includes(`${message.from}->${message.to}`);
+  #timeOfLoss({ message, isInFlightAtStart, start }, { cuts }) {
+    const fallsInPlace = isInFlightAtStart && !cuts.includes(`${message.from}->${message.to}`);
     return Math.max(fallsInPlace ? start : start + HALF_FLIGHT_MS, this.#lastLossAt + LOSS_GAP_MS);
   }
 
@@ -384,9 +390,9 @@ class Scheduler {
   #land(flight, at) {
     const { message } = flight;
     flight.end = at - LANDING_MS;
-    if (flight.isResumed) flight.start = flight.end - HALF_FLIGHT_MS;
+    if (flight.isInFlightAtStart) flight.start = flight.end - HALF_FLIGHT_MS;
     reveal(flight, flight.start);
-    flight.isWaiting = false;
+    flight.isInFlightAtEnd = false;
     this.#lastArrivals.set(message.to, flight.end);
 
     const receiver = this.#shownNode(message.to);
@@ -394,7 +400,7 @@ class Scheduler {
     // A leader gets late votes as well as acknowledgments, and neither may pass for the other.
     const isOfOtherKind = flight.isVote === Boolean(count?.isCopies);
     flight.isCounted = count !== undefined && !(receiver?.mark === 'crown' && isOfOtherKind);
-    flight.place = count?.granted.length ?? 0;
+    flight.discIndex = count?.granted.length ?? 0;
   }
 
   /**
@@ -406,13 +412,13 @@ class Scheduler {
   #lose(flight, at) {
     reveal(flight, at);
     // A message that is lost in the step that sends it does not wait for its turn to take off.
-    flight.from = Math.min(flight.from, at);
+    flight.appearsAt = Math.min(flight.appearsAt, at);
     flight.start = Math.min(flight.start, at - 1);
     flight.end = at;
     this.#lastLossAt = at;
     flight.isLost = true;
-    flight.isWaiting = false;
-    this.#restsAt = Math.max(this.#restsAt, flight.end + LANDING_MS);
+    flight.isInFlightAtEnd = false;
+    this.#idleAt = Math.max(this.#idleAt, flight.end + LANDING_MS);
   }
 
   /**
@@ -473,7 +479,7 @@ class Scheduler {
     const changesCuts = before.cuts.join() !== after.cuts.join();
     if (changesCuts || before.nodes.length !== after.nodes.length) {
       this.#network.push({ at, value: networkOf(after) });
-      durations.push(changesCuts ? SLIDE_MS + CANYON_OPENING_MS : SLIDE_MS);
+      durations.push(changesCuts ? SLIDE_MS + WALL_FADE_IN_MS : SLIDE_MS);
     }
     if (after.committed > before.committed) durations.push(COMMIT_MS);
     return at + Math.max(0, ...durations);
@@ -511,7 +517,7 @@ class Scheduler {
    * @param {FrameMessage | undefined} cause the message whose arrival made the sender send it
    */
   #send(message, { sentAt, start }, cause) {
-    const answersRoutine = cause?.kind === 'ping' && !this.#heartbeats.disputed.has(cause.id);
+    const answersRoutine = cause?.kind === 'ping' && !this.#heartbeats.inRejectedRounds.has(cause.id);
     const hasQuietCause = answersRoutine || (cause !== undefined && this.#hidden.has(cause.id));
     const isHiddenReply = message.kind === 'yes' && hasQuietCause && !this.#look.showsAll;
     if (isHiddenReply || this.#isHiddenHeartbeat(message)) {
@@ -522,13 +528,13 @@ class Scheduler {
     this.#flights.set(message.id, {
       message,
       sentAt,
-      from: start,
+      appearsAt: start,
       start,
       end: start + FLIGHT_MS,
-      ...NEW_FLIGHT,
+      ...FLIGHT_DEFAULTS,
       isVote,
     });
-    this.#restsAt = Math.max(this.#restsAt, start + HALF_FLIGHT_MS);
+    this.#idleAt = Math.max(this.#idleAt, start + HALF_FLIGHT_MS);
   }
 
   /**
@@ -551,7 +557,16 @@ class Scheduler {
     const share = carried?.[id];
     // If it waits on, it has the time until `end` to move to the place where it rests.
     /** @type {Flight} */
-    const flight = { message, sentAt: 0, from: 0, start: 0, end: FLIGHT_MS, ...NEW_FLIGHT, isResumed: true, share };
+    const flight = {
+      message,
+      sentAt: 0,
+      appearsAt: 0,
+      start: 0,
+      end: FLIGHT_MS,
+      ...FLIGHT_DEFAULTS,
+      isInFlightAtStart: true,
+      share,
+    };
     if (message.isHeld) flight.heldAt = -Infinity;
     if (share !== undefined) {
       this.#flights.set(id, flight);
@@ -568,7 +583,7 @@ class Scheduler {
       return;
     }
     // It appears when something happens to it.
-    if (wasHidden && !waitsThroughout) Object.assign(flight, { sentAt: Infinity, from: Infinity });
+    if (wasHidden && !waitsThroughout) Object.assign(flight, { sentAt: Infinity, appearsAt: Infinity });
     this.#flights.set(id, flight);
   }
 
@@ -579,9 +594,9 @@ class Scheduler {
 
   /** When the last motion so far is over. */
   #endTime() {
-    const ends = [this.#restsAt + PAUSE_MS];
+    const ends = [this.#idleAt + PAUSE_MS];
     for (const stored of this.#entries) {
-      ends.push(Math.max(stored.committedAt, stored.from + APPEND_MS) + COMMIT_MS);
+      ends.push(Math.max(stored.committedAt, stored.appearsAt + APPEND_MS) + COMMIT_MS);
     }
     for (const { end, isLost } of this.#flights.values()) ends.push(isLost ? end + LOSS_MS : end);
     // Entries that are not committed during the scene have infinite times.
@@ -594,8 +609,8 @@ class Scheduler {
    * @param {number} time
    */
   #waitUntil(time) {
-    this.#earliest = time + 1;
-    this.#restsAt = time + 1;
+    this.#nextStepAt = time + 1;
+    this.#idleAt = time + 1;
     this.#nextHeartbeatAt = time;
     this.#resumesAt = undefined;
   }
@@ -610,35 +625,37 @@ class Scheduler {
     this.#start = { index: this.#steps.length - 1, at };
     this.#waitUntil(at);
     for (const [id, flight] of this.#flights) {
-      if (flight.isWaiting)
-        Object.assign(flight, { isResumed: true, share: shares[id], start: at, end: at + FLIGHT_MS });
+      if (flight.isInFlightAtEnd)
+        Object.assign(flight, { isInFlightAtStart: true, share: shares[id], start: at, end: at + FLIGHT_MS });
       else this.#flights.delete(id);
     }
   }
 
   /**
-   * Call this after the last step that is to play. A scene that is too long keeps its times, and gets a higher `pace`.
+   * Call this after the last step that is to play. A scene that is too long keeps its times, and gets a higher `speed`.
    *
-   * @returns {Pick<Animation, 'origin' | 'duration' | 'pace' | 'flights' | 'timers'>}
+   * @returns {Pick<Animation, 'startTime' | 'duration' | 'speed' | 'flights' | 'timers'>}
    */
   endPart() {
     const { isSteady, maxDuration } = this.#look;
-    const { index, at: origin } = this.#start;
+    const { index, at: startTime } = this.#start;
     // A steady scene follows the last one without a pause, so it has to last until the next heartbeat is due.
     const end = Math.max(this.#endTime(), isSteady ? this.#nextHeartbeatAt : 0);
-    const length = end - origin;
+    const length = end - startTime;
     const duration = isSteady ? length : Math.min(MAX_DURATION, maxDuration || Infinity, length);
-    this.#orderUnseenSteps();
-    const steps = [{ ...this.#steps[index], at: origin }, ...this.#steps.slice(index + 1)];
+    this.#orderInvisibleSteps();
+    const steps = [{ ...this.#steps[index], at: startTime }, ...this.#steps.slice(index + 1)];
     const timers = new Map([...this.#nodes.keys()].map((id) => [id, trackTimer(id, steps, end)]));
     // Copies, since the steps after the part go on to change the flights.
-    const flights = [...this.#flights.values()].filter(({ from }) => from < Infinity).map((each) => ({ ...each }));
+    const flights = [...this.#flights.values()]
+      .filter(({ appearsAt }) => appearsAt < Infinity)
+      .map((each) => ({ ...each }));
     this.#waitUntil(end);
-    return { origin, duration, pace: length / duration, flights, timers };
+    return { startTime, duration, speed: length / duration, flights, timers };
   }
 
   /** A step that shows nothing must not hold up the others, so it moves to a time between its neighbors. */
-  #orderUnseenSteps() {
+  #orderInvisibleSteps() {
     const steps = this.#steps;
     for (let i = 1; i < steps.length; i++) {
       if (!steps[i].isEvent) steps[i].at = Math.max(steps[i].at, steps[i - 1].at);
@@ -658,7 +675,7 @@ class Scheduler {
 
   /** What changes in the whole scene. Call this after its last step. */
   tracks() {
-    this.#orderUnseenSteps();
+    this.#orderInvisibleSteps();
     const steps = this.#steps;
     return {
       frames: steps.map(({ at, frame }) => ({ at, value: frame })),

@@ -5,7 +5,7 @@
 // a script can deliver one by force.
 
 import { changeAt } from './animation.js';
-import { between, mix, pointAt, progress, split } from './curves.js';
+import { lerpPoint, lerp, pointAt, easedProgress, split } from './curves.js';
 import { routeOf, wallTop } from './routes.js';
 import { FLIGHT_MS, SLIDE_MS } from './timing.js';
 import { cutBox } from './wires.js';
@@ -38,7 +38,7 @@ const MESSAGE_WIDTH = 11;
  * @param {Canvas} canvas
  * @param {string[][]} groups
  */
-export function wallPlaces({ heads }, groups) {
+export function wallPositions({ heads }, groups) {
   const centers = [...heads.values()].map(({ x }) => x).sort((a, b) => a - b);
   let columnsBefore = 0;
   return groups.slice(0, -1).map((ids) => {
@@ -62,8 +62,8 @@ export function sideOf(canvas, groups, id) {
   const side = wholeSky(canvas);
   const index = groups.findIndex((ids) => ids.includes(id));
   if (groups.length === 1 || index < 0) return side;
-  const walls = wallPlaces(canvas, groups);
-  const clearance = CLEARANCE * canvas.layout.u;
+  const walls = wallPositions(canvas, groups);
+  const clearance = CLEARANCE * canvas.layout.unit;
   if (index > 0) side.left = walls[index - 1] + clearance;
   if (index < walls.length) side.right = walls[index] - clearance;
   return side;
@@ -90,7 +90,7 @@ export const isLostAtBarrier = (canvas, flight) =>
  */
 function courseToBarrier(canvas, network, { from, to }, start) {
   const { groups } = network;
-  const { u, headY, radius } = canvas.layout;
+  const { unit, headY, radius } = canvas.layout;
   const order = groups.flat();
   const goesRight = order.indexOf(to) > order.indexOf(from);
   const edge = goesRight ? 'right' : 'left';
@@ -100,22 +100,23 @@ function courseToBarrier(canvas, network, { from, to }, start) {
   let y;
   if (partition.includes(to)) {
     const cut = cutBox(canvas, network, { from, to });
-    side[edge] = cut.x + (goesRight ? -CLEARANCE : CLEARANCE) * u;
+    side[edge] = cut.x + (goesRight ? -CLEARANCE : CLEARANCE) * unit;
     y = cut.y;
   } else {
     // The copies of a message fan out: that for the farthest receiver meets the wall highest.
     const farthestFirst = goesRight ? order.reverse() : order;
     const beyondWall = farthestFirst.findIndex((id) => partition.includes(id));
-    const highest = wallTop(canvas) + BELOW_WALL_TOP * u;
-    const hasRoomBesideHead = farthestFirst[beyondWall] === from && Math.abs(side[edge] - start.x) > MESSAGE_WIDTH * u;
-    const aboveHeads = Math.max(highest, headY - radius - CLEARANCE * u);
-    y = mix(highest, hasRoomBesideHead ? headY : aboveHeads, farthestFirst.indexOf(to) / beyondWall);
+    const highest = wallTop(canvas) + BELOW_WALL_TOP * unit;
+    const hasRoomBesideHead =
+      farthestFirst[beyondWall] === from && Math.abs(side[edge] - start.x) > MESSAGE_WIDTH * unit;
+    const aboveHeads = Math.max(highest, headY - radius - CLEARANCE * unit);
+    y = lerp(highest, hasRoomBesideHead ? headY : aboveHeads, farthestFirst.indexOf(to) / beyondWall);
   }
   const end = { x: side[edge], y };
   // A long route arches, to clear the heads on its way.
-  const crest = Math.min(y, start.y) - Math.min(Math.abs(end.x - start.x) / 8, 6 * u);
+  const crest = Math.min(y, start.y) - Math.min(Math.abs(end.x - start.x) / 8, 6 * unit);
   /** @type {Curve} */
-  const route = [start, { x: start.x, y: crest }, { x: mix(start.x, end.x, 0.5), y: crest }, end];
+  const route = [start, { x: start.x, y: crest }, { x: lerp(start.x, end.x, 0.5), y: crest }, end];
   return { ...side, route, blocked: 1 };
 }
 
@@ -144,11 +145,11 @@ function courseIn(canvas, network, flight, open) {
 }
 
 /** @type {(a: Course, b: Course, share: number) => Course} */
-const mixCourses = (a, b, share) => ({
-  route: /** @type {Curve} */ (a.route.map((point, i) => between(point, b.route[i], share))),
-  left: mix(a.left, b.left, share),
-  right: mix(a.right, b.right, share),
-  blocked: mix(a.blocked, b.blocked, share),
+const lerpCourses = (a, b, share) => ({
+  route: /** @type {Curve} */ (a.route.map((point, i) => lerpPoint(point, b.route[i], share))),
+  left: lerp(a.left, b.left, share),
+  right: lerp(a.right, b.right, share),
+  blocked: lerp(a.blocked, b.blocked, share),
 });
 
 /**
@@ -168,11 +169,11 @@ export function courseOf(canvas, flight) {
 
   let course = courseIn(canvas, now, flight, open);
   if (since < SLIDE_MS) {
-    course = mixCourses(courseIn(canvas, before, flight, open), course, progress(since, 0, SLIDE_MS));
+    course = lerpCourses(courseIn(canvas, before, flight, open), course, easedProgress(since, 0, SLIDE_MS));
   }
-  const arrives = !flight.isWaiting && !flight.isLost;
+  const arrives = !flight.isInFlightAtEnd && !flight.isLost;
   if (!arrives || course.blocked === 0) return course;
-  return mixCourses(course, open, progress(canvas.time, flight.end - FLIGHT_MS / 2, FLIGHT_MS / 2));
+  return lerpCourses(course, open, easedProgress(canvas.time, flight.end - FLIGHT_MS / 2, FLIGHT_MS / 2));
 }
 
 /**
@@ -183,7 +184,7 @@ export function courseOf(canvas, flight) {
  * @param {number} halfWidth of the message
  * @returns {Point}
  */
-export function placeOn({ route, left, right }, share, halfWidth) {
+export function pointOnCourse({ route, left, right }, share, halfWidth) {
   const { x, y } = pointAt(route, share);
   const margin = Math.min(halfWidth, (right - left) / 2);
   return { x: Math.max(left + margin, Math.min(x, right - margin)), y };

@@ -16,7 +16,7 @@ export const overlap = (a, b) =>
 /** @type {(box: Box, others: Box[]) => boolean} */
 export const touches = (box, others) => others.some((other) => overlap(other, box));
 
-/** @typedef {{ from: Box, to: Box }} Move a box that moves and grows steadily for a short time */
+/** @typedef {{ from: Box, to: Box }} SweptBox a box that moves and grows steadily for a short time */
 
 /**
  * How far `b` is right of, left of, below and above `a`. They overlap if all four are negative.
@@ -33,8 +33,8 @@ function gapsBetween(a, b) {
 /**
  * Whether two boxes overlap at some time of their moves.
  *
- * @param {Move} a
- * @param {Move} b
+ * @param {SweptBox} a
+ * @param {SweptBox} b
  * @param {number} margin for moves that are not quite straight; boxes that stand still need none
  */
 export function collide(a, b, margin) {

@@ -2,10 +2,10 @@
 
 import { changeAt } from './animation.js';
 import { findBandOwner } from './counts.js';
-import { clamp, ease, mix } from './curves.js';
+import { clamp01, ease, lerp } from './curves.js';
 import { columnCenters, columnsLeft, scrollRows } from './layout.js';
 import { round } from './text.js';
-import { CANYON_CLOSING_MS, CANYON_OPENING_MS, SLIDE_MS } from './timing.js';
+import { WALL_FADE_OUT_MS, WALL_FADE_IN_MS, SLIDE_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -21,10 +21,10 @@ const DUCK_DEPTH = 15.4;
  *
  * @param {Canvas['network']} network
  */
-function slideShare({ since, now, before }) {
+function slideProgress({ since, now, before }) {
   const isHealing = now.groups.length < before.groups.length;
-  const delay = isHealing ? CANYON_CLOSING_MS : 0;
-  return ease(clamp((since - delay) / SLIDE_MS));
+  const delay = isHealing ? WALL_FADE_OUT_MS : 0;
+  return ease(clamp01((since - delay) / SLIDE_MS));
 }
 
 /**
@@ -32,12 +32,12 @@ function slideShare({ since, now, before }) {
  *
  * @param {Canvas['network']} network
  */
-function wallShare({ since, now, before }) {
+function wallOpacity({ since, now, before }) {
   const isSplit = now.groups.length > 1;
   const wasSplit = before.groups.length > 1;
   if (isSplit === wasSplit) return isSplit ? 1 : 0;
-  if (isSplit) return ease(clamp((since - SLIDE_MS) / CANYON_OPENING_MS));
-  return 1 - ease(clamp(since / CANYON_CLOSING_MS));
+  if (isSplit) return ease(clamp01((since - SLIDE_MS) / WALL_FADE_IN_MS));
+  return 1 - ease(clamp01(since / WALL_FADE_OUT_MS));
 }
 
 /**
@@ -47,9 +47,9 @@ function wallShare({ since, now, before }) {
  * @param {Canvas['network']} network
  */
 function marginOf(layout, network) {
-  const share = slideShare(network);
+  const share = slideProgress(network);
   const margin = columnsLeft(layout, network.now.groups);
-  return share === 1 ? margin : mix(columnsLeft(layout, network.before.groups), margin, share);
+  return share === 1 ? margin : lerp(columnsLeft(layout, network.before.groups), margin, share);
 }
 
 /**
@@ -60,7 +60,7 @@ function marginOf(layout, network) {
  */
 function placeHeads(layout, network) {
   const { now, before } = network;
-  const share = slideShare(network);
+  const share = slideProgress(network);
   const centers = columnCenters(layout, now.groups);
   // 0 at both ends of the slide, and close to 1 for most of the way.
   const duckShare = 1 - (2 * share - 1) ** 4;
@@ -72,8 +72,8 @@ function placeHeads(layout, network) {
     const startX = oldCenters.get(id) ?? layout.width + layout.columnWidth / 2;
     // A column that passes others ducks under their heads, so that the eye does not lose it.
     const passesOthers = oldCenters.has(id) && Math.abs(endX - startX) > layout.columnWidth * PASSING_DISTANCE;
-    const y = layout.headY + (passesOthers ? DUCK_DEPTH * layout.u * duckShare : 0);
-    heads.set(id, { x: mix(startX, endX, share), y });
+    const y = layout.headY + (passesOthers ? DUCK_DEPTH * layout.unit * duckShare : 0);
+    heads.set(id, { x: lerp(startX, endX, share), y });
   }
   return heads;
 }
@@ -101,14 +101,14 @@ export class Canvas {
     this.options = options;
     /** The last frame whose changes have begun. */
     this.frame = changeAt(animation.frames, time).value;
-    const { minText: min, configurationHeight } = layout;
+    const { minFontSize, configurationHeight } = layout;
     /** @type {import('./text.js').Pen} */
-    this.pen = { epochWord: options.epochWord, translate: options.translate, min, configurationHeight };
+    this.pen = { epochWord: options.epochWord, translate: options.translate, minFontSize, configurationHeight };
     const { at, value: now, before } = changeAt(animation.network, time);
     const isComplete = at <= (options.frozenAt ?? -Infinity);
     /** The last change of the network, and the milliseconds since then. */
     this.network = { since: isComplete ? Infinity : time - at, now, before };
-    this.wallShare = wallShare(this.network);
+    this.wallOpacity = wallOpacity(this.network);
     /** The free width on each side of the columns, in pixels. */
     this.margin = marginOf(layout, this.network);
     /** The centers of the heads, by the ID of the node. */
@@ -118,14 +118,14 @@ export class Canvas {
       if (this.heads.has(id)) this.nodes.set(id, changeAt(track, time).value);
     }
     /** Begins the `content` of every mark, so that all are drawn again when the text size or the language changes. */
-    this.style = `${layout.minText} ${options.epochWord} `;
+    this.style = `${layout.minFontSize} ${options.epochWord} `;
   }
 
   /** @param {Partial<Mark> & Pick<Mark, 'key' | 'layer' | 'content' | 'draw'>} mark */
-  add({ key, layer, content, draw, classes = '', transform = '', opacity = 1, thing, target, standsFor }) {
+  add({ key, layer, content, draw, classes = '', transform = '', opacity = 1, thing, hitBox, standsFor }) {
     // Marks that all have the same fields are much faster to make than with a spread.
     content = this.style + content;
-    this.marks.push({ key, layer, content, draw, classes, transform, opacity, thing, target, standsFor });
+    this.marks.push({ key, layer, content, draw, classes, transform, opacity, thing, hitBox, standsFor });
   }
 
   /**
@@ -135,8 +135,8 @@ export class Canvas {
    * @param {number} y
    * @param {number} [scale]
    */
-  at(x, y, scale = 1) {
-    return `translate(${round(x)} ${round(y)}) scale(${round(scale * this.layout.u)})`;
+  transformAt(x, y, scale = 1) {
+    return `translate(${round(x)} ${round(y)}) scale(${round(scale * this.layout.unit)})`;
   }
 
   /**
@@ -144,8 +144,8 @@ export class Canvas {
    *
    * @param {number} pixels
    */
-  units(pixels) {
-    return round(pixels / this.layout.u);
+  toUnits(pixels) {
+    return round(pixels / this.layout.unit);
   }
 
   /**
@@ -154,9 +154,9 @@ export class Canvas {
    * @param {number} start
    * @param {number} duration
    */
-  shareOf(start, duration) {
+  progress(start, duration) {
     const { frozenAt = -Infinity } = this.options;
-    return start <= frozenAt ? 1 : clamp((this.time - start) / duration);
+    return start <= frozenAt ? 1 : clamp01((this.time - start) / duration);
   }
 
   /** To append to the classes of a mark that may show an entry, which is neither dashed nor solid without verdicts. */

@@ -4,7 +4,7 @@
 import { splitNames } from '../../core/model/name-lines.js';
 import { LINE_HEIGHT } from './log-shapes.js';
 import { sameData } from './same-data.js';
-import { label, say, textWidth } from './text.js';
+import { label, localize, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Configuration | 'as the bands'} Configuration */
@@ -66,10 +66,10 @@ export const configurationHeight = (configurations, columnWidth, size) =>
  * @param {import('./text.js').Pen} pen
  */
 export function drawConfiguration(configuration, top, width, pen) {
-  const size = pen.min ?? 0;
+  const size = pen.minFontSize ?? 0;
   return linesOf(configuration, width, size).flatMap(({ texts, isNames }, line) => {
     const place = { y: top + (line + 0.5) * LINE_HEIGHT * size, size, width };
-    const wordings = texts.map((text) => say(pen, text));
+    const wordings = texts.map((text) => localize(pen, text));
     return label(isNames ? 'role strong' : 'role', wordings, place, pen);
   });
 }

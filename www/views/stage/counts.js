@@ -35,7 +35,7 @@ export const withYes = (count, message) =>
  * @param {FrameNode} node
  * @returns {FrameNode}
  */
-export function withNamedCounts(node) {
+export function withCountKinds(node) {
   if (node.mark !== 'crown') return node;
   return { ...node, counts: node.counts.map((count) => ({ ...count, isCopies: true })) };
 }
@@ -72,7 +72,7 @@ const isForEarlierEntry = ({ index = 0 }, { from, to }, { matched }) => (matched
  */
 export function withShownCounts(node, shown, frame, arrival) {
   const isLeader = node.isUp && node.mark === 'crown';
-  if (!isLeader || !shown?.counts.length) return withNamedCounts(node);
+  if (!isLeader || !shown?.counts.length) return withCountKinds(node);
 
   const { counts } = node;
   const isVotes = !shown.counts[0].isCopies;
@@ -82,14 +82,14 @@ export function withShownCounts(node, shown, frame, arrival) {
   // A winner may append an entry at once. Its votes stay until that has been copied, or it appends another one.
   const hasAppendedAgain = shown.mark === 'crown' && node.last > shown.last;
   const keepsVotes = isVotes && !hasAppendedAgain && !isCopied(node, frame);
-  if (counts.length > 0 && !keepsBothMajorities && !keepsVotes) return withNamedCounts(node);
+  if (counts.length > 0 && !keepsBothMajorities && !keepsVotes) return withCountKinds(node);
 
   const isLateAnswer = arrival !== undefined && (arrival.isCounted || keepsBothMajorities);
   const kept = shown.counts.map((count) =>
     isLateAnswer && !isForEarlierEntry(count, arrival.message, frame) ? withYes(count, arrival.message) : count,
   );
   // A count that was completed out of sight would say that the leader still lacks its majority.
-  return kept.every(isFull) ? { ...node, counts: kept } : withNamedCounts(node);
+  return kept.every(isFull) ? { ...node, counts: kept } : withCountKinds(node);
 }
 
 /**

@@ -8,7 +8,7 @@
  *
  * @param {number} value
  */
-export const clamp = (value) => Math.max(0, Math.min(1, value));
+export const clamp01 = (value) => Math.max(0, Math.min(1, value));
 
 /**
  * Starts and ends slowly (the smoothstep function).
@@ -24,7 +24,7 @@ export const ease = (share) => share * share * (3 - 2 * share);
  * @param {number} b
  * @param {number} share
  */
-export const mix = (a, b, share) => a + (b - a) * share;
+export const lerp = (a, b, share) => a + (b - a) * share;
 
 /**
  * How far a change has come, from 0 to 1, with easing. One that starts at -Infinity is from before the scene.
@@ -33,7 +33,8 @@ export const mix = (a, b, share) => a + (b - a) * share;
  * @param {number} start
  * @param {number} duration
  */
-export const progress = (time, start, duration) => (start === -Infinity ? 1 : ease(clamp((time - start) / duration)));
+export const easedProgress = (time, start, duration) =>
+  start === -Infinity ? 1 : ease(clamp01((time - start) / duration));
 
 /**
  * @param {Point} a
@@ -41,7 +42,7 @@ export const progress = (time, start, duration) => (start === -Infinity ? 1 : ea
  * @param {number} share
  * @returns {Point}
  */
-export const between = (a, b, share) => ({ x: mix(a.x, b.x, share), y: mix(a.y, b.y, share) });
+export const lerpPoint = (a, b, share) => ({ x: lerp(a.x, b.x, share), y: lerp(a.y, b.y, share) });
 
 /**
  * Cuts a curve in two: the part behind a message, and the part ahead, by De Casteljau's algorithm.
@@ -51,12 +52,12 @@ export const between = (a, b, share) => ({ x: mix(a.x, b.x, share), y: mix(a.y, 
  * @returns {[Curve, Curve]}
  */
 export function split([a, b, c, d], share) {
-  const ab = between(a, b, share);
-  const bc = between(b, c, share);
-  const cd = between(c, d, share);
-  const left = between(ab, bc, share);
-  const right = between(bc, cd, share);
-  const middle = between(left, right, share);
+  const ab = lerpPoint(a, b, share);
+  const bc = lerpPoint(b, c, share);
+  const cd = lerpPoint(c, d, share);
+  const left = lerpPoint(ab, bc, share);
+  const right = lerpPoint(bc, cd, share);
+  const middle = lerpPoint(left, right, share);
   return [
     [a, ab, left, middle],
     [middle, right, cd, d],
@@ -81,8 +82,8 @@ export function pointAt(curve, share) {
  * @returns {[Curve, Curve]}
  */
 export function bendThrough([start, , , end], point) {
-  const steep = (/** @type {Point} */ { x, y }) => ({ x: mix(x, point.x, 0.1), y: mix(y, point.y, 0.7) });
-  const level = (/** @type {Point} */ { x }) => ({ x: mix(x, point.x, 0.5), y: point.y });
+  const steep = (/** @type {Point} */ { x, y }) => ({ x: lerp(x, point.x, 0.1), y: lerp(y, point.y, 0.7) });
+  const level = (/** @type {Point} */ { x }) => ({ x: lerp(x, point.x, 0.5), y: point.y });
   return [
     [start, steep(start), level(start), point],
     [point, level(end), steep(end), end],

@@ -21,9 +21,9 @@ const COLUMN_TOLERANCE = 0.4;
  * @returns {string[][]} the same array if nothing changes
  */
 export function groupsAfterDrop(groups, id, { x, y }, layout) {
-  const { columnWidth, headY, u } = layout;
+  const { columnWidth, headY, unit } = layout;
   const centers = columnCenters(layout, groups);
-  const isAmongHeads = Math.abs(y - headY) < ROW_TOLERANCE * u;
+  const isAmongHeads = Math.abs(y - headY) < ROW_TOLERANCE * unit;
   const isInOwnColumn = Math.abs(x - (centers.get(id) ?? x)) < columnWidth * COLUMN_TOLERANCE;
   if (isAmongHeads && isInOwnColumn) return groups;
 

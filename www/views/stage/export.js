@@ -2,7 +2,7 @@
 
 import { showControls } from '../../core/model/control-characters.js';
 import { createSvg } from '../../core/widgets/svg.js';
-import { sentenceShapes } from './sentence.js';
+import { captionShapes } from './sentence.js';
 
 /** The properties that style sheets give to the figure. */
 const PROPERTIES = [
@@ -68,7 +68,7 @@ export function exportSvg(root) {
   const { fontFamily, color } = getComputedStyle(sentence);
   const text = createSvg('g', { 'text-anchor': 'middle', 'font-family': fontFamily, 'font-weight': 700, fill: color });
   const top = parseFloat(getComputedStyle(stage).paddingTop);
-  for (const [tag, attributes, line = ''] of sentenceShapes(sentence.textContent ?? '', { width, height, top })) {
+  for (const [tag, attributes, line = ''] of captionShapes(sentence.textContent ?? '', { width, height, top })) {
     const element = createSvg(tag, attributes);
     element.textContent = line;
     text.append(element);

@@ -1,7 +1,7 @@
 // How far each message has come on its route, while the picture moves and when it is frozen.
 
 import { isLostAtBarrier } from './barriers.js';
-import { clamp, ease, mix } from './curves.js';
+import { clamp01, ease, lerp } from './curves.js';
 import { placeMessages, restingPlaces } from './resting-places.js';
 import { LANDING_MS } from './timing.js';
 
@@ -33,9 +33,9 @@ const END_OF_ROUTE = { share: 1, isSmall: false };
  * @param {Canvas} canvas
  * @param {Flight} flight
  */
-export function isInFlight({ time }, { sentAt, end, isWaiting, isLost }) {
+export function isInFlight({ time }, { sentAt, end, isInFlightAtEnd, isLost }) {
   const goneAt = isLost ? end : end + LANDING_MS;
-  return sentAt <= time && (isWaiting || time < goneAt);
+  return sentAt <= time && (isInFlightAtEnd || time < goneAt);
 }
 
 /**
@@ -47,7 +47,7 @@ export function isInFlight({ time }, { sentAt, end, isWaiting, isLost }) {
  * @returns {Place}
  */
 function destinationOf(canvas, flight, from) {
-  if (flight.isWaiting) return restingPlaces(canvas).atEnd.get(flight) ?? from;
+  if (flight.isInFlightAtEnd) return restingPlaces(canvas).atEnd.get(flight) ?? from;
   if (!flight.isLost || isLostAtBarrier(canvas, flight)) return END_OF_ROUTE;
   // A message that has rested in the air falls from there.
   if (from !== TAKE_OFF) return from;
@@ -61,22 +61,22 @@ function destinationOf(canvas, flight, from) {
  */
 export function progressOf(canvas, flight) {
   const { time, options } = canvas;
-  const { message, start, end, isResumed } = flight;
+  const { message, start, end, isInFlightAtStart } = flight;
 
   const pin = options.pins?.[message.id];
-  const rest = isResumed ? restingPlaces(canvas).atStart.get(flight) : undefined;
+  const rest = isInFlightAtStart ? restingPlaces(canvas).atStart.get(flight) : undefined;
   const from = pin ?? rest ?? TAKE_OFF;
   const to = destinationOf(canvas, flight, from);
 
   // A pinned message continues from its pin, so the rest of its flight is rescaled to run from 0 to 1.
-  const flownAt = (/** @type {number} */ at) => ease(clamp((at - start) / Math.max(end - start, 1)));
+  const flownAt = (/** @type {number} */ at) => ease(clamp01((at - start) / Math.max(end - start, 1)));
   const flownBefore = pin ? flownAt(pin.at) : 0;
-  const flown = flownBefore < 1 ? clamp((flownAt(time) - flownBefore) / (1 - flownBefore)) : 1;
+  const flown = flownBefore < 1 ? clamp01((flownAt(time) - flownBefore) / (1 - flownBefore)) : 1;
 
   return {
-    share: mix(from.share, to.share, flown),
+    share: lerp(from.share, to.share, flown),
     isSmall: flown === 0 ? from.isSmall : to.isSmall,
-    growth: from === TAKE_OFF ? mix(START_SCALE, 1, clamp((time - start) / GROWTH_MS)) : 1,
+    growth: from === TAKE_OFF ? lerp(START_SCALE, 1, clamp01((time - start) / GROWTH_MS)) : 1,
   };
 }
 
@@ -86,8 +86,8 @@ export function progressOf(canvas, flight) {
  * @param {Canvas} canvas
  * @param {Flight} flight
  */
-export const hasAppeared = ({ time, options }, { message, from }) =>
-  from <= time || options.pins?.[message.id] !== undefined;
+export const hasAppeared = ({ time, options }, { message, appearsAt }) =>
+  appearsAt <= time || options.pins?.[message.id] !== undefined;
 
 /**
  * Where the messages in flight are, for a picture that continues this one.
@@ -95,7 +95,7 @@ export const hasAppeared = ({ time, options }, { message, from }) =>
  * @param {Canvas} canvas
  * @returns {import('./animation.js').Shares}
  */
-export function sharesOf(canvas) {
+export function routeSharesOf(canvas) {
   const flights = canvas.animation.flights.filter((flight) => isInFlight(canvas, flight));
   // Four decimals are finer than a screen shows, and keep a position short.
   const shareOf = (/** @type {Flight} */ flight) => Number(progressOf(canvas, flight).share.toFixed(4));
@@ -114,8 +114,8 @@ export function pinMessages(canvas) {
   const pins = { ...options.pins };
   if (animation.isCrowded) return pins;
 
-  const shares = sharesOf(canvas);
-  const isLanding = (/** @type {Flight} */ { isWaiting, end }) => !isWaiting && time >= end;
+  const shares = routeSharesOf(canvas);
+  const isLanding = (/** @type {Flight} */ { isInFlightAtEnd, end }) => !isInFlightAtEnd && time >= end;
   const flights = animation.flights.filter((flight) => isInFlight(canvas, flight) && !isLanding(flight));
   // Those with words choose first, so that drawing a frozen picture again leaves them where they are.
   flights.sort((a, b) => Number(progressOf(canvas, a).isSmall) - Number(progressOf(canvas, b).isSmall));

@@ -72,14 +72,14 @@ export function findShownHeartbeats(frames, { isSteady, showsAll }) {
  * @param {Frame[]} frames
  * @returns {Set<string>} the IDs of their heartbeats
  */
-export function findDisputedHeartbeats(frames) {
+export function findRejectedRounds(frames) {
   const steps = frames.slice(1).map((after, i) => compareMessages(frames[i], after));
   const refusals = steps.filter(({ sent }) => sent.some(({ kind }) => kind === 'no'));
   const rejected = new Set(refusals.flatMap(({ arrivals }) => arrivals.map(({ id }) => id)));
   const inFlightAtStart = frames[0].messages.filter(({ isLost }) => !isLost);
   const rounds = [inFlightAtStart, ...steps.map(({ sent }) => sent)].map((messages) => messages.filter(isHeartbeat));
-  const disputed = rounds.filter((round) => round.some(({ id }) => rejected.has(id)));
-  return new Set(disputed.flat().map(({ id }) => id));
+  const inRejectedRounds = rounds.filter((round) => round.some(({ id }) => rejected.has(id)));
+  return new Set(inRejectedRounds.flat().map(({ id }) => id));
 }
 
 /**

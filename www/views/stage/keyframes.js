@@ -3,7 +3,7 @@
 // A piece is one SVG element that is visible for some time, and its tracks say how each attribute changes. A viewer
 // interpolates between two keyframes, so the moments that it would compute anyway are left out.
 
-import { mix } from './curves.js';
+import { lerp } from './curves.js';
 
 /** @typedef {import('./picture.js').Picture} Picture */
 /** @typedef {import('./picture.js').Mark} Mark */
@@ -45,7 +45,7 @@ export function corners(moments, values, tolerance, first = 0, last = moments.le
   let largestError = tolerance;
   for (let i = first + 1; i < last; i++) {
     const share = (moments[i].time - moments[first].time) / (moments[last].time - moments[first].time);
-    const errors = values[i].map((value, k) => Math.abs(value - mix(values[first][k], values[last][k], share)));
+    const errors = values[i].map((value, k) => Math.abs(value - lerp(values[first][k], values[last][k], share)));
     const error = Math.max(...errors);
     if (error > largestError) {
       farthest = i;
@@ -86,7 +86,7 @@ function valuesOf({ transform, opacity }, shapes) {
  * @param {Mark} mark
  * @param {Shape[]} shapes
  */
-const formOf = ({ key, classes }, shapes) =>
+const structureKey = ({ key, classes }, shapes) =>
   JSON.stringify([
     key,
     classes,
@@ -155,7 +155,7 @@ function extendPiece({ spans, tracks }, values, span, { wasVisible }) {
  * @returns {Piece[]} from back to front in each layer
  */
 export function findPieces(samples) {
-  /** By `formOf`. @type {Map<string, Piece>} */
+  /** By `structureKey`. @type {Map<string, Piece>} */
   const pieces = new Map();
   /** The index of the last sample that had each piece. @type {Map<Piece, number>} */
   const lastSamples = new Map();
@@ -167,7 +167,7 @@ export function findPieces(samples) {
       let drawing = drawings.get(mark.key);
       if (drawing?.mark.content !== mark.content || drawing.mark.classes !== mark.classes) {
         const shapes = mark.draw();
-        drawing = { mark, shapes, form: formOf(mark, shapes) };
+        drawing = { mark, shapes, form: structureKey(mark, shapes) };
         drawings.set(mark.key, drawing);
       }
       const { shapes, form } = drawing;

@@ -2,7 +2,11 @@
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 
-/** @typedef {{ known: number, held: number }} CommitIndex `held` is what `known` will be once the node has all news */
+/**
+ * @typedef {object} CommitIndex
+ * @property {number} known the node's commitIndex
+ * @property {number} committedInLog what `known` will be once the node has learned of all commits
+ */
 
 /**
  * A node's commitIndex, and up to which index it holds committed entries without a gap. Undefined if the frame doesn't
@@ -14,11 +18,11 @@
 export function commitIndexOf({ commitIndex, first, entries }) {
   if (commitIndex === undefined) return undefined;
 
-  let held = Math.max(commitIndex, first - 1);
+  let committedInLog = Math.max(commitIndex, first - 1);
   for (const { index, isCommitted } of entries) {
-    if (isCommitted && index === held + 1) held = index;
+    if (isCommitted && index === committedInLog + 1) committedInLog = index;
   }
-  return { known: commitIndex, held };
+  return { known: commitIndex, committedInLog };
 }
 
 /**

@@ -1,48 +1,48 @@
 // Where things are on the stage, for a size in pixels.
 //
-// Each node is a column. Its head is in the sky, and its log grows upward from the foot (layout-foot.js). `u` is the unit
-// of length: about a hundredth of the height, or less if columns are narrow. The layout is the same for a whole scene,
-// so that nothing jumps; only the rows of long logs scroll. Where the rows that a scene is about would not fit, the
-// heads shrink.
+// Each node is a column. Its head is in the sky, and its log grows upward from the foot (layout-footer.js). `unit` is
+// the unit of length: about a hundredth of the height, or less if columns are narrow. The layout is the same for a
+// whole scene, so that nothing jumps; only the rows of long logs scroll. Where the rows that a scene is about would not
+// fit, the heads shrink.
 
 import { configurationHeight, shownConfiguration } from './configurations.js';
 import { findBandOwner } from './counts.js';
-import { progress } from './curves.js';
-import { layoutFoot } from './layout-foot.js';
+import { easedProgress } from './curves.js';
+import { layoutFooter } from './layout-footer.js';
 import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
 import { lowestPointedRow } from './pointers.js';
 import { sameData } from './same-data.js';
 import { storeOf } from './store-shapes.js';
-import { SMALL_TEXT, smallSize } from './text.js';
+import { SMALL_TEXT, smallFontSize } from './text.js';
 import { skyForLane, topLane, wiresOf } from './wires.js';
 
 /**
- * Lengths are in pixels, except for `minText` and `configurationHeight`.
+ * Lengths are in pixels, except for `minFontSize` and `configurationHeight`.
  *
  * @typedef {object} Layout
  * @property {number} width
  * @property {number} height
- * @property {boolean} isTall whether it is higher than wide, as on a phone
- * @property {number} u the length of a unit
+ * @property {boolean} isPortrait whether it is higher than wide, as on a phone
+ * @property {number} unit the length of a unit
  * @property {number} columnWidth
- * @property {number} blockWidth of an entry
- * @property {number} shaftWidth of the pale area behind a log
+ * @property {number} entryWidth of an entry
+ * @property {number} backdropWidth of the pale area behind a log
  * @property {number} radius of a head
  * @property {number} headY the center of the heads
  * @property {number} rowHeight
- * @property {number} floor the lower edge of the first row
- * @property {import('./layout-foot.js').Foot} foot what stands below the floor
+ * @property {number} logBottom the lower edge of the first row
+ * @property {import('./layout-footer.js').Footer} footer what stands below the floor
  * @property {number} top where the sky begins, below the sentence
  * @property {number} rows how many are shown
  * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of
  *   sight
- * @property {number} canyonWidth
+ * @property {number} partitionGap
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
  * @property {number} configurationHeight the part of that room for its configuration, in units
  * @property {number} numbersWidth the room for the numbers of the rows, left of the columns
- * @property {boolean} isBare whether the logs are long or given, and mostly without commands, so that such an entry
- *   shows only its epoch
- * @property {number} minText the size of the smallest text, in units
+ * @property {boolean} showsOnlyEpochs whether the logs are long or given, and mostly without commands, so that such an
+ *   entry shows only its epoch
+ * @property {number} minFontSize the size of the smallest text, in units
  */
 
 // Numbers of rows.
@@ -52,13 +52,13 @@ const INITIAL_ROWS = 3;
 const MIN_ROWS = 2;
 /** The heads shrink to show this many: on any stage, and on one that may be projected, while its text stays large. */
 const WANTED_ROWS = 4;
-const WANTED_HALL_ROWS = 6;
+const WANTED_PROJECTOR_ROWS = 6;
 /** Up to this many rows can have the height `HIGH_ROW`. */
 const MAX_HIGH_ROWS = 4;
 /** Of a longer log, only the newest entries are shown. */
 const MAX_ROWS = 12;
 /** A tall stage shows more rows than this only if they all have room for two lines. */
-const MAX_TALL_ROWS = 6;
+const MAX_PORTRAIT_ROWS = 6;
 
 /** No text is smaller, in pixels. The tenth is lost in rounding. */
 const MIN_TEXT_PIXELS = 12.1;
@@ -68,8 +68,8 @@ const CRAMPED_COLUMN_PIXELS = 36;
 /** No text is smaller in units either, even where a unit is large. */
 const MIN_TEXT_UNITS = 2.2;
 /** A stage of this size may be projected, even beside a question, and the back of a hall needs larger text. */
-const HALL_STAGE_PIXELS = { width: 750, height: 600 };
-const HALL_TEXT_PIXELS = 18.1;
+const PROJECTOR_STAGE_PIXELS = { width: 750, height: 600 };
+const PROJECTOR_TEXT_PIXELS = 18.1;
 
 /** To make room for rows, the unit shrinks in steps of this factor, down to a head that just holds its two lines. */
 const UNIT_STEP = 0.95;
@@ -79,7 +79,7 @@ const MAX_HEAD_TEXT = 5;
 
 // Widths as multiples of the size of the smallest text.
 /** Beside the columns of a wide stage: enough for "commitIndex", and for "uncommitted" after its sample. */
-const SIDE_WORDS = 8.65;
+const SIDE_LABEL_WIDTH = 8.65;
 /** Where columns would be narrower than this, the words beside them move below and leave them their room. */
 const MIN_WIDE_COLUMN = 5.7;
 const MIN_WIDE_COLUMN_WITH_CONFIGURATIONS = 8;
@@ -92,7 +92,7 @@ const CONFIGURATION_ENTRY = 11.6;
 /** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
 const STAGE_HEIGHT = 90;
 const SMALL_STAGE_HEIGHT = 80;
-const TALL_STAGE_HEIGHT = 96;
+const PORTRAIT_STAGE_HEIGHT = 96;
 /** The sky above the heads: as it should be, as it may be if the logs need the room, and at the very least. */
 const FULL_SKY = 25;
 const LOW_SKY = 19;
@@ -111,29 +111,29 @@ const LONG_LOG_ROW = 5;
 /** Where columns would be narrower than this, the unit shrinks instead. */
 const MIN_COLUMN = 16.4;
 /** The words move below the columns before the heads get so close that no message has room between them. */
-const MIN_COLUMN_BESIDE_WORDS = 18.5;
+const MIN_COLUMN_BESIDE_LABELS = 18.5;
 const MAX_COLUMN = 43;
 export const HEAD_RADIUS = 7.4;
 /** From a head to the edge of its column. The ring of its timer lies in between. */
 const HEAD_MARGIN = 1.85;
-const SINGLE_CANYON = 16;
-const ONE_OF_SEVERAL_CANYONS = 10.7;
+const SINGLE_PARTITION_GAP = 16;
+const NARROW_PARTITION_GAP = 10.7;
 const ROW_NUMBERS = 7;
 /**
  * For the words beside the logs. It is generous, so that the size of their text rarely moves a column: the front page
  * scales one recording to all windows, and the live picture must coincide with that.
  */
-const WORD_MARGIN = 27;
+const SIDE_LABEL_MARGIN = 27;
 /** An entry is wider only if its text needs that. */
-const MAX_BLOCK = 35;
+const MAX_ENTRY_WIDTH = 35;
 /** Between the entries of two neighbors, and between their shafts, at least. */
-const BLOCK_GAP = 1.8;
-const SHAFT_GAP = 0.7;
+const ENTRY_GAP = 1.8;
+const BACKDROP_GAP = 0.7;
 
 // Shares of the width of the stage.
-const MAX_CANYONS_SHARE = 0.11;
-const TALL_ROW_NUMBERS_SHARE = 0.055;
-const MAX_TALL_UNIT_SHARE = 0.012;
+const MAX_PARTITION_GAPS_SHARE = 0.11;
+const PORTRAIT_ROW_NUMBERS_SHARE = 0.055;
+const MAX_PORTRAIT_UNIT_SHARE = 0.012;
 
 /**
  * What the stage gives up, step by step, until it has room for the rows that a scene needs. At each step the unit may
@@ -151,7 +151,7 @@ const SCROLL_MS = 250;
 /**
  * The size of the stage, with the room for the sentence above and for the buttons below.
  *
- * @typedef {{ width: number, height: number, top: number, bottom: number }} Room
+ * @typedef {{ width: number, height: number, top: number, bottom: number }} Viewport
  */
 
 /**
@@ -160,36 +160,36 @@ const SCROLL_MS = 250;
  * @property {number} lastEntry the highest index in the scene
  * @property {number} [partitions] the highest number of partitions in the scene
  * @property {number} [wireLane] the highest lane of a cut link in the scene
- * @property {boolean} [isBare] as in `Layout`
+ * @property {boolean} [showsOnlyEpochs] as in `Layout`
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
  * @property {import('./configurations.js').Configuration[]} [configurations] those that the nodes show in the scene
  * @property {boolean} [hasCounts] whether a node counts anything in the scene
  * @property {boolean} [hasCommits] whether the protocol commits entries
  * @property {import('./store-shapes.js').Store[]} [stores] all that the scene shows
  * @property {boolean} [hasQuestion] whether the reader must answer a question from this picture
- * @property {number} [lowestSubject] the lowest index that the scene is about
+ * @property {number} [lowestRelevantIndex] the lowest index that the scene is about
  */
 
 /**
- * The input of the layout, with the defaults filled in. `isTight` asks for as many rows as can be read.
+ * The input of the layout, with the defaults filled in. `packsRows` asks for as many rows as can be read.
  *
- * @typedef {Room & Required<Content> & FootContent & { isTall: boolean, isTight?: boolean }} Input
+ * @typedef {Viewport & Required<Content> & FooterContent & { isPortrait: boolean, packsRows?: boolean }} Input
  */
-/** @typedef {import('./layout-foot.js').FootContent} FootContent */
+/** @typedef {import('./layout-footer.js').FooterContent} FooterContent */
 
 const DEFAULT_CONTENT = {
   partitions: 1,
   wireLane: 0,
-  isBare: false,
+  showsOnlyEpochs: false,
   isJoint: false,
   configurations: [],
   hasCommits: false,
   stores: [],
   hasQuestion: false,
-  lowestSubject: Infinity,
+  lowestRelevantIndex: Infinity,
   maxStoreLines: 4,
   hasNote: true,
-  hasKeyLine: true,
+  hasLegendLine: true,
   hasLabels: true,
 };
 
@@ -198,28 +198,29 @@ const DEFAULT_CONTENT = {
  *
  * @param {Input} input
  */
-function preferredUnit({ width, height, top, bottom, lastEntry, isBare, isTall }) {
+function preferredUnit({ width, height, top, bottom, lastEntry, showsOnlyEpochs, isPortrait }) {
   const space = height - bottom - top;
-  if (isTall) return Math.min(width * MAX_TALL_UNIT_SHARE, space / TALL_STAGE_HEIGHT);
+  if (isPortrait) return Math.min(width * MAX_PORTRAIT_UNIT_SHARE, space / PORTRAIT_STAGE_HEIGHT);
   // Logs of epochs are there to be compared, so the heads shrink until all rows fit.
-  const heightInUnits = isBare ? AROUND_LOGS + LOW_ROW * Math.min(lastEntry, MAX_ROWS) : STAGE_HEIGHT;
+  const heightInUnits = showsOnlyEpochs ? AROUND_LOGS + LOW_ROW * Math.min(lastEntry, MAX_ROWS) : STAGE_HEIGHT;
   // A small figure gives up sky before it gives up the size of its words.
   const legibleUnit = Math.min(MIN_TEXT_PIXELS / SMALL_TEXT, space / SMALL_STAGE_HEIGHT);
   return Math.max(space / heightInUnits, legibleUnit);
 }
 
-/** @param {Room} room */
-const isHallStage = ({ width, height }) => width >= HALL_STAGE_PIXELS.width && height >= HALL_STAGE_PIXELS.height;
+/** @param {Viewport} room */
+const isProjectorSize = ({ width, height }) =>
+  width >= PROJECTOR_STAGE_PIXELS.width && height >= PROJECTOR_STAGE_PIXELS.height;
 
 /**
  * The size of the smallest text in pixels, unless the columns are cramped.
  *
- * @param {Room} room
+ * @param {Viewport} room
  * @param {number} unit
  */
-function legibleSize(room, unit) {
-  if (!isHallStage(room)) return MIN_TEXT_PIXELS;
-  return Math.max(MIN_TEXT_PIXELS, Math.min(HALL_TEXT_PIXELS, MAX_HEAD_TEXT * unit));
+function legibleFontSize(room, unit) {
+  if (!isProjectorSize(room)) return MIN_TEXT_PIXELS;
+  return Math.max(MIN_TEXT_PIXELS, Math.min(PROJECTOR_TEXT_PIXELS, MAX_HEAD_TEXT * unit));
 }
 
 /** @param {Input} input */
@@ -229,51 +230,51 @@ const hasConfigurations = ({ configurations }) => configurations.some(({ length 
  * The room that the labels and the key take on each side of the columns, or 0 if they must stand below them.
  *
  * @param {Input} input
- * @param {number} unit
+ * @param {number} maxUnit
  */
-function marginForWords(input, unit) {
-  const { width, nodes, isTall, hasCommits, stores } = input;
-  const hasWords = input.hasLabels && (hasCommits || stores.length > 0);
-  if (isTall || !hasWords) return 0;
+function sideLabelMargin(input, maxUnit) {
+  const { width, nodes, isPortrait, hasCommits, stores } = input;
+  const hasText = input.hasLabels && (hasCommits || stores.length > 0);
+  if (isPortrait || !hasText) return 0;
 
-  const size = legibleSize(input, unit);
-  const margin = Math.max(WORD_MARGIN * unit, SIDE_WORDS * size);
+  const size = legibleFontSize(input, maxUnit);
+  const margin = Math.max(SIDE_LABEL_MARGIN * maxUnit, SIDE_LABEL_WIDTH * size);
   const minColumn = hasConfigurations(input) ? MIN_WIDE_COLUMN_WITH_CONFIGURATIONS : MIN_WIDE_COLUMN;
   const columnWidth = (width - 2 * margin) / nodes;
-  return columnWidth >= Math.max(minColumn * size, MIN_COLUMN_BESIDE_WORDS * unit) ? margin : 0;
+  return columnWidth >= Math.max(minColumn * size, MIN_COLUMN_BESIDE_LABELS * maxUnit) ? margin : 0;
 }
 
 /**
  * Divides the width among the margins, the canyons and the columns. This also decides the final unit.
  *
  * @param {Input} input
- * @param {number} unit the preferred one
- * @param {number} wordMargin what the labels and the key need on each side
+ * @param {number} maxUnit the preferred one
+ * @param {number} labelMargin what the labels and the key need on each side
  */
-function layoutColumns(input, unit, wordMargin) {
-  const { width, nodes, partitions, lastEntry, isTall } = input;
-  const canyons = Math.max(0, partitions - 1);
-  const preferredCanyon = (canyons > 1 ? ONE_OF_SEVERAL_CANYONS : SINGLE_CANYON) * unit;
-  const canyonWidth = canyons === 0 ? 0 : Math.min(preferredCanyon, (width * MAX_CANYONS_SHARE) / canyons);
+function layoutColumns(input, maxUnit, labelMargin) {
+  const { width, nodes, partitions, lastEntry, isPortrait } = input;
+  const gapCount = Math.max(0, partitions - 1);
+  const preferredGap = (gapCount > 1 ? NARROW_PARTITION_GAP : SINGLE_PARTITION_GAP) * maxUnit;
+  const partitionGap = gapCount === 0 ? 0 : Math.min(preferredGap, (width * MAX_PARTITION_GAPS_SHARE) / gapCount);
 
   // A digit is about two thirds as wide as its font size.
-  const longestNumber = (0.66 * String(lastEntry).length + 0.3) * legibleSize(input, unit);
-  const numbersWidth = Math.max(isTall ? width * TALL_ROW_NUMBERS_SHARE : ROW_NUMBERS * unit, longestNumber);
-  const margin = Math.max(numbersWidth, wordMargin);
+  const longestNumber = (0.66 * String(lastEntry).length + 0.3) * legibleFontSize(input, maxUnit);
+  const numbersWidth = Math.max(isPortrait ? width * PORTRAIT_ROW_NUMBERS_SHARE : ROW_NUMBERS * maxUnit, longestNumber);
+  const margin = Math.max(numbersWidth, labelMargin);
 
   // The smallest text stays as long as it is when the unit shrinks.
-  const longEntry = (hasConfigurations(input) ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleSize(input, unit);
-  const maxColumn = Math.max(MAX_COLUMN * unit, longEntry + 2 * BLOCK_GAP * unit);
-  const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, maxColumn);
-  const u = Math.min(unit, columnWidth / MIN_COLUMN);
-  const blockWidth = Math.min(Math.max(MAX_BLOCK * u, longEntry), columnWidth - BLOCK_GAP * u);
+  const longEntry = (hasConfigurations(input) ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleFontSize(input, maxUnit);
+  const maxColumn = Math.max(MAX_COLUMN * maxUnit, longEntry + 2 * ENTRY_GAP * maxUnit);
+  const columnWidth = Math.min((width - 2 * margin - gapCount * partitionGap) / nodes, maxColumn);
+  const unit = Math.min(maxUnit, columnWidth / MIN_COLUMN);
+  const entryWidth = Math.min(Math.max(MAX_ENTRY_WIDTH * unit, longEntry), columnWidth - ENTRY_GAP * unit);
   return {
-    u,
+    unit,
     columnWidth,
-    canyonWidth,
-    blockWidth,
-    shaftWidth: Math.min(blockWidth + 2 * u, columnWidth - SHAFT_GAP * u),
-    radius: Math.min(HEAD_RADIUS * u, columnWidth / 2 - HEAD_MARGIN * u),
+    partitionGap,
+    entryWidth,
+    backdropWidth: Math.min(entryWidth + 2 * unit, columnWidth - BACKDROP_GAP * unit),
+    radius: Math.min(HEAD_RADIUS * unit, columnWidth / 2 - HEAD_MARGIN * unit),
     numbersWidth,
   };
 }
@@ -283,30 +284,30 @@ function layoutColumns(input, unit, wordMargin) {
  *
  * @param {Input} input
  * @param {number} space the height that the rows share with the sky, in pixels
- * @param {number} u
- * @param {{ min: number }} pen
+ * @param {number} unit
+ * @param {{ minFontSize: number }} pen
  */
-function layoutRows({ lastEntry, isTall, isBare, isTight, wireLane }, space, u, pen) {
+function layoutRows({ lastEntry, isPortrait, showsOnlyEpochs, packsRows, wireLane }, space, unit, pen) {
   // An epoch has no letters that reach below the line, so it can do without padding.
-  const padding = isTight && isBare ? 0 : 2 * GAP;
-  const oneLine = LINE_HEIGHT * pen.min + padding;
-  const minRow = Math.max(oneLine, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * u;
+  const padding = packsRows && showsOnlyEpochs ? 0 : 2 * GAP;
+  const oneLine = LINE_HEIGHT * pen.minFontSize + padding;
+  const minRow = Math.max(oneLine, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * unit;
   const skyForWires = wireLane > 0 ? skyForLane(wireLane, pen) : 0;
-  const roomWithFullSky = space - Math.max(FULL_SKY, skyForWires) * u;
-  const roomWithLowSky = space - Math.max(LOW_SKY, skyForWires) * u;
+  const roomWithFullSky = space - Math.max(FULL_SKY, skyForWires) * unit;
+  const roomWithLowSky = space - Math.max(LOW_SKY, skyForWires) * unit;
 
   let maxRows = Math.min(MAX_ROWS, Math.max(MIN_ROWS, Math.floor(roomWithLowSky / minRow)));
   let twoLineRow = 0;
   // Narrow columns need two lines for an entry, but a long log of epochs is better seen whole.
-  if (isTall && !isBare && !isTight) {
+  if (isPortrait && !showsOnlyEpochs && !packsRows) {
     // The tenth keeps rounding from making the row too low for its second line.
-    twoLineRow = (twoLineHeight(pen) + 0.1) * u;
-    maxRows = Math.min(maxRows, Math.max(MAX_TALL_ROWS, Math.floor(roomWithFullSky / twoLineRow)));
+    twoLineRow = (twoLineHeight(pen) + 0.1) * unit;
+    maxRows = Math.min(maxRows, Math.max(MAX_PORTRAIT_ROWS, Math.floor(roomWithFullSky / twoLineRow)));
   }
   const rows = Math.min(Math.max(lastEntry, INITIAL_ROWS), maxRows);
 
-  const preferredRow = Math.max(twoLineRow, (rows <= MAX_HIGH_ROWS ? HIGH_ROW : NORMAL_ROW) * u);
-  const rowWithLowSky = Math.min(LOW_ROW * u, roomWithLowSky / rows);
+  const preferredRow = Math.max(twoLineRow, (rows <= MAX_HIGH_ROWS ? HIGH_ROW : NORMAL_ROW) * unit);
+  const rowWithLowSky = Math.min(LOW_ROW * unit, roomWithLowSky / rows);
   const affordableRow = Math.max(roomWithFullSky / rows, rowWithLowSky);
   return { rows, rowHeight: Math.max(minRow, Math.min(preferredRow, affordableRow)) };
 }
@@ -317,12 +318,12 @@ function layoutRows({ lastEntry, isTall, isBare, isTight, wireLane }, space, u, 
  * @param {Input} input
  * @param {Omit<Layout, 'headY'>} layout
  */
-function headLevel({ top }, { floor, rows, rowHeight, statusHeight, radius, u }) {
-  const justAboveLogs = floor - rows * rowHeight - statusHeight - radius;
-  const belowMinSky = top + MIN_SKY * u + radius;
+function computeHeadY({ top }, { logBottom, rows, rowHeight, statusHeight, radius, unit }) {
+  const justAboveLogs = logBottom - rows * rowHeight - statusHeight - radius;
+  const belowMinSky = top + MIN_SKY * unit + radius;
   const y = Math.max(justAboveLogs, belowMinSky);
   // Heads that are more than 40 units below the top rise by a tenth of the excess.
-  return Math.min(y, top + (y - top) * 0.9 + 4 * u);
+  return Math.min(y, top + (y - top) * 0.9 + 4 * unit);
 }
 
 /**
@@ -332,9 +333,9 @@ function headLevel({ top }, { floor, rows, rowHeight, statusHeight, radius, u })
  * @param {Input} input
  */
 function neededRows(input) {
-  const { lastEntry, lowestSubject, isBare, hasQuestion } = input;
-  if ((isBare || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
-  const rows = lastEntry - Math.max(1, lowestSubject) + 1;
+  const { lastEntry, lowestRelevantIndex, showsOnlyEpochs, hasQuestion } = input;
+  if ((showsOnlyEpochs || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
+  const rows = lastEntry - Math.max(1, lowestRelevantIndex) + 1;
   return Math.max(Math.min(lastEntry, WANTED_ROWS), rows <= MAX_ROWS ? rows : 0);
 }
 
@@ -346,8 +347,8 @@ function neededRows(input) {
  * @param {number} minRows
  */
 function fits(layout, minRows) {
-  const { headY, radius, statusHeight, floor, rows, rowHeight } = layout;
-  const overlap = headY + radius + statusHeight - (floor - rows * rowHeight);
+  const { headY, radius, statusHeight, logBottom, rows, rowHeight } = layout;
+  const overlap = headY + radius + statusHeight - (logBottom - rows * rowHeight);
   return rows >= minRows && (layout.configurationHeight === 0 || overlap < 1);
 }
 
@@ -365,27 +366,27 @@ function* shrinkingUnits(largest, smallest) {
 /**
  * The layout for a stage of this size with this much content.
  *
- * @param {Room & Content} size
+ * @param {Viewport & Content} size
  * @returns {Layout}
  */
 export function layoutStage(size) {
-  const isTall = size.height > size.width;
+  const isPortrait = size.height > size.width;
   // The room for counts stays free as long as possible, so that the heads keep their place from scene to scene.
-  const input = { ...DEFAULT_CONTENT, ...size, hasCounts: true, isTall };
-  const isHall = isHallStage(input);
+  const input = { ...DEFAULT_CONTENT, ...size, hasCounts: true, isPortrait };
+  const isProjected = isProjectorSize(input);
   const needed = neededRows(input);
-  const wanted = isHall ? Math.max(needed, Math.min(input.lastEntry, WANTED_HALL_ROWS)) : needed;
+  const wanted = isProjected ? Math.max(needed, Math.min(input.lastEntry, WANTED_PROJECTOR_ROWS)) : needed;
   const usual = layoutWithUnit(input, preferredUnit(input));
   if (fits(usual, wanted)) return usual;
 
-  const legibleUnit = Math.min(usual.u, isHall ? HALL_TEXT_PIXELS / MAX_HEAD_TEXT : MIN_UNIT_PIXELS);
+  const legibleUnit = Math.min(usual.unit, isProjected ? PROJECTOR_TEXT_PIXELS / MAX_HEAD_TEXT : MIN_UNIT_PIXELS);
   for (const { minUnitShare, ...compromise } of COMPROMISES) {
-    for (const unit of shrinkingUnits(usual.u, Math.max(legibleUnit, minUnitShare * usual.u))) {
-      const layout = layoutWithUnit({ ...input, ...compromise, isTight: true }, unit);
+    for (const unit of shrinkingUnits(usual.unit, Math.max(legibleUnit, minUnitShare * usual.unit))) {
+      const layout = layoutWithUnit({ ...input, ...compromise, packsRows: true }, unit);
       if (fits(layout, wanted)) return layout;
     }
   }
-  return layoutCramped({ ...input, isTight: true, hasNote: false, maxStoreLines: 2 }, legibleUnit, size.hasCounts);
+  return layoutCramped({ ...input, packsRows: true, hasNote: false, maxStoreLines: 2 }, legibleUnit, size.hasCounts);
 }
 
 /**
@@ -404,21 +405,21 @@ function layoutCramped(input, legibleUnit, hasCounts = true) {
   }
 
   const unit = Math.min(legibleUnit, MIN_UNIT_PIXELS);
-  const withoutKey = { ...input, hasCounts, wireLane: 0, hasKeyLine: false };
-  const layout = layoutWithUnit(withoutKey, unit);
+  const withoutLegend = { ...input, hasCounts, wireLane: 0, hasLegendLine: false };
+  const layout = layoutWithUnit(withoutLegend, unit);
   if (fits(layout, needed)) return layout;
-  return layoutWithUnit({ ...withoutKey, hasCommits: false, hasLabels: false, maxStoreLines: 1 }, unit);
+  return layoutWithUnit({ ...withoutLegend, hasCommits: false, hasLabels: false, maxStoreLines: 1 }, unit);
 }
 
 /**
  * Below a head stands its role, and then either two bands or a row of discs with "needs 3".
  *
  * @param {Input} input
- * @param {{ min: number }} pen
+ * @param {{ minFontSize: number }} pen
  * @returns {number} their height in units
  */
-function statusUnits({ isJoint, hasCounts }, pen) {
-  const small = smallSize(pen);
+function statusHeightInUnits({ isJoint, hasCounts }, pen) {
+  const small = smallFontSize(pen);
   if (isJoint) return 9.6 + 3 * small;
   return hasCounts ? 8 + 2 * small : 3.2 + small;
 }
@@ -427,27 +428,36 @@ function statusUnits({ isJoint, hasCounts }, pen) {
  * Widths come first, since narrow columns shrink the unit in which the heights are measured.
  *
  * @param {Input} input
- * @param {number} unit in pixels
+ * @param {number} maxUnit in pixels
  * @returns {Layout}
  */
-function layoutWithUnit(input, unit) {
-  const { width, height, top, bottom, lastEntry, isTall, isBare } = input;
-  const sideMargin = marginForWords(input, unit);
-  const columns = layoutColumns(input, unit, sideMargin);
+function layoutWithUnit(input, maxUnit) {
+  const { width, height, top, bottom, lastEntry, isPortrait, showsOnlyEpochs } = input;
+  const sideMargin = sideLabelMargin(input, maxUnit);
+  const columns = layoutColumns(input, maxUnit, sideMargin);
 
-  const { u, radius, blockWidth } = columns;
-  const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : legibleSize(input, u);
-  const pen = { min: Math.max(MIN_TEXT_UNITS, minPixels / u) };
-  const foot = layoutFoot(input, { bottom: height - bottom, isWide: sideMargin > 0, u, blockWidth }, pen);
-  const floor = foot.commitIndex.y;
-  const configurationUnits = configurationHeight(input.configurations, columns.columnWidth / u, pen.min);
-  const statusHeight = (statusUnits(input, pen) + configurationUnits) * u;
-  const rowLayout = layoutRows(input, floor - top - 2 * radius - statusHeight, u, pen);
+  const { unit, radius, entryWidth } = columns;
+  const minPixels = columns.columnWidth < CRAMPED_COLUMN_PIXELS ? CRAMPED_TEXT_PIXELS : legibleFontSize(input, unit);
+  const pen = { minFontSize: Math.max(MIN_TEXT_UNITS, minPixels / unit) };
+  const footer = layoutFooter(input, { bottom: height - bottom, isWide: sideMargin > 0, unit, entryWidth }, pen);
+  const logBottom = footer.commitIndex.y;
+  const configurationUnits = configurationHeight(input.configurations, columns.columnWidth / unit, pen.minFontSize);
+  const statusHeight = (statusHeightInUnits(input, pen) + configurationUnits) * unit;
+  const rowLayout = layoutRows(input, logBottom - top - 2 * radius - statusHeight, unit, pen);
 
   const firstRow = Math.max(1, lastEntry - rowLayout.rows + 1);
-  const outline = { width, height, top, floor, foot, isTall, isBare, configurationHeight: configurationUnits };
-  const layout = { ...outline, ...columns, ...rowLayout, statusHeight, firstRow, minText: pen.min };
-  return { ...layout, headY: headLevel(input, layout) };
+  const outline = {
+    width,
+    height,
+    top,
+    logBottom,
+    footer,
+    isPortrait,
+    showsOnlyEpochs,
+    configurationHeight: configurationUnits,
+  };
+  const layout = { ...outline, ...columns, ...rowLayout, statusHeight, firstRow, minFontSize: pen.minFontSize };
+  return { ...layout, headY: computeHeadY(input, layout) };
 }
 
 /**
@@ -460,11 +470,11 @@ function findFirstConflict(entries) {
   /** @type {Map<number, string>} */
   const digests = new Map();
   let first = Infinity;
-  for (const { entry, until, isSnapshot } of entries) {
+  for (const { entry, overwrittenAt, isSnapshot } of entries) {
     if (isSnapshot) continue;
     const { index, digest } = entry;
     if (!digests.has(index)) digests.set(index, digest);
-    if (digests.get(index) !== digest || until < Infinity) first = Math.min(first, index);
+    if (digests.get(index) !== digest || overwrittenAt < Infinity) first = Math.min(first, index);
   }
   return first;
 }
@@ -486,7 +496,7 @@ function distinctStores(frames) {
  *
  * @param {import('./frame.js').Frame[]} frames
  * @param {import('./animation.js').Animation} animation of these frames
- * @param {Room & Pick<Content, 'hasQuestion'>} room
+ * @param {Viewport & Pick<Content, 'hasQuestion'>} room
  */
 export function layoutScene(frames, { entries, network }, room) {
   const allNodes = [...new Set(frames.flatMap(({ nodes }) => nodes))];
@@ -505,14 +515,14 @@ export function layoutScene(frames, { entries, network }, room) {
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
     lastEntry,
-    isBare: noOps.length > entries.length / 2 && (isGiven || lastEntry > MAX_TALL_ROWS),
+    showsOnlyEpochs: noOps.length > entries.length / 2 && (isGiven || lastEntry > MAX_PORTRAIT_ROWS),
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
     hasCommits: frames.some(({ commitWords }) => commitWords),
     stores: distinctStores(frames),
     configurations,
     // A repair starts at the last entry on which the logs agree.
-    lowestSubject: Math.min(findFirstConflict(entries) - 1, lowestPointedRow(frames)),
+    lowestRelevantIndex: Math.min(findFirstConflict(entries) - 1, lowestPointedRow(frames)),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
     wireLane: topLane(network.flatMap(({ value }) => wiresOf(value))),
   });
@@ -529,9 +539,9 @@ export function layoutScene(frames, { entries, network }, room) {
  */
 export function scrollRows(layout, { entries }, time, frozenAt = -Infinity) {
   let topRow = 0;
-  for (const { entry, from } of entries) {
-    if (from > time) continue;
-    const scrolled = from <= frozenAt ? 1 : progress(time, from, SCROLL_MS);
+  for (const { entry, appearsAt } of entries) {
+    if (appearsAt > time) continue;
+    const scrolled = appearsAt <= frozenAt ? 1 : easedProgress(time, appearsAt, SCROLL_MS);
     topRow = Math.max(topRow, entry.index - 1 + scrolled);
   }
   return { ...layout, topRow, firstRow: Math.max(1, topRow - layout.rows + 1) };
@@ -543,7 +553,7 @@ export function scrollRows(layout, { entries }, time, frozenAt = -Infinity) {
  * @param {Layout} layout
  * @param {number} index
  */
-export const rowY = ({ floor, rowHeight, firstRow }, index) => floor - rowHeight * (index - firstRow + 1);
+export const rowY = ({ logBottom, rowHeight, firstRow }, index) => logBottom - rowHeight * (index - firstRow + 1);
 
 /**
  * The left edge of the first column. The columns are centered on the stage.
@@ -551,8 +561,8 @@ export const rowY = ({ floor, rowHeight, firstRow }, index) => floor - rowHeight
  * @param {Layout} layout
  * @param {string[][]} groups
  */
-export function columnsLeft({ width, columnWidth, canyonWidth }, groups) {
-  const total = groups.flat().length * columnWidth + (groups.length - 1) * canyonWidth;
+export function columnsLeft({ width, columnWidth, partitionGap }, groups) {
+  const total = groups.flat().length * columnWidth + (groups.length - 1) * partitionGap;
   return (width - total) / 2;
 }
 
@@ -564,7 +574,7 @@ export function columnsLeft({ width, columnWidth, canyonWidth }, groups) {
  * @returns {Map<string, number>}
  */
 export function columnCenters(layout, groups) {
-  const { columnWidth, canyonWidth } = layout;
+  const { columnWidth, partitionGap } = layout;
   let x = columnsLeft(layout, groups) + columnWidth / 2;
   /** @type {Map<string, number>} */
   const centers = new Map();
@@ -573,7 +583,7 @@ export function columnCenters(layout, groups) {
       centers.set(id, x);
       x += columnWidth;
     }
-    x += canyonWidth;
+    x += partitionGap;
   }
   return centers;
 }

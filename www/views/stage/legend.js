@@ -4,7 +4,7 @@ import { createSvg } from '../../core/widgets/svg.js';
 import { drawCommitIndex, drawEntry, drawStruckEntry } from './log-shapes.js';
 import { drawPointerFrame } from './pointer-shapes.js';
 import { drawCount, drawHead, drawTimer } from './shapes.js';
-import { say, sayWord } from './text.js';
+import { localize, localizeWord } from './text.js';
 
 /** @import { Vocabulary } from '../../core/model/types.js' */
 /** @import { Frame, FrameNode } from './frame.js' */
@@ -68,15 +68,15 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   const items = [];
   if (roles.some(({ mark }) => mark === 'plain')) {
     items.push({
-      name: sayWord(pen, 'server'),
-      meaning: say(pen, sentences.join(' ')),
+      name: localizeWord(pen, 'server'),
+      meaning: localize(pen, sentences.join(' ')),
       parts: [{ classes: 'head plain', shapes: [...drawServer({}, pen), ...timer] }],
     });
   }
   if (candidate) {
     items.push({
-      name: say(pen, candidate.name),
-      meaning: say(pen, 'It asks to lead. Each filled dot is a yes.'),
+      name: localize(pen, candidate.name),
+      meaning: localize(pen, 'It asks to lead. Each filled dot is a yes.'),
       parts: [
         { classes: 'head seeking', shapes: drawServer({ mark: 'seeking' }, pen, 5.4), y: 2 },
         { classes: 'count', shapes: drawCount(VOTES, 10, WIDTH) },
@@ -86,14 +86,14 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   if (leader && hasLeader) {
     items.push({
       // The single server's role is an everyday word.
-      name: say(pen, sayWord(pen, leader.name)),
-      meaning: say(pen, 'The crown marks the server that takes writes.'),
+      name: localize(pen, localizeWord(pen, leader.name)),
+      meaning: localize(pen, 'The crown marks the server that takes writes.'),
       parts: [{ classes: 'head crown', shapes: drawServer({ mark: 'crown' }, pen), y: 3 }],
     });
   }
   items.push({
-    name: say(pen, 'crashed'),
-    meaning: say(pen, 'The server is down, and only its disk is left.'),
+    name: localize(pen, 'crashed'),
+    meaning: localize(pen, 'The server is down, and only its disk is left.'),
     parts: [{ classes: 'head crashed', shapes: drawServer({ isUp: false }, pen) }],
   });
   return items;
@@ -107,23 +107,23 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
 function logItems({ committed, uncommitted, index }, pen) {
   return [
     {
-      name: say(pen, uncommitted),
-      meaning: say(pen, 'A dashed entry may still be lost.'),
+      name: localize(pen, uncommitted),
+      meaning: localize(pen, 'A dashed entry may still be lost.'),
       parts: [entryPart('', drawEntry, pen)],
     },
     {
-      name: say(pen, committed),
-      meaning: say(pen, 'A solid entry is final, even if its server doesn’t know that yet.'),
+      name: localize(pen, committed),
+      meaning: localize(pen, 'A solid entry is final, even if its server doesn’t know that yet.'),
       parts: [entryPart('committed', drawEntry, pen)],
     },
     {
-      name: say(pen, index),
-      meaning: say(pen, 'The server holds 3 final entries, but has learned of only 2.'),
-      parts: [{ classes: '', shapes: drawCommitIndex({ known: 2, held: 3 }, WIDTH, pen) }],
+      name: localize(pen, index),
+      meaning: localize(pen, 'The server holds 3 final entries, but has learned of only 2.'),
+      parts: [{ classes: '', shapes: drawCommitIndex({ known: 2, committedInLog: 3 }, WIDTH, pen) }],
     },
     {
-      name: sayWord(pen, 'overwritten'),
-      meaning: say(pen, 'A struck-out entry has just been removed from its log.'),
+      name: localizeWord(pen, 'overwritten'),
+      meaning: localize(pen, 'A struck-out entry has just been removed from its log.'),
       parts: [entryPart('overwritten', drawStruckEntry, pen)],
     },
   ];
@@ -137,13 +137,13 @@ function sceneItems(pen) {
   const box = { x: -ENTRY_WIDTH / 2, y: -ENTRY_HEIGHT / 2, width: ENTRY_WIDTH, height: ENTRY_HEIGHT };
   return [
     {
-      name: sayWord(pen, 'partition'),
-      meaning: say(pen, 'No message between servers crosses the wall.'),
+      name: localizeWord(pen, 'partition'),
+      meaning: localize(pen, 'No message between servers crosses the wall.'),
       parts: [{ classes: '', shapes: [['path', { class: 'wall', d: WALL }]] }],
     },
     {
-      name: sayWord(pen, 'frame'),
-      meaning: say(pen, 'It surrounds what the caption is about.'),
+      name: localizeWord(pen, 'frame'),
+      meaning: localize(pen, 'It surrounds what the caption is about.'),
       parts: [{ classes: '', shapes: drawPointerFrame(box) }],
     },
   ];
@@ -158,7 +158,7 @@ function sceneItems(pen) {
  * @returns {LegendItem[]}
  */
 export function basicMarks(vocabulary, frame, translate) {
-  const pen = { epochWord: '', min: MIN_TEXT, translate };
+  const pen = { epochWord: '', minFontSize: MIN_TEXT, translate };
   const ofLogs = frame.commitWords ? logItems(frame.commitWords, pen) : [];
   return [...serverItems(vocabulary, frame, pen), ...ofLogs, ...sceneItems(pen)];
 }

@@ -1,6 +1,6 @@
 // Follows the logs through a scene: when each entry appears, is committed, is overwritten or joins a snapshot.
 
-import { APPEND_MS, FALL_MS, FUSE_MS, OVERWRITE_MS } from './timing.js';
+import { APPEND_MS, FALL_MS, MERGE_MS, OVERWRITE_MS } from './timing.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -12,28 +12,29 @@ import { APPEND_MS, FALL_MS, FUSE_MS, OVERWRITE_MS } from './timing.js';
  * @typedef {object} StoredEntry
  * @property {string} node
  * @property {Entry} entry as it was when it appeared
- * @property {number} from when it appears
- * @property {number} until when it is overwritten
+ * @property {number} appearsAt when it appears
+ * @property {number} overwrittenAt when it is overwritten
  * @property {number} committedAt
  * @property {number} refusedAt when the store refuses its command
- * @property {number} fusedAt `FUSE_MS` before it vanishes, under a snapshot or under the same entry with another epoch
+ * @property {number} mergedAt `MERGE_MS` before it vanishes, under a snapshot or under the same entry with another
+ *   epoch
  * @property {boolean} isSnapshot
  */
 
 /**
  * @param {FrameNode} node
  * @param {Entry} entry one of its entries, or its snapshot
- * @param {number} from when it appears
+ * @param {number} appearsAt
  * @returns {StoredEntry}
  */
-const storedEntry = (node, entry, from) => ({
+const storedEntry = (node, entry, appearsAt) => ({
   node: node.id,
   entry,
-  from,
-  until: Infinity,
-  fusedAt: Infinity,
-  committedAt: entry.isCommitted ? from : Infinity,
-  refusedAt: entry.isRefused ? from : Infinity,
+  appearsAt,
+  overwrittenAt: Infinity,
+  mergedAt: Infinity,
+  committedAt: entry.isCommitted ? appearsAt : Infinity,
+  refusedAt: entry.isRefused ? appearsAt : Infinity,
   isSnapshot: entry === node.snapshot,
 });
 
@@ -93,23 +94,23 @@ export function recordLogChange(allEntries, old, node, at) {
   const renewed = [];
   let hasOverwritten = false;
   for (const stored of allEntries) {
-    const wasHeld = stored.node === node.id && stored.until === Infinity && stored.fusedAt === Infinity;
+    const wasHeld = stored.node === node.id && stored.overwrittenAt === Infinity && stored.mergedAt === Infinity;
     if (!wasHeld) continue;
     const { index } = stored.entry;
     const current = currentEntries.get(index);
     if (isOverwritten(stored, current, node)) {
-      stored.until = at;
+      stored.overwrittenAt = at;
       hasOverwritten = true;
       continue;
     }
     keptIndexes.add(index);
-    if (newSnapshot && index < node.first) stored.fusedAt = at;
+    if (newSnapshot && index < node.first) stored.mergedAt = at;
     if (current?.isCommitted) stored.committedAt = Math.min(stored.committedAt, at);
     if (current?.isRefused) stored.refusedAt = Math.min(stored.refusedAt, at);
     // An acceptor can accept the same command again in a higher ballot. The old box goes when the new one lands on it.
     if (current && current.epoch.text !== stored.entry.epoch.text) {
-      renewed.push({ ...stored, entry: current, from: at });
-      stored.fusedAt = at + FALL_MS - FUSE_MS;
+      renewed.push({ ...stored, entry: current, appearsAt: at });
+      stored.mergedAt = at + FALL_MS - MERGE_MS;
     }
   }
   allEntries.push(...renewed);
@@ -121,5 +122,5 @@ export function recordLogChange(allEntries, old, node, at) {
   for (const entry of newEntries) allEntries.push(storedEntry(node, entry, at + delay));
 
   const entryTime = newEntries.length + renewed.length > 0 || hasOverwritten ? delay + APPEND_MS : 0;
-  return Math.max(entryTime, newSnapshot ? FUSE_MS : 0);
+  return Math.max(entryTime, newSnapshot ? MERGE_MS : 0);
 }

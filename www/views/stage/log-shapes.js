@@ -1,7 +1,18 @@
 // The marks of a log: entries and snapshots, whose origin is the middle of their upper edge, and the commitIndex below
 // them. See shapes.js.
 
-import { BASELINE, SMALL_TEXT, epochTexts, fitSize, label, round, say, smallSize, textAt, textWidth } from './text.js';
+import {
+  BASELINE,
+  SMALL_TEXT,
+  epochTexts,
+  fitSize,
+  label,
+  round,
+  localize,
+  smallFontSize,
+  textAt,
+  textWidth,
+} from './text.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./frame.js').Epoch} Epoch */
@@ -45,9 +56,9 @@ const boxOf = (width, height, gap = GAP) => ({
 /**
  * The smallest height of an entry with two lines of text, in units.
  *
- * @param {Pick<Pen, 'min'>} pen
+ * @param {Pick<Pen, 'minFontSize'>} pen
  */
-export const twoLineHeight = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
+export const twoLineHeight = ({ minFontSize = 0 }) => Math.max(7.4, 2.3 * minFontSize + 1.2);
 
 /**
  * What an entry says if an earlier one has the same request.
@@ -56,9 +67,9 @@ export const twoLineHeight = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
  * @param {Pen} pen
  */
 function retryTexts({ isSkipped }, pen) {
-  if (isSkipped === undefined) return [say(pen, 'retry')];
+  if (isSkipped === undefined) return [localize(pen, 'retry')];
   const effect = isSkipped ? 'no effect' : 'runs again';
-  return [say(pen, `retry, ${effect}`), `↻ ${say(pen, effect)}`, say(pen, 'retry')];
+  return [localize(pen, `retry, ${effect}`), `↻ ${localize(pen, effect)}`, localize(pen, 'retry')];
 }
 
 /** @typedef {Pick<Entry, 'text' | 'labels' | 'lines' | 'isRefused' | 'retry'> & { epoch?: Epoch }} ShownEntry */
@@ -83,9 +94,9 @@ const detailsOf = ({ epoch, isRefused, retry }, pen) =>
  * @param {Pen} pen
  */
 function textOnTwoLines({ text, labels = [text], isRefused, retry }, details, width, height, pen) {
-  const { min = 0 } = pen;
-  const commandSize = Math.max(min, Math.min(4.2, height * 0.46));
-  const detailSize = Math.max(min, Math.min(SMALL_TEXT, height * 0.34));
+  const { minFontSize = 0 } = pen;
+  const commandSize = Math.max(minFontSize, Math.min(4.2, height * 0.46));
+  const detailSize = Math.max(minFontSize, Math.min(SMALL_TEXT, height * 0.34));
   // Each line moves away from the middle by a little more than half the size of the other, which centers the pair.
   const upper = { y: height / 2 - 0.56 * detailSize, size: commandSize, width };
   // The tail of a y must stay inside the box.
@@ -94,9 +105,9 @@ function textOnTwoLines({ text, labels = [text], isRefused, retry }, details, wi
   const command = label('entry-text', labels, upper, pen);
   if (!isRefused) return [...command, ...label('entry-epoch', [...details, ''], lower, pen)];
 
-  const refused = say(pen, 'refused');
+  const refused = localize(pen, 'refused');
   const [, shortEpoch] = details;
-  const refusals = [`${refused}, ${retry ? say(pen, 'retry') : shortEpoch}`, refused, '✗'];
+  const refusals = [`${refused}, ${retry ? localize(pen, 'retry') : shortEpoch}`, refused, '✗'];
   return [...command, ...label('entry-text', refusals, lower, pen)];
 }
 
@@ -109,12 +120,12 @@ function textOnTwoLines({ text, labels = [text], isRefused, retry }, details, wi
  * @param {Pen} pen
  * @returns {Shape[] | undefined} undefined if none fits
  */
-function textSideBySide(commands, details, line, { min = 0 }) {
-  const smallerSize = Math.max(min, Math.min(line.size, SMALL_TEXT));
+function textSideBySide(commands, details, line, { minFontSize = 0 }) {
+  const smallerSize = Math.max(minFontSize, Math.min(line.size, SMALL_TEXT));
   for (const command of commands) {
     for (const detail of details) {
       for (const size of [line.size, smallerSize]) {
-        const detailSize = Math.max(min, 0.75 * size);
+        const detailSize = Math.max(minFontSize, 0.75 * size);
         const width = textWidth(command, size) + textWidth(detail, detailSize) + WORD_GAP;
         if (width > line.width) continue;
         const baseline = line.y + BASELINE * size;
@@ -139,15 +150,15 @@ function textSideBySide(commands, details, line, { min = 0 }) {
  * @returns {Shape[] | undefined} undefined if it is no such entry, or two lines are not enough either
  */
 function wrappedText({ lines = [] }, details, width, height, pen) {
-  const { min = 0 } = pen;
-  const fits = (/** @type {string} */ text) => textWidth(text, min) <= width;
+  const { minFontSize = 0 } = pen;
+  const fits = (/** @type {string} */ text) => textWidth(text, minFontSize) <= width;
   if (lines.length < 2 || fits(lines.join(' ')) || !lines.every(fits)) return undefined;
 
   const shorter = lines[0].length < lines[1].length ? 0 : 1;
   const sizes = lines.map((text, at) =>
     fitSize(at === shorter ? `${text} ${details.at(-1)}` : text, SMALL_TEXT, width),
   );
-  const size = Math.max(min, Math.min(...sizes));
+  const size = Math.max(minFontSize, Math.min(...sizes));
   return lines.flatMap((text, at) => {
     const line = { y: height / 2 + (at - 0.5) * 1.1 * size, size, width };
     const withEpoch = at === shorter ? textSideBySide([text], details.slice(-1), line, pen) : undefined;
@@ -165,12 +176,14 @@ function wrappedText({ lines = [] }, details, width, height, pen) {
  * @param {Pen} pen
  */
 function textOnOneLine({ text, labels = [text], isRefused, retry }, details, width, height, pen) {
-  const size = Math.max(pen.min ?? 0, Math.min(4, height * ONE_LINE_SHARE));
+  const size = Math.max(pen.minFontSize ?? 0, Math.min(4, height * ONE_LINE_SHARE));
   const line = { y: height / 2, size, width };
-  const commands = isRefused ? [`${labels[0]} ${say(pen, 'refused')}`, ...labels.map((each) => `✗ ${each}`)] : labels;
+  const commands = isRefused
+    ? [`${labels[0]} ${localize(pen, 'refused')}`, ...labels.map((each) => `✗ ${each}`)]
+    : labels;
   // The detail is not worth a poor wording of the command, nor the loss of the word "refused".
   const bestCommands = commands.slice(0, isRefused ? 1 : 2);
-  const both = textSideBySide(bestCommands, isRefused && retry ? [say(pen, 'retry')] : details, line, pen);
+  const both = textSideBySide(bestCommands, isRefused && retry ? [localize(pen, 'retry')] : details, line, pen);
   if (both) return both;
 
   let texts = commands;
@@ -191,7 +204,7 @@ function textOnOneLine({ text, labels = [text], isRefused, retry }, details, wid
  */
 export function drawEntry(entry, width, height, pen) {
   // The lowest rows are made for epochs. A command can have letters that reach below the line, and needs the gap, too.
-  const needsGap = entry.text !== NO_OP && height < LINE_HEIGHT * (pen.min ?? 0) + GAP;
+  const needsGap = entry.text !== NO_OP && height < LINE_HEIGHT * (pen.minFontSize ?? 0) + GAP;
   const box = boxOf(width, height, needsGap ? 0 : GAP);
   return [
     ['rect', { class: 'entry-back', ...box }],
@@ -208,7 +221,7 @@ export function drawEntry(entry, width, height, pen) {
  */
 export function minEntryWidth({ text, labels = [text] }, pen) {
   // The tenth is lost in rounding.
-  return Math.min(...labels.map((each) => textWidth(each, pen.min ?? 0))) + PADDING + 0.1;
+  return Math.min(...labels.map((each) => textWidth(each, pen.minFontSize ?? 0))) + PADDING + 0.1;
 }
 
 /**
@@ -228,7 +241,7 @@ export function drawStruckEntry(entry, width, height, pen, share = 1) {
   const shapes = drawEntry(entry, width, height, pen).filter(
     ([, , text]) => !text?.endsWith('…') || text.includes('='),
   );
-  return [...shapes, ['path', { class: 'strike', d: line, 'stroke-width': round(STRIKE_WIDTH * smallSize(pen)) }]];
+  return [...shapes, ['path', { class: 'strike', d: line, 'stroke-width': round(STRIKE_WIDTH * smallFontSize(pen)) }]];
 }
 
 /**
@@ -239,13 +252,13 @@ export function drawStruckEntry(entry, width, height, pen, share = 1) {
  * @param {Pen} pen
  * @returns {Shape[]}
  */
-export function drawCommitIndex({ known, held }, width, pen) {
-  const size = smallSize(pen);
+export function drawCommitIndex({ known, committedInLog }, width, pen) {
+  const size = smallFontSize(pen);
   const number = String(known);
-  const rest = say(pen, `${known} of ${held}`).slice(number.length).trim();
+  const rest = localize(pen, `${known} of ${committedInLog}`).slice(number.length).trim();
   const restWidth = textWidth(` ${rest}`, size);
   const total = textWidth(number, size) + restWidth;
-  if (known === held || total > width) return label('commit-index', [number], { size, width }, pen);
+  if (known === committedInLog || total > width) return label('commit-index', [number], { size, width }, pen);
 
   const numberEnd = total / 2 - restWidth;
   return [
@@ -268,7 +281,7 @@ export function drawEntryText(entry, width, height, pen) {
   const wrapped = hasTwoLines ? wrappedText(entry, details, room, height, pen) : undefined;
   // The servers of a configuration say more in small letters than the word "config" does in large ones.
   const spaced = entry.lines?.join(' ') ?? '';
-  const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.min ?? 0) <= room);
+  const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.minFontSize ?? 0) <= room);
   const shown = names ? { ...entry, labels: [names] } : entry;
   return wrapped ?? drawText(shown, details, room, height, pen);
 }
@@ -284,7 +297,7 @@ export function drawEntryText(entry, width, height, pen) {
  */
 export function drawSnapshot(details, width, height, pen) {
   const box = boxOf(width, height);
-  const lineHeight = 1.25 * smallSize(pen);
+  const lineHeight = 1.25 * smallFontSize(pen);
   const hasCap = height > lineHeight + 2;
   const capHeight = hasCap ? CAP_HEIGHT : 0;
   /** @type {Shape[]} */
@@ -295,7 +308,7 @@ export function drawSnapshot(details, width, height, pen) {
   const shownDetails = details.slice(0, Math.max(0, linesThatFit - 1));
   // The lines are centered in the room below the cap.
   const nameY = capHeight + (height - capHeight - shownDetails.length * lineHeight) / 2;
-  const word = say(pen, 'snapshot');
+  const word = localize(pen, 'snapshot');
   const names = [word, `${word.slice(0, 4)}.`, word.charAt(0)];
   const nameSize = Math.min(3.3, height * ONE_LINE_SHARE);
   shapes.push(...label('stone-text', names, { y: nameY, size: nameSize, width: width - PADDING }, pen));

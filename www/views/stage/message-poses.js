@@ -2,10 +2,10 @@
 
 import { courseOf } from './barriers.js';
 import { boxAround } from './boxes.js';
-import { between, clamp, mix } from './curves.js';
+import { lerpPoint, clamp01, lerp } from './curves.js';
 import { progressOf } from './flight-progress.js';
 import { STATUS_SHARE, countY, discX } from './shapes.js';
-import { placeAround, steerAround } from './sky-obstacles.js';
+import { messageCenterAt, steerAround } from './sky-obstacles.js';
 import { shapesOf } from './sky-shapes.js';
 import { LANDING_MS, LOSS_MS } from './timing.js';
 
@@ -25,9 +25,9 @@ import { LANDING_MS, LOSS_MS } from './timing.js';
  * @property {import('./text.js').Shape[]} shapes
  * @property {Point} place
  * @property {number} scale
- * @property {number} turn in degrees
+ * @property {number} rotation in degrees
  * @property {Box} box around all its shapes
- * @property {number} ended how much of its landing or its fall has passed, from 0 to 1
+ * @property {number} exitProgress how much of its landing or its fall has passed, from 0 to 1
  * @property {import('./curves.js').Curve[]} [detour] its path, if a pause has taken it off its route
  */
 
@@ -40,7 +40,7 @@ const SINK_SHARE = 0.6;
 const SUNK_SCALE = 0.35;
 
 /** While a lost message falls, it turns by this many degrees and loses this share of its size. */
-const LOST_TURN = 40;
+const LOST_ROTATION = 40;
 const LOST_SHRINK = 0.4;
 /** How far it falls, in units. */
 const FALL_DEPTH = 7;
@@ -55,8 +55,8 @@ export const isFalling = ({ time }, { isLost, end }) => isLost && time >= end;
  *
  * @param {Flight} flight
  */
-export function goneAt({ isWaiting, isLost, end }) {
-  if (isWaiting) return Infinity;
+export function goneAt({ isInFlightAtEnd, isLost, end }) {
+  if (isInFlightAtEnd) return Infinity;
   return end + (isLost ? LOSS_MS : LANDING_MS);
 }
 
@@ -77,29 +77,37 @@ export function motionOf(canvas, flight) {
 /**
  * @param {Canvas} canvas with its `clientBoxes`
  * @param {Motion} motion
- * @param {{ hasWords: boolean, size?: number }} how `size` is a share of its full size
+ * @param {{ hasText: boolean, size?: number }} how `size` is a share of its full size
  * @returns {Pose}
  */
-export function poseOf(canvas, { flight, course, share, growth }, { hasWords, size = 1 }) {
+export function poseOf(canvas, { flight, course, share, growth }, { hasText, size = 1 }) {
   const { time, layout, options } = canvas;
-  const { message, end, isLost, isWaiting, isCounted } = flight;
-  const plain = shapesOf(canvas, message, { isWordless: !hasWords });
-  const point = placeAround(canvas, course, share, boxAround(plain, ORIGIN, growth * size * layout.u));
-  const paused = options.pausedMessages?.lookOf(canvas, flight, course.route, point);
+  const { message, end, isLost, isInFlightAtEnd, isCounted } = flight;
+  const plain = shapesOf(canvas, message, { isChip: !hasText });
+  const point = messageCenterAt(canvas, course, share, boxAround(plain, ORIGIN, growth * size * layout.unit));
+  const paused = options.pausedMessages?.appearanceOf(canvas, flight, course.route, point);
   // A pause takes back a landing that has only begun, since the reader can still drop that message.
-  const isOnSpot = paused && options.stays && !isFalling(canvas, flight);
-  const ended = isWaiting || isOnSpot ? 0 : clamp((time - end) / (isLost ? LOSS_MS : LANDING_MS));
+  const isOnSpot = paused && options.isFreezeFrame && !isFalling(canvas, flight);
+  const exitProgress = isInFlightAtEnd || isOnSpot ? 0 : clamp01((time - end) / (isLost ? LOSS_MS : LANDING_MS));
   const onRoute = { place: paused?.place ?? point, scale: isOnSpot ? size : growth * size };
-  const { place, scale } = endingPose(canvas, flight, onRoute, ended);
-  const turn = isLost ? LOST_TURN * ended : 0;
+  const { place, scale } = exitPose(canvas, flight, onRoute, exitProgress);
+  const rotation = isLost ? LOST_ROTATION * exitProgress : 0;
 
-  const addressed = hasWords ? paused : undefined;
-  const box = placeBox(addressed?.box ?? boxAround(plain, ORIGIN, layout.u), place, scale, turn);
-  const isSinking = ended > 0 && !isLost && !isCounted;
+  const addressed = hasText ? paused : undefined;
+  const box = transformBox(addressed?.box ?? boxAround(plain, ORIGIN, layout.unit), place, scale, rotation);
+  const isSinking = exitProgress > 0 && !isLost && !isCounted;
   const lift = isSinking ? steerAround(canvas, box) - box.y : 0;
   box.y += lift;
   const shapes = addressed?.shapes ?? plain;
-  return { shapes, place: { x: place.x, y: place.y + lift }, scale, turn, box, ended, detour: paused?.detour };
+  return {
+    shapes,
+    place: { x: place.x, y: place.y + lift },
+    scale,
+    rotation,
+    box,
+    exitProgress,
+    detour: paused?.detour,
+  };
 }
 
 /**
@@ -112,7 +120,11 @@ export function poseOf(canvas, { flight, course, share, growth }, { hasWords, si
 export function shrink(pose, size) {
   if (size === 1) return pose;
   const { place, scale, box } = pose;
-  const smaller = { ...between(place, box, size), halfWidth: box.halfWidth * size, halfHeight: box.halfHeight * size };
+  const smaller = {
+    ...lerpPoint(place, box, size),
+    halfWidth: box.halfWidth * size,
+    halfHeight: box.halfHeight * size,
+  };
   return { ...pose, scale: scale * size, box: smaller };
 }
 
@@ -122,12 +134,12 @@ export function shrink(pose, size) {
  * @param {Box} box measured from the middle of the message
  * @param {Point} place
  * @param {number} scale
- * @param {number} turn in degrees, from 0 to 90
+ * @param {number} rotation in degrees, from 0 to 90
  * @returns {Box}
  */
-function placeBox({ y, halfWidth, halfHeight }, place, scale, turn) {
-  const sin = scale * Math.sin((turn * Math.PI) / 180);
-  const cos = scale * Math.cos((turn * Math.PI) / 180);
+function transformBox({ y, halfWidth, halfHeight }, place, scale, rotation) {
+  const sin = scale * Math.sin((rotation * Math.PI) / 180);
+  const cos = scale * Math.cos((rotation * Math.PI) / 180);
   return {
     x: place.x - y * sin,
     y: place.y + y * cos,
@@ -143,23 +155,23 @@ function placeBox({ y, halfWidth, halfHeight }, place, scale, turn) {
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @param {Pick<Pose, 'place' | 'scale'>} pose on its route
- * @param {number} ended how much of its landing or its fall has passed, from 0 to 1
+ * @param {number} exitProgress how much of its landing or its fall has passed, from 0 to 1
  * @returns {Pick<Pose, 'place' | 'scale'>}
  */
-function endingPose(canvas, flight, { place, scale }, ended) {
-  if (ended === 0) return { place, scale };
+function exitPose(canvas, flight, { place, scale }, exitProgress) {
+  if (exitProgress === 0) return { place, scale };
   if (flight.isLost) {
     // The square makes it accelerate, as under gravity.
-    const falling = { x: place.x, y: place.y + FALL_DEPTH * canvas.layout.u * ended ** 2 };
-    return { place: falling, scale: scale * (1 - LOST_SHRINK * ended) };
+    const falling = { x: place.x, y: place.y + FALL_DEPTH * canvas.layout.unit * exitProgress ** 2 };
+    return { place: falling, scale: scale * (1 - LOST_SHRINK * exitProgress) };
   }
   if (flight.isCounted) {
-    const disc = discOf(canvas, flight) ?? place;
-    return { place: between(place, disc, ended), scale: mix(scale, DISC_SCALE, ended) };
+    const disc = landingDiscOf(canvas, flight) ?? place;
+    return { place: lerpPoint(place, disc, exitProgress), scale: lerp(scale, DISC_SCALE, exitProgress) };
   }
   // A client has no head, so an answer shrinks where it is.
   const head = canvas.heads.get(flight.message.to) ?? place;
-  return { place: between(place, head, ended * SINK_SHARE), scale: mix(scale, SUNK_SCALE, ended) };
+  return { place: lerpPoint(place, head, exitProgress * SINK_SHARE), scale: lerp(scale, SUNK_SCALE, exitProgress) };
 }
 
 /**
@@ -169,12 +181,12 @@ function endingPose(canvas, flight, { place, scale }, ended) {
  * @param {Flight} flight
  * @returns {Point | undefined}
  */
-function discOf(canvas, { message: { from, to }, place }) {
-  const { u, radius, columnWidth, headY } = canvas.layout;
+function landingDiscOf(canvas, { message: { from, to }, discIndex }) {
+  const { unit, radius, columnWidth, headY } = canvas.layout;
   const { counts = [] } = canvas.nodes.get(to) ?? {};
   const row = counts.findIndex(({ voters }) => voters.includes(from));
   const head = canvas.heads.get(canvas.bandOwner ? from : to);
   if (!head || row < 0) return head;
-  const dx = counts.length > 1 ? 0 : discX(counts[0], place, (columnWidth * STATUS_SHARE) / u);
-  return { x: head.x + dx * u, y: headY + radius + countY(row, counts.length, canvas.pen) * u };
+  const dx = counts.length > 1 ? 0 : discX(counts[0], discIndex, (columnWidth * STATUS_SHARE) / unit);
+  return { x: head.x + dx * unit, y: headY + radius + countY(row, counts.length, canvas.pen) * unit };
 }

@@ -2,7 +2,7 @@
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { ENTRY_CORNER, GAP, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
-import { BASELINE, epochTexts, fit, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, epochTexts, fit, round, localize, smallFontSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
 /** @typedef {import('./frame.js').Run} Run */
@@ -26,7 +26,7 @@ const MAX_ENTRY_TEXT_WIDTH = 7;
 const MIN_ENTRY_WIDTH = 3.8;
 
 /** A phone has room for this many runs of entries in one message: with their commands, and without. */
-const MAX_WORDED_RUNS = 2;
+const MAX_LABELED_RUNS = 2;
 const MAX_RUNS = 8;
 
 /** A disc with a check mark. @type {Shape[]} */
@@ -72,23 +72,23 @@ export const isSymbol = (message) => message.kind === 'ping' || isYesOrNo(messag
  *
  * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'runs'>} message
  * @param {Pen} pen
- * @param {{ isWordless?: boolean, isFlat?: boolean }} [how] for places that have no room for its text, or for two lines
+ * @param {{ isChip?: boolean, isFlat?: boolean }} [how] for places that have no room for its text, or for two lines
  * @returns {Shape[]}
  */
-export function drawMessage({ kind, text, labels = [text], runs }, pen, { isWordless = false, isFlat = false } = {}) {
+export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip = false, isFlat = false } = {}) {
   if (isYesOrNo({ kind, text })) return kind === 'no' ? NO : YES;
   if (kind === 'ping') return HEARTBEAT;
-  if (kind === 'snapshot') return isWordless ? blankBox('stone', ENTRY_CORNER) : drawFlyingSnapshot(labels, pen);
+  if (kind === 'snapshot') return isChip ? blankBox('stone', ENTRY_CORNER) : drawFlyingSnapshot(labels, pen);
   if (kind === 'entry') {
     const withoutEpoch = { text, labels: text ? labels : ['entry'], count: 1 };
-    return drawFlyingEntries(limitRuns(runs ?? [withoutEpoch]), pen, { isWordless, isFlat });
+    return drawFlyingEntries(limitRuns(runs ?? [withoutEpoch]), pen, { isChip, isFlat });
   }
 
   const style = kind === 'request' || kind === 'answer' ? 'client' : 'ask';
-  if (isWordless) return blankBox(`${style}-pill`, 2.5);
+  if (isChip) return blankBox(`${style}-pill`, 2.5);
   // A value that a client has read comes in quotes, which keep it from being translated. The picture omits them.
-  const texts = labels.map((each) => say(pen, each).replaceAll('"', '') || '?');
-  return drawPill(`${style}-pill`, `${style}-text`, texts, MAX_PILL_WIDTH * smallSize(pen), pen);
+  const texts = labels.map((each) => localize(pen, each).replaceAll('"', '') || '?');
+  return drawPill(`${style}-pill`, `${style}-text`, texts, MAX_PILL_WIDTH * smallFontSize(pen), pen);
 }
 
 /**
@@ -96,8 +96,8 @@ export function drawMessage({ kind, text, labels = [text], runs }, pen, { isWord
  * @param {Pen} pen
  */
 function drawFlyingSnapshot(labels, pen) {
-  const small = smallSize(pen);
-  const width = textWidth(say(pen, 'snapshot'), small) + BLOCK_PADDING;
+  const small = smallFontSize(pen);
+  const width = textWidth(localize(pen, 'snapshot'), small) + BLOCK_PADDING;
   // Two lines and the cap.
   const height = 2.5 * small + 2.6;
   return shifted(drawSnapshot([labels], width, height, pen), 0, -height / 2);
@@ -111,7 +111,7 @@ function drawFlyingSnapshot(labels, pen) {
  * @param {{ isBrief: boolean, hasOneLine: boolean }} how a brief one only counts its entries, to leave room for others
  */
 function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, hasOneLine }) {
-  const small = smallSize(pen);
+  const small = smallFontSize(pen);
   const shortEpoch = epochTexts(epoch, pen).at(-1) ?? '';
   if (isBrief) {
     const brief = `×${count}`;
@@ -119,7 +119,7 @@ function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, has
   }
   const maxWidth = MAX_ENTRY_TEXT_WIDTH * small;
   const found =
-    count > 1 ? fit([say(pen, `${count} entries`)], small, Infinity, pen) : fit(labels, ENTRY_TEXT, maxWidth, pen);
+    count > 1 ? fit([localize(pen, `${count} entries`)], small, Infinity, pen) : fit(labels, ENTRY_TEXT, maxWidth, pen);
   const epochWidth = hasOneLine && shortEpoch ? textWidth(` ${shortEpoch}`, small) + BLOCK_PADDING : 0;
   const width = Math.max(MIN_ENTRY_WIDTH * small, textWidth(found.text, found.size) + epochWidth + BLOCK_PADDING);
   return { text: found.text, width };
@@ -149,22 +149,22 @@ export const flyingRowHeight = (pen) => twoLineHeight(pen) + 1.2;
  *
  * @param {Run[]} runs
  * @param {Pen} pen
- * @param {{ isWordless: boolean, isFlat: boolean }} how
+ * @param {{ isChip: boolean, isFlat: boolean }} how
  */
-function drawFlyingEntries(runs, pen, { isWordless, isFlat }) {
+function drawFlyingEntries(runs, pen, { isChip, isFlat }) {
   // Several runs on one line would be too wide.
   const hasOneLine = isFlat && runs.length === 1;
-  const rowHeight = hasOneLine ? smallSize(pen) + PILL_PADDING + 2 * GAP : flyingRowHeight(pen);
-  const height = isWordless ? BLANK_HEIGHT : round(rowHeight - 2 * GAP);
+  const rowHeight = hasOneLine ? smallFontSize(pen) + PILL_PADDING + 2 * GAP : flyingRowHeight(pen);
+  const height = isChip ? BLANK_HEIGHT : round(rowHeight - 2 * GAP);
   /** @type {(className: string, left: number, width: number) => Shape} */
   const drawBox = (className, left, width) => [
     'rect',
     { class: className, x: round(left), y: -height / 2, width: round(width), height, rx: ENTRY_CORNER },
   ];
 
-  const isBrief = runs.length > MAX_WORDED_RUNS;
+  const isBrief = runs.length > MAX_LABELED_RUNS;
   const blank = { text: '', width: runs.length > 1 ? BLANK_HEIGHT : BLANK_WIDTH };
-  const boxes = runs.map((run) => (isWordless ? blank : measureRun(run, pen, { isBrief, hasOneLine })));
+  const boxes = runs.map((run) => (isChip ? blank : measureRun(run, pen, { isBrief, hasOneLine })));
   const totalWidth = boxes.reduce((sum, { width }) => sum + width, 0);
 
   let left = -totalWidth / 2;
@@ -172,7 +172,7 @@ function drawFlyingEntries(runs, pen, { isWordless, isFlat }) {
   for (const [at, { text, width }] of boxes.entries()) {
     const { epoch } = runs[at];
     shapes.push(drawBox(epoch ? `entry-box ${epochClass(epoch)}` : 'entry-box', left, width));
-    if (!isWordless) {
+    if (!isChip) {
       const texts = drawEntryText({ text, epoch }, width, rowHeight, pen);
       shapes.push(...shifted(texts, left + width / 2, -rowHeight / 2));
     }
@@ -208,7 +208,7 @@ export function drawPill(boxClass, textClass, texts, maxWidth, pen) {
   const { text, size } = fit(texts, PILL_TEXT, maxWidth - PILL_PADDING, pen);
   if (!text) return [];
   const width = round(textWidth(text, size) + PILL_PADDING);
-  const height = round(smallSize(pen) + PILL_PADDING);
+  const height = round(smallFontSize(pen) + PILL_PADDING);
   const rx = boxClass.endsWith('pill') ? height / 2 : 1;
   return [
     ['rect', { class: boxClass, x: -width / 2, y: -height / 2, width, height, rx }],

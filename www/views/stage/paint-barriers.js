@@ -1,7 +1,7 @@
 // A wall between partitions, and a broken wire for a link that is cut inside a partition. Both have straight lines and
 // sharp corners, so that neither looks like the path of a message.
 
-import { wallPlaces } from './barriers.js';
+import { wallPositions } from './barriers.js';
 import { wallTop } from './routes.js';
 import { round } from './text.js';
 import { cutBox, wiresOf } from './wires.js';
@@ -27,23 +27,23 @@ const HALF_GAP = 2.4;
  */
 export function paintWalls(canvas) {
   const { layout, network } = canvas;
-  const opacity = round(canvas.wallShare);
+  const opacity = round(canvas.wallOpacity);
   if (opacity === 0) return;
   const top = wallTop(canvas);
-  const height = canvas.units(layout.foot.store.y + layout.foot.store.height - top);
+  const height = canvas.toUnits(layout.footer.store.y + layout.footer.store.height - top);
   const steps = Math.max(1, Math.round(height / WALL_STEP));
   // Even in a narrow canyon, the wall must not touch the logs.
-  const swing = Math.min(WALL_SWING, canvas.units(layout.canyonWidth / 6));
+  const swing = Math.min(WALL_SWING, canvas.toUnits(layout.partitionGap / 6));
   const bends = Array.from({ length: steps + 1 }, (_, i) => `${i % 2 ? -swing : swing} ${round((i * height) / steps)}`);
   const d = `M${bends.join('L')}`;
   // While the network heals, the walls that fade are those of the partitions before.
   const { groups } = network.now.groups.length > 1 ? network.now : network.before;
-  for (const [i, x] of wallPlaces(canvas, groups).entries()) {
+  for (const [i, x] of wallPositions(canvas, groups).entries()) {
     canvas.add({
       key: `wall ${i + 1}`,
       layer: 'columns',
       opacity,
-      transform: canvas.at(x, top),
+      transform: canvas.transformAt(x, top),
       content: d,
       draw: () => [['path', { class: 'wall', d }]],
     });
@@ -62,8 +62,8 @@ function halfWire(canvas, head, cut, { hasArrow }) {
   const { radius } = canvas.layout;
   const side = Math.sign(head.x - cut.x);
   // With these shares of the radius, it starts on the rim of the head.
-  const x = canvas.units(head.x - side * 0.8 * radius - cut.x);
-  const y = canvas.units(head.y - 0.6 * radius - cut.y);
+  const x = canvas.toUnits(head.x - side * 0.8 * radius - cut.x);
+  const y = canvas.toUnits(head.y - 0.6 * radius - cut.y);
   const wire = `M${x} ${y}V0H${side * HALF_GAP}`;
   return hasArrow ? `${wire}m${2 * side} -1.6l${-2 * side} 1.6l${2 * side} 1.6` : wire;
 }
@@ -89,8 +89,8 @@ export function paintCuts(canvas) {
       key: `cut ${from} ${to}`,
       layer: 'paths',
       thing: { kind: 'link', from, to },
-      target: cut,
-      transform: canvas.at(cut.x, cut.y),
+      hitBox: cut,
+      transform: canvas.transformAt(cut.x, cut.y),
       content: wire,
       draw: () => [
         ['path', { class: 'wire', d: wire }],

@@ -6,7 +6,7 @@ import { drawPill } from './message-shapes.js';
 import { paintPath } from './paint-paths.js';
 import { HALF_PERSON, clientPlace, routeOf } from './routes.js';
 import { drawClient } from './shapes.js';
-import { say, sayWord, smallSize } from './text.js';
+import { localize, localizeWord, smallFontSize } from './text.js';
 
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -90,18 +90,23 @@ export function paintClients(canvas) {
 function paintPerson(canvas, client, { x, y, nameWidth }) {
   const { id, isDisconnected } = client;
   const { layout, pen, options } = canvas;
-  const { u } = layout;
+  const { unit } = layout;
   const number = id.slice(1);
-  const names = options.clientName ? [options.clientName] : [`${say(pen, 'client')} ${number}`, number];
-  const halfLine = smallSize(pen) / 2;
-  const box = { x, y: y + halfLine * u, halfWidth: (nameWidth / 2) * u, halfHeight: (HALF_PERSON + halfLine) * u };
+  const names = options.clientName ? [options.clientName] : [`${localize(pen, 'client')} ${number}`, number];
+  const halfLine = smallFontSize(pen) / 2;
+  const box = {
+    x,
+    y: y + halfLine * unit,
+    halfWidth: (nameWidth / 2) * unit,
+    halfHeight: (HALF_PERSON + halfLine) * unit,
+  };
   canvas.add({
     key: `client ${id}`,
     layer: 'clients',
     classes: `client ${stateOf(client)}`,
     thing: { kind: 'client', id },
-    target: box,
-    transform: canvas.at(x, y),
+    hitBox: box,
+    transform: canvas.transformAt(x, y),
     content: `${names} ${nameWidth} ${isDisconnected}`,
     draw: () => [...drawClient(names, nameWidth, pen), ...(isDisconnected ? [SLASH] : [])],
   });
@@ -117,13 +122,19 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
 function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
   if (answer === undefined) return [`${request} …`, `${request}`, '…'];
   if (read && value !== undefined) {
-    const text = `${sayWord(pen, 'read')} ${answer}`;
-    return [`${text} ${sayWord(pen, 'from')} ${nodes.get(read.node)?.name}`, text, `← ${answer}`, `← ${value}`, '←'];
+    const text = `${localizeWord(pen, 'read')} ${answer}`;
+    return [
+      `${text} ${localizeWord(pen, 'from')} ${nodes.get(read.node)?.name}`,
+      text,
+      `← ${answer}`,
+      `← ${value}`,
+      '←',
+    ];
   }
   if (!failure) return [`${answer} ✓`, '✓'];
-  const translated = answer.replace(failure, say(pen, failure));
-  const texts = [translated, say(pen, failure), '✗'];
-  if (failure === 'refused') texts.unshift(`${translated}: ${say(pen, 'key exists')}`);
+  const translated = answer.replace(failure, localize(pen, failure));
+  const texts = [translated, localize(pen, failure), '✗'];
+  if (failure === 'refused') texts.unshift(`${translated}: ${localize(pen, 'key exists')}`);
   return texts;
 }
 
@@ -134,20 +145,20 @@ function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
  * @returns {Box | undefined} the room that the note takes; undefined if there is no room for it
  */
 function paintNote(canvas, client, place) {
-  const { u } = canvas.layout;
+  const { unit } = canvas.layout;
   const texts = [...noteTexts(canvas, client), ''];
   const shapes = drawPill('client-box', 'client-name', texts, place.noteWidth, canvas.pen);
   if (shapes.length === 0) return undefined;
-  const { halfWidth, halfHeight } = boxAround(shapes, place, u);
-  const x = place.x + NOTE_LEFT * u + halfWidth;
-  const y = place.y + NOTE_BOTTOM * u - halfHeight;
+  const { halfWidth, halfHeight } = boxAround(shapes, place, unit);
+  const x = place.x + NOTE_LEFT * unit + halfWidth;
+  const y = place.y + NOTE_BOTTOM * unit - halfHeight;
   const [, , shownText] = shapes[1];
   canvas.add({
     key: `note ${client.id}`,
     layer: 'clients',
     classes: isWaiting(client) ? 'waiting' : '',
     standsFor: `client ${client.id}`,
-    transform: canvas.at(x, y),
+    transform: canvas.transformAt(x, y),
     content: `${shownText} ${halfWidth}`,
     draw: () => shapes,
   });

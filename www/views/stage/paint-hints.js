@@ -1,9 +1,9 @@
 // What helps on a first visit: grey words that name the marks, and an invitation at a node.
 
 import { courseOf } from './barriers.js';
-import { clamp, ease, pointAt } from './curves.js';
+import { clamp01, ease, pointAt } from './curves.js';
 import { rowY } from './layout.js';
-import { BASELINE, fit, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, round, localize, smallFontSize, textAt, textWidth } from './text.js';
 import { LANDING_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -13,7 +13,7 @@ const LABEL_FADE_MS = 200;
 /** It stands beside this share of the heartbeat's route. */
 const LABEL_SHARE = 0.75;
 /** On a phone that place belongs to the client, so the label stands further down. */
-const LABEL_SHARE_ON_TALL_STAGE = 0.93;
+const PORTRAIT_LABEL_SHARE = 0.93;
 
 // The bubble of the invitation, in units.
 const BUBBLE_TEXT = 3.6;
@@ -26,7 +26,7 @@ const ROLE_GAP = 2.2;
 /** The length of the tail: at least, and if there is room, so that heartbeats pass below the bubble. */
 const MIN_TAIL = 1.5;
 const TAIL = 4.5;
-const TAIL_ON_TALL_STAGE = 9.5;
+const PORTRAIT_TAIL = 9.5;
 /** The middle of the tail stays this far from the ends of the bubble, which keeps it off the round corners. */
 const TAIL_INSET = 3.6;
 
@@ -57,16 +57,16 @@ export function paintHints(canvas) {
  */
 function paintLabel(canvas, word, { x, y, opacity }) {
   const { layout, pen } = canvas;
-  const size = smallSize(pen);
-  const fullText = say(pen, word);
+  const size = smallFontSize(pen);
+  const fullText = localize(pen, word);
   // A narrow picture has room only for the last word.
-  const text = layout.isTall ? fullText.replace(/.*[ -]/, '') : fullText;
-  const halfWidth = (textWidth(text, size) / 2) * layout.u;
+  const text = layout.isPortrait ? fullText.replace(/.*[ -]/, '') : fullText;
+  const halfWidth = (textWidth(text, size) / 2) * layout.unit;
   canvas.add({
     key: `hint ${word}`,
     layer: 'hints',
     opacity,
-    transform: canvas.at(Math.max(halfWidth, Math.min(x, layout.width - halfWidth)), y),
+    transform: canvas.transformAt(Math.max(halfWidth, Math.min(x, layout.width - halfWidth)), y),
     content: text,
     draw: () => [textAt('label-word', text, 0, 0, size)],
   });
@@ -84,7 +84,7 @@ function paintPointer(canvas, name, { x, y }, d) {
   canvas.add({
     key: `pointer ${name}`,
     layer: 'hints',
-    transform: canvas.at(x, y),
+    transform: canvas.transformAt(x, y),
     content: d,
     draw: () => [['path', { class: 'path', d, 'stroke-width': 0.3 }]],
   });
@@ -99,7 +99,10 @@ function labelLog(canvas) {
   const { layout } = canvas;
   const topRow = Math.ceil(layout.topRow);
   if (topRow < layout.firstRow) return;
-  paintLabel(canvas, 'log', { x: canvas.margin - layout.numbersWidth / 2, y: rowY(layout, topRow) - 1.6 * layout.u });
+  paintLabel(canvas, 'log', {
+    x: canvas.margin - layout.numbersWidth / 2,
+    y: rowY(layout, topRow) - 1.6 * layout.unit,
+  });
 }
 
 /**
@@ -108,12 +111,15 @@ function labelLog(canvas) {
  * @param {Canvas} canvas
  */
 function labelTimer(canvas) {
-  const { u, radius, isTall } = canvas.layout;
+  const { unit, radius, isPortrait } = canvas.layout;
   const { nodes, timers } = canvas.animation.frames[0].value;
   const node = nodes.filter(({ id }) => timers[id]).at(-1);
   const head = node && canvas.heads.get(node.id);
   if (!head) return;
-  paintLabel(canvas, 'election timer', { x: head.x + radius + (isTall ? -2 : 1) * u, y: head.y - radius - 3.4 * u });
+  paintLabel(canvas, 'election timer', {
+    x: head.x + radius + (isPortrait ? -2 : 1) * unit,
+    y: head.y - radius - 3.4 * unit,
+  });
   paintPointer(canvas, 'timer', { x: head.x + 0.6 * radius, y: head.y - radius }, 'M0 0l1.2 -2.4');
 }
 
@@ -132,10 +138,10 @@ function labelHeartbeat(canvas) {
   if (!route) return;
   const sinceStart = time - leftmost.start;
   const untilGone = leftmost.end + LANDING_MS - time;
-  const opacity = round(ease(clamp(Math.min(sinceStart, untilGone) / LABEL_FADE_MS)));
+  const opacity = round(ease(clamp01(Math.min(sinceStart, untilGone) / LABEL_FADE_MS)));
   // The word is centered, so it moves left by about half its width to be clear of the route.
-  const { x, y } = pointAt(route, layout.isTall ? LABEL_SHARE_ON_TALL_STAGE : LABEL_SHARE);
-  paintLabel(canvas, 'heartbeat', { x: x - 3.4 * smallSize(pen) * layout.u, y: y - 1.2 * layout.u, opacity });
+  const { x, y } = pointAt(route, layout.isPortrait ? PORTRAIT_LABEL_SHARE : LABEL_SHARE);
+  paintLabel(canvas, 'heartbeat', { x: x - 3.4 * smallFontSize(pen) * layout.unit, y: y - 1.2 * layout.unit, opacity });
 }
 
 /**
@@ -173,23 +179,23 @@ function findFreeX({ clientBoxes, layout: { width } }, { x, y, halfWidth, halfHe
 
 /** Above the crown and the heartbeats, and clear of the clients. @type {PlaceBubble} */
 function placeAbove(canvas, head, halfWidth, height) {
-  const { u, radius, top, isTall } = canvas.layout;
-  const tipY = head.y - radius - TIP_GAP * u;
-  const roomForTail = (tipY - top) / u - height;
-  const tail = round(Math.max(MIN_TAIL, Math.min(isTall ? TAIL_ON_TALL_STAGE : TAIL, roomForTail)));
-  const y = tipY - (tail + height / 2) * u;
-  const middleX = findFreeX(canvas, { x: head.x, y, halfWidth, halfHeight: (height / 2) * u });
+  const { unit, radius, top, isPortrait } = canvas.layout;
+  const tipY = head.y - radius - TIP_GAP * unit;
+  const roomForTail = (tipY - top) / unit - height;
+  const tail = round(Math.max(MIN_TAIL, Math.min(isPortrait ? PORTRAIT_TAIL : TAIL, roomForTail)));
+  const y = tipY - (tail + height / 2) * unit;
+  const middleX = findFreeX(canvas, { x: head.x, y, halfWidth, halfHeight: (height / 2) * unit });
   return middleX === undefined ? undefined : { middleX, tipY, tail: -tail };
 }
 
 /** Below the role, where no message flies, unless a neighbor needs that room for its count. @type {PlaceBubble} */
-function placeBelow({ layout: { u, radius, width }, pen, heads, nodes }, head, halfWidth) {
+function placeBelow({ layout: { unit, radius, width }, pen, heads, nodes }, head, halfWidth) {
   const middleX = Math.max(halfWidth, Math.min(head.x, width - halfWidth));
   const coversCount = [...heads].some(
     ([id, { x }]) => nodes.get(id)?.counts.length && Math.abs(x - middleX) < halfWidth + radius,
   );
   if (coversCount) return undefined;
-  return { middleX, tipY: head.y + radius + (ROLE_GAP + smallSize(pen)) * u, tail: MIN_TAIL };
+  return { middleX, tipY: head.y + radius + (ROLE_GAP + smallFontSize(pen)) * unit, tail: MIN_TAIL };
 }
 
 /**
@@ -199,24 +205,24 @@ function placeBelow({ layout: { u, radius, width }, pen, heads, nodes }, head, h
  * @param {string} callout its text
  */
 function paintCallout(canvas, callout) {
-  const { u, width } = canvas.layout;
+  const { unit, width } = canvas.layout;
   const { calloutNode } = canvas.options;
   const leader = [...canvas.nodes.values()].find(({ isUp, mark, isDeposed }) => isUp && mark === 'crown' && !isDeposed);
   const id = calloutNode ?? leader?.id ?? '';
   const head = canvas.heads.get(id);
   if (!head) return;
 
-  const { text, size } = fit([callout], BUBBLE_TEXT, width / u - 4 * BUBBLE_PADDING_X, canvas.pen);
+  const { text, size } = fit([callout], BUBBLE_TEXT, width / unit - 4 * BUBBLE_PADDING_X, canvas.pen);
   const halfWidth = round(textWidth(text, size) / 2 + BUBBLE_PADDING_X);
   const height = round(size + 2 * BUBBLE_PADDING_Y);
-  const placeBy = (/** @type {PlaceBubble} */ placeBubble) => placeBubble(canvas, head, (halfWidth + 1) * u, height);
+  const placeBy = (/** @type {PlaceBubble} */ placeBubble) => placeBubble(canvas, head, (halfWidth + 1) * unit, height);
   const [preferred, other] = calloutNode ? [placeBelow, placeAbove] : [placeAbove, placeBelow];
   const place = placeBy(preferred) ?? placeBy(other);
   if (!place) return;
 
   // The mark has its origin at the tip of the tail.
   const { middleX, tipY, tail } = place;
-  const x = round((middleX - head.x) / u);
+  const x = round((middleX - head.x) / unit);
   const y = round(tail < 0 ? tail - height : tail);
   // The tail is upright if the bubble is in line with the head, and leans otherwise.
   const tailX = round(Math.max(x - halfWidth + TAIL_INSET, Math.min(0, x + halfWidth - TAIL_INSET)));
@@ -227,7 +233,7 @@ function paintCallout(canvas, callout) {
     classes: 'callout',
     standsFor: `node ${id}`,
     content: `${text} ${size} ${x} ${tail}`,
-    transform: canvas.at(head.x, tipY),
+    transform: canvas.transformAt(head.x, tipY),
     draw: () => [
       ['rect', { class: 'bubble', ...box }],
       ['path', { class: 'bubble', d: `M${round(tailX - 2)} ${round(tail + 0.2 * Math.sign(tail))}h4L0 0z` }],

@@ -1,12 +1,12 @@
 // The lower part of the picture: the columns, and the entries and snapshots of each log.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
-import { clamp, ease, mix, progress } from './curves.js';
+import { clamp01, ease, lerp, easedProgress } from './curves.js';
 import { rowY } from './layout.js';
 import { ENTRY_CORNER, NO_OP, PADDING, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
 import { pointedIndex } from './pointers.js';
 import { epochTexts, label, round, textWidth } from './text.js';
-import { COMMIT_MS, FALL_MS, FUSE_MS } from './timing.js';
+import { COMMIT_MS, FALL_MS, MERGE_MS } from './timing.js';
 
 /** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -23,7 +23,7 @@ import { COMMIT_MS, FALL_MS, FUSE_MS } from './timing.js';
 /** The size of the number of a row, in units, at most. */
 const NUMBER_SIZE = 3.6;
 /** In units. */
-const SHAFT_CORNER = 1.6;
+const BACKDROP_CORNER = 1.6;
 /** The arrow of a nextIndex, in units, if nothing is in its way. */
 const ARROW_LENGTH = 4.6;
 const HALF_ARROW_HEIGHT = 2.6;
@@ -63,20 +63,20 @@ export function paintLogs(canvas) {
  * @param {Canvas['layout']} layout
  * @param {number} index
  */
-const rowOpacity = ({ firstRow }, index) => round(clamp(index - firstRow + 1));
+const rowOpacity = ({ firstRow }, index) => round(clamp01(index - firstRow + 1));
 
 /** @param {Canvas} canvas */
 function paintRowNumbers(canvas) {
   const { layout, pen } = canvas;
   const { rowHeight, firstRow, numbersWidth, topRow } = layout;
-  const size = Math.min(NUMBER_SIZE, canvas.units(rowHeight * 0.8));
-  const width = canvas.units(numbersWidth);
+  const size = Math.min(NUMBER_SIZE, canvas.toUnits(rowHeight * 0.8));
+  const width = canvas.toUnits(numbersWidth);
   for (let index = Math.ceil(topRow); index > firstRow - 1; index--) {
     canvas.add({
       key: `row ${index}`,
       layer: 'statuses',
       opacity: rowOpacity(layout, index),
-      transform: canvas.at(canvas.margin - numbersWidth / 2, rowY(layout, index) + rowHeight / 2),
+      transform: canvas.transformAt(canvas.margin - numbersWidth / 2, rowY(layout, index) + rowHeight / 2),
       content: `${size} ${width}`,
       draw: () => label('row-number', [String(index), ''], { size, width }, pen),
     });
@@ -92,23 +92,23 @@ function paintRowNumbers(canvas) {
 function paintColumn(canvas, column) {
   const { time, layout } = canvas;
   const { x, y, node, log } = column;
-  const width = canvas.units(layout.shaftWidth);
-  const height = canvas.units(layout.floor + layout.foot.commitIndex.height - y);
+  const width = canvas.toUnits(layout.backdropWidth);
+  const height = canvas.toUnits(layout.logBottom + layout.footer.commitIndex.height - y);
   if (!node.isOutside) {
     canvas.add({
       key: `column ${node.id}`,
       layer: 'columns',
-      transform: canvas.at(x, y),
+      transform: canvas.transformAt(x, y),
       content: `${width} ${height}`,
-      draw: () => [['rect', { class: 'shaft', x: -width / 2, y: 0, width, height, rx: SHAFT_CORNER }]],
+      draw: () => [['rect', { class: 'shaft', x: -width / 2, y: 0, width, height, rx: BACKDROP_CORNER }]],
     });
   }
   const marksBefore = canvas.marks.length;
   for (const stored of log) {
-    const isVisible = stored.from <= time && time < stored.fusedAt + FUSE_MS;
+    const isVisible = stored.appearsAt <= time && time < stored.mergedAt + MERGE_MS;
     if (!isVisible) continue;
     if (stored.isSnapshot) paintSnapshot(canvas, column, stored);
-    else if (stored.until <= time) paintOverwritten(canvas, column, stored);
+    else if (stored.overwrittenAt <= time) paintOverwritten(canvas, column, stored);
     else paintEntry(canvas, column, stored);
   }
   paintIncoming(canvas, column);
@@ -138,7 +138,7 @@ function paintNextIndex(canvas, { x, node: { id, repair } }) {
     key: `next ${arrow.leader} ${id}`,
     layer: 'paths',
     classes: epochClass(nodes.get(arrow.leader)?.epoch),
-    transform: canvas.at(x - layout.blockWidth / 2, rowY(layout, arrow.next) + layout.rowHeight / 2),
+    transform: canvas.transformAt(x - layout.entryWidth / 2, rowY(layout, arrow.next) + layout.rowHeight / 2),
     content: d,
     draw: () => [['path', { class: 'next-index', d }]],
   });
@@ -152,10 +152,10 @@ function paintNextIndex(canvas, { x, node: { id, repair } }) {
  * @param {number} index of the entry
  */
 function roomLeftOfLog(canvas, x, index) {
-  const { blockWidth, columnWidth, numbersWidth, minText } = canvas.layout;
-  const toNeighbor = canvas.units(columnWidth - blockWidth) + PADDING / 2;
-  const numberWidth = textWidth(String(index), Math.max(NUMBER_SIZE, minText));
-  const toNumber = canvas.units(x - blockWidth / 2 - canvas.margin + numbersWidth / 2) - numberWidth / 2;
+  const { entryWidth, columnWidth, numbersWidth, minFontSize } = canvas.layout;
+  const toNeighbor = canvas.toUnits(columnWidth - entryWidth) + PADDING / 2;
+  const numberWidth = textWidth(String(index), Math.max(NUMBER_SIZE, minFontSize));
+  const toNumber = canvas.toUnits(x - entryWidth / 2 - canvas.margin + numbersWidth / 2) - numberWidth / 2;
   return Math.max(0, Math.min(toNeighbor, toNumber));
 }
 
@@ -167,12 +167,12 @@ function roomLeftOfLog(canvas, x, index) {
  */
 function paintLogEnd(canvas, { x, node: { id, last } }) {
   const { layout, pen } = canvas;
-  const width = canvas.units(layout.blockWidth);
+  const width = canvas.toUnits(layout.entryWidth);
   const texts = [last > 1 ? `↓ 1–${last}` : '↓ 1', `↓${last}`];
   canvas.add({
     key: `end ${id}`,
     layer: 'entries',
-    transform: canvas.at(x, layout.floor - layout.rowHeight / 2),
+    transform: canvas.transformAt(x, layout.logBottom - layout.rowHeight / 2),
     content: `${last} ${width}`,
     draw: () => label('row-number', texts, { size: NUMBER_SIZE, width }, pen),
   });
@@ -191,13 +191,13 @@ function paintIncoming(canvas, { x, node }) {
   const rows = incoming.index - Math.max(last, layout.firstRow - 1);
   if (rows < 1) return;
   const details = [[`${incoming.percent}%`, '']];
-  const width = canvas.units(layout.blockWidth);
-  const height = canvas.units(rows * layout.rowHeight);
+  const width = canvas.toUnits(layout.entryWidth);
+  const height = canvas.toUnits(rows * layout.rowHeight);
   canvas.add({
     key: `incoming ${node.id}`,
     layer: 'entries',
     classes: 'incoming',
-    transform: canvas.at(x, rowY(layout, incoming.index)),
+    transform: canvas.transformAt(x, rowY(layout, incoming.index)),
     content: `${details} ${width},${height}`,
     draw: () => drawSnapshot(details, width, height, canvas.pen),
   });
@@ -216,15 +216,16 @@ const classesOf = ({ isUp, isOutside }, { entry }) =>
  * @param {Canvas} canvas
  * @param {StoredEntry['entry']} entry
  */
-const bareEntry = ({ layout, pen }, { text, epoch }) =>
-  layout.isBare && text === NO_OP && epoch.text ? { text, labels: epochTexts(epoch, pen) } : undefined;
+const epochOnlyEntry = ({ layout, pen }, { text, epoch }) =>
+  layout.showsOnlyEpochs && text === NO_OP && epoch.text ? { text, labels: epochTexts(epoch, pen) } : undefined;
 
 /**
  * The key of an entry's mark. It includes the time, because a log can lose an entry and get it again in one scene.
  *
  * @param {StoredEntry} stored
  */
-const keyOf = ({ node, entry, from }) => `entry ${node} ${entry.index} ${entry.digest}${from > 0 ? ` ${from}` : ''}`;
+const keyOf = ({ node, entry, appearsAt }) =>
+  `entry ${node} ${entry.index} ${entry.digest}${appearsAt > 0 ? ` ${appearsAt}` : ''}`;
 
 /**
  * A snapshot is a stone that fades in over the entries that it replaces.
@@ -235,11 +236,11 @@ const keyOf = ({ node, entry, from }) => `entry ${node} ${entry.index} ${entry.d
  */
 function paintSnapshot(canvas, { x, node }, stored) {
   const { time, layout, pen } = canvas;
-  const { entry, from, until } = stored;
-  if (until <= time) return;
+  const { entry, appearsAt, overwrittenAt } = stored;
+  if (overwrittenAt <= time) return;
   const top = rowY(layout, entry.index);
-  const width = canvas.units(layout.blockWidth);
-  const height = canvas.units(Math.max(layout.rowHeight, layout.floor - top));
+  const width = canvas.toUnits(layout.entryWidth);
+  const height = canvas.toUnits(Math.max(layout.rowHeight, layout.logBottom - top));
   const details = [
     [entry.text, ''],
     [...epochTexts(entry.epoch, pen), ''],
@@ -248,8 +249,8 @@ function paintSnapshot(canvas, { x, node }, stored) {
     key: keyOf(stored),
     layer: 'entries',
     classes: classesOf(node, stored),
-    opacity: round(progress(time, from, FUSE_MS) * rowOpacity(layout, entry.index)),
-    transform: canvas.at(x, top),
+    opacity: round(easedProgress(time, appearsAt, MERGE_MS) * rowOpacity(layout, entry.index)),
+    transform: canvas.transformAt(x, top),
     content: `${entry.text} ${width} ${height}`,
     draw: () => drawSnapshot(details, width, height, pen),
   });
@@ -265,16 +266,16 @@ function paintSnapshot(canvas, { x, node }, stored) {
  */
 function widthBeside(canvas, struck, replacement) {
   const { pen } = canvas;
-  const { blockWidth, u } = canvas.layout;
-  const minWidth = (/** @type {StoredEntry} */ { entry }) => minEntryWidth(bareEntry(canvas, entry) ?? entry, pen);
-  const room = blockWidth / u - STRUCK_GAP;
+  const { entryWidth, unit } = canvas.layout;
+  const minWidth = (/** @type {StoredEntry} */ { entry }) => minEntryWidth(epochOnlyEntry(canvas, entry) ?? entry, pen);
+  const room = entryWidth / unit - STRUCK_GAP;
   const spare = room - minWidth(replacement);
   const legible = minWidth(struck);
-  if (spare >= legible) return Math.min(spare, Math.max(STRUCK_SHARE * room, legible)) * u;
+  if (spare >= legible) return Math.min(spare, Math.max(STRUCK_SHARE * room, legible)) * unit;
 
   // A long command is shortened anyway.
-  const isRoomy = room - SLIVER_WIDTH > SHORT_COMMAND * (pen.min ?? 0);
-  return spare >= SLIVER_WIDTH || isRoomy ? SLIVER_WIDTH * u : 0;
+  const isRoomy = room - SLIVER_WIDTH > SHORT_COMMAND * (pen.minFontSize ?? 0);
+  return spare >= SLIVER_WIDTH || isRoomy ? SLIVER_WIDTH * unit : 0;
 }
 
 /**
@@ -286,30 +287,32 @@ function widthBeside(canvas, struck, replacement) {
  */
 function paintEntry(canvas, column, stored) {
   const { time, layout } = canvas;
-  const { entry, from, committedAt, refusedAt } = stored;
-  const replaced = column.log.filter((other) => other.entry.index === entry.index && other.until <= from).at(-1);
+  const { entry, appearsAt, committedAt, refusedAt } = stored;
+  const replaced = column.log
+    .filter((other) => other.entry.index === entry.index && other.overwrittenAt <= appearsAt)
+    .at(-1);
   const struckWidth = replaced ? widthBeside(canvas, replaced, stored) : 0;
-  const pixels = layout.blockWidth - (struckWidth > 0 ? struckWidth + STRUCK_GAP * layout.u : 0);
-  const x = column.x + (layout.blockWidth - pixels) / 2;
-  const fall = canvas.shareOf(from, FALL_MS);
+  const pixels = layout.entryWidth - (struckWidth > 0 ? struckWidth + STRUCK_GAP * layout.unit : 0);
+  const x = column.x + (layout.entryWidth - pixels) / 2;
+  const fall = canvas.progress(appearsAt, FALL_MS);
   // The square makes it accelerate, as under gravity.
-  const y = mix(column.y, rowY(layout, entry.index), fall * fall);
+  const y = lerp(column.y, rowY(layout, entry.index), fall * fall);
 
   // A copy of an entry that was committed earlier is no news.
-  const flash = committedAt > from ? canvas.shareOf(committedAt, COMMIT_MS) : 0;
+  const flash = committedAt > appearsAt ? canvas.progress(committedAt, COMMIT_MS) : 0;
   const isFlashing = flash > 0 && flash < 1;
   const swelling = isFlashing ? COMMIT_SWELLING * Math.sin(Math.PI * flash) : 0;
 
-  const width = canvas.units(pixels);
-  const height = canvas.units(layout.rowHeight);
+  const width = canvas.toUnits(pixels);
+  const height = canvas.toUnits(layout.rowHeight);
   const isRefused = refusedAt <= time;
-  const bare = bareEntry(canvas, entry);
+  const bare = epochOnlyEntry(canvas, entry);
   canvas.add({
     key: keyOf(stored),
     layer: 'entries',
     classes: `${classesOf(column.node, stored)}${committedAt <= time ? ' committed' : ''}${canvas.undecidedClass}`,
     opacity: rowOpacity(layout, entry.index),
-    transform: canvas.at(x, y - (swelling * layout.rowHeight) / 2, mix(FALL_START_SCALE, 1, fall) + swelling),
+    transform: canvas.transformAt(x, y - (swelling * layout.rowHeight) / 2, lerp(FALL_START_SCALE, 1, fall) + swelling),
     content: `${entry.text} ${entry.epoch.text} ${width} ${height} ${isRefused} ${bare?.labels} ${entry.retry?.isSkipped}`,
     draw: () => drawEntry(bare ?? { ...entry, isRefused }, width, height, canvas.pen),
     thing: { kind: 'entry', id: column.node.id, index: entry.index },
@@ -339,7 +342,7 @@ function paintFlash(canvas, stored, { x, y, width, height }, share) {
     layer: 'columns',
     classes: epochClass(stored.entry.epoch),
     opacity: round((1 - share * share) * rowOpacity(canvas.layout, stored.entry.index)),
-    transform: canvas.at(x, y),
+    transform: canvas.transformAt(x, y),
     content: `${width} ${height} ${reach}`,
     draw: () => [['rect', { class: 'flash', ...box }]],
   });
@@ -354,23 +357,23 @@ function paintFlash(canvas, stored, { x, y, width, height }, share) {
  */
 function paintOverwritten(canvas, { x, node, log }, stored) {
   const { time, layout, pen } = canvas;
-  const { entry, until, committedAt } = stored;
-  const successors = log.filter((other) => other.entry.index === entry.index && other.from >= until);
+  const { entry, overwrittenAt, committedAt } = stored;
+  const successors = log.filter((other) => other.entry.index === entry.index && other.appearsAt >= overwrittenAt);
   // A row has room for only one struck entry, and a snapshot covers the whole row.
-  const hasYielded = successors.some((other) => other.until <= time) || entry.index < node.first;
+  const hasYielded = successors.some((other) => other.overwrittenAt <= time) || entry.index < node.first;
   if (hasYielded) return;
 
   const [replacement] = successors;
-  let pixels = layout.blockWidth;
+  let pixels = layout.entryWidth;
   if (replacement) {
-    const madeRoom = ease(canvas.shareOf(Math.max(until, replacement.from - MAKE_ROOM_MS), MAKE_ROOM_MS));
-    pixels = mix(pixels, widthBeside(canvas, stored, replacement), madeRoom);
+    const madeRoom = ease(canvas.progress(Math.max(overwrittenAt, replacement.appearsAt - MAKE_ROOM_MS), MAKE_ROOM_MS));
+    pixels = lerp(pixels, widthBeside(canvas, stored, replacement), madeRoom);
   }
   if (pixels === 0) return;
 
-  const width = canvas.units(pixels);
-  const height = canvas.units(layout.rowHeight);
-  const struck = round(canvas.shareOf(until, STRIKE_MS));
+  const width = canvas.toUnits(pixels);
+  const height = canvas.toUnits(layout.rowHeight);
+  const struck = round(canvas.progress(overwrittenAt, STRIKE_MS));
   // Only a broken protocol overwrites a committed entry, which is then all the more worth seeing.
   const state = committedAt <= time ? ' committed' : canvas.undecidedClass;
   canvas.add({
@@ -378,8 +381,8 @@ function paintOverwritten(canvas, { x, node, log }, stored) {
     layer: 'entries',
     classes: `entry overwritten ${epochClass(entry.epoch)}${state}`,
     opacity: rowOpacity(layout, entry.index),
-    transform: canvas.at(x - (layout.blockWidth - pixels) / 2, rowY(layout, entry.index)),
+    transform: canvas.transformAt(x - (layout.entryWidth - pixels) / 2, rowY(layout, entry.index)),
     content: `${struck} ${entry.text} ${width} ${height}`,
-    draw: () => drawStruckEntry(bareEntry(canvas, entry) ?? entry, width, height, pen, struck),
+    draw: () => drawStruckEntry(epochOnlyEntry(canvas, entry) ?? entry, width, height, pen, struck),
   });
 }

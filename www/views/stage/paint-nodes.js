@@ -3,7 +3,7 @@
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { changeAt } from './animation.js';
 import { drawConfiguration, shownConfiguration } from './configurations.js';
-import { clamp } from './curves.js';
+import { clamp01 } from './curves.js';
 import { shownVote } from './knowledge.js';
 import { pointedIndex } from './pointers.js';
 import {
@@ -18,7 +18,7 @@ import {
   drawTimer,
   headClass,
 } from './shapes.js';
-import { smallSize } from './text.js';
+import { smallFontSize } from './text.js';
 import { timerAt } from './timers.js';
 import { ROLE_CHANGE_MS } from './timing.js';
 
@@ -59,10 +59,10 @@ export function paintNodes(canvas) {
 function paintHead(canvas, { x, y }, { at, value: node, before }) {
   const { time, layout } = canvas;
   const { id, name, isUp, isPaused, mark, epoch, isDeposed, isBroken } = node;
-  const r = canvas.units(layout.radius);
+  const r = canvas.toUnits(layout.radius);
   const isNewRole = mark !== before.mark || isUp !== before.isUp;
-  const scale = isNewRole ? 1 + SWELLING * Math.sin(Math.PI * clamp((time - at) / ROLE_CHANGE_MS)) : 1;
-  const transform = canvas.at(x, y, scale);
+  const scale = isNewRole ? 1 + SWELLING * Math.sin(Math.PI * clamp01((time - at) / ROLE_CHANGE_MS)) : 1;
+  const transform = canvas.transformAt(x, y, scale);
   const timeLeft = timerAt(canvas.animation.timers.get(id) ?? [], time);
   if (timeLeft !== undefined) {
     canvas.add({
@@ -100,7 +100,7 @@ function paintTick(canvas, { x, y }, id) {
     key: `tick ${id}`,
     layer: 'clients',
     classes: `tick ${tick}`,
-    transform: canvas.at(x + offset, y - offset),
+    transform: canvas.transformAt(x + offset, y - offset),
     content: tick,
     draw: () => drawTick(tick),
   });
@@ -116,20 +116,20 @@ function paintTick(canvas, { x, y }, id) {
  */
 function paintStatus(canvas, head, node, counts) {
   const { layout, pen } = canvas;
-  const width = canvas.units(layout.columnWidth * STATUS_SHARE);
-  const textWidth = counts.length === 1 ? canvas.units(countTextWidth(canvas, head, node)) : width;
+  const width = canvas.toUnits(layout.columnWidth * STATUS_SHARE);
+  const textWidth = counts.length === 1 ? canvas.toUnits(countTextWidth(canvas, head, node)) : width;
   const sizes = [width, textWidth, pen.configurationHeight];
   const vote = shownVote(node, [...canvas.nodes.values()]);
   const { role, isUp, isPaused, isDeposed, mark, repair } = node;
-  const noted = pointedIndex(canvas.frame, node.id) ?? (repair && { name: 'nextIndex', index: repair.next });
+  const peerIndex = pointedIndex(canvas.frame, node.id) ?? (repair && { name: 'nextIndex', index: repair.next });
   canvas.add({
     key: `status ${node.id}`,
     layer: 'statuses',
     classes: 'status',
-    transform: canvas.at(head.x, head.y + layout.radius),
-    content: JSON.stringify([role, isUp, isPaused, counts, isDeposed, mark, vote, noted, sizes]),
+    transform: canvas.transformAt(head.x, head.y + layout.radius),
+    content: JSON.stringify([role, isUp, isPaused, counts, isDeposed, mark, vote, peerIndex, sizes]),
     draw: () => [
-      ...drawRole({ ...node, vote, noted }, canvas.units(layout.columnWidth), pen),
+      ...drawRole({ ...node, vote, peerIndex }, canvas.toUnits(layout.columnWidth), pen),
       ...drawCounts(counts, width, pen, textWidth),
     ],
   });
@@ -145,13 +145,13 @@ function paintConfiguration(canvas, head, node) {
   if (!configuration) return;
   const { layout, pen } = canvas;
   // Not rounded, because the lines must break exactly as the layout has counted them.
-  const width = layout.columnWidth / layout.u;
-  const belowRole = 2.4 + smallSize(pen);
+  const width = layout.columnWidth / layout.unit;
+  const belowRole = 2.4 + smallFontSize(pen);
   canvas.add({
     key: `configuration ${node.id}`,
     layer: 'statuses',
     classes: 'status',
-    transform: canvas.at(head.x, head.y + layout.radius),
+    transform: canvas.transformAt(head.x, head.y + layout.radius),
     content: JSON.stringify([configuration, width]),
     draw: () => drawConfiguration(configuration, belowRole, width, pen),
   });
@@ -164,9 +164,9 @@ function paintConfiguration(canvas, head, node) {
  * @param {Point} head
  * @param {FrameNode} node
  */
-function countTextWidth({ frame, heads, nodes, layout: { columnWidth, blockWidth, width } }, { x }, { id }) {
+function countTextWidth({ frame, heads, nodes, layout: { columnWidth, entryWidth, width } }, { x }, { id }) {
   // The text must not cross the frame around a server, nor one above a neighbor's log.
-  if (frame.pointers?.some(({ kind }) => kind === 'servers' || kind === 'nextIndex')) return blockWidth;
+  if (frame.pointers?.some(({ kind }) => kind === 'servers' || kind === 'nextIndex')) return entryWidth;
 
   const limits = [WIDE_COUNT_SHARE * columnWidth, 2 * x, 2 * (width - x)];
   for (const other of nodes.values()) {
@@ -186,13 +186,13 @@ function countTextWidth({ frame, heads, nodes, layout: { columnWidth, blockWidth
  */
 function paintBands(canvas, counts) {
   const { layout, pen } = canvas;
-  const columns = [...canvas.heads].map(([id, { x }]) => ({ id, x: canvas.units(x) }));
+  const columns = [...canvas.heads].map(([id, { x }]) => ({ id, x: canvas.toUnits(x) }));
   columns.sort((a, b) => a.x - b.x);
   for (const [row, count] of counts.entries()) {
     canvas.add({
       key: `band ${row}`,
       layer: 'statuses',
-      transform: canvas.at(0, layout.headY + layout.radius + countY(row, counts.length, pen) * layout.u),
+      transform: canvas.transformAt(0, layout.headY + layout.radius + countY(row, counts.length, pen) * layout.unit),
       content: JSON.stringify([count, columns]),
       draw: () => drawBand(count, VOTER_GROUPS[row], columns, pen),
     });

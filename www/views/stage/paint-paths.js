@@ -37,8 +37,8 @@ function fingerprint(curve) {
 export function paintPath(canvas, id, route, { share = 0, opacity = 1, detour, blocked = 0 } = {}) {
   if (opacity === 0) return;
   const [behind, ahead] = detour ?? split(route, share);
-  const { u } = canvas.layout;
-  const line = { class: 'path', 'stroke-width': round(PATH_WIDTH * u) };
+  const { unit } = canvas.layout;
+  const line = { class: 'path', 'stroke-width': round(PATH_WIDTH * unit) };
   canvas.add({
     key: `path ${id}`,
     layer: 'paths',
@@ -46,7 +46,7 @@ export function paintPath(canvas, id, route, { share = 0, opacity = 1, detour, b
     content: fingerprint(behind) + fingerprint(ahead),
     draw: () => [
       ['path', { ...line, d: curvePath(behind) }],
-      ['path', { ...line, d: curvePath(ahead), 'stroke-dasharray': `0 ${round(DOT_SPACING * u)}` }],
+      ['path', { ...line, d: curvePath(ahead), 'stroke-dasharray': `0 ${round(DOT_SPACING * unit)}` }],
     ],
   });
   if (blocked === 0) return;
@@ -54,7 +54,7 @@ export function paintPath(canvas, id, route, { share = 0, opacity = 1, detour, b
     key: `stop ${id}`,
     layer: 'paths',
     opacity: round(opacity * blocked),
-    transform: canvas.at(route[3].x, route[3].y),
+    transform: canvas.transformAt(route[3].x, route[3].y),
     content: '',
     draw: () => [['path', { class: 'path', d: CROSS, 'stroke-width': PATH_WIDTH }]],
   });

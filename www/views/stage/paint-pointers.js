@@ -1,11 +1,11 @@
 // Frames what a scene points at. Dimming the rest would not do, because a faded log means a crashed node.
 
-import { middleOf } from './layout-foot.js';
+import { middleOf } from './layout-footer.js';
 import { rowY } from './layout.js';
 import { WIDE_COUNT_SHARE } from './paint-nodes.js';
 import { drawPointerFrame, drawTag, tagSize } from './pointer-shapes.js';
 import { findCopies, hasPointer } from './pointers.js';
-import { SMALL_TEXT, round, say, smallSize } from './text.js';
+import { SMALL_TEXT, round, localize, smallFontSize } from './text.js';
 import { POINTER_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -37,7 +37,7 @@ export function paintPointers(canvas) {
   for (const [number, pointer] of (canvas.frame.pointers ?? []).entries()) {
     const origin = canvas.animation.frames.find(({ value }) => hasPointer(value, pointer));
     if (!origin) continue;
-    const opacity = round(canvas.shareOf(origin.at, POINTER_MS));
+    const opacity = round(canvas.progress(origin.at, POINTER_MS));
     const copies =
       pointer.kind === 'copies' ? findCopies(pointer, origin.value, [...canvas.nodes.values()]) : undefined;
     const ids = copies?.holders ?? (pointer.indexes ? Object.keys(pointer.indexes) : pointer.nodes);
@@ -69,8 +69,8 @@ function statusBottom(canvas, { counts }) {
  *
  * @param {Canvas} canvas
  */
-function roleBottom({ layout: { headY, radius, configurationHeight, u }, pen }) {
-  return headY + radius + (AROUND_ROLE + smallSize(pen) + configurationHeight) * u;
+function roleBottom({ layout: { headY, radius, configurationHeight, unit }, pen }) {
+  return headY + radius + (AROUND_ROLE + smallFontSize(pen) + configurationHeight) * unit;
 }
 
 /**
@@ -82,19 +82,19 @@ function roleBottom({ layout: { headY, radius, configurationHeight, u }, pen }) 
  * @returns {Span | undefined}
  */
 function spanOf(canvas, { kind, first = 0, last = first, indexes = {} }, node) {
-  const { foot, headY, radius, u } = canvas.layout;
+  const { footer, headY, radius, unit } = canvas.layout;
   switch (kind) {
     case 'servers': {
       const hasCrown = node.isUp && ['crown', 'seeking'].includes(node.mark);
       // Bands belong to no single column.
       const bottom = canvas.bandOwner ? roleBottom(canvas) : statusBottom(canvas, node);
-      return { top: headY - radius - (hasCrown ? ABOVE_CROWN : ABOVE_TIMER) * u, bottom };
+      return { top: headY - radius - (hasCrown ? ABOVE_CROWN : ABOVE_TIMER) * unit, bottom };
     }
     case 'stores':
-      return node.store && { top: foot.store.y, bottom: foot.store.y + foot.store.height };
+      return node.store && { top: footer.store.y, bottom: footer.store.y + footer.store.height };
     case 'commitIndex':
-      if (node.commitIndex === undefined || foot.commitIndex.height === 0) return undefined;
-      return { top: foot.commitIndex.y, bottom: foot.commitIndex.y + foot.commitIndex.height };
+      if (node.commitIndex === undefined || footer.commitIndex.height === 0) return undefined;
+      return { top: footer.commitIndex.y, bottom: footer.commitIndex.y + footer.commitIndex.height };
     case 'nextIndex':
       return spanOfRows(canvas, node, indexes[node.id], indexes[node.id]);
     case 'matchIndex':
@@ -117,8 +117,8 @@ function spanOfRows(canvas, node, first, last) {
   const { layout } = canvas;
   if (last < layout.firstRow) return undefined;
   // A nextIndex can be above all logs, where the row may be cut short by the role.
-  const top = Math.max(rowY(layout, last), statusBottom(canvas, node)) - BEYOND_ROWS * layout.u;
-  const bottom = Math.min(rowY(layout, first - 1), layout.floor) + BEYOND_ROWS * layout.u;
+  const top = Math.max(rowY(layout, last), statusBottom(canvas, node)) - BEYOND_ROWS * layout.unit;
+  const bottom = Math.min(rowY(layout, first - 1), layout.logBottom) + BEYOND_ROWS * layout.unit;
   return bottom > top ? { top, bottom } : undefined;
 }
 
@@ -133,7 +133,7 @@ function spanOfRows(canvas, node, first, last) {
 function joinNeighbors(canvas, pointer, ids) {
   const { layout, heads, nodes } = canvas;
   // The texts below a head can take its whole column.
-  const halfWidth = pointer.kind === 'servers' ? layout.columnWidth / 2 : layout.blockWidth / 2 + PADDING * layout.u;
+  const halfWidth = pointer.kind === 'servers' ? layout.columnWidth / 2 : layout.entryWidth / 2 + PADDING * layout.unit;
   const columns = [...heads].filter(([id]) => ids.includes(id)).sort(([, a], [, b]) => a.x - b.x);
   /** @type {Area[]} */
   const areas = [];
@@ -157,13 +157,18 @@ function joinNeighbors(canvas, pointer, ids) {
  */
 function paintFrame(canvas, key, { left, right, top, bottom }, opacity) {
   // Like text, the line must not get too thin where a unit is small.
-  const scale = smallSize(canvas.pen) / SMALL_TEXT;
-  const box = { x: 0, y: 0, width: canvas.units((right - left) / scale), height: canvas.units((bottom - top) / scale) };
+  const scale = smallFontSize(canvas.pen) / SMALL_TEXT;
+  const box = {
+    x: 0,
+    y: 0,
+    width: canvas.toUnits((right - left) / scale),
+    height: canvas.toUnits((bottom - top) / scale),
+  };
   canvas.add({
     key,
     layer: 'pointers',
     opacity,
-    transform: canvas.at(left, top, scale),
+    transform: canvas.transformAt(left, top, scale),
     content: `${box.width} ${box.height}`,
     draw: () => drawPointerFrame(box),
   });
@@ -181,8 +186,8 @@ function paintFrame(canvas, key, { left, right, top, bottom }, opacity) {
  */
 function paintTagAbove(canvas, areas, tally) {
   const { layout, pen, heads, nodes, animation } = canvas;
-  const text = say(pen, tally.text);
-  const { width, height } = tagSize(text, smallSize(pen) * layout.u);
+  const text = localize(pen, tally.text);
+  const { width, height } = tagSize(text, smallFontSize(pen) * layout.unit);
   const [{ top }] = areas;
 
   // Entries that arrive later in the scene count, too, so that the tag need not make way for them.
@@ -190,7 +195,7 @@ function paintTagAbove(canvas, areas, tally) {
     animation.entries.some((stored) => stored.node === node.id && rowY(layout, stored.entry.index) < top);
   const blockedWidth = (/** @type {FrameNode} */ node) => {
     if (statusBottom(canvas, node) > top - height) return WIDE_COUNT_SHARE * layout.columnWidth;
-    return reachesAbove(node) ? layout.blockWidth : -Infinity;
+    return reachesAbove(node) ? layout.entryWidth : -Infinity;
   };
   const obstacles = [...nodes.values()].map((node) => ({ x: heads.get(node.id)?.x ?? 0, width: blockedWidth(node) }));
   const isFree = (/** @type {number} */ x) =>
@@ -214,10 +219,10 @@ function paintTagAbove(canvas, areas, tally) {
  */
 function paintTagBelow(canvas, { first }, tally) {
   const { layout, pen } = canvas;
-  const { note } = layout.foot;
+  const { note } = layout.footer;
   if (note.height === 0) return false;
-  const text = say(pen, `entry ${first} is ${tally.text}`);
-  paintTag(canvas, text, { x: layout.width / 2, y: middleOf(note) }, tally.opacity, pen.min);
+  const text = localize(pen, `entry ${first} is ${tally.text}`);
+  paintTag(canvas, text, { x: layout.width / 2, y: middleOf(note) }, tally.opacity, pen.minFontSize);
   return true;
 }
 
@@ -228,13 +233,13 @@ function paintTagBelow(canvas, { first }, tally) {
  * @param {number} opacity
  * @param {number} [size] of the text
  */
-function paintTag(canvas, text, { x, y }, opacity, size = smallSize(canvas.pen)) {
+function paintTag(canvas, text, { x, y }, opacity, size = smallFontSize(canvas.pen)) {
   const draw = () => drawTag(text, size);
   canvas.add({
     key: 'tag copies',
     layer: 'pointers',
     opacity,
-    transform: canvas.at(x, y),
+    transform: canvas.transformAt(x, y),
     content: `${text} ${size}`,
     draw,
   });

@@ -1,7 +1,7 @@
 // The upper part of the picture: the clients, the walls, the cut links and the messages in flight.
 //
 // One rule keeps it readable: a message shows its words only where it touches no client, no name and no other words.
-// Elsewhere it is a chip, and passes behind whatever has words. room-for-words.js looks ahead, so that none flicker.
+// Elsewhere it is a chip, and passes behind whatever has words. message-text.js looks ahead, so that none flicker.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { courseOf, isCut, isCutAtEnd, isLostAtBarrier } from './barriers.js';
@@ -13,9 +13,9 @@ import { isSymbol, isYesOrNo } from './message-shapes.js';
 import { paintCuts, paintWalls } from './paint-barriers.js';
 import { paintClients } from './paint-clients.js';
 import { paintPath } from './paint-paths.js';
-import { WORDLESS_SCALE } from './resting-places.js';
-import { byEnding, canHaveWords, isBusy, sizesWithWords } from './room-for-words.js';
-import { fixedWordBoxes } from './sky-obstacles.js';
+import { CHIP_SCALE } from './resting-places.js';
+import { endingLast, canShowText, isBusy, textScales } from './message-text.js';
+import { staticTextBoxes } from './sky-obstacles.js';
 import { round } from './text.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -32,7 +32,7 @@ export function paintSky(canvas) {
   canvas.clientBoxes = paintClients(canvas);
   options.pausedMessages?.arrange(canvas);
   const inSight = animation.flights.filter((flight) => {
-    const isOnSpot = options.pausedMessages && options.stays && isInFlight(canvas, flight);
+    const isOnSpot = options.pausedMessages && options.isFreezeFrame && isInFlight(canvas, flight);
     return (isOnSpot || hasAppeared(canvas, flight)) && time < goneAt(flight);
   });
   const sky = { isBusy: isBusy(animation, inSight) };
@@ -41,7 +41,7 @@ export function paintSky(canvas) {
   // A still shows the paths of the whole scene.
   const waiting = [];
   for (const flight of animation.flights) {
-    if (flight.isWaiting) waiting.push(flight);
+    if (flight.isInFlightAtEnd) waiting.push(flight);
     else paintPastPath(canvas, flight);
   }
   return paintMessages(canvas, waiting, sky);
@@ -69,25 +69,25 @@ function paintPastPath(canvas, flight) {
  */
 function paintMessages(canvas, flights, sky) {
   const motions = flights.flatMap((flight) => motionOf(canvas, flight) ?? []);
-  const fixedWords = fixedWordBoxes(canvas);
-  const candidates = motions.filter((motion) => canHaveWords(canvas, motion, sky));
+  const staticTexts = staticTextBoxes(canvas);
+  const candidates = motions.filter((motion) => canShowText(canvas, motion, sky));
   const others = motions.filter((motion) => !candidates.includes(motion));
-  const wordless = new Map(others.map((motion) => [motion, poseWithoutWords(canvas, motion, sky)]));
-  const worded = giveWords(canvas, candidates, fixedWords, wordless);
-  const allWords = [...fixedWords, ...[...worded.values()].map(({ box }) => box)];
+  const withoutText = new Map(others.map((motion) => [motion, poseWithoutText(canvas, motion, sky)]));
+  const withText = placeTexts(canvas, candidates, staticTexts, withoutText);
+  const allTexts = [...staticTexts, ...[...withText.values()].map(({ box }) => box)];
 
   /** @type {Box[]} */
   const chips = [];
   for (const motion of motions) {
     const { flight, course, share, isSmall } = motion;
-    const hasWords = worded.has(motion);
-    const isChip = !hasWords && becomesChip(motion, sky);
-    const pose = worded.get(motion) ?? wordless.get(motion) ?? poseWithoutWords(canvas, motion, sky);
-    const { box, ended, detour } = pose;
-    const path = { share, opacity: 1 - ended, detour, blocked: course.blocked };
+    const hasText = withText.has(motion);
+    const isChip = !hasText && becomesChip(motion, sky);
+    const pose = withText.get(motion) ?? withoutText.get(motion) ?? poseWithoutText(canvas, motion, sky);
+    const { box, exitProgress, detour } = pose;
+    const path = { share, opacity: 1 - exitProgress, detour, blocked: course.blocked };
     if (!sky.isBusy) paintPath(canvas, flight.message.id, course.route, path);
 
-    let isBehind = !hasWords && touches(box, allWords);
+    let isBehind = !hasText && touches(box, allTexts);
     if (isChip && !isFalling(canvas, flight)) {
       const isOnChip = touches(box, chips);
       // In a crowd, even the chips would pile up.
@@ -95,7 +95,7 @@ function paintMessages(canvas, flights, sky) {
       if (!isOnChip) chips.push(box);
       isBehind ||= isSmall || isOnChip;
     }
-    paintMessage(canvas, flight, pose, { hasWords, isBehind });
+    paintMessage(canvas, flight, pose, { hasText, isBehind });
   }
 }
 
@@ -107,8 +107,8 @@ function paintMessages(canvas, flights, sky) {
 const becomesChip = ({ flight, isSmall }, sky) => isSmall || sky.isBusy || !isSymbol(flight.message);
 
 /** @type {(canvas: Canvas, motion: Motion, sky: { isBusy: boolean }) => Pose} */
-const poseWithoutWords = (canvas, motion, sky) =>
-  poseOf(canvas, motion, { hasWords: false, size: becomesChip(motion, sky) ? WORDLESS_SCALE : 1 });
+const poseWithoutText = (canvas, motion, sky) =>
+  poseOf(canvas, motion, { hasText: false, size: becomesChip(motion, sky) ? CHIP_SCALE : 1 });
 
 /**
  * Chooses the messages that show their words now.
@@ -116,21 +116,21 @@ const poseWithoutWords = (canvas, motion, sky) =>
  * @param {Canvas} canvas
  * @param {Motion[]} candidates
  * @param {Box[]} obstacles
- * @param {Map<Motion, Pose>} wordless the other messages
+ * @param {Map<Motion, Pose>} withoutText the other messages
  */
-function giveWords(canvas, candidates, obstacles, wordless) {
+function placeTexts(canvas, candidates, obstacles, withoutText) {
   /** @type {Map<Motion, Pose>} */
-  const worded = new Map();
+  const withText = new Map();
   const taken = [...obstacles];
   /** @type {(isWanted: (motion: Motion) => boolean) => Box[]} */
-  const boxesOf = (isWanted) => [...wordless].filter(([motion]) => isWanted(motion)).map(([, { box }]) => box);
+  const boxesOf = (isWanted) => [...withoutText].filter(([motion]) => isWanted(motion)).map(([, { box }]) => box);
   const signs = boxesOf(({ flight, isSmall }) => isYesOrNo(flight.message) && !isSmall);
-  for (const motion of candidates.sort(byEnding(canvas))) {
-    const sizes = sizesWithWords(canvas, motion.flight);
+  for (const motion of candidates.sort(endingLast(canvas))) {
+    const sizes = textScales(canvas, motion.flight);
     if (sizes.length === 0) continue;
-    const full = poseOf(canvas, motion, { hasWords: true });
+    const full = poseOf(canvas, motion, { hasText: true });
     // A message that is lost must not hide one that the reader can still choose.
-    const givesWay = canvas.options.stays && isFalling(canvas, motion.flight);
+    const givesWay = canvas.options.isFreezeFrame && isFalling(canvas, motion.flight);
     const inTheWay = givesWay ? [...taken, ...boxesOf(({ flight }) => !isFalling(canvas, flight))] : taken;
     const isFree = (/** @type {number} */ size, /** @type {Box[]} */ boxes) => !touches(shrink(full, size).box, boxes);
     // It shrinks for a yes or a no too, but does not give up its words for one, which would flicker.
@@ -140,31 +140,31 @@ function giveWords(canvas, candidates, obstacles, wordless) {
     if (size === undefined) continue;
     const pose = shrink(full, size);
     taken.push(pose.box);
-    worded.set(motion, pose);
+    withText.set(motion, pose);
   }
-  return worded;
+  return withText;
 }
 
 /**
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @param {Pose} pose
- * @param {{ hasWords: boolean, isBehind: boolean }} how
+ * @param {{ hasText: boolean, isBehind: boolean }} how
  */
-function paintMessage(canvas, flight, { shapes, place, scale, turn, ended, detour }, { hasWords, isBehind }) {
+function paintMessage(canvas, flight, { shapes, place, scale, rotation, exitProgress, detour }, { hasText, isBehind }) {
   const { id, kind, text, epoch } = flight.message;
   const falls = isFalling(canvas, flight);
-  const transform = canvas.at(place.x, place.y, scale);
+  const transform = canvas.transformAt(place.x, place.y, scale);
   canvas.add({
     // The renderer never moves an element to another layer, so each layer needs its own key.
     key: `${falls ? 'lost' : 'message'} ${id}${isBehind ? ' behind' : ''}`,
     layer: isBehind ? 'paths' : 'messages',
     classes: `message ${kind} ${epochClass(epoch)}${canvas.undecidedClass}`,
-    transform: falls ? `${transform} rotate(${round(turn)})` : transform,
-    opacity: falls ? round(1 - ended ** 3) : 1,
+    transform: falls ? `${transform} rotate(${round(rotation)})` : transform,
+    opacity: falls ? round(1 - exitProgress ** 3) : 1,
     thing: falls ? undefined : { kind: 'message', id },
-    target: falls ? undefined : boxAround(shapes, place, scale * canvas.layout.u),
-    content: `${kind} ${text} ${epoch?.text} ${hasWords} ${Boolean(detour)} ${shapes[0][1].height}`,
+    hitBox: falls ? undefined : boxAround(shapes, place, scale * canvas.layout.unit),
+    content: `${kind} ${text} ${epoch?.text} ${hasText} ${Boolean(detour)} ${shapes[0][1].height}`,
     draw: () => shapes,
   });
 }

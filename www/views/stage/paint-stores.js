@@ -10,10 +10,10 @@ import { drawStore, drawStrip, pairText, storeOf } from './store-shapes.js';
 /** @param {Canvas} canvas */
 export function paintStores(canvas) {
   const { animation, time, layout, pen } = canvas;
-  const { y, height, lines } = layout.foot.store;
+  const { y, height, lines } = layout.footer.store;
   if (height === 0) return;
 
-  const strip = { width: canvas.units(layout.blockWidth), height: canvas.units(height), lines };
+  const strip = { width: canvas.toUnits(layout.entryWidth), height: canvas.toUnits(height), lines };
   const stripKey = JSON.stringify(strip);
   const reads = shownReads(canvas);
   const recent = recentKeysNow(canvas);
@@ -22,7 +22,7 @@ export function paintStores(canvas) {
     const { id, isUp, isOutside } = node;
     const store = storeOf(node);
     if (!store) continue;
-    const transform = canvas.at(canvas.heads.get(id)?.x ?? 0, y);
+    const transform = canvas.transformAt(canvas.heads.get(id)?.x ?? 0, y);
     for (const { client } of reads.filter((read) => read.node === id)) {
       const draw = () => [drawStrip('store-read', strip)];
       canvas.add({ key: `read ${client}`, layer: 'pointers', transform, content: stripKey, draw });
@@ -52,7 +52,7 @@ const cache = new WeakMap();
 
 /** @param {Canvas} canvas */
 function recentKeysNow({ animation, time }) {
-  const written = animation.entries.filter(({ from }) => from <= time).length;
+  const written = animation.entries.filter(({ appearsAt }) => appearsAt <= time).length;
   const cached = cache.get(animation);
   if (cached?.written === written) return cached.keys;
   const keys = recentKeys(animation, time);

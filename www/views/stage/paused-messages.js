@@ -3,19 +3,19 @@
 // The routes lie too close together for that, so a spot can be off its route, and the path bends to reach it. Unlike
 // the rest of the picture, this has a memory: a message keeps its spot while the reader drops or delivers the others.
 
-import { clockAt } from './animation.js';
+import { toAnimationTime } from './animation.js';
 import { courseOf, isLostAtBarrier, sideOf } from './barriers.js';
 import { boxAround, overlap } from './boxes.js';
 import { Canvas } from './canvas.js';
-import { bendThrough, between, overpass, pointAt, progress } from './curves.js';
+import { bendThrough, lerpPoint, overpass, pointAt, easedProgress } from './curves.js';
 import { isInFlight, progressOf } from './flight-progress.js';
 import { rowY } from './layout.js';
 import { paintClients } from './paint-clients.js';
-import { keyBoxes } from './paint-foot.js';
+import { legendBoxes } from './paint-footer.js';
 import { tagSize } from './pointer-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
 import { shapesOf } from './sky-shapes.js';
-import { BASELINE, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, round, localize, smallFontSize, textAt, textWidth } from './text.js';
 import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -52,12 +52,12 @@ const ADDRESS_HEIGHT = 1.2;
  * @param {Flight} flight
  * @returns {{ shapes: Shape[], box: Box }} the box is around both, measured from the middle of the message
  */
-function drawAddressed(canvas, { message }) {
+function drawWithAddress(canvas, { message }) {
   const { pen, nodes, layout } = canvas;
-  const { u, minText: size } = layout;
-  const nameOf = (/** @type {string} */ id) => nodes.get(id)?.name ?? `${say(pen, 'client')} ${id.slice(1)}`;
+  const { unit, minFontSize: size } = layout;
+  const nameOf = (/** @type {string} */ id) => nodes.get(id)?.name ?? `${localize(pen, 'client')} ${id.slice(1)}`;
   const address = `${nameOf(message.from)}→${nameOf(message.to)}`;
-  const shapes = shapesOf(canvas, message, { isWordless: false });
+  const shapes = shapesOf(canvas, message, { isChip: false });
   const body = boxAround(shapes, { x: 0, y: 0 }, 1);
   const width = round(textWidth(address, size));
   const height = round(ADDRESS_HEIGHT * size);
@@ -70,32 +70,32 @@ function drawAddressed(canvas, { message }) {
     ],
     box: {
       x: 0,
-      y: (height / 2) * u,
-      halfWidth: (Math.max(body.halfWidth, width / 2) + MARGIN) * u,
-      halfHeight: (body.halfHeight + height / 2 + MARGIN) * u,
+      y: (height / 2) * unit,
+      halfWidth: (Math.max(body.halfWidth, width / 2) + MARGIN) * unit,
+      halfHeight: (body.halfHeight + height / 2 + MARGIN) * unit,
     },
   };
 }
 
 /** @type {(box: Box, by: Point) => Box} */
-const moved = ({ x, y, halfWidth, halfHeight }, by) => ({ x: x + by.x, y: y + by.y, halfWidth, halfHeight });
+const translateBox = ({ x, y, halfWidth, halfHeight }, by) => ({ x: x + by.x, y: y + by.y, halfWidth, halfHeight });
 
 /**
  * The free spot that is nearest to a point. It lies below the heads only if the sky is full.
  *
  * @param {Canvas} canvas
- * @param {Item} item
+ * @param {SpotRequest} item
  * @param {Point} wanted
  * @param {Box[]} taken
  * @returns {Point | undefined}
  */
-function findSpot({ animation, layout: { u, width, top, floor, headY } }, { box, side }, wanted, taken) {
-  const step = (animation.isCrowded ? CROWD_GRID : GRID) * u;
+function findSpot({ animation, layout: { unit, width, top, logBottom, headY } }, { box, side }, wanted, taken) {
+  const step = (animation.isCrowded ? CROWD_GRID : GRID) * unit;
   const left = Math.max(0, side.left);
   const right = Math.min(width, side.right);
   let best;
   let lowestCost = Infinity;
-  for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < floor; y += step) {
+  for (let y = top + box.halfHeight - box.y; y + box.y + box.halfHeight < logBottom; y += step) {
     const penalty = y > headY ? width : 0;
     if (Math.abs(y - wanted.y) + penalty >= lowestCost) continue;
     // A full sky has thousands of spots to try for each message, so each row skips the stretches that are taken.
@@ -104,7 +104,7 @@ function findSpot({ animation, layout: { u, width, top, floor, headY } }, { box,
     let takenUpTo = 0;
     for (let x = left + box.halfWidth; x + box.halfWidth < right; x += step) {
       if (x < takenUpTo) continue;
-      const obstacle = findObstacle(moved(box, { x, y }), inRow);
+      const obstacle = findObstacle(translateBox(box, { x, y }), inRow);
       if (obstacle) {
         takenUpTo = obstacle.x + obstacle.halfWidth + box.halfWidth - box.x;
         continue;
@@ -143,16 +143,16 @@ function obstaclesOf(canvas) {
  * @returns {Box[]}
  */
 function columnBoxes({ layout, pen, heads, nodes }) {
-  const { u, radius, statusHeight, configurationHeight, columnWidth, floor } = layout;
-  const halfRoleHeight = ((ROLE_PADDING + smallSize(pen) + configurationHeight) * u) / 2;
+  const { unit, radius, statusHeight, configurationHeight, columnWidth, logBottom } = layout;
+  const halfRoleHeight = ((ROLE_PADDING + smallFontSize(pen) + configurationHeight) * unit) / 2;
   const role = { halfWidth: columnWidth / 2, halfHeight: halfRoleHeight };
-  const count = { halfWidth: (COUNT_WIDTH * smallSize(pen) * u) / 2, halfHeight: statusHeight / 2 };
+  const count = { halfWidth: (COUNT_WIDTH * smallFontSize(pen) * unit) / 2, halfHeight: statusHeight / 2 };
   return [...heads].flatMap(([id, { x, y }]) => {
     const { counts = [], last = 0 } = nodes.get(id) ?? {};
     const status = counts.length > 0 ? count : role;
     return [
       { x, y: y + radius + status.halfHeight, ...status },
-      { x, y: floor, halfWidth: columnWidth / 2, halfHeight: floor - rowY(layout, last) },
+      { x, y: logBottom, halfWidth: columnWidth / 2, halfHeight: logBottom - rowY(layout, last) },
     ];
   });
 }
@@ -165,33 +165,33 @@ function columnBoxes({ layout, pen, heads, nodes }) {
  */
 function boxesAroundLogs(canvas) {
   const { layout, pen, frame, margin } = canvas;
-  const { u, width, floor, numbersWidth, topRow } = layout;
+  const { unit, width, logBottom, numbersWidth, topRow } = layout;
   const numbers = {
     x: margin - numbersWidth / 2,
-    y: floor,
+    y: logBottom,
     halfWidth: numbersWidth / 2,
-    halfHeight: floor - rowY(layout, Math.ceil(topRow)),
+    halfHeight: logBottom - rowY(layout, Math.ceil(topRow)),
   };
   // A tag stands on the row of its entry, above whichever columns leave it room.
-  const halfHeight = tagSize('', smallSize(pen) * u).height / 2;
+  const halfHeight = tagSize('', smallFontSize(pen) * unit).height / 2;
   const tags = (frame.pointers ?? [])
     .filter(({ kind }) => kind === 'copies')
     .map(({ first = 0 }) => ({ x: width, y: rowY(layout, first) - halfHeight, halfWidth: width - margin, halfHeight }));
-  return [...keyBoxes(canvas), numbers, ...tags];
+  return [...legendBoxes(canvas), numbers, ...tags];
 }
 
 /**
  * A message that needs a spot. `wanted` is where it stops on its route, and `span` is the width of that route.
  *
- * @typedef {{ id: string, box: Box, wanted: Point, span: number, side: Side, isBlocked: boolean }} Item
+ * @typedef {{ id: string, box: Box, wanted: Point, span: number, side: Side, isBlocked: boolean }} SpotRequest
  */
 
 /**
  * @param {Canvas} canvas
  * @param {Flight} flight
- * @returns {Item | undefined} undefined if its route is not in sight
+ * @returns {SpotRequest | undefined} undefined if its route is not in sight
  */
-function itemOf(canvas, flight) {
+function spotRequestOf(canvas, flight) {
   const course = courseOf(canvas, flight);
   if (!course) return undefined;
   const { route } = course;
@@ -200,10 +200,10 @@ function itemOf(canvas, flight) {
   // A client's message waits on the side of its node, where it cannot seem to be stopped by a wall.
   const nodes = [from, to].filter((id) => canvas.heads.has(id));
   const side = nodes.length === 1 && !isBlocked ? sideOf(canvas, canvas.network.now.groups, nodes[0]) : course;
-  const rest = canvas.options.stays ? undefined : restingPlaces(canvas).atEnd.get(flight);
+  const rest = canvas.options.isFreezeFrame ? undefined : restingPlaces(canvas).atEnd.get(flight);
   const { share } = rest ?? progressOf(canvas, flight);
   const wanted = pointAt(route, Math.max(END_SHARE, Math.min(share, 1 - END_SHARE)));
-  const { box } = drawAddressed(canvas, flight);
+  const { box } = drawWithAddress(canvas, flight);
   return { id: flight.message.id, box, wanted, span: Math.abs(route[3].x - route[0].x), side, isBlocked };
 }
 
@@ -221,7 +221,7 @@ function detourOf({ heads, network }, { message }, route, place) {
   return [overpass(route[0], place), overpass(place, route[3])];
 }
 
-/** @type {(item: Item, spot: Point) => boolean} */
+/** @type {(item: SpotRequest, spot: Point) => boolean} */
 const isOnItsSide = ({ box, side }, { x }) => side.left + box.halfWidth <= x && x + box.halfWidth <= side.right;
 
 /**
@@ -231,8 +231,8 @@ const isOnItsSide = ({ box, side }, { x }) => side.left + box.halfWidth <= x && 
  */
 function canvasAtRest(canvas) {
   const { animation, sceneLayout, options } = canvas;
-  if (options.stays) return canvas;
-  const atRest = new Canvas(animation, clockAt(animation, animation.duration), sceneLayout, options);
+  if (options.isFreezeFrame) return canvas;
+  const atRest = new Canvas(animation, toAnimationTime(animation, animation.duration), sceneLayout, options);
   atRest.clientBoxes = paintClients(atRest);
   return atRest;
 }
@@ -256,9 +256,9 @@ export class PausedMessages {
     this.#arrangement = arrangement;
 
     const staying = animation.flights.filter((flight) =>
-      options.stays ? isInFlight(canvas, flight) : flight.isWaiting,
+      options.isFreezeFrame ? isInFlight(canvas, flight) : flight.isInFlightAtEnd,
     );
-    const items = staying.slice(0, MAX_SPOTS).flatMap((flight) => itemOf(canvas, flight) ?? []);
+    const items = staying.slice(0, MAX_SPOTS).flatMap((flight) => spotRequestOf(canvas, flight) ?? []);
     // A short route has the fewest spots near it, so its message chooses first.
     items.sort((a, b) => a.span - b.span);
     const fitsInSky = this.#place(canvas, items);
@@ -277,7 +277,7 @@ export class PausedMessages {
    * Finds spots for the messages that have none, or one that is no longer free.
    *
    * @param {Canvas} canvas
-   * @param {Item[]} items
+   * @param {SpotRequest[]} items
    * @param {Point} [corner] to stay near, in place of their routes
    * @returns {boolean} whether all new spots are in the sky
    */
@@ -286,8 +286,8 @@ export class PausedMessages {
     const unplaced = [];
     for (const item of items) {
       const spot = this.#spots.get(item.id);
-      const canStay = spot && isOnItsSide(item, spot) && !findObstacle(moved(item.box, spot), taken);
-      if (canStay) taken.push(moved(item.box, spot));
+      const canStay = spot && isOnItsSide(item, spot) && !findObstacle(translateBox(item.box, spot), taken);
+      if (canStay) taken.push(translateBox(item.box, spot));
       else unplaced.push(item);
     }
 
@@ -304,7 +304,7 @@ export class PausedMessages {
       const isInSky = spot !== undefined && spot.y <= canvas.layout.headY;
       if (!isInSky && !this.lacksSpot(item.id)) fitsInSky = false;
       this.#spots.set(item.id, spot);
-      if (spot) taken.push(moved(item.box, spot));
+      if (spot) taken.push(translateBox(item.box, spot));
       else fullSides.add(side);
     }
     return fitsInSky;
@@ -325,8 +325,11 @@ export class PausedMessages {
    * @param {Canvas} canvas
    * @param {Flight} flight
    */
-  usesSpot({ options }, { message, isResumed, isWaiting }) {
-    return this.#spots.get(message.id) !== undefined && Boolean(options.stays || isResumed || isWaiting);
+  usesSpot({ options }, { message, isInFlightAtStart, isInFlightAtEnd }) {
+    return (
+      this.#spots.get(message.id) !== undefined &&
+      Boolean(options.isFreezeFrame || isInFlightAtStart || isInFlightAtEnd)
+    );
   }
 
   /**
@@ -336,17 +339,17 @@ export class PausedMessages {
    * @param {Flight} flight
    * @param {Curve} route
    * @param {Point} onRoute where it would be without the pause
-   * @returns {{ shapes: Shape[], box: Box, place: Point, detour: Curve[] } | undefined} `box` as in `drawAddressed`
+   * @returns {{ shapes: Shape[], box: Box, place: Point, detour: Curve[] } | undefined} `box` as in `drawWithAddress`
    */
-  lookOf(canvas, flight, route, onRoute) {
-    const { message, start, end, isWaiting, isLost, isResumed } = flight;
+  appearanceOf(canvas, flight, route, onRoute) {
+    const { message, start, end, isInFlightAtEnd, isLost, isInFlightAtStart } = flight;
     const spot = this.#spots.get(message.id);
     if (!spot || !this.usesSpot(canvas, flight)) return undefined;
-    const endsOnSpot = isWaiting || (isLost && !isLostAtBarrier(canvas, flight));
-    const staysOnSpot = canvas.options.stays || (isResumed && endsOnSpot);
-    const flown = progress(canvas.time, start, Math.max(1, end - start));
-    const place = staysOnSpot ? spot : between(onRoute, spot, isWaiting ? flown : 1 - flown);
-    const { shapes, box } = drawAddressed(canvas, flight);
+    const endsOnSpot = isInFlightAtEnd || (isLost && !isLostAtBarrier(canvas, flight));
+    const staysOnSpot = canvas.options.isFreezeFrame || (isInFlightAtStart && endsOnSpot);
+    const flown = easedProgress(canvas.time, start, Math.max(1, end - start));
+    const place = staysOnSpot ? spot : lerpPoint(onRoute, spot, isInFlightAtEnd ? flown : 1 - flown);
+    const { shapes, box } = drawWithAddress(canvas, flight);
     return { shapes, box, place, detour: detourOf(canvas, flight, route, place) };
   }
 }

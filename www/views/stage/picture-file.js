@@ -11,7 +11,7 @@ import { findPieces } from './keyframes.js';
 import { layoutScene } from './layout.js';
 import { LAYERS, drawPicture } from './picture.js';
 import { plainStyles } from './plain-styles.js';
-import { sentenceShapes } from './sentence.js';
+import { captionShapes } from './sentence.js';
 import { drawPiece } from './smil.js';
 import { drawMarks, element, escapeXml } from './to-svg.js';
 import { animationEvidence, hidesVerdicts } from './verdicts.js';
@@ -41,7 +41,7 @@ import { animationEvidence, hidesVerdicts } from './verdicts.js';
 
 const WIDTH = 800;
 const HEIGHT = 450;
-const ROOM = { width: WIDTH, height: HEIGHT, top: 0.12 * HEIGHT, bottom: 0.05 * HEIGHT };
+const VIEWPORT = { width: WIDTH, height: HEIGHT, top: 0.12 * HEIGHT, bottom: 0.05 * HEIGHT };
 /** The motion is sampled at this interval. */
 const SAMPLE_MS = 20;
 /** How long the end of a scene stays: before the next one, and before everything repeats. */
@@ -90,13 +90,13 @@ ${element('g', { class: 'stage', ...paint() }, sky + content)}`,
  */
 function clipOf({ sentence, frames, look }, epochWord, hidden) {
   const animation = animationEvidence(animate(frames, look), hidden);
-  const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidesVerdicts(hidden) });
+  const layout = layoutScene(frames, animation, { ...VIEWPORT, hasQuestion: hidesVerdicts(hidden) });
   return {
     duration: animation.duration,
     isSteady: look?.isSteady,
     draw(time, { isStill = false } = {}) {
       const { marks } = drawPicture(animation, time, layout, { ...look, epochWord, isStill });
-      return { marks: [...marks, sentenceMark(sentence)] };
+      return { marks: [...marks, captionMark(sentence)] };
     },
   };
 }
@@ -105,14 +105,14 @@ function clipOf({ sentence, frames, look }, epochWord, hidden) {
  * @param {string} sentence
  * @returns {import('./picture.js').Mark}
  */
-const sentenceMark = (sentence) => ({
+const captionMark = (sentence) => ({
   key: 'sentence',
   layer: 'hints',
   classes: 'sentence',
   transform: '',
   opacity: 1,
   content: sentence,
-  draw: () => sentenceShapes(sentence, ROOM),
+  draw: () => captionShapes(sentence, VIEWPORT),
 });
 
 /**

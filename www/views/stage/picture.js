@@ -1,9 +1,9 @@
 // Computes the picture of an animation at a time. It remembers nothing, so a scene can play, jump, run backwards or be
 // exported.
 
-import { clockAt } from './animation.js';
+import { toAnimationTime } from './animation.js';
 import { Canvas } from './canvas.js';
-import { paintCommitIndexes, paintFootWords } from './paint-foot.js';
+import { paintCommitIndexes, paintFooterText } from './paint-footer.js';
 import { paintLogs } from './paint-logs.js';
 import { paintNodes } from './paint-nodes.js';
 import { paintPointers } from './paint-pointers.js';
@@ -25,7 +25,7 @@ import { paintStores } from './paint-stores.js';
  * @property {string} content
  * @property {() => import('./text.js').Shape[]} draw
  * @property {Thing | StoredEntryThing} [thing] what a click selects
- * @property {import('./boxes.js').Box} [target] of a small thing: a pointer that misses it narrowly still gets it
+ * @property {import('./boxes.js').Box} [hitBox] of a small thing: a pointer that misses it narrowly still gets it
  * @property {string} [standsFor] the key of the mark that gets its clicks
  */
 
@@ -57,7 +57,7 @@ export const LAYERS = /** @type {const} */ ([
  *   are in their places, beside their wall.
  * @property {import('./flight-progress.js').Pins} [pins] where a frozen picture has put messages
  * @property {import('./paused-messages.js').PausedMessages} [pausedMessages] while the reader has paused
- * @property {boolean} [stays] whether the picture is frozen, and not on its way to the next event
+ * @property {boolean} [isFreezeFrame] whether the picture is frozen, and not on its way to the next event
  * @property {Map<string, import('./shapes.js').Tick>} [ticks] marks on the nodes that a question offers
  * @property {(text: string) => string} [translate] the words in the picture
  */
@@ -71,13 +71,13 @@ export const LAYERS = /** @type {const} */ ([
  * @returns {Picture}
  */
 export function drawPicture(animation, time, layout, options) {
-  const canvas = new Canvas(animation, clockAt(animation, time), layout, options);
+  const canvas = new Canvas(animation, toAnimationTime(animation, time), layout, options);
   paintLogs(canvas);
   paintCommitIndexes(canvas);
   paintStores(canvas);
   paintNodes(canvas);
   const hasTagBelow = paintPointers(canvas);
-  paintFootWords(canvas, { hasNote: !hasTagBelow });
+  paintFooterText(canvas, { hasNote: !hasTagBelow });
   paintSky(canvas);
   options.paintMore?.(canvas);
   return { marks: canvas.marks };

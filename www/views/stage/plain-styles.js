@@ -1,8 +1,8 @@
 // Works out what a style sheet gives to the elements of a picture, so that a file can have it in attributes. Most
 // programs that draw SVG, such as librsvg, know no variables and would paint everything black.
 
-/** @typedef {{ tag: string, classes: string[] }} Step a part of a selector, or an element */
-/** @typedef {{ steps: Step[], declarations: Record<string, string> }} Rule */
+/** @typedef {{ tag: string, classes: string[] }} Compound a part of a selector, or an element */
+/** @typedef {{ steps: Compound[], declarations: Record<string, string> }} Rule */
 
 /** A block such as `@media (…) { … }`. A file's attributes can have only the unconditional styles. */
 const AT_RULE = /@[^{}]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g;
@@ -11,9 +11,9 @@ const VARIABLE = /var\((--[\w-]+)(?:,([^()]*))?\)/;
 
 /**
  * @param {string} text such as `path.crown.seeking` or `path crown seeking`
- * @returns {Step}
+ * @returns {Compound}
  */
-function parseStep(text) {
+function parseCompound(text) {
   const [tag, ...classes] = text.split(/[. ]/);
   return { tag, classes };
 }
@@ -40,7 +40,7 @@ function parseRules(css) {
     const declarations = {};
     for (const [, name, value] of body.matchAll(/([\w-]+):([^;]*)/g)) declarations[name] = value.trim();
     for (const selector of selectors.split(',')) {
-      rules.push({ steps: selector.trim().split(' ').map(parseStep), declarations });
+      rules.push({ steps: selector.trim().split(' ').map(parseCompound), declarations });
     }
   }
   // The sort is stable, so the later of two equally specific rules wins.
@@ -48,8 +48,8 @@ function parseRules(css) {
 }
 
 /**
- * @param {Step} step of a selector
- * @param {Step} element
+ * @param {Compound} step of a selector
+ * @param {Compound} element
  */
 const matchesElement = ({ tag, classes }, element) =>
   (!tag || tag === element.tag) && classes.every((name) => element.classes.includes(name));
@@ -57,8 +57,8 @@ const matchesElement = ({ tag, classes }, element) =>
 /**
  * Whether a selector with descendant combinators selects the last element of a path.
  *
- * @param {Step[]} steps of a selector
- * @param {Step[]} path from the root to an element
+ * @param {Compound[]} steps of a selector
+ * @param {Compound[]} path from the root to an element
  */
 function matches(steps, path) {
   // The last step must match the element itself, and the others any of its ancestors, in order.
@@ -86,7 +86,7 @@ function resolve(value, variables) {
 
 /**
  * @param {Rule[]} rules
- * @param {Step[]} elements from the root
+ * @param {Compound[]} elements from the root
  * @returns {Record<string, string>} the attributes of the last element
  */
 function findAttributes(rules, elements) {
@@ -127,7 +127,7 @@ export function plainStyles(css) {
 
   return (path) => {
     const key = path.join('/');
-    const attributes = sheet.byPath.get(key) ?? findAttributes(sheet.rules, path.map(parseStep));
+    const attributes = sheet.byPath.get(key) ?? findAttributes(sheet.rules, path.map(parseCompound));
     sheet.byPath.set(key, attributes);
     return attributes;
   };

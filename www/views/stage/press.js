@@ -28,10 +28,10 @@ export function nearestMark(marks, { x, y }, reach) {
   let nearest;
   let shortest = Infinity;
   for (const mark of marks) {
-    if (!mark.target) continue;
-    const { halfWidth, halfHeight } = mark.target;
-    const dx = Math.abs(x - mark.target.x);
-    const dy = Math.abs(y - mark.target.y);
+    if (!mark.hitBox) continue;
+    const { halfWidth, halfHeight } = mark.hitBox;
+    const dx = Math.abs(x - mark.hitBox.x);
+    const dy = Math.abs(y - mark.hitBox.y);
     const isInReach = dx <= Math.max(reach, halfWidth) && dy <= Math.max(reach, halfHeight);
     const gap = Math.hypot(Math.max(0, dx - halfWidth), Math.max(0, dy - halfHeight));
     if (!isInReach || gap >= shortest) continue;

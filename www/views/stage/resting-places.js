@@ -1,13 +1,13 @@
 // A message that is still on its way when a scene ends rests in the air until the next scene. This file finds it a
 // place on its route where it covers nothing.
 
-import { clockAt } from './animation.js';
+import { toAnimationTime } from './animation.js';
 import { courseOf } from './barriers.js';
 import { boxAround, touches } from './boxes.js';
 import { Canvas } from './canvas.js';
 import { paintClients } from './paint-clients.js';
 import { CANDIDATE_CROWN, LEADER_CROWN, hasSeveralEpochs } from './routes.js';
-import { fixedWordBoxes, placeAround } from './sky-obstacles.js';
+import { staticTextBoxes, messageCenterAt } from './sky-obstacles.js';
 import { shapesOf } from './sky-shapes.js';
 import { cutBoxes } from './wires.js';
 
@@ -35,7 +35,7 @@ const MAX_REARRANGED = 8;
 /** Only this many messages look for a free place, because a search for hundreds would stall a busy run. */
 const MAX_PLACED = 32;
 /** The scale of a message without words. */
-export const WORDLESS_SCALE = 0.6;
+export const CHIP_SCALE = 0.6;
 
 /** In units. */
 const HALF_CROWN_WIDTH = 5;
@@ -57,10 +57,10 @@ export function restingPlaces({ animation, sceneLayout, options }) {
   if (cached?.animation === animation && cached.epochWord === epochWord) return cached.places;
 
   // These canvases serve only to measure, and are never shown.
-  const start = new Canvas(animation, animation.origin, sceneLayout, options);
-  const end = new Canvas(animation, clockAt(animation, animation.duration), sceneLayout, options);
-  const resumed = animation.flights.filter(({ isResumed }) => isResumed);
-  const waiting = animation.flights.filter(({ isWaiting }) => isWaiting);
+  const start = new Canvas(animation, animation.startTime, sceneLayout, options);
+  const end = new Canvas(animation, toAnimationTime(animation, animation.duration), sceneLayout, options);
+  const resumed = animation.flights.filter(({ isInFlightAtStart }) => isInFlightAtStart);
+  const waiting = animation.flights.filter(({ isInFlightAtEnd }) => isInFlightAtEnd);
   const shareOf = (/** @type {Flight} */ { share }) => share;
   const places = { atStart: placeMessages(start, resumed, shareOf), atEnd: placeMessages(end, waiting, shareOf) };
   // A message starts where the last picture has left it, even if it covers something there.
@@ -78,7 +78,7 @@ export function restingPlaces({ animation, sceneLayout, options }) {
  * @param {Canvas} canvas
  * @param {{ isWhole?: boolean }} [how] whether nothing may touch a head
  */
-export function headBoxes({ heads, nodes, layout: { u, radius } }, { isWhole = false } = {}) {
+export function headBoxes({ heads, nodes, layout: { unit, radius } }, { isWhole = false } = {}) {
   /** @type {Box[]} */
   const boxes = [];
   for (const [id, { x, y }] of heads) {
@@ -87,14 +87,14 @@ export function headBoxes({ heads, nodes, layout: { u, radius } }, { isWhole = f
     const { isUp, mark } = nodes.get(id) ?? {};
     if (isUp && (mark === 'crown' || mark === 'seeking')) {
       const height = mark === 'crown' ? LEADER_CROWN : CANDIDATE_CROWN;
-      boxes.push({ x, y: y - radius, halfWidth: HALF_CROWN_WIDTH * u, halfHeight: height * u });
+      boxes.push({ x, y: y - radius, halfWidth: HALF_CROWN_WIDTH * unit, halfHeight: height * unit });
     }
   }
   return boxes;
 }
 
 /** The room in the sky that is taken so far, and the messages that have a place in it. */
-class Sky {
+class MessagePlacer {
   #canvas;
   #obstacles;
   /** The room of the messages that have a place. @type {Box[]} */
@@ -144,16 +144,16 @@ class Sky {
    * @param {(box: Box) => boolean} isSuitable
    */
   #takeFirst(flight, shares, { isSmall }, isSuitable) {
-    const { u } = this.#canvas.layout;
+    const { unit } = this.#canvas.layout;
     const course = courseOf(this.#canvas, flight);
     if (!course || this.places.has(flight)) return;
-    const shapes = shapesOf(this.#canvas, flight.message, { isWordless: isSmall });
-    const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], isSmall ? u * WORDLESS_SCALE : u);
+    const shapes = shapesOf(this.#canvas, flight.message, { isChip: isSmall });
+    const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], isSmall ? unit * CHIP_SCALE : unit);
     for (const share of shares) {
-      const { x, y } = placeAround(this.#canvas, course, share, { halfWidth, halfHeight });
+      const { x, y } = messageCenterAt(this.#canvas, course, share, { halfWidth, halfHeight });
       if (!isSuitable({ x, y, halfWidth, halfHeight })) continue;
       // The next message keeps half a unit away.
-      this.#taken.push({ x, y, halfWidth: halfWidth + u / 2, halfHeight: halfHeight + u / 2 });
+      this.#taken.push({ x, y, halfWidth: halfWidth + unit / 2, halfHeight: halfHeight + unit / 2 });
       this.places.set(flight, { share, isSmall });
       return;
     }
@@ -178,8 +178,8 @@ const sharesNear = (share) =>
  */
 export function placeMessages(canvas, flights, shareOf) {
   canvas.clientBoxes = paintClients(canvas);
-  const obstacles = [...fixedWordBoxes(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
-  const sky = new Sky(canvas, obstacles);
+  const obstacles = [...staticTextBoxes(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
+  const sky = new MessagePlacer(canvas, obstacles);
   const oldest = flights.slice(0, MAX_PLACED);
   // In a crowd no message has words, so looking for room for them would be wasted time.
   for (const isSmall of canvas.animation.isCrowded ? [true] : [false, true]) {
@@ -227,7 +227,7 @@ function rearrange(canvas, obstacles, flights, maxSmall) {
   const batches = shortFirst.filter(({ message }) => hasSeveralEpochs(message));
 
   for (let smallCount = 0; smallCount <= maxSmall; smallCount++) {
-    const sky = new Sky(canvas, obstacles);
+    const sky = new MessagePlacer(canvas, obstacles);
     for (const isSmall of [false, true]) {
       for (const flight of batches) sky.place(flight, REST_SHARES, { isSmall });
     }

@@ -1,8 +1,8 @@
 // Places in the sky: where clients stand, and which way a message takes.
 
-import { between, mix, overpass } from './curves.js';
+import { lerpPoint, lerp, overpass } from './curves.js';
 import { twoLineHeight } from './log-shapes.js';
-import { smallSize } from './text.js';
+import { smallFontSize } from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Curve} Curve */
@@ -45,12 +45,13 @@ const LOWER_LANE = 0.72;
 /** A wall leaves this share of the height between the clients' routes and the heads open, for their messages. */
 const ABOVE_WALL = 0.3;
 /** Arcs are this much higher on a tall stage. */
-const TALL_ARC = 1.4;
+const PORTRAIT_ARC_FACTOR = 1.4;
 /** A cubic Bézier curve rises only this share of the way to its two control points. */
 const BEZIER_RISE = 0.75;
 
 /** @param {Canvas['layout']} layout */
-export const clientY = ({ u, top, headY }) => Math.max(top + CLIENT_DEPTH * u, headY - MAX_CLIENT_ALTITUDE * u);
+export const clientY = ({ unit, top, headY }) =>
+  Math.max(top + CLIENT_DEPTH * unit, headY - MAX_CLIENT_ALTITUDE * unit);
 
 /**
  * Where a client stands. The clients are side by side at the top, each in an equal slot.
@@ -61,11 +62,11 @@ export const clientY = ({ u, top, headY }) => Math.max(top + CLIENT_DEPTH * u, h
  *   request on its right, both in units; undefined if the client is not in sight
  */
 export function clientPlace({ animation: { clients }, layout, pen }, id) {
-  const { u, width } = layout;
+  const { unit, width } = layout;
   const index = [...clients.keys()].indexOf(id);
   if (index < 0) return undefined;
-  const small = smallSize(pen);
-  const slotWidth = (width / u - 2 * CLIENT_MARGIN) / clients.size;
+  const small = smallFontSize(pen);
+  const slotWidth = (width / unit - 2 * CLIENT_MARGIN) / clients.size;
   const slotLeft = CLIENT_MARGIN + index * slotWidth;
   const slotRight = CLIENT_MARGIN + (index + 1) * slotWidth;
   const nameWidth = Math.min(slotWidth - 0.5, MAX_NAME_WIDTH * small);
@@ -73,7 +74,7 @@ export function clientPlace({ animation: { clients }, layout, pen }, id) {
   const indent = Math.min(4, Math.max(0, slotWidth - 20 * small));
   const x = slotLeft + nameWidth / 2 + indent;
   return {
-    x: x * u,
+    x: x * unit,
     y: clientY(layout),
     nameWidth,
     // The note starts 4 units right of the client, and leaves half a unit to the next slot.
@@ -87,7 +88,8 @@ export function clientPlace({ animation: { clients }, layout, pen }, id) {
  *
  * @param {Canvas} canvas
  */
-const clientClearance = ({ animation, layout, pen }) => (animation.isCrowded ? (7 + smallSize(pen)) * layout.u : 0);
+const clientClearance = ({ animation, layout, pen }) =>
+  animation.isCrowded ? (7 + smallFontSize(pen)) * layout.unit : 0;
 
 /**
  * The y at which the routes of clients start.
@@ -95,14 +97,14 @@ const clientClearance = ({ animation, layout, pen }) => (animation.isCrowded ? (
  * @param {Canvas} canvas
  */
 const clientLane = (canvas) =>
-  clientY(canvas.layout) + Math.max(CLIENT_LANE * canvas.layout.u, clientClearance(canvas));
+  clientY(canvas.layout) + Math.max(CLIENT_LANE * canvas.layout.unit, clientClearance(canvas));
 
 /**
  * The y at which walls end. A partition separates only nodes, so the messages of clients pass above it.
  *
  * @param {Canvas} canvas
  */
-export const wallTop = (canvas) => mix(clientLane(canvas), canvas.layout.headY - canvas.layout.radius, ABOVE_WALL);
+export const wallTop = (canvas) => lerp(clientLane(canvas), canvas.layout.headY - canvas.layout.radius, ABOVE_WALL);
 
 /**
  * The way of a message that nothing stops: from head to head through the sky, or to or from a client.
@@ -137,21 +139,21 @@ const directionOf = (from, to) => (to.x < from.x ? -1 : 1);
  * @returns {Curve | undefined}
  */
 function routeFromClient(canvas, client, head) {
-  const { u, radius } = canvas.layout;
+  const { unit, radius } = canvas.layout;
   const place = clientPlace(canvas, client);
   if (!place) return undefined;
-  const besideName = place.x + (place.nameWidth / 2 + 0.5) * u;
+  const besideName = place.x + (place.nameWidth / 2 + 0.5) * unit;
   const start = { x: canvas.animation.isCrowded ? place.x : besideName, y: clientLane(canvas) };
   const towardClient = head.x > start.x ? -1 : 1;
-  const reach = radius + CLIENT_HEAD_GAP * u;
+  const reach = radius + CLIENT_HEAD_GAP * unit;
   // The sine and the cosine of 48°, measured from the top of the head.
   const end = { x: head.x + towardClient * 0.74 * reach, y: head.y - 0.67 * reach };
   const halfway = { x: (start.x + end.x) / 2, y: start.y };
-  const aboveEnd = { x: end.x + towardClient * 2 * u, y: start.y + 0.2 * (end.y - start.y) };
+  const aboveEnd = { x: end.x + towardClient * 2 * unit, y: start.y + 0.2 * (end.y - start.y) };
   // While there are walls, it stays high for longer.
   const [, corner] = overpass(start, end);
-  const lift = canvas.wallShare;
-  return [start, between(halfway, corner, lift), between(aboveEnd, corner, lift), end];
+  const lift = canvas.wallOpacity;
+  return [start, lerpPoint(halfway, corner, lift), lerpPoint(aboveEnd, corner, lift), end];
 }
 
 /**
@@ -163,10 +165,10 @@ function routeFromClient(canvas, client, head) {
  * @param {string | undefined} kind of the message
  */
 function arcHeight(canvas, columns, direction, kind) {
-  const { u, radius, headY, top, isTall } = canvas.layout;
+  const { unit, radius, headY, top, isPortrait } = canvas.layout;
   const base = kind === 'ask' ? BASE_ARC_OF_QUESTION : BASE_ARC;
-  const preferred = (base + ARC_GROWTH * (1 - Math.exp(-columns / 2))) * u * (isTall ? TALL_ARC : 1);
-  const available = Math.max(u, headY - radius - top - CEILING_GAP * u - clientClearance(canvas));
+  const preferred = (base + ARC_GROWTH * (1 - Math.exp(-columns / 2))) * unit * (isPortrait ? PORTRAIT_ARC_FACTOR : 1);
+  const available = Math.max(unit, headY - radius - top - CEILING_GAP * unit - clientClearance(canvas));
   // The two directions of a link have different lanes. Heartbeats always take the lower one.
   const takesUpperLane = direction > 0 && kind !== 'ping';
   return (takesUpperLane ? 1 : LOWER_LANE) * Math.min(preferred, available);
@@ -180,9 +182,9 @@ export const hasSeveralEpochs = ({ runs = [] }) => runs.length > 1;
  *
  * @param {Canvas} canvas
  */
-function batchLane({ layout: { u, top, headY, radius }, pen }) {
+function batchLane({ layout: { unit, top, headY, radius }, pen }) {
   const halfHeight = twoLineHeight(pen) / 2 + BATCH_MARGIN;
-  return Math.max(top + halfHeight * u, headY - radius - (LEADER_CROWN + halfHeight) * u);
+  return Math.max(top + halfHeight * unit, headY - radius - (LEADER_CROWN + halfHeight) * unit);
 }
 
 /**
@@ -196,16 +198,16 @@ function batchLane({ layout: { u, top, headY, radius }, pen }) {
  */
 function arcBetween(canvas, sender, receiver, message) {
   const { kind } = message;
-  const { u, radius, columnWidth, isTall } = canvas.layout;
+  const { unit, radius, columnWidth, isPortrait } = canvas.layout;
   const direction = directionOf(sender, receiver);
   const columns = Math.abs(receiver.x - sender.x) / columnWidth;
   // Where the arc meets the heads, in radians from the top. Longer arcs start nearer to the top, outside shorter ones.
-  const angle = isTall ? 0.6 : 0.62 + 0.23 / Math.max(1, Math.round(columns));
+  const angle = isPortrait ? 0.6 : 0.62 + 0.23 / Math.max(1, Math.round(columns));
   const dx = direction * Math.sin(angle);
   const dy = Math.cos(angle);
   const isWide = kind === 'entry' || kind === 'ask' || kind === 'snapshot';
-  const startReach = radius + HEAD_GAP * u;
-  const endReach = radius + (isWide ? WIDE_HEAD_GAP : HEAD_GAP) * u;
+  const startReach = radius + HEAD_GAP * unit;
+  const endReach = radius + (isWide ? WIDE_HEAD_GAP : HEAD_GAP) * unit;
   const start = { x: sender.x + dx * startReach, y: sender.y - dy * startReach };
   const end = { x: receiver.x - dx * endReach, y: receiver.y - dy * endReach };
 
@@ -214,6 +216,6 @@ function arcBetween(canvas, sender, receiver, message) {
 
   // The control points are almost straight above the ends.
   const rise = Math.max(minHeight, arcHeight(canvas, columns, direction, kind)) / BEZIER_RISE;
-  const lean = direction * 2 * u;
+  const lean = direction * 2 * unit;
   return [start, { x: start.x + lean, y: start.y - rise }, { x: end.x - lean, y: end.y - rise }, end];
 }

@@ -5,7 +5,7 @@
 import { html, render } from 'lit-html';
 import { findPartitions } from '../../core/model/partitions.js';
 import { animate } from './animation.js';
-import { withNamedCounts } from './counts.js';
+import { withCountKinds } from './counts.js';
 import { commitIndexOf, shownVote } from './knowledge.js';
 import { findCopies, hasPointer } from './pointers.js';
 import { newPairs } from './store-changes.js';
@@ -113,8 +113,10 @@ class Describer {
   commitIndexText(node) {
     const index = commitIndexOf(node);
     if (!index) return this.words.none;
-    const { known, held } = index;
-    return known < held ? this.words.behind(known, held, this.#commitWord('committed')) : String(known);
+    const { known, committedInLog } = index;
+    return known < committedInLog
+      ? this.words.behind(known, committedInLog, this.#commitWord('committed'))
+      : String(known);
   }
 
   /**
@@ -357,7 +359,7 @@ function shownAfter(frames, hidden) {
   const shown =
     hasCounts || hasElection
       ? [...animate(frames).nodes.values()].map((track) => track[track.length - 1].value)
-      : last.nodes.map(withNamedCounts);
+      : last.nodes.map(withCountKinds);
   const nodes = (hasCounts ? shown : last.nodes).map((node) => ({ ...node, vote: shownVote(node, shown) }));
   return frameEvidence({ ...last, nodes }, hidden);
 }

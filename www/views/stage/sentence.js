@@ -34,10 +34,10 @@ function halve(text) {
  * One or two lines in the middle of the room above the stage.
  *
  * @param {string} text
- * @param {Pick<import('./layout.js').Room, 'width' | 'height' | 'top'>} room
+ * @param {Pick<import('./layout.js').Viewport, 'width' | 'height' | 'top'>} room
  * @returns {Shape[]}
  */
-export function sentenceShapes(text, { width, height, top }) {
+export function captionShapes(text, { width, height, top }) {
   const sentence = oneLine(text);
   const maxWidth = WIDTH_SHARE * width;
   const fitsOneLine = textWidth(sentence, MIN_SHRINK * FONT_SHARE * height) <= maxWidth;

@@ -6,7 +6,7 @@
 
 import { shortName } from '../../core/model/names.js';
 import { isFull } from './counts.js';
-import { BASELINE, epochTexts, label, round, say, smallSize } from './text.js';
+import { BASELINE, epochTexts, label, round, localize, smallFontSize } from './text.js';
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Count} Count */
@@ -100,7 +100,7 @@ export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroke
  * @param {Pen} pen
  */
 function drawNameAndEpoch(name, epoch, r, pen) {
-  const small = smallSize(pen);
+  const small = smallFontSize(pen);
   const epochY = 0.9 + 0.58 * small;
   // The disc is narrowest at the foot of the letters. The chord there is twice `halfChord`, but the epoch may take a
   // little more, because its letters are not bold and so narrower than estimated.
@@ -141,7 +141,7 @@ export function drawTimer(radius, left) {
  * @returns {Shape[]}
  */
 export function drawClient(names, width, pen) {
-  const small = smallSize(pen);
+  const small = smallFontSize(pen);
   return [
     // Paths pass behind the name.
     ['rect', { class: 'sky', x: round(-width / 2), y: 3.4, width: round(width), height: round(small + 1) }],
@@ -174,41 +174,42 @@ export function drawTick(tick) {
   ];
 }
 
-/** @typedef {{ name: string, index: number }} NotedIndex a leader's nextIndex or matchIndex for a node */
+/** @typedef {{ name: string, index: number }} PeerIndex a leader's nextIndex or matchIndex for a node */
 
 /**
  * What says more about a follower than its role does, from long to short. None if there is no such news.
  *
- * @param {{ vote?: string, noted?: NotedIndex }} news
+ * @param {{ vote?: string, peerIndex?: PeerIndex }} news
  * @param {Pen} pen
  */
-function newsTexts({ vote, noted }, pen) {
-  if (noted?.name === 'nextIndex') return [`nextIndex ${noted.index}`, `next ${noted.index}`, `▸${noted.index}`];
-  if (noted) return [`matchIndex ${noted.index}`, `match ${noted.index}`, `=${noted.index}`];
-  if (vote) return [say(pen, `voted ${vote}`), say(pen, `for ${vote}`), `✓${vote}`];
+function followerStatusTexts({ vote, peerIndex }, pen) {
+  if (peerIndex?.name === 'nextIndex')
+    return [`nextIndex ${peerIndex.index}`, `next ${peerIndex.index}`, `▸${peerIndex.index}`];
+  if (peerIndex) return [`matchIndex ${peerIndex.index}`, `match ${peerIndex.index}`, `=${peerIndex.index}`];
+  if (vote) return [localize(pen, `voted ${vote}`), localize(pen, `for ${vote}`), `✓${vote}`];
   return [];
 }
 
 /**
  * The role of a node, from the rim of its head downwards.
  *
- * @param {FrameNode & { noted?: NotedIndex }} node with a vote only if that is to be shown
+ * @param {FrameNode & { peerIndex?: PeerIndex }} node with a vote only if that is to be shown
  * @param {number} width of the column
  * @param {Pen} pen
  */
-export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, noted }, width, pen) {
-  const place = { y: 2 + smallSize(pen) / 2, width };
+export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, peerIndex }, width, pen) {
+  const place = { y: 2 + smallFontSize(pen) / 2, width };
   const isUsual = isUp && !isPaused && mark === 'plain';
-  const news = isUsual ? newsTexts({ vote, noted }, pen) : [];
+  const news = isUsual ? followerStatusTexts({ vote, peerIndex }, pen) : [];
   if (news.length > 0) return label('role news', [...news, ''], place, pen);
 
   let state = role;
   if (!isUp) state = 'crashed';
   else if (isPaused) state = 'paused';
-  const word = say(pen, state);
+  const word = localize(pen, state);
   // The usual role, such as follower, is left out where it does not fit. Any other state is worth an abbreviation.
   const shortWord = SHORT_STATES.get(state);
-  const shortWords = shortWord === undefined ? abbreviations(word) : [say(pen, shortWord)];
+  const shortWords = shortWord === undefined ? abbreviations(word) : [localize(pen, shortWord)];
   const texts = [word, ...(isUsual ? [] : shortWords), ''];
   const leadsOrCampaigns = isUp && (mark === 'crown' || mark === 'seeking') && !isDeposed;
   return label(leadsOrCampaigns ? 'role strong' : 'role', texts, place, pen);
@@ -230,7 +231,7 @@ const abbreviations = (word) =>
  * @param {Pen} pen
  */
 export function countY(row, rows, pen) {
-  const small = smallSize(pen);
+  const small = smallFontSize(pen);
   const top = 4.3 + (pen.configurationHeight ?? 0);
   if (rows <= 1) return round(top + small);
   // Each of several rows has a text in it, and so needs more room than discs alone.
@@ -306,7 +307,7 @@ function amountOf(number, { isCopies }) {
 function tallyTexts(count, pen) {
   const { granted, voters } = count;
   const inWords = [`${granted.length} of ${amountOf(voters.length, count)}`, `${granted.length} of ${voters.length}`];
-  return [...inWords.map((text) => say(pen, text)), `${granted.length}/${voters.length}`, ''];
+  return [...inWords.map((text) => localize(pen, text)), `${granted.length}/${voters.length}`, ''];
 }
 
 /**
@@ -318,9 +319,13 @@ function tallyTexts(count, pen) {
 function countTexts(count, pen) {
   const { granted, needed } = count;
   if (needed === undefined) return tallyTexts(count, pen);
-  if (isFull(count)) return [`${say(pen, amountOf(granted.length, count))} ✓`, `${granted.length} ✓`, '✓'];
+  if (isFull(count)) return [`${localize(pen, amountOf(granted.length, count))} ✓`, `${granted.length} ✓`, '✓'];
   // Without the word "needs", any number reads as what the node has. So the shortest wordings say just that.
-  return [say(pen, `needs ${amountOf(needed, count)}`), say(pen, `needs ${needed}`), ...tallyTexts(count, pen)];
+  return [
+    localize(pen, `needs ${amountOf(needed, count)}`),
+    localize(pen, `needs ${needed}`),
+    ...tallyTexts(count, pen),
+  ];
 }
 
 /** The names of the two groups of voters during a membership change, in the order of a node's counts. */
@@ -337,7 +342,7 @@ export const VOTER_GROUPS = ['old', 'new'];
  * @returns {Shape[]}
  */
 export function drawCounts(counts, width, pen, textWidth = width) {
-  const small = smallSize(pen);
+  const small = smallFontSize(pen);
   if (counts.length === 1) {
     const [count] = counts;
     const y = countY(0, 1, pen);
@@ -349,7 +354,7 @@ export function drawCounts(counts, width, pen, textWidth = width) {
   const nameWidth = Math.min(2.4 * small, rowWidth / 2);
   return counts.flatMap((count, row) => {
     const y = countY(row, counts.length, pen);
-    const name = say(pen, VOTER_GROUPS[row]);
+    const name = localize(pen, VOTER_GROUPS[row]);
     return [
       ...label('needs', [name, name.charAt(0)], { x: (nameWidth - rowWidth) / 2, y, width: nameWidth }, pen),
       ...drawCount(count, y, rowWidth - nameWidth, nameWidth / 2),
@@ -389,7 +394,7 @@ function bandClass(count) {
 export function drawBand(count, name, columns, pen) {
   const { voters, granted, refused, isCopies } = count;
   const xs = bandSpan(voters, columns);
-  const halfHeight = smallSize(pen) / 2 + 1.2;
+  const halfHeight = smallFontSize(pen) / 2 + 1.2;
   const box = {
     x: round(xs[0] - halfHeight),
     y: -halfHeight,
@@ -417,8 +422,8 @@ export function drawBand(count, name, columns, pen) {
     x: (xs[i] + xs[i + 1]) / 2,
     width: xs[i + 1] - xs[i] - 2 * r - 0.8,
   });
-  const word = say(pen, name);
-  const names = [say(pen, `${name} voters`), word, word.charAt(0)];
+  const word = localize(pen, name);
+  const names = [localize(pen, `${name} voters`), word, word.charAt(0)];
   if (xs.length > 1) shapes.push(...label('needs', names, gapAfter(0), pen));
   if (xs.length > 2) shapes.push(...label('tally', tallyTexts(count, pen), gapAfter(1), pen));
   return shapes;

@@ -2,10 +2,10 @@
 //
 // A route is a thin line that begins and ends beside those words, so a message rides a little above or below it there.
 
-import { placeOn } from './barriers.js';
-import { clamp } from './curves.js';
+import { pointOnCourse } from './barriers.js';
+import { clamp01 } from './curves.js';
 import { HALF_PERSON, clientY } from './routes.js';
-import { smallSize } from './text.js';
+import { smallFontSize } from './text.js';
 
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -24,7 +24,7 @@ const MAX_SHIFT = 3.2;
  *
  * @param {Canvas} canvas
  */
-const nameHeight = ({ layout: { u, radius }, pen }) => Math.min(radius, (2.7 + 0.41 * smallSize(pen)) * u);
+const nameHeight = ({ layout: { unit, radius }, pen }) => Math.min(radius, (2.7 + 0.41 * smallFontSize(pen)) * unit);
 
 /**
  * The height that is left to a message between a client and a name, in units.
@@ -33,8 +33,8 @@ const nameHeight = ({ layout: { u, radius }, pen }) => Math.min(radius, (2.7 + 0
  */
 export function heightBelowClients(canvas) {
   const { layout, pen } = canvas;
-  const belowClients = clientY(layout) + (HALF_PERSON + smallSize(pen)) * layout.u;
-  return (layout.headY - nameHeight(canvas) - belowClients) / layout.u - 2 * GAP;
+  const belowClients = clientY(layout) + (HALF_PERSON + smallFontSize(pen)) * layout.unit;
+  return (layout.headY - nameHeight(canvas) - belowClients) / layout.unit - 2 * GAP;
 }
 
 /**
@@ -43,7 +43,7 @@ export function heightBelowClients(canvas) {
  * @param {Canvas} canvas with its `clientBoxes`
  * @returns {Box[]}
  */
-export function fixedWordBoxes(canvas) {
+export function staticTextBoxes(canvas) {
   const { radius } = canvas.layout;
   const above = nameHeight(canvas);
   const halfHeight = (above + radius) / 2;
@@ -57,9 +57,9 @@ export function fixedWordBoxes(canvas) {
  * How much a message steers for an obstacle, from 0 to 1.
  *
  * @param {number} distance sideways, between their edges
- * @param {number} u
+ * @param {number} unit
  */
-const nearness = (distance, u) => clamp(1 - (distance - GAP * u) / (APPROACH * u));
+const nearness = (distance, unit) => clamp01(1 - (distance - GAP * unit) / (APPROACH * unit));
 
 /**
  * The y at which a message passes below the clients and above the names. It changes gradually along a route.
@@ -68,16 +68,16 @@ const nearness = (distance, u) => clamp(1 - (distance - GAP * u) / (APPROACH * u
  * @param {Box} box of the message
  */
 export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
-  const { u, radius } = canvas.layout;
-  const maxShift = MAX_SHIFT * smallSize(canvas.pen) * u;
-  const reach = halfHeight + GAP * u;
+  const { unit, radius } = canvas.layout;
+  const maxShift = MAX_SHIFT * smallFontSize(canvas.pen) * unit;
+  const reach = halfHeight + GAP * unit;
 
   let down = 0;
   for (const client of canvas.clientBoxes) {
     const wanted = Math.min(maxShift, client.y + client.halfHeight + reach - y);
     if (wanted <= down) continue;
     const distance = Math.abs(x - client.x) - halfWidth - client.halfWidth;
-    down = Math.max(down, wanted * nearness(distance, u));
+    down = Math.max(down, wanted * nearness(distance, unit));
   }
 
   let up = 0;
@@ -86,7 +86,7 @@ export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
     const wanted = Math.min(maxShift, y + down + reach - (head.y - above));
     if (wanted <= up) continue;
     const distance = Math.abs(x - head.x) - halfWidth - radius;
-    up = Math.max(up, wanted * nearness(distance, u));
+    up = Math.max(up, wanted * nearness(distance, unit));
   }
   return y + down - up;
 }
@@ -99,7 +99,7 @@ export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
  * @param {number} share of the route
  * @param {Pick<Box, 'halfWidth' | 'halfHeight'>} size of the message
  */
-export function placeAround(canvas, course, share, { halfWidth, halfHeight }) {
-  const { x, y } = placeOn(course, share, halfWidth);
+export function messageCenterAt(canvas, course, share, { halfWidth, halfHeight }) {
+  const { x, y } = pointOnCourse(course, share, halfWidth);
   return { x, y: steerAround(canvas, { x, y, halfWidth, halfHeight }) };
 }

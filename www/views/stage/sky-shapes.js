@@ -12,7 +12,7 @@ import { heightBelowClients } from './sky-obstacles.js';
  * @property {string} style of the canvas
  * @property {Canvas['pen']['translate']} translate
  * @property {boolean} isFlat
- * @property {Shape[]} [worded]
+ * @property {Shape[]} [withText]
  * @property {Shape[]} [chip]
  */
 
@@ -22,9 +22,9 @@ const cache = new WeakMap();
 /**
  * @param {Canvas} canvas
  * @param {FrameMessage} message
- * @param {{ isWordless: boolean }} how
+ * @param {{ isChip: boolean }} how
  */
-export function shapesOf(canvas, message, { isWordless }) {
+export function shapesOf(canvas, message, { isChip }) {
   const { animation, style, pen } = canvas;
   const { translate } = pen;
   // An entry that cannot pass between a client and a name would lose its words, so it puts them on one line.
@@ -34,7 +34,7 @@ export function shapesOf(canvas, message, { isWordless }) {
     drawings = { style, translate, isFlat };
     cache.set(message, drawings);
   }
-  const form = isWordless ? 'chip' : 'worded';
-  drawings[form] ??= drawMessage(message, pen, { isWordless, isFlat });
+  const form = isChip ? 'chip' : 'withText';
+  drawings[form] ??= drawMessage(message, pen, { isChip, isFlat });
   return drawings[form];
 }

@@ -15,10 +15,10 @@
 
 import { watchSize } from '../../core/widgets/resize.js';
 import { SvgRenderer, createSvg, updateAttribute } from '../../core/widgets/svg.js';
-import { animate, changeAt, clockAt } from './animation.js';
+import { animate, changeAt, toAnimationTime } from './animation.js';
 import { Canvas } from './canvas.js';
 import { groupsAfterDrop, listenToDrags, placeInFigure } from './drag.js';
-import { pinMessages, sharesOf } from './flight-progress.js';
+import { pinMessages, routeSharesOf } from './flight-progress.js';
 import { layoutScene } from './layout.js';
 import { LAYERS, drawPicture } from './picture.js';
 import { listenToPresses, nearestMark } from './press.js';
@@ -47,7 +47,7 @@ import { animationEvidence, evidenceLabel, frameEvidence, hidesVerdicts } from '
  */
 
 /** A figure that is hidden has no size, but the next scene still asks where its messages are. */
-const DEFAULT_ROOM = { width: 800, height: 450, top: 0, bottom: 0 };
+const DEFAULT_VIEWPORT = { width: 800, height: 450, top: 0, bottom: 0 };
 
 /**
  * An accessible name that contains the words on a mark, since people who control a page by voice say what they see.
@@ -55,7 +55,7 @@ const DEFAULT_ROOM = { width: 800, height: 450, top: 0, bottom: 0 };
  * @param {string} visible
  * @param {string} name
  */
-function nameWith(visible, name) {
+function includeVisibleText(visible, name) {
   if (name.toLowerCase().includes(visible.toLowerCase())) return name;
   return name ? `${visible}, ${name}` : visible;
 }
@@ -84,7 +84,7 @@ export class Stage {
   #size = { width: 0, height: 0 };
   #time = 0;
   /** How the last picture was drawn. @type {{ isStill?: boolean, isFrozen?: boolean, isStepping?: boolean }} */
-  #how = {};
+  #drawOptions = {};
   /** @type {import('./flight-progress.js').Pins} */
   pins = {};
   /** See `Drawing` in picture.js. @type {number | undefined} */
@@ -113,7 +113,7 @@ export class Stage {
       layers: LAYERS,
       classPrefix: 'stage-',
       readLayers: handlers.labelOf && ['heads', 'clients', 'messages', 'entries'],
-      onCreate: (element, mark) => this.#setUp(element, mark),
+      onCreate: (element, mark) => this.#initElement(element, mark),
       onChange: (element, mark) => {
         if (!this.#areNamesStale) this.#setName(element, mark);
       },
@@ -138,7 +138,7 @@ export class Stage {
   /** The index of the last frame whose changes have begun. */
   get index() {
     if (!this.#animation) return 0;
-    const now = clockAt(this.#animation, this.#time);
+    const now = toAnimationTime(this.#animation, this.#time);
     return this.#animation.frames.filter(({ at }) => at <= now).length - 1;
   }
 
@@ -150,7 +150,9 @@ export class Stage {
   /** Where the messages in flight are now. */
   get shares() {
     if (!this.#animation) return {};
-    return sharesOf(this.#measuringCanvas(this.#animation, this.#usableLayout() ?? this.#layoutFor(DEFAULT_ROOM)));
+    return routeSharesOf(
+      this.#measuringCanvas(this.#animation, this.#usableLayout() ?? this.#layoutFor(DEFAULT_VIEWPORT)),
+    );
   }
 
   /**
@@ -160,8 +162,8 @@ export class Stage {
    */
   timeOf(index) {
     if (!this.#animation) return 0;
-    const { frames, origin, pace } = this.#animation;
-    return (frames[index].at - origin) / pace;
+    const { frames, startTime, speed } = this.#animation;
+    return (frames[index].at - startTime) / speed;
   }
 
   /**
@@ -223,13 +225,13 @@ export class Stage {
    */
   draw(time, how = {}) {
     this.#time = time;
-    this.#how = how;
+    this.#drawOptions = how;
     const layout = this.#usableLayout();
     const animation = this.#drawnAnimation;
     if (!animation || !layout) return;
-    const stays = this.#stays;
-    if (stays) {
-      this.#frozenAt = clockAt(animation, time);
+    const isFreezeFrame = this.#isFreezeFrame;
+    if (isFreezeFrame) {
+      this.#frozenAt = toAnimationTime(animation, time);
       this.pins = pinMessages(this.#measuringCanvas(animation, layout));
       // Only a run that stands at the step on screen can say what a message carries.
       this.#areNamesStale = true;
@@ -244,17 +246,17 @@ export class Stage {
   }
 
   redraw() {
-    this.draw(this.#time, this.#how);
+    this.draw(this.#time, this.#drawOptions);
   }
 
-  get #stays() {
-    return this.#how.isFrozen && !this.#how.isStepping;
+  get #isFreezeFrame() {
+    return this.#drawOptions.isFrozen && !this.#drawOptions.isStepping;
   }
 
   /** @returns {import('./picture.js').PictureOptions} */
   #pictureOptions() {
     const { look, translate, ticks, pins, pausedMessages } = this;
-    const { isStill } = this.#how;
+    const { isStill } = this.#drawOptions;
     return {
       ...look,
       epochWord: translate(this.#epochWord),
@@ -263,7 +265,7 @@ export class Stage {
       ticks,
       pins,
       pausedMessages,
-      stays: this.#stays,
+      isFreezeFrame: this.#isFreezeFrame,
       frozenAt: this.#frozenAt,
     };
   }
@@ -273,7 +275,7 @@ export class Stage {
    * @param {Layout} layout
    */
   #measuringCanvas(animation, layout) {
-    return new Canvas(animation, clockAt(animation, this.#time), layout, this.#pictureOptions());
+    return new Canvas(animation, toAnimationTime(animation, this.#time), layout, this.#pictureOptions());
   }
 
   /** Undefined while there is no room for a picture. */
@@ -285,11 +287,11 @@ export class Stage {
       this.#layout = this.#layoutFor({ width, height, top: parseFloat(paddingTop), bottom: parseFloat(paddingBottom) });
     }
     // A figure can be almost flat for a moment, while the page around it loads.
-    const hasRoom = this.#layout.u > 0 && this.#layout.floor > this.#layout.headY;
+    const hasRoom = this.#layout.unit > 0 && this.#layout.logBottom > this.#layout.headY;
     return hasRoom ? this.#layout : undefined;
   }
 
-  /** @param {import('./layout.js').Room} room */
+  /** @param {import('./layout.js').Viewport} room */
   #layoutFor(room) {
     return layoutScene(this.#frames, /** @type {Animation} */ (this.#animation), {
       ...room,
@@ -297,8 +299,8 @@ export class Stage {
     });
   }
 
-  get #standsStill() {
-    return this.#how.isFrozen || this.#time >= this.duration;
+  get #isStationary() {
+    return this.#drawOptions.isFrozen || this.#time >= this.duration;
   }
 
   /** The marks of all things on screen. */
@@ -312,7 +314,7 @@ export class Stage {
    */
   #updateTabStops() {
     for (const { element, mark } of this.#renderer.drawn.values()) {
-      if (mark.thing?.kind === 'message') updateAttribute(element, 'tabindex', this.#standsStill ? '0' : '-1');
+      if (mark.thing?.kind === 'message') updateAttribute(element, 'tabindex', this.#isStationary ? '0' : '-1');
       if (mark.thing?.kind === 'client')
         updateAttribute(element, 'tabindex', mark.classes.includes('idle') ? '-1' : '0');
     }
@@ -336,7 +338,7 @@ export class Stage {
 
     if (!successor && gone.thing?.kind === 'message') {
       const wasDropped = this.#renderer.drawn.has(`lost ${gone.thing.id}`);
-      if (this.#standsStill || wasDropped) successor = things.find(({ thing }) => thing?.kind === 'message');
+      if (this.#isStationary || wasDropped) successor = things.find(({ thing }) => thing?.kind === 'message');
     }
 
     const element = successor && this.#renderer.elementOf(successor.key);
@@ -349,7 +351,7 @@ export class Stage {
    * @param {SVGElement} element
    * @param {Mark} mark
    */
-  #setUp(element, { thing }) {
+  #initElement(element, { thing }) {
     if (thing && this.#handlers.labelOf) {
       element.setAttribute('role', 'button');
       // The Tab key goes from node to node; see also `#updateTabStops`. The up and down keys reach everything.
@@ -371,7 +373,7 @@ export class Stage {
     // The name spells out what the second line of a mark may abbreviate, such as `t2`.
     for (const detail of details) updateAttribute(detail, 'aria-hidden', 'true');
     const name = this.evidenceLabel(thing) ?? this.#handlers.labelOf(thing);
-    updateAttribute(element, 'aria-label', nameWith(title?.textContent ?? '', name));
+    updateAttribute(element, 'aria-label', includeVisibleText(title?.textContent ?? '', name));
   }
 
   /** @param {AbortSignal} signal */
@@ -401,7 +403,7 @@ export class Stage {
   /** @param {Mark | undefined} mark */
   #handleClick(mark) {
     if (mark && this.#handlers.labelOf) this.#openMenu(mark);
-    else this.#choose(mark);
+    else this.#select(mark);
   }
 
   /** @param {EventTarget | null} target */
@@ -418,7 +420,7 @@ export class Stage {
   #handleDrop(head, place) {
     const thing = this.#markAt(head)?.thing;
     if (thing?.kind !== 'node' || !this.#animation || !this.#layout) return;
-    const { groups } = changeAt(this.#animation.network, clockAt(this.#animation, this.#time)).value;
+    const { groups } = changeAt(this.#animation.network, toAnimationTime(this.#animation, this.#time)).value;
     const after = groupsAfterDrop(groups, thing.id, place, this.#layout);
     if (after !== groups) this.#handlers.onPartition?.(after);
   }
@@ -455,14 +457,14 @@ export class Stage {
     const next = marks[(from + step + marks.length) % marks.length];
     if (!next) return;
     this.#renderer.elementOf(next.key)?.focus({ preventScroll: true });
-    this.#choose(next);
+    this.#select(next);
   }
 
   /**
    * @param {Mark | undefined} mark
    * @param {{ opensMenu: boolean }} [how]
    */
-  #choose(mark, how = { opensMenu: false }) {
+  #select(mark, how = { opensMenu: false }) {
     this.#handlers.onSelect(mark?.thing, how);
   }
 
@@ -476,7 +478,7 @@ export class Stage {
     const element = this.#renderer.elementOf(key);
     const subject = element?.getBoundingClientRect() ?? this.#lastBoxOf(mark);
     const context = this.#renderer.layers.heads.getBoundingClientRect();
-    this.#choose(mark, { opensMenu: thing.kind !== 'entry' });
+    this.#select(mark, { opensMenu: thing.kind !== 'entry' });
     const anchor = {
       x: subject.right,
       y: subject.top,
@@ -494,9 +496,9 @@ export class Stage {
    *
    * @param {Mark} mark
    */
-  #lastBoxOf({ target }) {
+  #lastBoxOf({ hitBox }) {
     const { left, top } = this.#svg.getBoundingClientRect();
-    return new DOMRect(left + (target?.x ?? 0), top + (target?.y ?? 0));
+    return new DOMRect(left + (hitBox?.x ?? 0), top + (hitBox?.y ?? 0));
   }
 
   /**

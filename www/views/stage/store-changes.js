@@ -43,7 +43,7 @@ export function changedKeys(track, time) {
  * @param {number} time
  */
 export function recentKeys({ entries }, time) {
-  const written = entries.filter(({ from }) => from <= time).map(({ entry }) => entry);
+  const written = entries.filter(({ appearsAt }) => appearsAt <= time).map(({ entry }) => entry);
   written.sort((a, b) => b.index - a.index);
   return [...new Set(written.flatMap(({ key }) => key ?? []))];
 }

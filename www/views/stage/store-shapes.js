@@ -2,7 +2,7 @@
 // upper edge.
 
 import { ENTRY_CORNER } from './log-shapes.js';
-import { BASELINE, fit, label, round, say, sayWord, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, label, round, localize, localizeWord, smallFontSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').Pair} Pair */
 /** @typedef {import('./text.js').Shape} Shape */
@@ -21,9 +21,9 @@ const HIGHLIGHT_GAP = 0.4;
 
 /**
  * @param {number} lines
- * @param {Pick<Pen, 'min'>} pen
+ * @param {Pick<Pen, 'minFontSize'>} pen
  */
-export const stripHeight = (lines, pen) => (lines * LINE_HEIGHT + PADDING) * smallSize(pen);
+export const stripHeight = (lines, pen) => (lines * LINE_HEIGHT + PADDING) * smallFontSize(pen);
 
 /** @param {Pair} pair */
 export const pairText = ({ key, value, stamp }) => (stamp ? `${key}=${value} @${stamp}` : `${key}=${value}`);
@@ -63,8 +63,8 @@ function fitPair({ key, value }, width, size) {
   if (textWidth(whole, size) <= width) return whole;
 
   const keyWidth = Math.max(width - textWidth(`=${value}`, size), width / 3);
-  const start = `${fit([key], size, keyWidth, { min: size }).text || '…'}=`;
-  const { text } = fit([start + value], size, width, { min: size });
+  const start = `${fit([key], size, keyWidth, { minFontSize: size }).text || '…'}=`;
+  const { text } = fit([start + value], size, width, { minFontSize: size });
   return text.startsWith(start) ? text : undefined;
 }
 
@@ -90,7 +90,7 @@ function wrap(pairs, { width, lines: maxLines }, size) {
     if (!text) return undefined;
     if (pair.stamp) {
       lines.push([{ text, key: pair.key }]);
-      append({ text: fit([`@${pair.stamp}`], size, wordWidth, { min: size }).text });
+      append({ text: fit([`@${pair.stamp}`], size, wordWidth, { minFontSize: size }).text });
     } else {
       append({ text, key: pair.key });
     }
@@ -105,10 +105,10 @@ function wrap(pairs, { width, lines: maxLines }, size) {
  * @param {Store} store
  * @param {number} width
  * @param {number} maxLines
- * @param {{ min: number }} pen
+ * @param {{ minFontSize: number }} pen
  */
-export function linesForStore({ pairs, size }, width, maxLines, { min }) {
-  const lines = pairs.length === size ? wrap(pairs, { width, lines: maxLines }, min) : undefined;
+export function linesForStore({ pairs, size }, width, maxLines, { minFontSize }) {
+  const lines = pairs.length === size ? wrap(pairs, { width, lines: maxLines }, minFontSize) : undefined;
   return lines ? Math.max(1, lines.length) : maxLines;
 }
 
@@ -124,7 +124,7 @@ export function linesForStore({ pairs, size }, width, maxLines, { min }) {
  */
 function chooseLines(store, importantKeys, strip, pen) {
   const { pairs } = store;
-  const size = pen.min ?? 0;
+  const size = pen.minFontSize ?? 0;
   const whole = pairs.length === store.size ? wrap(pairs, strip, size) : undefined;
   if (whole) return whole;
 
@@ -149,7 +149,11 @@ function chooseLines(store, importantKeys, strip, pen) {
   if (!best) return undefined;
 
   const { lines, omitted } = best;
-  const notes = [say(pen, omitted === 1 ? '1 more key' : `${omitted} more keys`), say(pen, `${omitted} more`), '…'];
+  const notes = [
+    localize(pen, omitted === 1 ? '1 more key' : `${omitted} more keys`),
+    localize(pen, `${omitted} more`),
+    '…',
+  ];
   // The note may take the whole width: with dots alone, readers think that keys are lost.
   return [...lines, [{ text: fit(notes, size, strip.width, pen).text }]];
 }
@@ -199,12 +203,12 @@ export function drawStore(store, keys, strip, pen) {
     back,
     ...label('store-note', [...texts, ''], { y: height / 2, width }, pen),
   ];
-  if (store.size === 0) return withNote([sayWord(pen, 'empty')]);
+  if (store.size === 0) return withNote([localizeWord(pen, 'empty')]);
 
   const lines = chooseLines(store, keys.important, strip, pen);
-  if (!lines) return withNote([say(pen, store.size === 1 ? '1 key' : `${store.size} keys`), '…']);
+  if (!lines) return withNote([localize(pen, store.size === 1 ? '1 key' : `${store.size} keys`), '…']);
 
-  const size = Math.min(smallSize(pen), ...lines.map((words) => width / lineWidth(words, 1)));
+  const size = Math.min(smallFontSize(pen), ...lines.map((words) => width / lineWidth(words, 1)));
   const texts = lines.flatMap((words, at) => {
     const y = height / 2 + (at - (lines.length - 1) / 2) * LINE_HEIGHT * size;
     return drawLine(words, { y, size }, keys.changed);

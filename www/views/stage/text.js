@@ -8,7 +8,7 @@
  * @typedef {object} Pen
  * @property {string} epochWord `term` in Raft
  * @property {(text: string) => string} [translate]
- * @property {number} [min] the size of the smallest text that can be read, in units
+ * @property {number} [minFontSize] the size of the smallest text that can be read, in units
  * @property {number} [configurationHeight] see `Layout`
  */
 
@@ -102,13 +102,14 @@ function shorten(text, size, width) {
  * @param {string[]} texts from long to short; an empty one at the end makes the text optional
  * @param {number} size the wanted one
  * @param {number} width
- * @param {Pick<Pen, 'min'>} pen
+ * @param {Pick<Pen, 'minFontSize'>} pen
  */
-export function fit(texts, size, width, { min = 0 }) {
+export function fit(texts, size, width, { minFontSize = 0 }) {
   const firstThatFits = (/** @type {number} */ fontSize) => texts.find((text) => textWidth(text, fontSize) <= width);
-  const nearlyWanted = Math.max(min, MIN_SHRINK * size);
-  const text = firstThatFits(nearlyWanted) ?? firstThatFits(min) ?? shorten(texts.at(-1) ?? '', min, width);
-  return { text, size: fitSize(text, Math.max(size, min), width) };
+  const nearlyWanted = Math.max(minFontSize, MIN_SHRINK * size);
+  const text =
+    firstThatFits(nearlyWanted) ?? firstThatFits(minFontSize) ?? shorten(texts.at(-1) ?? '', minFontSize, width);
+  return { text, size: fitSize(text, Math.max(size, minFontSize), width) };
 }
 
 /**
@@ -138,7 +139,7 @@ export function wrapText(text, size, width) {
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
-    else lines.push(fit([word], size, width, { min: size }).text);
+    else lines.push(fit([word], size, width, { minFontSize: size }).text);
   }
   return lines;
 }
@@ -146,9 +147,9 @@ export function wrapText(text, size, width) {
 /**
  * The size of secondary text, in units.
  *
- * @param {Pick<Pen, 'min'>} pen
+ * @param {Pick<Pen, 'minFontSize'>} pen
  */
-export const smallSize = ({ min = 0 }) => Math.max(SMALL_TEXT, min);
+export const smallFontSize = ({ minFontSize = 0 }) => Math.max(SMALL_TEXT, minFontSize);
 
 /**
  * A word of the picture in the reader's language.
@@ -156,7 +157,7 @@ export const smallSize = ({ min = 0 }) => Math.max(SMALL_TEXT, min);
  * @param {Pen} pen
  * @param {string} text
  */
-export const say = ({ translate }, text) => translate?.(text) ?? text;
+export const localize = ({ translate }, text) => translate?.(text) ?? text;
 
 /**
  * The same for an everyday word. Its phrase has a prefix, or a user's caption such as "read" would be translated too.
@@ -164,7 +165,7 @@ export const say = ({ translate }, text) => translate?.(text) ?? text;
  * @param {Pen} pen
  * @param {string} word
  */
-export const sayWord = (pen, word) => say(pen, `picture: ${word}`).replace('picture: ', '');
+export const localizeWord = (pen, word) => localize(pen, `picture: ${word}`).replace('picture: ', '');
 
 /**
  * The wordings of an epoch: `term 2` and `t2`. None if there is no epoch.

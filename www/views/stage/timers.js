@@ -1,6 +1,6 @@
 // How full the ring of each election timer is during a scene: it drains evenly from one restart to the next.
 
-import { clamp, mix } from './curves.js';
+import { clamp01, lerp } from './curves.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /**
@@ -26,7 +26,7 @@ const REFILL_MS = 250;
 export function shareLeft(timer, { time }) {
   if (!timer) return undefined;
   const [started, due] = timer;
-  return clamp((due - time) / (due - started || 1));
+  return clamp01((due - time) / (due - started || 1));
 }
 
 /**
@@ -74,5 +74,5 @@ export function timerAt(track, time) {
   const from = track.at(next - 1);
   const to = track[next];
   if (from?.left === undefined || to.left === undefined) return from?.left;
-  return mix(from.left, to.left, (time - from.at) / (to.at - from.at));
+  return lerp(from.left, to.left, (time - from.at) / (to.at - from.at));
 }

@@ -39,11 +39,11 @@ export const OVERWRITE_MS = 750;
 /** The frame of a pointer fades in. A scene rests at least this long after its last step. */
 export const POINTER_MS = PAUSE_MS;
 /** Entries fuse into a snapshot. */
-export const FUSE_MS = 700;
+export const MERGE_MS = 700;
 
 /** Columns slide to their new places, when the partitions change or a node is added. */
 export const SLIDE_MS = 900;
 /** A wall appears in the canyon between partitions, after the columns have slid apart. */
-export const CANYON_OPENING_MS = 800;
+export const WALL_FADE_IN_MS = 800;
 /** A wall fades, before the columns slide together. */
-export const CANYON_CLOSING_MS = 700;
+export const WALL_FADE_OUT_MS = 700;

@@ -13,11 +13,11 @@ const UNSEEN = new Set(['step', 'time', 'timers', 'matched', 'rules', 'vote', 't
  */
 export function findVisibleSteps({ frames, flights, events }, hidden) {
   // Some replies from the scene before appear only to land, so no picture at rest has them.
-  const resting = flights.filter(({ isResumed, sentAt }) => !isResumed || sentAt === 0);
+  const resting = flights.filter(({ isInFlightAtStart, sentAt }) => !isInFlightAtStart || sentAt === 0);
   // A disconnected client retries forever, so its requests count only if they arrive.
   const { clients } = frames[frames.length - 1].value;
-  const isFutile = (/** @type {import('./animation.js').Flight} */ { message, isLost, isWaiting }) =>
-    (isLost || isWaiting) && clients.some(({ id, isDisconnected }) => isDisconnected && id === message.from);
+  const isFutile = (/** @type {import('./animation.js').Flight} */ { message, isLost, isInFlightAtEnd }) =>
+    (isLost || isInFlightAtEnd) && clients.some(({ id, isDisconnected }) => isDisconnected && id === message.from);
   const shown = new Set(resting.filter((flight) => !isFutile(flight)).map(({ message }) => message.id));
 
   const contentAt = (/** @type {number} */ index) => {

@@ -2,7 +2,7 @@
 // run in different lanes, so that the eye can follow each from end to end.
 
 import { listCuts } from '../../core/model/partitions.js';
-import { smallSize } from './text.js';
+import { smallFontSize } from './text.js';
 
 /** @typedef {import('./animation.js').Network} Network */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -64,10 +64,10 @@ export const topLane = (wires) => Math.max(0, ...wires.map(({ lane }) => lane));
  * The height of a sky in which all lanes up to this one pass below the clients, in units.
  *
  * @param {number} lane
- * @param {{ min?: number }} pen
+ * @param {{ minFontSize?: number }} pen
  */
 export const skyForLane = (lane, pen) =>
-  LOWEST_LANE + Math.min(lane, MAX_SPACED_LANE) * LANE_HEIGHT + HALF_CUT_HEIGHT + CLIENT_HEIGHT + smallSize(pen);
+  LOWEST_LANE + Math.min(lane, MAX_SPACED_LANE) * LANE_HEIGHT + HALF_CUT_HEIGHT + CLIENT_HEIGHT + smallFontSize(pen);
 
 /**
  * Where the wire between two nodes is broken.
@@ -78,18 +78,18 @@ export const skyForLane = (lane, pen) =>
  * @returns {import('./boxes.js').Box}
  */
 export function cutBox({ layout, heads, pen }, network, { from, to }) {
-  const { u, top, headY, radius } = layout;
+  const { unit, top, headY, radius } = layout;
   const wires = wiresOf(network);
   const ends = [from, to];
   const lane = wires.find((wire) => ends.includes(wire.from) && ends.includes(wire.to))?.lane ?? 0;
 
-  const sky = (headY - radius - top) / u;
+  const sky = (headY - radius - top) / unit;
   const roomForLanes = Math.max(LANE_HEIGHT, sky - skyForLane(0, pen));
   const laneHeight = Math.min(LANE_HEIGHT, roomForLanes / Math.max(1, topLane(wires)));
 
   const [fromX, toX] = ends.map((id) => heads.get(id)?.x ?? 0);
-  const y = headY - radius - (LOWEST_LANE + lane * laneHeight) * u;
-  return { x: (fromX + toX) / 2, y, halfWidth: u, halfHeight: HALF_CUT_HEIGHT * u };
+  const y = headY - radius - (LOWEST_LANE + lane * laneHeight) * unit;
+  return { x: (fromX + toX) / 2, y, halfWidth: unit, halfHeight: HALF_CUT_HEIGHT * unit };
 }
 
 /**
@@ -99,7 +99,7 @@ export function cutBox({ layout, heads, pen }, network, { from, to }) {
  */
 export function cutBoxes(canvas) {
   const { now } = canvas.network;
-  const halfArrow = (ARROW_ROOM / 2) * canvas.layout.u;
+  const halfArrow = (ARROW_ROOM / 2) * canvas.layout.unit;
   return wiresOf(now).map((wire) => {
     const box = cutBox(canvas, now, wire);
     if (wire.isBothWays) return box;

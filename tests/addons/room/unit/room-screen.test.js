@@ -159,7 +159,7 @@ test('bars stand above their nodes in proportion, and a right one has a tick', (
     const height = (id) => mark(`bar ${id}`).draw()[0][1].height;
     assert.equal(place('bar n3')[0], place('node n3')[0]);
     assert.ok(Math.abs(height('n1') / height('n3') - 2) < 0.01);
-    assert.ok(place('bar n1')[1] - height('n1') * layout.u >= 5 * layout.u);
+    assert.ok(place('bar n1')[1] - height('n1') * layout.unit >= 5 * layout.unit);
     assert.deepEqual([mark('count n1').draw()[0][2], mark('count n3').draw()[0][2]], ['✓200', '100']);
   }
 });

@@ -68,8 +68,8 @@ function watch(skews = {}) {
 
 const flightsOf = ({ frames }) =>
   animate(frames, { showsAll: true }).flights.map(
-    ({ message: { from, to, kind }, isLost, isWaiting }) =>
-      `${kind} ${from} ${to}${isLost ? ' lost' : isWaiting ? ' waits' : ''}`,
+    ({ message: { from, to, kind }, isLost, isInFlightAtEnd }) =>
+      `${kind} ${from} ${to}${isLost ? ' lost' : isInFlightAtEnd ? ' waits' : ''}`,
   );
 
 const ELECTION = [

@@ -59,7 +59,7 @@ const UNIT = 4.4;
  * @param {boolean} isDense
  */
 const headUnit = (r, isDense) => round(Math.min(6.3, r / (isDense ? 14 : 8.5)));
-const PEN = { epochWord: '', min: 19 / UNIT };
+const PEN = { epochWord: '', minFontSize: 19 / UNIT };
 
 /**
  * Shapes of the stage in the lengths of the ring.
@@ -266,11 +266,11 @@ function drawTallies(tallies, y, width, r) {
 export function messageMark(message, size) {
   const unit = size === 'small' ? 3 : UNIT;
   const hasWords = size === 'words' && !message.isLost;
-  let shapes = drawStageMessage(message, PEN, { isWordless: !hasWords });
+  let shapes = drawStageMessage(message, PEN, { isChip: !hasWords });
   if (hasWords && message.kind === 'entry') {
     // One line is enough, since the color tells the epoch.
-    const { text } = fit(message.text ? (message.labels ?? [message.text]) : ['entry'], PEN.min, 28, PEN);
-    const entry = drawEntry({ text }, stageTextWidth(text, PEN.min) + 3, 7.6, PEN);
+    const { text } = fit(message.text ? (message.labels ?? [message.text]) : ['entry'], PEN.minFontSize, 28, PEN);
+    const entry = drawEntry({ text }, stageTextWidth(text, PEN.minFontSize) + 3, 7.6, PEN);
     shapes = entry.map(([tag, at, ...rest]) => [tag, { ...at, y: round(Number(at.y) - 3.8) }, ...rest]);
   }
   const { r, width = 2 * Number(r), height = width } = shapes[0][1];

@@ -4,26 +4,26 @@
 // message shows its words only during several slices in a row that have room for them. A picture looks only at the
 // slices around its own time, and those depend on nothing that was drawn before.
 
-import { clockAt } from './animation.js';
+import { toAnimationTime } from './animation.js';
 import { collide, touches } from './boxes.js';
 import { Canvas } from './canvas.js';
-import { clamp, mix } from './curves.js';
+import { clamp01, lerp } from './curves.js';
 import { hasAppeared } from './flight-progress.js';
 import { goneAt, isFalling, motionOf, poseOf } from './message-poses.js';
 import { isSymbol, isYesOrNo } from './message-shapes.js';
 import { paintClients } from './paint-clients.js';
-import { fixedWordBoxes } from './sky-obstacles.js';
+import { staticTextBoxes } from './sky-obstacles.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./boxes.js').Box} Box */
-/** @typedef {import('./boxes.js').Move} Move */
+/** @typedef {import('./boxes.js').SweptBox} SweptBox */
 /** @typedef {import('./message-poses.js').Motion} Motion */
 
 /** With more messages at a time than this, they are chips, and have no paths. */
 const MAX_LARGE_MESSAGES = 16;
 
 /** Words stay for at least this many real milliseconds, and so does their absence. */
-const STEADY_MS = 130;
+const MIN_HOLD_MS = 130;
 /** The length of a slice on the clock of the animation, and the least in real time, however fast the scene plays. */
 const SLICE_MS = 50;
 const MIN_REAL_SLICE_MS = 22;
@@ -33,7 +33,7 @@ const CLOSED_SIZE = 0.4;
 /** How far a message may be from a straight line during a slice, in units. */
 const MARGIN = 0.2;
 /** If it still grazes something, it shrinks to one of these shares, since losing its words briefly would flicker. */
-const SQUEEZES = [1, 0.9, 0.8, 0.6, 0.4];
+const FALLBACK_SCALES = [1, 0.9, 0.8, 0.6, 0.4];
 
 const RANK = { offered: 0, flying: 1, resting: 2, over: 3 };
 
@@ -59,11 +59,11 @@ export const isBusy = ({ isCrowded }, inSight) => isCrowded || inSight.length > 
  * @param {Motion} motion
  * @param {{ isBusy: boolean }} sky
  */
-export function canHaveWords(canvas, { flight, isSmall }, sky) {
-  const { pausedMessages, stays } = canvas.options;
+export function canShowText(canvas, { flight, isSmall }, sky) {
+  const { pausedMessages, isFreezeFrame } = canvas.options;
   if (pausedMessages?.usesSpot(canvas, flight)) return true;
   // A new message that will rest as a chip may still have room on its way there.
-  const isOnItsWay = !flight.isResumed && canvas.time < flight.end && !stays && !pausedMessages;
+  const isOnItsWay = !flight.isInFlightAtStart && canvas.time < flight.end && !isFreezeFrame && !pausedMessages;
   return !sky.isBusy && (!isSmall || isOnItsWay) && !isSymbol(flight.message);
 }
 
@@ -72,10 +72,10 @@ export function canHaveWords(canvas, { flight, isSmall }, sky) {
  *
  * @param {Canvas} canvas
  */
-const motionStart = ({ animation, options }) => options.frozenAt ?? animation.origin;
+const motionStart = ({ animation, options }) => options.frozenAt ?? animation.startTime;
 
 /** The sky at the border between two slices. */
-class Moment {
+class SkySample {
   /** @type {Map<Flight, { motion: Motion, box: Box } | undefined>} */
   #messages = new Map();
 
@@ -83,7 +83,7 @@ class Moment {
   constructor(canvas) {
     this.canvas = canvas;
     canvas.clientBoxes = paintClients(canvas);
-    this.fixedWords = fixedWordBoxes(canvas);
+    this.staticTexts = staticTextBoxes(canvas);
   }
 
   /**
@@ -94,7 +94,7 @@ class Moment {
   measure(flight) {
     if (!this.#messages.has(flight)) {
       const motion = motionOf(this.canvas, flight);
-      this.#messages.set(flight, motion && { motion, box: poseOf(this.canvas, motion, { hasWords: true }).box });
+      this.#messages.set(flight, motion && { motion, box: poseOf(this.canvas, motion, { hasText: true }).box });
     }
     return this.#messages.get(flight);
   }
@@ -107,9 +107,9 @@ class Moment {
  * @param {Canvas} canvas
  * @returns {(a: Motion, b: Motion) => number}
  */
-export function byEnding(canvas) {
+export function endingLast(canvas) {
   const rank = (/** @type {Motion} */ { flight }) =>
-    Number(!flight.isWaiting && canvas.time >= flight.end) + Number(isFalling(canvas, flight));
+    Number(!flight.isInFlightAtEnd && canvas.time >= flight.end) + Number(isFalling(canvas, flight));
   return (a, b) => rank(a) - rank(b);
 }
 
@@ -124,23 +124,25 @@ export function byEnding(canvas) {
  */
 function byPrecedence({ time, options }, inSight) {
   // Copies give way only when the last of them has ended, or they would pass their words from one to the next.
-  const departures = new Set(inSight.filter(({ isWaiting, end }) => isWaiting || time < end).map(({ from }) => from));
+  const departures = new Set(
+    inSight.filter(({ isInFlightAtEnd, end }) => isInFlightAtEnd || time < end).map(({ appearsAt }) => appearsAt),
+  );
   const rank = (/** @type {Motion} */ { flight }) => {
-    if (flight.isResumed && flight.isWaiting) return options.pausedMessages ? RANK.offered : RANK.resting;
-    return departures.has(flight.from) ? RANK.flying : RANK.over;
+    if (flight.isInFlightAtStart && flight.isInFlightAtEnd) return options.pausedMessages ? RANK.offered : RANK.resting;
+    return departures.has(flight.appearsAt) ? RANK.flying : RANK.over;
   };
   const length = (/** @type {Motion} */ { course: { route } }) =>
     Math.round(Math.hypot(route[3].x - route[0].x, route[3].y - route[0].y));
-  return (a, b) => rank(a) - rank(b) || b.flight.from - a.flight.from || length(b) - length(a);
+  return (a, b) => rank(a) - rank(b) || b.flight.appearsAt - a.flight.appearsAt || length(b) - length(a);
 }
 
 /**
  * The messages that have room for their words all the way from one moment to the next.
  *
- * @param {Moment} first
- * @param {Moment} last
+ * @param {SkySample} first
+ * @param {SkySample} last
  */
-function findRoom(first, last) {
+function findFlightsWithRoom(first, last) {
   const { canvas } = first;
   const { animation, time, layout } = canvas;
   const inSight = animation.flights.filter((flight) => hasAppeared(last.canvas, flight) && time < goneAt(flight));
@@ -148,7 +150,7 @@ function findRoom(first, last) {
   // Before and after the motion, the room goes to the same messages as in the picture that stands still there.
   const isAtRest = time === last.canvas.time;
 
-  /** @type {Move[]} */
+  /** @type {SweptBox[]} */
   const taken = [];
   const candidates = [];
   for (const flight of inSight) {
@@ -158,22 +160,22 @@ function findRoom(first, last) {
     if (!before || !after) continue;
     const move = { from: before.box, to: after.box };
     const { motion } = after;
-    const canKeepWords = canHaveWords(canvas, before.motion, sky) && canHaveWords(last.canvas, motion, sky);
+    const canKeepText = canShowText(canvas, before.motion, sky) && canShowText(last.canvas, motion, sky);
     const isLarge = !(before.motion.isSmall && motion.isSmall);
-    if (canKeepWords) candidates.push({ motion, move });
+    if (canKeepText) candidates.push({ motion, move });
     // A yes or a no cannot shrink to make room, and the reader is counting them.
     else if (isYesOrNo(flight.message) && isLarge && !isAtRest) taken.push(move);
   }
 
-  const compare = isAtRest ? byEnding(canvas) : byPrecedence(canvas, inSight);
+  const compare = isAtRest ? endingLast(canvas) : byPrecedence(canvas, inSight);
   /** @type {Set<Flight>} */
   const withRoom = new Set();
   for (const { motion, move } of candidates.sort((a, b) => compare(a.motion, b.motion))) {
-    const meets = (/** @type {Move} */ other) => collide(other, move, MARGIN * layout.u);
-    if (touches(move.from, first.fixedWords) || touches(move.to, last.fixedWords) || taken.some(meets)) continue;
+    const meets = (/** @type {SweptBox} */ other) => collide(other, move, MARGIN * layout.unit);
+    if (touches(move.from, first.staticTexts) || touches(move.to, last.staticTexts) || taken.some(meets)) continue;
     // On its route, a message steers around clients and names. To and from its spot, it goes straight.
     const goesStraight = canvas.options.pausedMessages?.usesSpot(canvas, motion.flight);
-    if (goesStraight && last.fixedWords.some((box) => meets({ from: box, to: box }))) continue;
+    if (goesStraight && last.staticTexts.some((box) => meets({ from: box, to: box }))) continue;
     taken.push(move);
     withRoom.add(motion.flight);
   }
@@ -184,20 +186,20 @@ function findRoom(first, last) {
 class Slices {
   #canvas;
   /** Of a slice, on the clock of the animation. */
-  #length;
-  /** `STEADY_MS` in slices. */
-  #steady;
-  /** @type {Map<number, Moment>} */
-  #moments = new Map();
+  #sliceLength;
+  /** `MIN_HOLD_MS` in slices. */
+  #minHoldSlices;
+  /** @type {Map<number, SkySample>} */
+  #samples = new Map();
   /** @type {Map<number, Set<Flight>>} */
   #withRoom = new Map();
 
   /** @param {Canvas} canvas at any time of the scene */
   constructor(canvas) {
     this.#canvas = canvas;
-    const { pace } = canvas.animation;
-    this.#length = Math.max(SLICE_MS, MIN_REAL_SLICE_MS * pace);
-    this.#steady = Math.ceil((STEADY_MS * pace) / this.#length);
+    const { speed } = canvas.animation;
+    this.#sliceLength = Math.max(SLICE_MS, MIN_REAL_SLICE_MS * speed);
+    this.#minHoldSlices = Math.ceil((MIN_HOLD_MS * speed) / this.#sliceLength);
   }
 
   /**
@@ -216,7 +218,7 @@ class Slices {
    * @param {number} slice
    */
   #startOf(slice) {
-    return motionStart(this.#canvas) + slice * this.#length;
+    return motionStart(this.#canvas) + slice * this.#sliceLength;
   }
 
   /**
@@ -224,15 +226,15 @@ class Slices {
    *
    * @param {number} slice that begins then
    */
-  #moment(slice) {
-    let moment = this.#moments.get(slice);
-    if (!moment) {
+  #sampleAt(slice) {
+    let sample = this.#samples.get(slice);
+    if (!sample) {
       const { animation, sceneLayout, options } = this.#canvas;
-      const time = Math.min(this.#startOf(Math.max(0, slice)), clockAt(animation, animation.duration));
-      moment = new Moment(new Canvas(animation, time, sceneLayout, options));
-      this.#moments.set(slice, moment);
+      const time = Math.min(this.#startOf(Math.max(0, slice)), toAnimationTime(animation, animation.duration));
+      sample = new SkySample(new Canvas(animation, time, sceneLayout, options));
+      this.#samples.set(slice, sample);
     }
-    return moment;
+    return sample;
   }
 
   /**
@@ -242,7 +244,7 @@ class Slices {
   #hasRoom(flight, slice) {
     let flights = this.#withRoom.get(slice);
     if (!flights) {
-      flights = findRoom(this.#moment(slice), this.#moment(slice + 1));
+      flights = findFlightsWithRoom(this.#sampleAt(slice), this.#sampleAt(slice + 1));
       this.#withRoom.set(slice, flights);
     }
     return flights.has(flight);
@@ -254,12 +256,12 @@ class Slices {
    * @param {Flight} flight
    * @param {number} slice
    */
-  #allowsWords(flight, slice) {
+  #allowsText(flight, slice) {
     if (!this.#hasRoom(flight, slice)) return false;
-    for (let earlier = slice - 1; earlier > slice - this.#steady; earlier--) {
+    for (let earlier = slice - 1; earlier > slice - this.#minHoldSlices; earlier--) {
       if (this.#hasRoom(flight, earlier)) continue;
       // A message may have stood still with its words before the motion.
-      const stoodStill = flight.isResumed || this.#canvas.options.frozenAt !== undefined;
+      const stoodStill = flight.isInFlightAtStart || this.#canvas.options.frozenAt !== undefined;
       const hadRoom = (stoodStill && earlier === 0) || this.#hasRoom(flight, earlier - 1);
       if (hadRoom) return false;
     }
@@ -273,14 +275,14 @@ class Slices {
    * @param {number} time
    * @returns {{ from: number, until: number } | undefined} undefined if it is a chip then
    */
-  spanWithWords(flight, time) {
-    const now = Math.floor((time - this.#startOf(0)) / this.#length);
-    if (!this.#allowsWords(flight, now)) return undefined;
+  textInterval(flight, time) {
+    const now = Math.floor((time - this.#startOf(0)) / this.#sliceLength);
+    if (!this.#allowsText(flight, now)) return undefined;
     let first = now;
-    while (now - first + 1 < this.#steady && this.#allowsWords(flight, first - 1)) first -= 1;
+    while (now - first + 1 < this.#minHoldSlices && this.#allowsText(flight, first - 1)) first -= 1;
     let last = now;
-    while (last - now + 1 < this.#steady && this.#allowsWords(flight, last + 1)) last += 1;
-    if (last - first + 1 < this.#steady) return undefined;
+    while (last - now + 1 < this.#minHoldSlices && this.#allowsText(flight, last + 1)) last += 1;
+    if (last - first + 1 < this.#minHoldSlices) return undefined;
     return { from: this.#startOf(first), until: this.#startOf(last + 1) };
   }
 }
@@ -304,17 +306,17 @@ function slicesOf(canvas) {
  * @param {Flight} flight
  * @returns {number[]} none while it is a chip
  */
-export function sizesWithWords(canvas, flight) {
+export function textScales(canvas, flight) {
   const { animation, time, options } = canvas;
   // Nothing flickers in a picture that stands still.
-  const isAtRest = time <= motionStart(canvas) || time >= clockAt(animation, animation.duration);
-  if (isAtRest || options.stays || options.isStill) return [1];
+  const isAtRest = time <= motionStart(canvas) || time >= toAnimationTime(animation, animation.duration);
+  if (isAtRest || options.isFreezeFrame || options.isStill) return [1];
 
-  const span = slicesOf(canvas).spanWithWords(flight, time);
+  const span = slicesOf(canvas).textInterval(flight, time);
   if (!span) return [];
   // A message grows anyway when it takes off, and shrinks when it ends.
-  const sinceOpening = span.from <= flight.from ? Infinity : time - span.from;
+  const sinceOpening = span.from <= flight.appearsAt ? Infinity : time - span.from;
   const untilClosing = span.until >= goneAt(flight) ? Infinity : span.until - time;
-  const size = mix(CLOSED_SIZE, 1, clamp(Math.min(sinceOpening, untilClosing) / OPENING_MS));
-  return SQUEEZES.map((share) => share * size);
+  const size = lerp(CLOSED_SIZE, 1, clamp01(Math.min(sinceOpening, untilClosing) / OPENING_MS));
+  return FALLBACK_SCALES.map((share) => share * size);
 }

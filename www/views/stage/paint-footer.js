@@ -1,8 +1,8 @@
 // The row with each node's commitIndex, and the words that explain the logs and the rows below them: the labels of the
-// rows, the key, and a sentence about stores that are behind. layout-foot.js says where they stand.
+// rows, the key, and a sentence about stores that are behind. layout-footer.js says where they stand.
 
 import { commitIndexOf } from './knowledge.js';
-import { middleOf } from './layout-foot.js';
+import { middleOf } from './layout-footer.js';
 import { LINE_HEIGHT, drawCommitIndex } from './log-shapes.js';
 import {
   BASELINE,
@@ -11,9 +11,9 @@ import {
   fit,
   label,
   round,
-  say,
-  sayWord,
-  smallSize,
+  localize,
+  localizeWord,
+  smallFontSize,
   textAt,
   textWidth,
   wrapText,
@@ -22,7 +22,7 @@ import {
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').CommitWords} CommitWords */
-/** @typedef {{ name: string, text: string, classes?: string }} KeyItem `classes` are those of its sample, if any */
+/** @typedef {{ name: string, text: string, classes?: string }} LegendEntry `classes` are those of its sample, if any */
 
 // Lengths as multiples of the size of the text.
 const SAMPLE_WIDTH = 0.95;
@@ -37,14 +37,14 @@ const WORD_GAP = 0.55;
  *
  * @param {Canvas} canvas
  */
-const wordSize = ({ layout, pen }) => (layout.foot.isWide ? smallSize(pen) : layout.minText);
+const footerFontSize = ({ layout, pen }) => (layout.footer.isWide ? smallFontSize(pen) : layout.minFontSize);
 
 /** @param {Canvas} canvas */
 export function paintCommitIndexes(canvas) {
   const { layout, pen } = canvas;
-  if (layout.foot.commitIndex.height === 0) return;
+  if (layout.footer.commitIndex.height === 0) return;
 
-  const width = canvas.units(layout.blockWidth);
+  const width = canvas.toUnits(layout.entryWidth);
   for (const node of canvas.nodes.values()) {
     const index = commitIndexOf(node);
     if (!index) continue;
@@ -53,8 +53,8 @@ export function paintCommitIndexes(canvas) {
       layer: 'statuses',
       classes: node.isUp && !node.isOutside ? '' : 'faded',
       standsFor: `node ${node.id}`,
-      transform: canvas.at(canvas.heads.get(node.id)?.x ?? 0, middleOf(layout.foot.commitIndex)),
-      content: `${index.known} ${index.held} ${width}`,
+      transform: canvas.transformAt(canvas.heads.get(node.id)?.x ?? 0, middleOf(layout.footer.commitIndex)),
+      content: `${index.known} ${index.committedInLog} ${width}`,
       draw: () => drawCommitIndex(index, width, pen),
     });
   }
@@ -64,17 +64,18 @@ export function paintCommitIndexes(canvas) {
  * @param {Canvas} canvas
  * @param {{ hasNote: boolean }} room whether the line below the columns is free
  */
-export function paintFootWords(canvas, { hasNote }) {
+export function paintFooterText(canvas, { hasNote }) {
   const { frame, layout, pen } = canvas;
   const { commitWords } = frame;
   const nodes = [...canvas.nodes.values()];
-  if (nodes.some(({ store }) => store)) paintRowLabel(canvas, 'store', sayWord(pen, 'store'));
+  if (nodes.some(({ store }) => store)) paintRowLabel(canvas, 'store', localizeWord(pen, 'store'));
   if (!commitWords) return;
 
-  const hasIndexes = layout.foot.commitIndex.height > 0 && nodes.some(({ commitIndex }) => commitIndex !== undefined);
-  if (hasIndexes) paintRowLabel(canvas, 'commitIndex', say(pen, commitWords.index));
-  const hasEntries = canvas.animation.entries.some(({ from }) => from <= canvas.time);
-  if (hasEntries) (layout.foot.isWide ? paintKeyBeside : paintKeyBelow)(canvas, keyItems(canvas, commitWords));
+  const hasIndexes = layout.footer.commitIndex.height > 0 && nodes.some(({ commitIndex }) => commitIndex !== undefined);
+  if (hasIndexes) paintRowLabel(canvas, 'commitIndex', localize(pen, commitWords.index));
+  const hasEntries = canvas.animation.entries.some(({ appearsAt }) => appearsAt <= canvas.time);
+  if (hasEntries)
+    (layout.footer.isWide ? paintLegendBeside : paintLegendBelow)(canvas, legendEntries(canvas, commitWords));
   if (hasNote) paintNote(canvas, commitWords);
 }
 
@@ -85,29 +86,29 @@ export function paintFootWords(canvas, { hasNote }) {
  */
 function paintRowLabel(canvas, row, name) {
   const { layout, pen } = canvas;
-  const { foot, u } = layout;
-  const size = wordSize(canvas);
-  const gap = WORD_GAP * size * u;
+  const { footer, unit } = layout;
+  const size = footerFontSize(canvas);
+  const gap = WORD_GAP * size * unit;
   const key = `label ${row}`;
-  if (foot.isWide) {
-    const { text } = fit([name], size, canvas.units(canvas.margin - gap) / REGULAR_WIDTH, pen);
-    const transform = canvas.at(canvas.margin - gap, middleOf(foot[row]));
+  if (footer.isWide) {
+    const { text } = fit([name], size, canvas.toUnits(canvas.margin - gap) / REGULAR_WIDTH, pen);
+    const transform = canvas.transformAt(canvas.margin - gap, middleOf(footer[row]));
     const draw = () => [textAt('label-word end', text, 0, BASELINE * size, size)];
     canvas.add({ key, layer: 'statuses', transform, content: `${text} beside`, draw });
     return;
   }
 
-  if (foot.labels.height === 0) return;
+  if (footer.labels.height === 0) return;
   const isAbove = row === 'commitIndex';
   const text = isAbove ? `↑ ${name}` : `${name} ↓`;
   const width = round(textWidth(text, size));
   const height = round(LINE_HEIGHT * size);
   // Below few columns, the two labels must still keep apart.
-  const fromEdge = Math.min(canvas.margin + (width * u) / 2, (layout.width - width * u) / 2 - gap);
+  const fromEdge = Math.min(canvas.margin + (width * unit) / 2, (layout.width - width * unit) / 2 - gap);
   canvas.add({
     key,
     layer: 'statuses',
-    transform: canvas.at(isAbove ? fromEdge : layout.width - fromEdge, middleOf(foot.labels)),
+    transform: canvas.transformAt(isAbove ? fromEdge : layout.width - fromEdge, middleOf(footer.labels)),
     content: text,
     draw: () => [
       // A wall may be in its way.
@@ -123,13 +124,13 @@ function paintRowLabel(canvas, row, name) {
  *
  * @param {Canvas} canvas
  * @param {CommitWords} words
- * @returns {KeyItem[]} from top to bottom, like the entries of a log
+ * @returns {LegendEntry[]} from top to bottom, like the entries of a log
  */
-function keyItems({ animation, pen }, { committed, uncommitted }) {
-  if (animation.hidesVerdicts) return [{ name: 'hidden', text: say(pen, 'commits hidden') }];
+function legendEntries({ animation, pen }, { committed, uncommitted }) {
+  if (animation.hidesVerdicts) return [{ name: 'hidden', text: localize(pen, 'commits hidden') }];
   return [
-    { name: 'dashed', text: say(pen, uncommitted), classes: 'sample' },
-    { name: 'solid', text: say(pen, committed), classes: 'sample committed' },
+    { name: 'dashed', text: localize(pen, uncommitted), classes: 'sample' },
+    { name: 'solid', text: localize(pen, committed), classes: 'sample committed' },
   ];
 }
 
@@ -137,28 +138,28 @@ function keyItems({ animation, pen }, { committed, uncommitted }) {
  * The key stands right of the logs, on their floor.
  *
  * @param {Canvas} canvas
- * @param {KeyItem[]} items
- * @returns {{ item: KeyItem, lines: string[], corner: import('./curves.js').Point }[]} from bottom to top
+ * @param {LegendEntry[]} items
+ * @returns {{ item: LegendEntry, lines: string[], corner: import('./curves.js').Point }[]} from bottom to top
  */
-function placeKeyBeside(canvas, items) {
-  const { width, floor, u } = canvas.layout;
-  const size = wordSize(canvas);
-  const gap = WORD_GAP * size * u;
-  const room = canvas.units(canvas.margin - gap) - SAMPLE_INDENT * size;
-  let y = floor;
+function placeLegendBeside(canvas, items) {
+  const { width, logBottom, unit } = canvas.layout;
+  const size = footerFontSize(canvas);
+  const gap = WORD_GAP * size * unit;
+  const room = canvas.toUnits(canvas.margin - gap) - SAMPLE_INDENT * size;
+  let y = logBottom;
   return [...items].reverse().map((item) => {
     const lines = wrapText(item.text, size, room / REGULAR_WIDTH);
-    y -= lines.length * LINE_HEIGHT * size * u + gap;
+    y -= lines.length * LINE_HEIGHT * size * unit + gap;
     return { item, lines, corner: { x: width - canvas.margin + gap, y } };
   });
 }
 
 /**
  * @param {Canvas} canvas
- * @param {KeyItem[]} items
+ * @param {LegendEntry[]} items
  */
-function paintKeyBeside(canvas, items) {
-  for (const { item, lines, corner } of placeKeyBeside(canvas, items)) paintKeyItem(canvas, item, lines, corner);
+function paintLegendBeside(canvas, items) {
+  for (const { item, lines, corner } of placeLegendBeside(canvas, items)) paintLegendEntry(canvas, item, lines, corner);
 }
 
 /**
@@ -167,23 +168,28 @@ function paintKeyBeside(canvas, items) {
  * @param {Canvas} canvas
  * @returns {import('./boxes.js').Box[]}
  */
-export function keyBoxes(canvas) {
+export function legendBoxes(canvas) {
   const { commitWords } = canvas.frame;
-  const { width, floor, foot } = canvas.layout;
-  if (!commitWords || !foot.isWide) return [];
-  const places = placeKeyBeside(canvas, keyItems(canvas, commitWords));
-  return places.map(({ corner: { x, y } }) => ({ x: width, y: floor, halfWidth: width - x, halfHeight: floor - y }));
+  const { width, logBottom, footer } = canvas.layout;
+  if (!commitWords || !footer.isWide) return [];
+  const places = placeLegendBeside(canvas, legendEntries(canvas, commitWords));
+  return places.map(({ corner: { x, y } }) => ({
+    x: width,
+    y: logBottom,
+    halfWidth: width - x,
+    halfHeight: logBottom - y,
+  }));
 }
 
 /**
  * @param {Canvas} canvas
- * @param {KeyItem[]} items
+ * @param {LegendEntry[]} items
  */
-function paintKeyBelow(canvas, items) {
-  const { width, foot, u, minText } = canvas.layout;
-  if (foot.key.height === 0) return;
+function paintLegendBelow(canvas, items) {
+  const { width, footer, unit, minFontSize } = canvas.layout;
+  if (footer.legend.height === 0) return;
 
-  const size = minText * u;
+  const size = minFontSize * unit;
   const widths = items.map(({ text, classes }) => textWidth(text, size) + (classes ? SAMPLE_INDENT * size : 0));
   const total = widths.reduce((sum, each) => sum + each);
   if (total > width) return;
@@ -191,18 +197,18 @@ function paintKeyBelow(canvas, items) {
   const gap = Math.min(size, (width - total) / (items.length + 1));
   let x = (width - total - (items.length - 1) * gap) / 2;
   for (const [at, item] of items.entries()) {
-    paintKeyItem(canvas, item, [item.text], { x, y: middleOf(foot.key) - (LINE_HEIGHT * size) / 2 });
+    paintLegendEntry(canvas, item, [item.text], { x, y: middleOf(footer.legend) - (LINE_HEIGHT * size) / 2 });
     x += widths[at] + gap;
   }
 }
 
 /**
  * @param {Canvas} canvas
- * @param {KeyItem} item
+ * @param {LegendEntry} item
  * @param {string[]} lines of its text
  * @param {import('./curves.js').Point} corner the upper left one
  */
-function paintKeyItem(canvas, { name, classes }, lines, { x, y }) {
+function paintLegendEntry(canvas, { name, classes }, lines, { x, y }) {
   // The whole mark is scaled to the size of the text, so that the dashes of a sample are visible on a small stage.
   const size = SMALL_TEXT;
   const indent = classes ? SAMPLE_INDENT * size : 0;
@@ -218,7 +224,7 @@ function paintKeyItem(canvas, { name, classes }, lines, { x, y }) {
     key: `key ${name}`,
     layer: 'statuses',
     classes,
-    transform: canvas.at(x, y, wordSize(canvas) / size),
+    transform: canvas.transformAt(x, y, footerFontSize(canvas) / size),
     content: lines.join('\n'),
     draw() {
       const texts = lines.map((line, at) => textAt('label-word start', line, indent, baselineOf(at), size));
@@ -234,7 +240,13 @@ function paintKeyItem(canvas, { name, classes }, lines, { x, y }) {
  */
 function isBehind(node) {
   const index = commitIndexOf(node);
-  return node.isUp && !node.isOutside && node.store !== undefined && index !== undefined && index.known < index.held;
+  return (
+    node.isUp &&
+    !node.isOutside &&
+    node.store !== undefined &&
+    index !== undefined &&
+    index.known < index.committedInLog
+  );
 }
 
 /**
@@ -246,7 +258,7 @@ function isBehind(node) {
  */
 function paintNote(canvas, { committed }) {
   const { animation, layout, pen } = canvas;
-  const { note } = layout.foot;
+  const { note } = layout.footer;
   const nodesAtEnd = animation.frames[animation.frames.length - 1].value.nodes;
   if (note.height === 0 || ![...canvas.nodes.values()].some(isBehind) || !nodesAtEnd.some(isBehind)) return;
 
@@ -254,12 +266,12 @@ function paintNote(canvas, { committed }) {
     'A server applies an entry to its store only after it learns that the entry is …',
     'Servers apply only what they know is …',
   ];
-  const texts = wordings.map((wording) => `${say(pen, wording).replace('…', say(pen, committed))}.`);
-  const place = { size: layout.minText, width: canvas.units(layout.width) };
+  const texts = wordings.map((wording) => `${localize(pen, wording).replace('…', localize(pen, committed))}.`);
+  const place = { size: layout.minFontSize, width: canvas.toUnits(layout.width) };
   canvas.add({
     key: 'why behind',
     layer: 'statuses',
-    transform: canvas.at(layout.width / 2, middleOf(note)),
+    transform: canvas.transformAt(layout.width / 2, middleOf(note)),
     content: `${texts} ${place.width}`,
     draw: () => label('label-word', [...texts, ''], place, pen),
   });
