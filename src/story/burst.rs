@@ -11,7 +11,7 @@ use crate::types::Process;
 /// A reader can still follow two requests one by one.
 const MIN_REQUESTS: u64 = 3;
 
-/// A story remembers the [`Tally`] as a topic that begins like this, because news can interrupt a burst.
+/// A story remembers the [`AnswerCounts`] as a topic that begins like this, because news can interrupt a burst.
 const TOPIC: &str = "burst ";
 
 /// The kind of the caption that sums up the answers.
@@ -28,7 +28,7 @@ fn count_waiting(client: &ClientCard) -> u64 {
 
 /// How many answers of each kind the clients have got since a burst began.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Tally {
+pub(super) struct AnswerCounts {
     stored: u64,
     deleted: u64,
     /// Includes reads that have found no value.
@@ -39,23 +39,23 @@ pub(super) struct Tally {
     unknown: u64,
 }
 
-impl Tally {
-    /// The tally with which a scene starts: that of a burst that goes on, or an empty one if a burst begins.
-    pub(super) fn at_start(view: &DetailedView, earlier: Option<Tally>) -> Option<Tally> {
+impl AnswerCounts {
+    /// The counts with which a scene starts: those of a burst that goes on, or zeros if one begins. None otherwise.
+    pub(super) fn at_start(view: &DetailedView, earlier: Option<AnswerCounts>) -> Option<AnswerCounts> {
         // Random traffic has no last answer to wait for.
         let begins = !view.traffic && count_answerable(view) >= MIN_REQUESTS;
-        earlier.or(begins.then(Tally::default))
+        earlier.or(begins.then(AnswerCounts::default))
     }
 
     /// None if the topic is about something else.
-    pub(super) fn from_topic(topic: &str) -> Option<Tally> {
+    pub(super) fn from_topic(topic: &str) -> Option<AnswerCounts> {
         let mut counts = topic.strip_prefix(TOPIC)?.split(' ');
         let mut next = || counts.next()?.parse().ok();
-        Some(Tally { stored: next()?, deleted: next()?, read: next()?, refused: next()?, unknown: next()? })
+        Some(AnswerCounts { stored: next()?, deleted: next()?, read: next()?, refused: next()?, unknown: next()? })
     }
 
     pub(super) fn topic(&self) -> String {
-        let Tally { stored, deleted, read, refused, unknown } = self;
+        let AnswerCounts { stored, deleted, read, refused, unknown } = self;
         format!("{TOPIC}{stored} {deleted} {read} {refused} {unknown}")
     }
 

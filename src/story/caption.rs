@@ -2,10 +2,11 @@
 
 use serde::{Serialize, Serializer};
 
+use super::pointing::CaptionTarget;
 use crate::kv::Command;
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::{Part, Value};
-use crate::types::{NodeSet, Process};
+use crate::types::{NodeSet, Process, Text};
 
 /// What a scene says, in no language. `www/core/texts/en/narration.js` has the English for each kind.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -17,24 +18,30 @@ pub(crate) struct Caption {
     pub(crate) who: Option<Process>,
     /// What the sentence names, and what its wording depends on.
     #[cfg_attr(test, ts(type = "Record<string, string | number | boolean | string[]>"))]
-    values: Details,
+    values: CaptionValues,
     /// The simulation's own sentence about the event, for a kind that has no words. Empty if no event is told.
     text: String,
+    /// What the picture should point at.
+    #[serde(skip)]
+    pub(super) target: Option<CaptionTarget>,
+    /// The key of the command that the sentence names, if it names one.
+    #[serde(skip)]
+    pub(super) key: Option<Text>,
 }
 
 /// A value of a [`Caption`].
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(untagged)]
-enum Detail {
+enum CaptionValue {
     One(Value),
     List(Vec<Value>),
 }
 
 /// The values of a [`Caption`], by name.
 #[derive(Clone, PartialEq, Debug)]
-struct Details(Vec<(&'static str, Detail)>);
+struct CaptionValues(Vec<(&'static str, CaptionValue)>);
 
-impl Serialize for Details {
+impl Serialize for CaptionValues {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         to.collect_map(self.0.iter().map(|(name, value)| (name, value)))
     }
@@ -42,18 +49,29 @@ impl Serialize for Details {
 
 impl Caption {
     pub(super) fn new(kind: &'static str) -> Caption {
-        Caption { kind, who: None, values: Details(Vec::new()), text: String::new() }
+        Caption { kind, who: None, values: CaptionValues(Vec::new()), text: String::new(), target: None, key: None }
     }
 
     /// Says just what an event says.
     pub(super) fn quote(event: &LoggedEvent) -> Caption {
-        let values = event.values.iter().map(|(name, value)| (name, Detail::One(value.clone()))).collect();
-        Caption { kind: event.kind, who: event.line.who, values: Details(values), text: event.line.event.text.clone() }
+        let values = event.values.iter().map(|(name, value)| (name, CaptionValue::One(value.clone()))).collect();
+        Caption {
+            kind: event.kind,
+            who: event.line.who,
+            values: CaptionValues(values),
+            text: event.line.event.text.clone(),
+            target: CaptionTarget::of_event(&event.data),
+            key: None,
+        }
     }
 
-    /// Another sentence with the same subject and values.
+    /// Another sentence with the same subject and values. It points at nothing yet.
     pub(super) fn into_kind(self, kind: &'static str) -> Caption {
-        Caption { kind, ..self }
+        Caption { kind, target: None, ..self }
+    }
+
+    pub(super) fn pointing_at(self, target: CaptionTarget) -> Caption {
+        Caption { target: Some(target), ..self }
     }
 
     pub(super) fn about(self, who: impl Into<Process>) -> Caption {
@@ -61,12 +79,12 @@ impl Caption {
     }
 
     pub(super) fn with(self, name: &'static str, value: &dyn Part) -> Caption {
-        self.with_detail(name, Detail::One(value.value()))
+        self.with_value(name, CaptionValue::One(value.value()))
     }
 
     /// A value that is missing is `false`, which the words can test.
     pub(super) fn with_optional(self, name: &'static str, value: Option<Value>) -> Caption {
-        self.with_detail(name, Detail::One(value.unwrap_or(Value::Bool(false))))
+        self.with_value(name, CaptionValue::One(value.unwrap_or(Value::Bool(false))))
     }
 
     pub(super) fn with_nodes(self, name: &'static str, nodes: NodeSet) -> Caption {
@@ -74,25 +92,29 @@ impl Caption {
     }
 
     pub(super) fn with_list(self, name: &'static str, items: Vec<Value>) -> Caption {
-        self.with_detail(name, Detail::List(items))
+        self.with_value(name, CaptionValue::List(items))
     }
 
-    /// Adds the values `verb`, `key` and `value`.
-    pub(super) fn with_command(self, command: &Command) -> Caption {
-        let [key, value] = [command.key(), command.value()].map(|word| word.map(|word| Value::text(word)));
-        self.with("verb", &command.op()).with_optional("key", key).with_optional("value", value)
+    /// Adds the values `verb`, `key` and `value`. Without a client's command, the verb is `noop`.
+    pub(super) fn with_command(self, command: Option<&Command>) -> Caption {
+        let command = command.unwrap_or(&Command::Noop);
+        Caption { key: command.key().cloned(), ..self }
+            .with("verb", &command.op())
+            .with_optional("key", command.key().map(|key| Value::text(key)))
+            .with_optional("value", command.value().map(|value| Value::text(value)))
     }
 
+    #[cfg(test)]
     pub(super) fn value(&self, name: &str) -> Option<&Value> {
         match self.values.0.iter().find(|(known, _)| *known == name)? {
-            (_, Detail::One(value)) => Some(value),
-            (_, Detail::List(_)) => None,
+            (_, CaptionValue::One(value)) => Some(value),
+            (_, CaptionValue::List(_)) => None,
         }
     }
 
-    fn with_detail(mut self, name: &'static str, detail: Detail) -> Caption {
+    fn with_value(mut self, name: &'static str, value: CaptionValue) -> Caption {
         self.values.0.retain(|(known, _)| *known != name);
-        self.values.0.push((name, detail));
+        self.values.0.push((name, value));
         self
     }
 }

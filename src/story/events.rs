@@ -1,7 +1,6 @@
 //! Sorts events into the classes that matter to a story.
 
-use crate::kv::Command;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent, TimerName};
 use crate::playground::view::DetailedView;
 use crate::protocol::view::Weight;
 use crate::types::Process;
@@ -11,41 +10,49 @@ impl LoggedEvent {
         self.line.event.weight == Weight::Detail
     }
 
+    pub(super) fn is_election_win(&self) -> bool {
+        matches!(self.data, EventData::Elected { .. })
+    }
+
+    pub(super) fn is_violation(&self) -> bool {
+        matches!(self.data, EventData::Violation { .. })
+    }
+
+    pub(super) fn is_log_mismatch(&self) -> bool {
+        matches!(self.data, EventData::LogMismatch { .. })
+    }
+
     /// Whether it belongs to the endless retries of a disconnected client, which change nothing.
     pub(super) fn is_futile_retry(&self, view: &DetailedView) -> bool {
-        let is_retry = self.kind == "request-timed-out" || (self.kind == "request-sent" && self.number("attempt") > 1);
+        let is_retry =
+            matches!(self.data, EventData::RequestTimedOut { .. } | EventData::RequestSent { attempt: 2.., .. });
         is_retry && view.disconnected_clients.iter().any(|id| self.line.who == Some(Process::Client(*id)))
     }
 
     /// Whether a client stops waiting, with or without a result.
     pub(super) fn ends_request(&self) -> bool {
-        matches!(self.kind, "request-answered" | "request-expired" | "request-failed")
+        matches!(self.data, EventData::RequestAnswered { .. } | EventData::RequestExpired | EventData::RequestFailed)
     }
 
     pub(super) fn is_about_message(&self) -> bool {
         matches!(
-            self.kind,
-            "message-delayed" | "message-duplicated" | "message-held" | "message-lost" | "message-received"
+            self.data,
+            EventData::MessageDelayed { .. }
+                | EventData::MessageDuplicated
+                | EventData::MessageHeld
+                | EventData::MessageLost { .. }
+                | EventData::MessageReceived
         )
     }
 
-    /// Whether it is the doing of a script or a person, provided that it is no detail: the network loses messages, too.
+    /// Whether a script or a person has caused it. Don't ask this about a detail, because a message that the network
+    /// loses by itself would count too.
     pub(super) fn is_interference(&self) -> bool {
-        match self.kind {
-            "message-lost" | "admin-command-received" => true,
+        match self.data {
+            EventData::MessageLost { .. } | EventData::AdminCommandReceived => true,
             // A script triggers heartbeats only because no time passes in it.
-            "timer-triggered" => self.word("timer") != "heartbeat",
+            EventData::TimerTriggered { timer } => timer != TimerName::Heartbeat,
             _ => self.is_fault,
         }
     }
-}
-
-/// Events and entries have a command as a script writes it. Whatever no client can send counts as an empty command.
-pub(super) fn read_command(text: &str) -> Command {
-    let words: Vec<&str> = text.split(' ').collect();
-    match words[..] {
-        ["get", key, "by", _] => Command::read(&["get", key]),
-        _ => Command::read(&words),
-    }
-    .unwrap_or(Command::Noop)
 }

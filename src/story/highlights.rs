@@ -2,13 +2,14 @@
 
 use serde::Serialize;
 
-use super::burst::Tally;
-use super::causes::Cause;
-use super::telling::Telling;
+use super::breaches::ToldBreach;
+use super::burst::AnswerCounts;
 use super::tracked_write::{Fate, TrackedWrite};
+use super::verbosity::Verbosity;
+use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::outcomes::Outcome;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent, MismatchReason, RefusalReason};
 use crate::playground::view::lookup::{entry_of, node_of};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::Breach;
@@ -59,9 +60,9 @@ pub(super) enum Rank {
     /// What somebody does to the cluster, which is the cause of whatever else happens in that step.
     Fault,
     /// A new leader, or a panic. These outrank even their cause, as when a single server restarts and leads at once.
-    Turn,
+    LeaderOrPanic,
     /// What an injected bug makes a node do. It is the reason for which the run is shown.
-    Cause,
+    Breach,
     Violation,
 }
 
@@ -70,8 +71,8 @@ pub(super) enum Rank {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Memory {
     /// The topics that have been told since the last fault or the last new leader.
-    // `tracked_write` keeps its write here, too, and for longer. A master stores this list, so its format need not
-    // change.
+    // `tracked_write` keeps its write here, too, and for longer. A room server stores this list, so its format
+    // need not change.
     pub(crate) told: Vec<String>,
     /// How many entries were committed at the last fault. A node that stores one of these is catching up.
     pub(crate) committed: u64,
@@ -120,13 +121,13 @@ impl Memory {
         self.told.extend(write.as_ref().map(TrackedWrite::topic));
     }
 
-    pub(super) fn tally(&self) -> Option<Tally> {
-        self.told.iter().find_map(|topic| Tally::from_topic(topic))
+    pub(super) fn answer_counts(&self) -> Option<AnswerCounts> {
+        self.told.iter().find_map(|topic| AnswerCounts::from_topic(topic))
     }
 
-    pub(super) fn set_tally(&mut self, tally: Option<Tally>) {
-        self.told.retain(|topic| Tally::from_topic(topic).is_none());
-        self.told.extend(tally.as_ref().map(Tally::topic));
+    pub(super) fn set_answer_counts(&mut self, answers: Option<AnswerCounts>) {
+        self.told.retain(|topic| AnswerCounts::from_topic(topic).is_none());
+        self.told.extend(answers.as_ref().map(AnswerCounts::topic));
     }
 
     /// See [`TrackedWrite::choose`].
@@ -134,10 +135,11 @@ impl Memory {
         self.set_tracked_write(TrackedWrite::choose(self.tracked_write(), cluster, before, after));
     }
 
-    pub(super) fn remember(&mut self, Highlight { event, topic, view, cause, .. }: &Highlight) {
+    /// Records that a scene has told this highlight. A fault or a new leader makes all topics news again.
+    pub(super) fn remember(&mut self, Highlight { event, topic, view, breach, .. }: &Highlight) {
         let mut write = self.tracked_write();
         if event.is_fault {
-            self.told = vec![event.kind.to_string()];
+            self.told = vec![kind_topic(event)];
             self.committed = view.committed;
             // The story has moved on from a write whose fate is decided, unless its retry is still to come.
             write.take_if(|write| write.fate(view) != Fate::Open && !write.is_awaited(view));
@@ -147,8 +149,8 @@ impl Memory {
         } else if let Some(topic) = topic {
             self.add(topic);
         }
-        if let Some(cause) = cause {
-            self.add(&cause.topic);
+        if let Some(breach) = breach {
+            self.add(&breach.topic);
         }
         self.set_tracked_write(write);
     }
@@ -164,7 +166,7 @@ pub(super) struct Highlight {
     pub(super) events: Vec<LoggedEvent>,
     pub(super) view: DetailedView,
     /// What an injected bug has done in the step of the event. The sentence then tells that instead.
-    pub(super) cause: Option<Cause>,
+    pub(super) breach: Option<ToldBreach>,
 }
 
 impl Highlight {
@@ -173,175 +175,210 @@ impl Highlight {
         events: Vec<LoggedEvent>,
         view: DetailedView,
         memory: &Memory,
-        telling: Telling,
+        verbosity: Verbosity,
     ) -> Option<Highlight> {
-        let judge = Judge { view: &view, memory, telling };
-        let (event, (rank, topic)) =
-            events.iter().map(|event| (event, judge.rank(event))).max_by_key(|(_, (rank, _))| *rank)?;
-        Some(Highlight { event: event.clone(), rank, topic, events, view, cause: None })
+        let ranker = Ranker { view: &view, memory, verbosity };
+        let ranked_events = events.iter().map(|event| (event, ranker.rank(event)));
+        let (event, Ranking { rank, topic }) = ranked_events.max_by_key(|(_, ranking)| ranking.rank)?;
+        Some(Highlight { event: event.clone(), rank, topic, events, view, breach: None })
     }
 
     pub(super) fn is_election(&self) -> bool {
-        self.event.kind == "elected"
+        self.event.is_election_win()
+    }
+
+    /// Whether it ends its scene.
+    pub(super) fn is_major(&self) -> bool {
+        self.rank >= Rank::Major
     }
 
     /// Tells a breach in the step of the event instead, if it is news.
-    pub(super) fn with_breach(self, breach: Option<Breach>, memory: &Memory, telling: Telling) -> Highlight {
-        let cause = breach.and_then(|breach| Cause::find(breach, &self.events, &self.view, &memory.told, telling));
-        let rank = if cause.is_some() { self.rank.max(Rank::Cause) } else { self.rank };
-        Highlight { rank, cause, ..self }
+    pub(super) fn with_breach(self, breach: Option<Breach>, memory: &Memory, verbosity: Verbosity) -> Highlight {
+        let breach = breach
+            .and_then(|breach| ToldBreach::if_worth_telling(breach, &self.events, &self.view, &memory.told, verbosity));
+        let rank = if breach.is_some() { self.rank.max(Rank::Breach) } else { self.rank };
+        Highlight { rank, breach, ..self }
     }
 }
 
-/// A rank, and the topic to remember if the event is told.
-type Ranked = (Rank, Option<String>);
+/// How much an event matters now.
+struct Ranking {
+    rank: Rank,
+    /// What to remember if the event is told, so that it matters less the next time.
+    topic: Option<String>,
+}
+
+impl From<Rank> for Ranking {
+    fn from(rank: Rank) -> Ranking {
+        Ranking { rank, topic: None }
+    }
+}
 
 /// All that the rank of an event depends on.
-struct Judge<'a> {
+struct Ranker<'a> {
     /// The cluster after the event.
     view: &'a DetailedView,
     memory: &'a Memory,
-    telling: Telling,
+    verbosity: Verbosity,
 }
 
-impl Judge<'_> {
-    fn rank(&self, event: &LoggedEvent) -> Ranked {
-        let kind = event.kind;
-        let of_subject = || format!("{kind} {}", event.line.who.map(|who| who.to_string()).unwrap_or_default());
-        match kind {
-            _ if event.is_detail() || event.is_futile_retry(self.view) => (Rank::Detail, None),
-            "election-started" | "pre-vote-started" | "prepare-sent" => self.campaign(event, of_subject()),
-            "vote-refused" => self.refused_vote(event),
-            "leader-recognized" if self.telling == Telling::Full && self.has_node_returned() => {
-                self.once(Rank::Major, kind.to_string())
+impl Ranker<'_> {
+    /// Ranks the events that are news only once, and leaves the others to [`Ranker::rank_at_any_time`].
+    fn rank(&self, event: &LoggedEvent) -> Ranking {
+        use EventData::*;
+        if event.is_detail() || event.is_futile_retry(self.view) {
+            return Rank::Detail.into();
+        }
+        // Under random traffic, or with many clients, something holds up a request all the time.
+        let tells_delays = !self.view.traffic && matches!(self.verbosity, Verbosity::Full | Verbosity::Brief);
+
+        match event.data {
+            ElectionStarted { .. } | PreVoteStarted { .. } | PrepareSent => self.rank_campaign(event),
+            VoteRefused { candidate, ref why, .. } => self.rank_refused_vote(candidate, why),
+            LeaderRecognized { .. } if self.verbosity == Verbosity::Full && self.has_node_returned() => {
+                self.once(Rank::Major, kind_topic(event))
             }
-            "entry-proposed" | "slot-proposed" => {
-                let rank = self.stage(Rank::Proposal, Rank::BriefProposal);
-                self.once(rank, format!("{} {}", of_subject(), event.word("command")))
+            EntryProposed { ref command, .. } | SlotProposed { ref command, .. } => {
+                let command = command.as_ref().unwrap_or(&Command::Noop);
+                let rank = self.full_or_brief(Rank::Proposal, Rank::BriefProposal);
+                self.once(rank, format!("{} {command}", subject_topic(event)))
             }
-            "entries-stored" if self.is_catching_up(event) => self.once(Rank::Exception, of_subject()),
-            "log-mismatch" if event.word("why") == "entry-differs" => self.once(Rank::Major, kind.to_string()),
-            "entry-skipped" | "snapshot-taken" => self.once(Rank::Exception, kind.to_string()),
-            // What holds up a request. Under random traffic that never ends.
-            "request-timed-out"
-            | "request-redirected"
-            | "request-held"
-            | "read-delayed"
-            | "read-round-started"
-            | "busy"
-            | "lease-expired"
-            | "read-index-requested"
-            | "slot-waiting"
-            | "slots-requested"
-                if !self.view.traffic && matches!(self.telling, Telling::Full | Telling::Brief) =>
+            EntriesStored { first, leader, .. } if self.was_committed_before_fault(first, leader) => {
+                self.once(Rank::Exception, subject_topic(event))
+            }
+            LogMismatch { why: MismatchReason::EntryDiffers, .. } => self.once(Rank::Major, kind_topic(event)),
+            EntrySkipped { .. } | SnapshotTaken => self.once(Rank::Exception, kind_topic(event)),
+            RequestTimedOut { .. }
+            | RequestRedirected
+            | RequestHeld { .. }
+            | ReadDelayed
+            | ReadRoundStarted
+            | Busy
+            | LeaseExpired
+            | ReadIndexRequested
+            | SlotWaiting
+            | SlotsRequested
+                if tells_delays =>
             {
-                self.once(Rank::Major, of_subject())
+                self.once(Rank::Major, subject_topic(event))
             }
-            _ => (self.rank_at_any_time(event), None),
+            _ => self.rank_at_any_time(event).into(),
         }
     }
 
     /// The rank of an event that matters as much the second time as the first.
     fn rank_at_any_time(&self, event: &LoggedEvent) -> Rank {
+        use EventData::*;
         let weight = event.line.event.weight;
         let landmark = event.line.event.landmark;
-        let last_entry = || entry_of(self.view, event.node(), event.number("last")).map(|entry| entry.kind);
-        match event.kind {
-            "violation" => Rank::Violation,
-            "elected" | "ballot-won" | "panicked" => Rank::Turn,
-            "message-lost" => Rank::Fault,
+        let content_at = |index| entry_of(self.view, event.node(), index).map(|entry| entry.kind);
+        match event.data {
+            Violation { .. } => Rank::Violation,
+            Elected { .. } | BallotWon | Panicked => Rank::LeaderOrPanic,
+            MessageLost { .. } => Rank::Fault,
             _ if event.is_fault => Rank::Fault,
-            "leader-retired"
-            | "joint-change-started"
-            | "members-changed"
-            | "entries-removed"
-            | "snapshot-installed" => Rank::Rewrite,
-            "admin-command-refused" | "torn-write-found" | "leader-forgotten" => Rank::Exception,
-            "admin-command-received" => Rank::Major,
-            "snapshot-part-received"
-            | "next-index-lowered"
-            | "request-forwarded"
-            | "request-rejected"
-            | "election-lost"
-            | "ballot-rejected" => Rank::Minor,
+            LeaderRetired | JointChangeStarted | MembersChanged { .. } | EntriesRemoved { .. } | SnapshotInstalled => {
+                Rank::Rewrite
+            }
+            AdminCommandRefused | TornWriteFound | LeaderForgotten => Rank::Exception,
+            AdminCommandReceived => Rank::Major,
+            SnapshotPartReceived
+            | NextIndexLowered
+            | RequestForwarded
+            | RequestRejected { .. }
+            | ElectionLost
+            | BallotRejected { .. } => Rank::Minor,
             // The vote that wins is told as the election.
-            "vote-counted" | "joint-vote-counted"
-                if event.flag("granted")
-                    && !event.flag("pre")
-                    && self.mark_of(event.node()) == Some(RoleMark::Seeking) =>
+            VoteCounted { granted: true, pre: false } | JointVoteCounted { granted: true, pre: false }
+                if self.mark_of(event.node()) == Some(RoleMark::Seeking) =>
             {
                 Rank::Minor
             }
-            "request-sent" if event.number("attempt") == 1 => self.stage(Rank::Major, Rank::Minor),
-            "entries-committed" => match last_entry() {
-                Some(SlotKind::Command) => self.stage(Rank::Commit, Rank::BriefCommit),
-                Some(SlotKind::Empty) if event.number("first") == event.number("last") => {
-                    self.stage(Rank::Major, Rank::BriefNoop)
-                }
+            RequestSent { attempt: 1, .. } => self.full_or_brief(Rank::Major, Rank::Minor),
+            EntriesCommitted { first, last, .. } => match content_at(last) {
+                Some(SlotKind::Command) => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
+                Some(SlotKind::Empty) if first == last => self.full_or_brief(Rank::Major, Rank::BriefNoop),
                 // A snapshot has swallowed the entry at once, which would end a scene every few requests.
-                None if self.telling == Telling::Burst => Rank::BriefCommit,
+                None if self.verbosity == Verbosity::Burst => Rank::BriefCommit,
                 _ => Rank::Commit,
             },
-            "slot-chosen" => self.stage(Rank::Commit, Rank::BriefCommit),
-            "entries-stored" if event.number("last") > self.view.committed && last_entry() != Some(SlotKind::Empty) => {
+            SlotChosen { .. } => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
+            EntriesStored { last, .. } if last > self.view.committed && content_at(last) != Some(SlotKind::Empty) => {
                 Rank::Uncommitted
             }
-            "entries-stored" | "log-mismatch" => Rank::Replication,
+            EntriesStored { .. } | LogMismatch { .. } => Rank::Replication,
             // A protocol whose events have no kinds says by their marks and weights what matters.
-            "note" if landmark == Some(Landmark::Commit) => self.stage(Rank::Commit, Rank::BriefCommit),
-            "note" if landmark == Some(Landmark::Leader) => Rank::Takeover,
+            Note if landmark == Some(Landmark::Commit) => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
+            Note if landmark == Some(Landmark::Leader) => Rank::Takeover,
             _ if weight == Weight::Key => Rank::Key,
-            "note" => Rank::Minor,
+            Note => Rank::Minor,
             _ => Rank::Routine,
         }
     }
 
     /// A node that can win is told twice, because its second attempt shows that the first has failed. Those that cannot
     /// win would try for ever, so their side of the network is told once.
-    fn campaign(&self, event: &LoggedEvent, of_subject: String) -> Ranked {
+    fn rank_campaign(&self, event: &LoggedEvent) -> Ranking {
         let topic = match event.node() {
             Some(id) if !self.view.reaches_quorum(id) => format!("try {}", self.view.reached_by(id)),
             _ => {
                 // A pre-vote changes nothing, so it is no news who else asks for one.
-                let first = if event.kind == "pre-vote-started" { event.kind.to_string() } else { of_subject };
-                if self.memory.knows(&first) { format!("{first} again") } else { first }
+                let is_pre_vote = matches!(event.data, EventData::PreVoteStarted { .. });
+                let attempt = if is_pre_vote { kind_topic(event) } else { subject_topic(event) };
+                if self.memory.knows(&attempt) { format!("{attempt} again") } else { attempt }
             }
         };
-        (if self.memory.knows(&topic) { Rank::Minor } else { Rank::Campaign }, Some(topic))
+        let rank = if self.memory.knows(&topic) { Rank::Minor } else { Rank::Campaign };
+        Ranking { rank, topic: Some(topic) }
     }
 
     /// A refusal matters if it teaches a rule, and if the candidate has not won all the same.
-    fn refused_vote(&self, event: &LoggedEvent) -> Ranked {
-        let candidate = event.node_named("candidate");
-        match (candidate, event.word("why")) {
-            _ if self.mark_of(candidate) == Some(RoleMark::Crown) => (Rank::Routine, None),
-            (None, _) | (_, "old-term") => (Rank::Routine, None),
-            (_, "already-voted") => (Rank::Minor, None),
-            (Some(candidate), why) => self.once(Rank::Exception, format!("refused {candidate} {why}")),
+    fn rank_refused_vote(&self, candidate: NodeId, why: &RefusalReason) -> Ranking {
+        if self.mark_of(Some(candidate)) == Some(RoleMark::Crown) {
+            return Rank::Routine.into();
+        }
+        match why {
+            RefusalReason::OldTerm { .. } => Rank::Routine.into(),
+            RefusalReason::AlreadyVoted { .. } => Rank::Minor.into(),
+            _ => self.once(Rank::Exception, format!("refused {candidate} {}", why.kind())),
         }
     }
 
-    fn once(&self, rank: Rank, topic: String) -> Ranked {
-        (if self.memory.knows(&topic) { Rank::Routine } else { rank }, Some(topic))
+    /// This rank until the topic has been told, and routine from then on.
+    fn once(&self, rank: Rank, topic: String) -> Ranking {
+        let rank = if self.memory.knows(&topic) { Rank::Routine } else { rank };
+        Ranking { rank, topic: Some(topic) }
     }
 
-    /// The rank of a stage on the way of a request.
-    fn stage(&self, in_full: Rank, in_brief: Rank) -> Rank {
-        if self.telling == Telling::Full { in_full } else { in_brief }
+    /// Chooses the rank of a stage of a request, by whether requests are told in full.
+    fn full_or_brief(&self, in_full: Rank, in_brief: Rank) -> Rank {
+        if self.verbosity == Verbosity::Full { in_full } else { in_brief }
     }
 
-    /// After a node has come back, it is news whom it follows.
+    /// Whether the last fault has brought a node back. It is then news whom that node follows.
     fn has_node_returned(&self) -> bool {
-        ["restarted", "resumed", "links-healed"].iter().any(|fault| self.memory.knows(fault))
+        let repairs = [EventData::Restarted, EventData::Resumed, EventData::LinksHealed { links: String::new() }];
+        repairs.iter().any(|repair| self.memory.knows(repair.kind()))
     }
 
-    /// Whether a node stores entries that were committed before the last fault, as its leader knows.
-    fn is_catching_up(&self, event: &LoggedEvent) -> bool {
-        let leader = event.node_named("leader").and_then(|id| node_of(self.view, id));
-        event.number("first") <= self.memory.committed.min(leader.map_or(0, |leader| leader.committed))
+    /// Whether an entry was committed before the last fault, as this leader knows. A node that stores it only now is
+    /// catching up.
+    fn was_committed_before_fault(&self, index: u64, leader: NodeId) -> bool {
+        let known_to_leader = node_of(self.view, leader).map_or(0, |leader| leader.committed);
+        index <= self.memory.committed.min(known_to_leader)
     }
 
     fn mark_of(&self, id: Option<NodeId>) -> Option<RoleMark> {
         Some(node_of(self.view, id?)?.mark)
     }
+}
+
+/// The topic of an event that is news once, wherever it happens.
+fn kind_topic(event: &LoggedEvent) -> String {
+    event.kind.to_string()
+}
+
+/// The topic of an event that is news once for each node or client.
+fn subject_topic(event: &LoggedEvent) -> String {
+    format!("{} {}", event.kind, event.line.who.map(|who| who.to_string()).unwrap_or_default())
 }

@@ -51,7 +51,7 @@ pub(crate) enum HintKind {
 /// What the visitor has done so far. Nothing that they do later takes any of it back.
 #[derive(Default)]
 #[allow(clippy::struct_excessive_bools, reason = "a visitor can take the steps in any order")]
-struct Progress {
+struct StepsTaken {
     has_replaced_leader: bool,
     has_restarted: bool,
     has_written: bool,
@@ -60,9 +60,9 @@ struct Progress {
     has_tried_partition: bool,
 }
 
-impl Progress {
-    fn of(cluster: &Playground, view: &DetailedView) -> Progress {
-        let mut progress = Progress::default();
+impl StepsTaken {
+    fn of(cluster: &Playground, view: &DetailedView) -> StepsTaken {
+        let mut taken = StepsTaken::default();
         let mut has_crashed = false;
         let mut is_split = false;
         let mut has_written_in_split = false;
@@ -71,16 +71,16 @@ impl Progress {
         for recorded in cluster.script().iter().filter(|recorded| recorded.when.at > Time::START) {
             match &recorded.step {
                 Step::Crash(_) => has_crashed = true,
-                Step::Restart(_) | Step::ResumeAll => progress.has_restarted |= has_crashed,
+                Step::Restart(_) | Step::ResumeAll => taken.has_restarted |= has_crashed,
                 Step::Request { command: Command::Put { .. }, .. } => {
-                    progress.has_written = true;
+                    taken.has_written = true;
                     has_written_in_split |= is_split;
                 }
-                Step::Request { command: Command::Get { .. }, .. } => progress.has_read_back |= progress.has_written,
+                Step::Request { command: Command::Get { .. }, .. } => taken.has_read_back |= taken.has_written,
                 Step::Partition(_) | Step::Isolate(_) | Step::Cut(_) => is_split = true,
                 Step::Heal(links) => {
                     is_split &= *links != Links::All;
-                    progress.has_tried_partition |= has_written_in_split;
+                    taken.has_tried_partition |= has_written_in_split;
                 }
                 _ => {}
             }
@@ -88,8 +88,8 @@ impl Progress {
 
         // A step doesn't say whether its node was the leader, but the crash of a follower brings no new term.
         let has_later_term = view.nodes.iter().any(|card| epoch_of(&card.node) > Some(1));
-        progress.has_replaced_leader = has_crashed && has_later_term;
-        progress
+        taken.has_replaced_leader = has_crashed && has_later_term;
+        taken
     }
 
     /// The first step of the path that is still to be taken in a healthy cluster.
@@ -111,8 +111,8 @@ impl Progress {
 /// The hint for a cluster that has come to rest. A fault is repaired before the path goes on.
 pub(crate) fn next_hint(cluster: &Playground) -> Hint {
     let view = story_view(cluster);
-    let progress = Progress::of(cluster, &view);
-    let next_step = progress.next_step();
+    let taken = StepsTaken::of(cluster, &view);
+    let next_step = taken.next_step();
     if next_step == HintKind::Challenge {
         return Hint { kind: next_step, node: None };
     }
@@ -125,7 +125,7 @@ pub(crate) fn next_hint(cluster: &Playground) -> Hint {
         return Hint { kind: next_step, node: None };
     }
     match untried_minority_leader(&view) {
-        Some(leader) if !progress.has_tried_partition => Hint { kind: HintKind::WriteToMinority, node: Some(leader) },
+        Some(leader) if !taken.has_tried_partition => Hint { kind: HintKind::WriteToMinority, node: Some(leader) },
         _ => Hint { kind: HintKind::Heal, node: None },
     }
 }

@@ -33,26 +33,26 @@
 //! # What a scene says
 //!
 //! No sentence is written here. A scene has a *caption*: a kind with values, like an event, for which `www/core/texts/`
-//! has the words in each language. A master sends the same caption to the phones of its room, which therefore need no
-//! wasm.
+//! has the words in each language. A room server sends the same caption to the phones of its room, which therefore need
+//! no wasm.
 //!
 //! # What must not change
 //!
 //! Cutting knows no clock and draws no random number, so two windows of a lecture get the same scenes. Where the
 //! consequences of an action end decides when the next action happens, and the recorder replays its drafts that way. So
-//! a change of a rank or a bound can change a story that somebody is recording. A master stores the boundaries of its
-//! scenes, and never cuts them again. Only the stage asks for [`Extent::Burst`], and only after the reader has acted,
-//! so bursts affect neither drafts nor rooms, nor the scene that a link names.
+//! a change of a rank or a bound can change a story that somebody is recording. A room server stores the boundaries of
+//! its scenes, and never cuts them again. Only the stage asks for [`Extent::Burst`], and only after the reader has
+//! acted, so bursts affect neither drafts nor rooms, nor the scene that a link names.
 //!
 //! | file | content |
 //! | --- | --- |
 //! | `scenes` | where a scene ends; begin here |
-//! | `highlights`, `telling` | the ranks of events, the memory, and how much of a request is told |
+//! | `highlights`, `verbosity` | the ranks of events, the memory, and how much of a request is told |
 //! | `burst` | when the answers to many requests share a scene, and their sum |
 //! | `describe` | what to say about a highlight |
 //! | `outcome_captions` | when a split vote, two leaders or the like take over the caption |
 //! | `tracked_write` | whether a write survives the loss of its leader, and why |
-//! | `causes` | the steps in which an injected bug makes a difference |
+//! | `breaches` | the steps in which an injected bug makes a difference |
 //! | `payload` | what a message carries that somebody drops or delivers |
 //! | `situation` | how things stand: majorities, leaders, rest |
 //! | `narration`, `caption` | the sentence as data, and the step with which it becomes true |
@@ -64,9 +64,9 @@
 //! | `hints` | what the front page suggests next |
 //! | `lecture` | reads the file of a lecture, which joins stories |
 
+mod breaches;
 mod burst;
 mod caption;
-mod causes;
 mod describe;
 mod events;
 mod highlights;
@@ -77,8 +77,8 @@ mod pointing;
 mod scenes;
 mod situation;
 mod task;
-mod telling;
 mod tracked_write;
+mod verbosity;
 
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod hints;

@@ -6,13 +6,14 @@
 use serde::Serialize;
 
 use super::caption::Caption;
-use super::describe::{Bounds, silent_steps};
-use super::highlights::{Highlight, Memory, Rank};
-use super::outcome_captions::News;
+use super::describe::{SceneContext, describe_silent_steps};
+use super::highlights::{Highlight, Memory};
+use super::outcome_captions::NewOutcome;
 use super::pointing::pointer_of;
-use super::situation::situation;
+use super::situation::describe_situation;
 use crate::playground::outcomes::Outcome;
 use crate::playground::view::DetailedView;
+use crate::protocol::view::Retry;
 use crate::scenario::TimedPointer;
 
 /// What a scene without a sentence of a script says, and when.
@@ -35,22 +36,16 @@ pub(crate) struct Narration {
 
 impl Narration {
     /// For what a person has done. It is the cause of all that the scene shows, so it needs no cue.
-    pub(super) fn of_action(highlight: Option<&Highlight>, bounds: Bounds<'_>) -> Narration {
-        let caption = highlight.map_or_else(|| silent_steps(bounds), |highlight| highlight.caption_of_action(bounds));
+    pub(super) fn of_action(highlight: Option<&Highlight>, context: SceneContext<'_>) -> Narration {
+        let caption =
+            highlight.map_or_else(|| describe_silent_steps(context), |highlight| highlight.caption_of_action(context));
         Narration { caption, is_state: false, cue: None, meanwhile: None, pointer: None }
     }
 
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
-    pub(super) fn new(highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Narration {
-        let retries = bounds.cluster.retries();
-        // The verdict on a write is what the reader has been waiting for, so it stays when the cluster is at rest.
-        let verdict = |view| bounds.tracked_write.as_ref()?.verdict(view, &retries);
-        let outcome = |view| {
-            let outcome = Outcome::in_state(view).into_iter().max_by_key(Outcome::importance)?;
-            Some(outcome.caption(view, &retries))
-        };
-        let state = |view| verdict(view).or_else(|| outcome(view)).unwrap_or_else(|| situation(view));
-        let states: Vec<Caption> = shown.iter().map(state).collect();
+    pub(super) fn new(highlight: Option<&Highlight>, context: SceneContext<'_>, shown: &[DetailedView]) -> Narration {
+        let retries = context.cluster.retries();
+        let states: Vec<Caption> = shown.iter().map(|view| describe_state(view, context, &retries)).collect();
 
         // The sentence becomes true in the first view that has its event, or else after the last change of state.
         let first_true = match highlight {
@@ -64,8 +59,11 @@ impl Narration {
         let holds_until_cue =
             |first: &&Caption| cue.is_some() && states[..position].iter().all(|state| state == *first);
         Narration {
-            caption: highlight.map_or_else(|| state(bounds.after), |highlight| highlight.caption(bounds)),
-            is_state: highlight.is_none_or(|highlight| highlight.rank < Rank::Major),
+            caption: highlight.map_or_else(
+                || describe_state(context.after, context, &retries),
+                |highlight| highlight.caption(context),
+            ),
+            is_state: highlight.is_none_or(|highlight| !highlight.is_major()),
             cue,
             meanwhile: states.first().filter(holds_until_cue).cloned(),
             pointer: None,
@@ -77,14 +75,14 @@ impl Narration {
     pub(super) fn name_outcome(
         &mut self,
         highlight: Option<&Highlight>,
-        bounds: Bounds<'_>,
+        context: SceneContext<'_>,
         shown: &[DetailedView],
         memory: &Memory,
     ) -> Vec<Outcome> {
-        let all = News::find(bounds.cluster, shown, memory);
-        let named = News::choose(&all, highlight, bounds);
+        let all = NewOutcome::find(context.cluster, shown, memory);
+        let named = NewOutcome::choose(&all, highlight, context);
         if let Some(news) = named {
-            self.caption = news.caption(highlight, bounds, shown);
+            self.caption = news.caption(highlight, context, shown);
             // A caption that names a winner must still wait for the election.
             if !highlight.is_some_and(Highlight::is_election) {
                 self.move_cue(shown, news.position);
@@ -93,7 +91,7 @@ impl Narration {
 
         self.pointer = pointer_of(&self.caption, self.cue, shown);
 
-        let is_named = |news: &News| named.is_some_and(|named| named.outcome == news.outcome);
+        let is_named = |news: &NewOutcome| named.is_some_and(|named| named.outcome == news.outcome);
         all.iter().filter(|news| news.lasts && !is_named(news)).map(|news| news.outcome.clone()).collect()
     }
 
@@ -102,8 +100,20 @@ impl Narration {
         let Some(old_cue) = self.cue else { return };
         let cue = shown[position.max(1)].steps;
         self.cue = Some(cue);
+        // The state is only known to hold up to the old cue.
         if cue > old_cue {
             self.meanwhile = None;
         }
+    }
+}
+
+/// How things stand in one view. The fate of the tracked write comes first, because the reader has been waiting for it.
+fn describe_state(view: &DetailedView, context: SceneContext<'_>, retries: &[Retry]) -> Caption {
+    if let Some(fate) = context.tracked_write.as_ref().and_then(|write| write.describe_fate(view, retries)) {
+        return fate;
+    }
+    match Outcome::in_state(view).into_iter().max_by_key(Outcome::importance) {
+        Some(outcome) => outcome.caption(view, retries),
+        None => describe_situation(view),
     }
 }

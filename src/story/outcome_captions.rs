@@ -4,13 +4,14 @@
 //! in which it arises. If that scene has greater news, an outcome that lasts is postponed to the next one.
 
 use super::caption::Caption;
-use super::describe::Bounds;
-use super::events::read_command;
+use super::describe::SceneContext;
 use super::highlights::{Highlight, Memory, Rank};
+use super::pointing::CaptionTarget;
 use super::situation::lacking_majority;
 use super::tracked_write::is_retry;
 use crate::playground::Playground;
 use crate::playground::outcomes::{Candidate, Outcome};
+use crate::playground::timeline::EventData;
 use crate::playground::view::lookup::{holders_of, node_of};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::Value;
@@ -18,7 +19,7 @@ use crate::protocol::view::{Retry, Slot, SlotKind};
 use crate::types::NodeId;
 
 /// An outcome that is new to the reader.
-pub(super) struct News {
+pub(super) struct NewOutcome {
     pub(super) outcome: Outcome,
     /// The position of the first view of the scene that shows it.
     pub(super) position: usize,
@@ -26,43 +27,52 @@ pub(super) struct News {
     pub(super) lasts: bool,
 }
 
-impl News {
-    /// All in a scene. `shown` has a view before its steps and one after each, and the
-    /// cluster is at the last.
-    pub(super) fn find(cluster: &Playground, shown: &[DetailedView], memory: &Memory) -> Vec<News> {
+impl NewOutcome {
+    /// All that arise in a scene, and those that the scene before has postponed. `shown` has a view before its steps and
+    /// one after each, and the cluster is at the last.
+    pub(super) fn find(cluster: &Playground, shown: &[DetailedView], memory: &Memory) -> Vec<NewOutcome> {
         let Some(first) = shown.first() else { return Vec::new() };
         let events = cluster.logged_events(first.event_count);
         let events_up_to = |view: &View| events.partition_point(|event| event.line.number <= view.event_count);
 
         let mut found = Vec::new();
-        let mut states: Vec<News> =
-            Outcome::in_state(first).into_iter().map(|outcome| News { outcome, position: 0, lasts: true }).collect();
+        let mut ongoing: Vec<NewOutcome> = Outcome::in_state(first)
+            .into_iter()
+            .map(|outcome| NewOutcome { outcome, position: 0, lasts: true })
+            .collect();
         for position in 1..shown.len() {
             let before = &shown[position - 1];
             let after = &shown[position];
             let happened = Outcome::in_step(&events[events_up_to(before)..events_up_to(after)], before, after);
-            found.extend(happened.into_iter().map(|outcome| News { outcome, position, lasts: false }));
+            found.extend(happened.into_iter().map(|outcome| NewOutcome { outcome, position, lasts: false }));
 
-            let mut ended = std::mem::take(&mut states);
+            // A state that goes on keeps the position at which it began. Those that are left over have ended.
+            let mut ended = std::mem::take(&mut ongoing);
             for outcome in Outcome::in_state(after) {
                 let earlier = ended.iter().position(|state| outcome.continues(&state.outcome));
                 let position = earlier.map_or(position, |earlier| ended.remove(earlier).position);
-                states.push(News { outcome, position, lasts: true });
+                ongoing.push(NewOutcome { outcome, position, lasts: true });
             }
+
             // A caption must be true at the end of its scene. Of the states that are over, only a split vote stays so.
             let has_held_in_scene = position > 1;
             ended.retain(|state| has_held_in_scene && matches!(state.outcome, Outcome::SplitVote { .. }));
-            found.extend(ended.into_iter().map(|state| News { lasts: false, ..state }));
+            found.extend(ended.into_iter().map(|state| NewOutcome { lasts: false, ..state }));
         }
 
-        found.extend(states);
+        found.extend(ongoing);
+        // What held before the first step belongs to an earlier scene.
         found.retain(|news| news.position > 0 || memory.is_postponed(&news.outcome));
         found
     }
 
     /// The one that gets the caption of its scene. The commit that decides the tracked write's fate keeps its own.
-    pub(super) fn choose<'a>(all: &'a [News], highlight: Option<&Highlight>, bounds: Bounds<'_>) -> Option<&'a News> {
-        if highlight.is_some_and(|highlight| highlight.decision(bounds).is_some()) {
+    pub(super) fn choose<'a>(
+        all: &'a [NewOutcome],
+        highlight: Option<&Highlight>,
+        context: SceneContext<'_>,
+    ) -> Option<&'a NewOutcome> {
+        if highlight.is_some_and(|highlight| highlight.describe_deciding_commit(context).is_some()) {
             return None;
         }
         let eligible = all.iter().filter(|news| highlight.is_none_or(|highlight| news.outcome.outranks(highlight)));
@@ -70,18 +80,30 @@ impl News {
     }
 
     /// If the highlight is an election, the caption names its winner too.
-    pub(super) fn caption(&self, highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[DetailedView]) -> Caption {
-        let caption = self.outcome.caption(&shown[self.position], &bounds.cluster.retries());
+    pub(super) fn caption(
+        &self,
+        highlight: Option<&Highlight>,
+        context: SceneContext<'_>,
+        shown: &[DetailedView],
+    ) -> Caption {
+        let caption = self.outcome.caption(&shown[self.position], &context.cluster.retries());
         if let Outcome::LogRepaired { node, .. } = self.outcome {
             // The rejection that leads to a repair rarely has a scene of its own.
-            let events = bounds.cluster.logged_events(shown[0].event_count);
-            let has_rejected = events.iter().any(|event| event.kind == "log-mismatch" && event.node() == Some(node));
+            let events = context.cluster.logged_events(shown[0].event_count);
+            let has_rejected = events.iter().any(|event| event.is_log_mismatch() && event.node() == Some(node));
             return caption.with("hasRejected", &has_rejected);
         }
-        let Some(Highlight { event, .. }) = highlight.filter(|highlight| highlight.is_election()) else {
-            return caption;
-        };
-        caption.with_optional("winner", event.line.who.map(Value::Process)).with("wonTerm", &event.number("term"))
+        match highlight.map(|highlight| (highlight.event.line.who, &highlight.event.data)) {
+            Some((winner, EventData::Elected { term, .. })) => {
+                let mut caption = caption.with_optional("winner", winner.map(Value::Process)).with("wonTerm", term);
+                // With a winner, the candidates of the split vote are no longer what the picture is about.
+                if matches!(self.outcome, Outcome::SplitVote { .. }) {
+                    caption.target = None;
+                }
+                caption
+            }
+            _ => caption,
+        }
     }
 }
 
@@ -108,7 +130,7 @@ impl Outcome {
             Outcome::TwoLeaders { .. } | Outcome::SplitVote { .. } | Outcome::UncommittedOnMajority { .. }
                 if highlight.is_election() =>
             {
-                highlight.rank < Rank::Cause
+                highlight.rank < Rank::Breach
             }
             _ => highlight.rank < Rank::Fault,
         }
@@ -136,32 +158,44 @@ impl Outcome {
             Outcome::CannotCommit { leader, entry, voters, reached } => name_entry(caption.about(*leader), entry)
                 .with("count", &reached.len())
                 .with("of", &voters.len())
-                .with("isRetry", &is_retry(entry, retries)),
-            Outcome::TwoLeaders { leader, stale } => {
-                caption.about(*leader).with_nodes("old", *stale).with("count", &(stale.len() + 1))
+                .with("isRetry", &is_retry(entry, retries))
+                .pointing_at(CaptionTarget::Copies { index: entry.index }),
+            Outcome::TwoLeaders { leader, stale } => caption
+                .about(*leader)
+                .with_nodes("old", *stale)
+                .with("count", &(stale.len() + 1))
+                .pointing_at(CaptionTarget::Servers(stale.with(*leader))),
+            Outcome::UncommittedOnMajority { leader, entry } => {
+                name_entry(caption.about(*leader), entry).pointing_at(CaptionTarget::Copies { index: entry.index })
             }
-            Outcome::UncommittedOnMajority { leader, entry } => name_entry(caption.about(*leader), entry),
             Outcome::Discarded { node, leader, entries } => {
                 name_discarded(caption, *node, entries, view).with("leader", leader)
             }
-            Outcome::LogRepaired { node, leader, first, last } => {
-                caption.about(*node).with("leader", leader).with("first", first).with("last", last)
+            Outcome::LogRepaired { node, leader, first, last } => caption
+                .about(*node)
+                .with("leader", leader)
+                .with("first", first)
+                .with("last", last)
+                .pointing_at(CaptionTarget::Entries { first: *first, last: *last }),
+            Outcome::RetrySkipped { leader, entry } => {
+                name_entry(caption.about(*leader), entry).pointing_at(CaptionTarget::Entry { index: entry.index })
             }
-            Outcome::RetrySkipped { leader, entry } => name_entry(caption.about(*leader), entry),
             Outcome::LateCopyIgnored { node } => caption.about(*node),
         }
     }
 }
 
 fn name_entry(caption: Caption, entry: &Slot) -> Caption {
-    caption.with_command(&read_command(&entry.text)).with("index", &entry.index).with("oldTerm", &entry.epoch.number)
+    caption.with_command(entry.command().as_ref()).with("index", &entry.index).with("oldTerm", &entry.epoch.number)
 }
 
 fn name_votes(caption: Caption, candidates: &[Candidate]) -> Caption {
     // The term can be lost before all votes are cast, and the caption must stay true when they are.
     let max_votes = candidates.iter().map(|candidate| candidate.possible_votes.len()).max().unwrap_or(0);
+    let nodes = candidates.iter().map(|candidate| candidate.id).collect();
     caption
-        .with_nodes("nodes", candidates.iter().map(|candidate| candidate.id).collect())
+        .pointing_at(CaptionTarget::Servers(nodes))
+        .with_nodes("nodes", nodes)
         .with("votes", &max_votes)
         .with("isTie", &candidates.iter().all(|candidate| candidate.votes.len() == max_votes))
 }
@@ -183,4 +217,5 @@ fn name_discarded(caption: Caption, node: NodeId, entries: &[Slot], view: &View)
         .with("isCommitted", &entry.committed)
         .with("isRetryCommitted", &is_retry_committed)
         .with("wasOnMajority", &was_on_majority)
+        .pointing_at(CaptionTarget::RemovedEntry { index: entry.index, term: entry.epoch.number })
 }

@@ -1,15 +1,14 @@
 //! What a message carries that somebody drops, duplicates, delays or delivers. Its event names only its kind.
 
 use super::caption::Caption;
-use super::events::read_command;
-use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::view::MessageCard;
 use crate::protocol::Value;
-use crate::protocol::view::{LabelContent, MessageKind, Sign};
+use crate::protocol::view::{LabelContent, MessageKind, Sign, client_command};
 use crate::sim::Step;
 
-/// Those of `known` that a person or a script has picked after the run had `since` steps.
+/// Those of `known` that a person or a script has dropped, duplicated, delayed or delivered after the run had
+/// `since` steps.
 pub(super) fn picked_messages(cluster: &Playground, since: u64, known: &[MessageCard]) -> Vec<MessageCard> {
     let recent = cluster.script().iter().rev().take_while(|recorded| recorded.before >= since);
     let mut picked: Vec<MessageCard> = recent
@@ -36,7 +35,7 @@ pub(super) fn name_payload(caption: Caption, fate: &'static str, messages: &[Mes
         .into_kind("cargo")
         .with("fate", &fate)
         .with("cargo", &payload_of(first)?)
-        .with_command(&read_command(&first.label))
+        .with_command(client_command(&first.label).as_ref())
         .with("count", &(messages.len() as u64))
         .with("from", &first.from)
         .with_list("to", messages.iter().map(|card| Value::Process(card.to)).collect());
@@ -46,7 +45,7 @@ pub(super) fn name_payload(caption: Caption, fate: &'static str, messages: &[Mes
 /// The key under which `narration.js` has the words for what a message carries.
 fn payload_of(card: &MessageCard) -> Option<&'static str> {
     let says_yes = card.sign == Some(Sign::Plus);
-    let has_command = read_command(&card.label) != Command::Noop;
+    let has_command = client_command(&card.label).is_some();
     let fallback = has_command.then_some("command");
     let Some(kind) = MessageKind::from_name(card.kind) else { return fallback };
 

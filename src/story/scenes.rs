@@ -2,16 +2,16 @@
 
 use serde::Serialize;
 
-use super::burst::{SUMMARY, Tally, count_answerable};
-use super::describe::Bounds;
+use super::burst::{AnswerCounts, SUMMARY, count_answerable};
+use super::describe::SceneContext;
 use super::highlights::{Highlight, Memory, Rank};
 use super::narration::Narration;
 use super::payload::picked_messages;
 use super::situation::{are_nodes_at_rest, has_hopeful_candidate, is_stuck, story_view, waiting_client};
 use super::task;
-use super::telling::Telling;
+use super::verbosity::Verbosity;
 use crate::playground::Playground;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::playground::view::{DetailedView, MessageCard};
 use crate::scenario::Run;
 use crate::sim::Refused;
@@ -53,7 +53,7 @@ pub(crate) struct Scene {
     pub(crate) memory: Memory,
 }
 
-/// Why no scene follows by itself. A master stores these names.
+/// Why no scene follows by itself. A room server stores these names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[cfg_attr(feature = "room", derive(serde::Deserialize))]
@@ -135,11 +135,11 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
 
     // A breach is known only of the last step, and must not be told about the events of others.
     let breach = if after.steps == before.view.steps + 1 { cluster.breach() } else { None };
-    let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full)
-        .map(|highlight| highlight.with_breach(breach, &memory, Telling::Full));
+    let highlight = Highlight::find(events, after.clone(), &memory, Verbosity::Full)
+        .map(|highlight| highlight.with_breach(breach, &memory, Verbosity::Full));
 
     memory.track_write(cluster, &before.view, &after);
-    let bounds = Bounds {
+    let context = SceneContext {
         before: &before.view,
         prior: &before.view,
         after: &after,
@@ -147,8 +147,8 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
         tracked_write: &memory.tracked_write(),
         messages: &picked_messages(cluster, before.view.steps, &before.messages),
     };
-    let mut narration = Narration::of_action(highlight.as_ref(), bounds);
-    let postponed = narration.name_outcome(highlight.as_ref(), bounds, &[before.view.clone(), after.clone()], &memory);
+    let mut narration = Narration::of_action(highlight.as_ref(), context);
+    let postponed = narration.name_outcome(highlight.as_ref(), context, &[before.view.clone(), after.clone()], &memory);
     if let Some(highlight) = &highlight {
         memory.remember(highlight);
     }
@@ -178,20 +178,20 @@ pub(crate) fn cut_past(cluster: &mut Playground, end: u64, memory: Memory) -> Re
         cluster.seek(to + 1)?;
         let events = draft.new_events(cluster);
         // Once a scene has its highlight, only the same instant can add to it.
-        let is_over = |best: &Highlight| is_major(best) && events.iter().any(|it| it.line.at != best.event.line.at);
+        let is_over = |best: &Highlight| best.is_major() && events.iter().any(|it| it.line.at != best.event.line.at);
         if best.as_ref().is_some_and(is_over) {
             break;
         }
-        if let Some(found) = draft.find_news(cluster, events, Telling::Brief) {
-            match (sequel(best.as_ref(), &found), &mut best) {
-                (Sequel::Joins, Some(best)) => {
+        if let Some(found) = draft.find_news(cluster, events, Verbosity::Brief) {
+            match (classify_later_step(best.as_ref(), &found), &mut best) {
+                (LaterStep::Joins, Some(best)) => {
                     best.events.extend(found.events);
                     best.event = found.event;
                     best.view = found.view;
                 }
-                (Sequel::Replaces, _) => best = Some(found),
-                (Sequel::StartsAnew, _) => break,
-                (Sequel::Interrupts, _) => {
+                (LaterStep::Replaces, _) => best = Some(found),
+                (LaterStep::StartsAnew, _) => break,
+                (LaterStep::Interrupts, _) => {
                     is_interrupted = true;
                     break;
                 }
@@ -200,17 +200,21 @@ pub(crate) fn cut_past(cluster: &mut Playground, end: u64, memory: Memory) -> Re
         }
         to += 1;
     }
+
     // What is left of a run that has long been quiet is no news.
-    best.take_if(|best| !is_major(best) && to == end && cluster.moment().at > best.event.line.at);
-    if let Some(best) = best.as_ref().filter(|best| is_interrupted || (is_major(best) && !has_aftermath(best))) {
-        to = best.view.steps;
+    best.take_if(|best| !best.is_major() && to == end && cluster.moment().at > best.event.line.at);
+    if let Some(best) = &best {
+        let ends_at_highlight = is_interrupted || (best.is_major() && !includes_following_routine(best));
+        if ends_at_highlight {
+            to = best.view.steps;
+        }
     }
     draft.memory.consequences = 0;
     draft.finish(cluster, to, best.as_ref())
 }
 
 /// What a later step means for the scene of the past that is being cut.
-enum Sequel {
+enum LaterStep {
     /// It belongs to the scene, and changes nothing about it.
     Passes,
     /// It becomes the highlight.
@@ -223,50 +227,59 @@ enum Sequel {
     Interrupts,
 }
 
-fn sequel(best: Option<&Highlight>, found: &Highlight) -> Sequel {
+/// `best` is the highlight of the scene so far, and `found` that of the later step.
+fn classify_later_step(best: Option<&Highlight>, found: &Highlight) -> LaterStep {
     let is_interference = found.events.iter().any(LoggedEvent::is_interference);
     match best {
-        Some(best) if is_major(best) => {
-            let is_alike = found.event.kind == best.event.kind && has_plural(best) && has_plural(found);
+        Some(best) if best.is_major() => {
+            let is_alike = found.event.kind == best.event.kind && has_plural_caption(best) && has_plural_caption(found);
             if is_interference && is_alike {
-                Sequel::Joins
-            } else if is_interference || found.event.kind == "request-sent" {
-                Sequel::StartsAnew
+                LaterStep::Joins
+            } else if is_interference || matches!(found.event.data, EventData::RequestSent { .. }) {
+                LaterStep::StartsAnew
             } else if found.rank >= Rank::Minor {
-                Sequel::Interrupts
+                LaterStep::Interrupts
             } else {
-                Sequel::Passes
+                LaterStep::Passes
             }
         }
-        Some(_) if is_interference => Sequel::StartsAnew,
-        _ if found.rank >= best.map_or(Rank::Minor, |best| best.rank) => Sequel::Replaces,
-        _ => Sequel::Passes,
+        Some(_) if is_interference => LaterStep::StartsAnew,
+        _ if found.rank >= best.map_or(Rank::Minor, |best| best.rank) => LaterStep::Replaces,
+        _ => LaterStep::Passes,
     }
 }
 
-fn is_major(highlight: &Highlight) -> bool {
-    highlight.rank >= Rank::Major
-}
-
-/// Whether several such events at the same instant share a scene.
-fn has_plural(Highlight { event, cause, .. }: &Highlight) -> bool {
-    if cause.is_some() {
+/// Whether several such events at the same instant share a sentence.
+fn has_plural_caption(highlight: &Highlight) -> bool {
+    use EventData::*;
+    if highlight.breach.is_some() {
         return false;
     }
-    let is_fault = matches!(event.kind, "crashed" | "restarted" | "started" | "resumed" | "links-cut" | "links-healed");
-    is_fault || matches!(event.kind, "message-lost" | "election-started" | "pre-vote-started")
+    matches!(
+        highlight.event.data,
+        Crashed { .. }
+            | Restarted
+            | Started
+            | Resumed
+            | LinksCut { .. }
+            | LinksHealed { .. }
+            | MessageLost { .. }
+            | ElectionStarted { .. }
+            | PreVoteStarted { .. }
+    )
 }
 
 /// Whether the routine that follows at the same instant only completes the event, as the first heartbeats complete an
 /// election.
-fn has_aftermath(Highlight { event, .. }: &Highlight) -> bool {
+fn includes_following_routine(highlight: &Highlight) -> bool {
+    use EventData::*;
     matches!(
-        event.kind,
-        "elected" | "ballot-won" | "entries-committed" | "request-answered" | "entries-stored" | "note"
+        highlight.event.data,
+        Elected { .. } | BallotWon | EntriesCommitted { .. } | RequestAnswered { .. } | EntriesStored { .. } | Note
     )
 }
 
-/// Lets the cluster go on until something matters, or until it rests.
+/// The next scene of the future: lets the cluster go on until something matters, or until it rests.
 pub(crate) fn cut_future(run: &mut Run, memory: Memory, extent: Extent, at_goal: AtGoal) -> Result<Scene, Refused> {
     // What a script has left does not fit a run that goes on by itself. A task keeps its solution for later.
     if !task::is_readers_turn(run) {
@@ -274,9 +287,11 @@ pub(crate) fn cut_future(run: &mut Run, memory: Memory, extent: Extent, at_goal:
     }
     let mut draft = Draft::new(run.cluster(), memory);
     if extent == Extent::Burst {
-        draft.tally = Tally::at_start(&draft.before, draft.memory.tally());
+        draft.answers = AnswerCounts::at_start(&draft.before, draft.memory.answer_counts());
     }
-    let (highlight, ending) = play_on(run, &mut draft, extent, at_goal);
+    let (highlight, ending) = run_until_news(run, &mut draft, extent, at_goal);
+
+    // The count of consequences starts again after every ending.
     let place = draft.memory.consequences + 1;
     let ending = ending.or((place >= MAX_CONSEQUENCES).then_some(Ending::Busy));
     draft.memory.consequences = if ending.is_some() { 0 } else { place };
@@ -285,6 +300,7 @@ pub(crate) fn cut_future(run: &mut Run, memory: Memory, extent: Extent, at_goal:
         Some(Ending::Slow) => Some(MAX_QUIET_SECONDS),
         _ => None,
     };
+
     let to = run.cluster().steps();
     let scene = draft.finish(run.cluster_mut(), to, highlight.as_ref())?;
     Ok(Scene { ending, bound, place: Some(place), ..scene })
@@ -303,28 +319,34 @@ pub(crate) fn cut_consequences(run: &mut Run) -> Result<Vec<Scene>, Refused> {
 
 /// Takes the steps of a scene of the future. Returns its highlight and its ending, of which it has at least one unless
 /// a batch of writes is slow, or the scene only sums up a burst.
-fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) -> (Option<Highlight>, Option<Ending>) {
+fn run_until_news(
+    run: &mut Run,
+    draft: &mut Draft,
+    extent: Extent,
+    at_goal: AtGoal,
+) -> (Option<Highlight>, Option<Ending>) {
     let watches_goal = at_goal == AtGoal::Stop && task::is_open(run);
-    let telling = draft.choose_telling(extent);
+    let verbosity = draft.choose_verbosity(extent);
     let start = draft.before.now;
     let first_step = draft.before.steps;
     // Timers that start after this moment have started because of routine.
     let last_arrival = run.cluster().last_arrival().map_or(start, |arrival| arrival.max(start));
     let mut last_answer = None;
     // An outcome has taken the caption from the last answer of a burst, so the summary gets a short scene of its own.
-    let owes_summary = telling == Telling::Burst && count_answerable(&draft.before) == 0;
+    let owes_summary = verbosity == Verbosity::Burst && count_answerable(&draft.before) == 0;
     while run.step() {
         let cluster = run.cluster();
         let events = draft.new_events(cluster);
-        let mut found = draft.find_news(cluster, events, telling);
+        let mut found = draft.find_news(cluster, events, verbosity);
         if found.as_ref().is_some_and(|found| found.rank == Rank::Violation) {
             return (found, Some(Ending::Broken));
         }
         if watches_goal && !task::is_open(run) {
             return (found.filter(|found| found.rank > Rank::Routine), Some(Ending::Solved));
         }
+        // An answer ends a burst's scene only if it is the last one.
         let is_midway = |found: &mut Highlight| found.event.ends_request() && count_answerable(&found.view) > 0;
-        if telling == Telling::Burst {
+        if verbosity == Verbosity::Burst {
             last_answer = found.take_if(is_midway).or(last_answer);
         }
         if found.as_ref().is_some_and(|found| extent.ends_with(found)) {
@@ -333,6 +355,8 @@ fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) ->
         if owes_summary {
             return (None, None);
         }
+
+        // Nothing has mattered in this step, but the cluster may have come to rest or run out of time.
         let steps = cluster.steps() - first_step;
         let is_silent = cluster.last_arrival().is_none();
         if extent == Extent::Round && (is_silent || steps >= MAX_ROUND_STEPS) {
@@ -344,7 +368,7 @@ fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) ->
             continue;
         }
         let view = story_view(cluster);
-        match outlook(&view, watches_goal, telling) {
+        match outlook(&view, watches_goal, verbosity) {
             // Participants wait for the writes of a batch, so these get further scenes.
             Outlook::Progress if is_late && extent == Extent::Batch => return (None, None),
             // A burst that gets answers is not slow, but only too long for one scene.
@@ -368,9 +392,10 @@ enum Outlook {
     Nothing,
 }
 
-fn outlook(view: &DetailedView, watches_goal: bool, telling: Telling) -> Outlook {
+/// `watches_goal` is whether the scene would end as soon as a task is solved.
+fn outlook(view: &DetailedView, watches_goal: bool, verbosity: Verbosity) -> Outlook {
     // Between two requests of its queue a client seems idle, but a burst is not over before its last answer.
-    let has_waiting_client = telling == Telling::Burst || waiting_client(view).is_some();
+    let has_waiting_client = verbosity == Verbosity::Burst || waiting_client(view).is_some();
     if is_stuck(view) {
         // A task can ask for a client that waits in vain.
         return if has_waiting_client && watches_goal { Outlook::PossibleNews } else { Outlook::Nothing };
@@ -385,11 +410,14 @@ fn outlook(view: &DetailedView, watches_goal: bool, telling: Telling) -> Outlook
 }
 
 impl Extent {
+    /// Whether a scene of this extent ends with this highlight.
     fn ends_with(self, found: &Highlight) -> bool {
         match self {
             Extent::Opening if found.rank == Rank::Campaign => is_stuck(&found.view),
-            Extent::Batch if found.event.kind == "request-answered" => waiting_client(&found.view).is_none(),
-            _ => is_major(found),
+            Extent::Batch if matches!(found.event.data, EventData::RequestAnswered { .. }) => {
+                waiting_client(&found.view).is_none()
+            }
+            _ => found.is_major(),
         }
     }
 }
@@ -403,27 +431,27 @@ struct Draft {
     /// How many steps the run had after the first one that was no routine.
     first_news: Option<u64>,
     /// The answers so far, if the scene belongs to a burst.
-    tally: Option<Tally>,
+    answers: Option<AnswerCounts>,
 }
 
 impl Draft {
     fn new(cluster: &Playground, memory: Memory) -> Draft {
         let before = story_view(cluster);
-        Draft { event_count: before.event_count, before, memory, first_news: None, tally: None }
+        Draft { event_count: before.event_count, before, memory, first_news: None, answers: None }
     }
 
-    /// Of several requests in a row only the answers are told, up to the last one, which has no queue behind it any
-    /// more.
-    fn choose_telling(&mut self, extent: Extent) -> Telling {
+    /// How much of each request this scene tells. Once requests have queued, the memory keeps the story brief, because
+    /// the last of them has no queue behind it any more.
+    fn choose_verbosity(&mut self, extent: Extent) -> Verbosity {
         let is_connected = |id| !self.before.disconnected_clients.contains(id);
         if self.before.clients.iter().any(|client| client.queued > 0 && is_connected(&client.id)) {
             self.memory.add(QUEUE);
         }
         match extent {
-            Extent::Batch => Telling::Crowd,
-            _ if self.tally.is_some() => Telling::Burst,
-            _ if self.before.traffic || self.memory.knows(QUEUE) => Telling::Brief,
-            _ => Telling::Full,
+            Extent::Batch => Verbosity::Crowd,
+            _ if self.answers.is_some() => Verbosity::Burst,
+            _ if self.before.traffic || self.memory.knows(QUEUE) => Verbosity::Brief,
+            _ => Verbosity::Full,
         }
     }
 
@@ -433,8 +461,13 @@ impl Draft {
         events
     }
 
-    /// The highlight of the last step, unless it has only details. Most steps have, and so need no view.
-    fn find_news(&mut self, cluster: &Playground, mut events: Vec<LoggedEvent>, telling: Telling) -> Option<Highlight> {
+    /// The highlight of the last step. None if it has only details, as most steps do, which then need no view.
+    fn find_news(
+        &mut self,
+        cluster: &Playground,
+        mut events: Vec<LoggedEvent>,
+        verbosity: Verbosity,
+    ) -> Option<Highlight> {
         let breach = cluster.breach();
         // The events of a breach can all be details, and then only these tell which node has acted.
         if breach.is_none() {
@@ -443,11 +476,11 @@ impl Draft {
         if events.is_empty() {
             return None;
         }
-        if let Some(tally) = &mut self.tally {
-            tally.add(&events, cluster);
+        if let Some(answers) = &mut self.answers {
+            answers.add(&events, cluster);
         }
-        let found = Highlight::find(events, story_view(cluster), &self.memory, telling)?;
-        let found = found.with_breach(breach, &self.memory, telling);
+        let found = Highlight::find(events, story_view(cluster), &self.memory, verbosity)?;
+        let found = found.with_breach(breach, &self.memory, verbosity);
         if found.rank == Rank::Detail {
             return None;
         }
@@ -458,6 +491,7 @@ impl Draft {
     /// Ends the scene, and leaves the cluster, after `to` steps. The cue depends on all steps that the scene shows, so
     /// the cluster replays them.
     fn finish(mut self, cluster: &mut Playground, to: u64, highlight: Option<&Highlight>) -> Result<Scene, Refused> {
+        // The scene skips routine at its start, and never shows more than its limit.
         let lead_in = self.first_news.unwrap_or(to).min(to).saturating_sub(LEAD_IN_STEPS);
         let first = lead_in.max(self.before.steps).max(to.saturating_sub(MAX_SHOWN_STEPS));
         let mut shown = Vec::new();
@@ -474,7 +508,7 @@ impl Draft {
         let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
 
         self.memory.track_write(cluster, &self.before, after);
-        let bounds = Bounds {
+        let context = SceneContext {
             before: &self.before,
             prior: prior.unwrap_or(&self.before),
             after,
@@ -482,19 +516,19 @@ impl Draft {
             tracked_write: &self.memory.tracked_write(),
             messages: &picked_messages(cluster, self.before.steps, &in_flight),
         };
-        let mut narration = Narration::new(highlight, bounds, &shown);
+        let mut narration = Narration::new(highlight, context, &shown);
         let news = highlight.map(|highlight| &highlight.event);
-        if let Some(summary) = self.tally.and_then(|tally| tally.summary(news, after)) {
+        if let Some(summary) = self.answers.and_then(|answers| answers.summary(news, after)) {
             narration = Narration { caption: summary, is_state: false, ..narration };
         }
-        let postponed = narration.name_outcome(highlight, bounds, &shown, &self.memory);
+        let postponed = narration.name_outcome(highlight, context, &shown, &self.memory);
         let is_burst_over = narration.caption.kind == SUMMARY && count_answerable(after) == 0;
 
         if let Some(highlight) = highlight {
             self.memory.remember(highlight);
         }
         self.memory.set_postponed(&postponed);
-        self.memory.set_tally(if is_burst_over { None } else { self.tally });
+        self.memory.set_answer_counts(if is_burst_over { None } else { self.answers });
         Ok(Scene { first, to, narration, ending: None, bound: None, place: None, memory: self.memory })
     }
 }
@@ -507,9 +541,9 @@ pub(crate) fn narrate(cluster: &Playground, shown: &[DetailedView], events: Vec<
     let before = shown.first()?;
     let after = shown.last()?;
     let memory = Memory::new(before);
-    let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full);
-    let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &[] };
-    let mut narration = Narration::new(highlight.as_ref(), bounds, shown);
-    narration.name_outcome(highlight.as_ref(), bounds, shown, &memory);
+    let highlight = Highlight::find(events, after.clone(), &memory, Verbosity::Full);
+    let context = SceneContext { before, prior: before, after, cluster, tracked_write: &None, messages: &[] };
+    let mut narration = Narration::new(highlight.as_ref(), context, shown);
+    narration.name_outcome(highlight.as_ref(), context, shown, &memory);
     Some(narration)
 }

@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 
 use super::caption::Caption;
+use super::pointing::CaptionTarget;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::view::lookup::{epoch_of, nodes_where};
@@ -27,6 +28,7 @@ pub(crate) fn story_view(cluster: &Playground) -> DetailedView {
 pub(super) fn sides(view: &View) -> Vec<NodeSet> {
     let mut sides: Vec<NodeSet> = Vec::new();
     for id in view.nodes.iter().map(|card| card.id) {
+        // The node merges all sides that it has a link with.
         let touches = |side: &NodeSet| side.iter().any(|other| !view.is_cut(id, other) || !view.is_cut(other, id));
         let joined = sides.iter().copied().filter(touches).fold(NodeSet::EMPTY.with(id), NodeSet::or);
         sides.retain(|side| !touches(side));
@@ -64,29 +66,32 @@ pub(super) fn has_hopeful_candidate(view: &DetailedView) -> bool {
 /// leader has entries for a node that it reaches.
 pub(super) fn are_nodes_at_rest(view: &View, since: Time) -> bool {
     view.running().all(|card| {
-        let mut behind = card.node.peers.iter().filter(|peer| card.is_leader() && peer.matched < card.node.last_slot);
+        let mut lagging = card.node.peers.iter().filter(|peer| card.is_leader() && peer.matched < card.node.last_slot);
         card.unflushed == 0
             && card.timers.iter().all(|timer| timer.started > since)
-            && !behind.any(|peer| view.reached_by(card.id).contains(peer.node))
+            && !lagging.any(|peer| view.reached_by(card.id).contains(peer.node))
     })
 }
 
 /// How things stand. Of all that is true, it says what stands most in the way of a client.
-pub(super) fn situation(view: &DetailedView) -> Caption {
+pub(super) fn describe_situation(view: &DetailedView) -> Caption {
     let client = waiting_client(view);
     let waiting = client.map(|id| Value::Process(Process::Client(id)));
     let leader = view.running().filter(|card| card.is_leader()).min_by_key(|card| Reverse(epoch_of(&card.node)));
     match (client, leader) {
         _ if view.running().next().is_none() => Caption::new("none-runs").with_optional("client", waiting),
-        _ if is_stuck(view) => no_majority(view).with_optional("client", waiting).with("hasLeader", &leader.is_some()),
+        _ if is_stuck(view) => {
+            describe_no_majority(view).with_optional("client", waiting).with("hasLeader", &leader.is_some())
+        }
         (Some(client), _) => Caption::new("client-waits").about(client),
-        (None, Some(leader)) => leadership(view, leader).about(leader.id),
+        (None, Some(leader)) => describe_leadership(view, leader).about(leader.id),
         (None, None) if view.is_raft => Caption::new("election-due"),
-        (None, None) => without_leader(view),
+        (None, None) => describe_without_leader(view),
     }
 }
 
-fn no_majority(view: &DetailedView) -> Caption {
+/// Why nobody has a quorum: too few nodes with the voting role, too few running nodes, or too few that reach each other.
+fn describe_no_majority(view: &DetailedView) -> Caption {
     let all = nodes_where(view, |_| true);
     let count = view.running().count() as u64;
     let needs_plain_majority =
@@ -105,20 +110,26 @@ fn no_majority(view: &DetailedView) -> Caption {
 }
 
 /// A protocol with neither logs nor quorums never has a leader, so what matters there is whether the stores agree.
-fn without_leader(view: &View) -> Caption {
+fn describe_without_leader(view: &View) -> Caption {
     if view.last_slot > 0 || view.running().any(|card| !card.node.quorums.is_empty()) {
         return Caption::new("nobody-leads");
     }
     let are_equal = are_all_equal(view.running().map(|card| &card.node.store));
-    Caption::new(if are_equal { "stores-equal" } else { "stores-differ" })
+    if are_equal {
+        Caption::new("stores-equal")
+    } else {
+        Caption::new("stores-differ").pointing_at(CaptionTarget::AllStores)
+    }
 }
 
 /// How the leader of the highest epoch stands: first against its rivals, then with its followers.
-fn leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
+fn describe_leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
     let other_with =
         |mark| view.running().find(|card| card.id != leader.id && card.node.mark == mark).map(|card| card.id);
     if let Some(old) = other_with(RoleMark::Crown) {
-        return Caption::new("two-lead").with("old", &old);
+        return Caption::new("two-lead")
+            .with("old", &old)
+            .pointing_at(CaptionTarget::Servers(NodeSet::only(old).with(leader.id)));
     }
     if !view.reaches_quorum(leader.id) {
         return Caption::new(if view.overtaken_leaders().contains(leader.id) { "believes" } else { "leads-minority" });
@@ -126,18 +137,20 @@ fn leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
     // Only the commit of an entry of its own term tells a new leader what is committed (§5.4.2).
     let has_own_entry = leader.node.slots.last().map(|entry| entry.epoch.number) == epoch_of(&leader.node);
     if view.is_raft && leader.node.committed < view.committed && !has_own_entry {
-        return Caption::new("leads-without-commit-index").with("index", &leader.node.committed);
+        return Caption::new("leads-without-commit-index")
+            .with("index", &leader.node.committed)
+            .pointing_at(CaptionTarget::CommitIndexes(NodeSet::only(leader.id)));
     }
     match other_with(RoleMark::Seeking) {
         Some(seeker) => {
             Caption::new("leads-despite").with("seeker", &seeker).with("isInVain", &!view.reaches_quorum(seeker))
         }
-        None => following(view, leader),
+        None => describe_followers(view, leader),
     }
 }
 
-/// Whom an undisputed leader reaches.
-fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Caption {
+/// Whom an undisputed leader reaches: enough of its voters, some nodes, or all of them, perhaps with equal logs.
+fn describe_followers(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Caption {
     let all = nodes_where(view, |_| true);
     let reached = view.reached_by(*id);
     if let [voters] = leader.quorums[..]
@@ -148,6 +161,7 @@ fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Capti
         return Caption::new("leads-enough").with("count", &voters.and(reached).len()).with("of", &voters.len());
     }
     if reached != all {
+        // The nodes that it misses may be spare ones, which are no members.
         let members = leader.quorums.iter().copied().fold(leader.learners, NodeSet::or);
         if members.is_empty() || !members.minus(reached).is_empty() {
             return Caption::new("leads-some").with("count", &reached.without(*id).len());

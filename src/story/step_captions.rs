@@ -3,11 +3,11 @@
 use serde::Serialize;
 
 use super::caption::Caption;
-use super::describe::Bounds;
+use super::describe::SceneContext;
 use super::highlights::{Highlight, Memory, Rank};
 use super::payload::picked_messages;
 use super::situation::story_view;
-use super::telling::Telling;
+use super::verbosity::Verbosity;
 use crate::playground::Playground;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::DetailedView;
@@ -52,7 +52,8 @@ pub(crate) struct CaptionReader {
 }
 
 impl CaptionReader {
-    /// A reader that has not passed the event `number` at the time `at`: `last`, if it is shortly before.
+    /// A reader that can go forward to the event `number`, which is logged at the time `at`. It reuses the `last` reader
+    /// if that is shortly before the event, and otherwise starts from the beginning.
     pub(crate) fn before(cluster: &Playground, number: u64, at: Time, last: Option<Self>) -> Result<Self, Refused> {
         let branch = cluster.current_branch();
         let source = (branch, cluster.branch_script(branch)?.script.len());
@@ -81,16 +82,17 @@ impl CaptionReader {
     }
 }
 
+/// The captions of the step between two views. The cluster is just after that step.
 pub(super) fn describe_step(cluster: &Playground, before: &DetailedView, after: &DetailedView) -> StepCaptions {
     let mut events = cluster.logged_events(before.event_count);
     events.retain(|event| !event.is_detail());
     let memory = Memory::new(after);
-    let highlight_among = |events| Highlight::find(events, after.clone(), &memory, Telling::Full);
+    let highlight_among = |events| Highlight::find(events, after.clone(), &memory, Verbosity::Full);
 
     let is_about_message = events.iter().any(LoggedEvent::is_about_message);
     let in_flight = if is_about_message { cluster.view(None).messages } else { Vec::new() };
     let messages = picked_messages(cluster, before.steps, &in_flight);
-    let bounds = Bounds { before, prior: before, after, cluster, tracked_write: &None, messages: &messages };
+    let context = SceneContext { before, prior: before, after, cluster, tracked_write: &None, messages: &messages };
 
     let describe = |event: &LoggedEvent| {
         let mut highlight = highlight_among(vec![event.clone()])?;
@@ -98,7 +100,7 @@ pub(super) fn describe_step(cluster: &Playground, before: &DetailedView, after: 
         highlight.events.extend(events.iter().filter(|other| other.kind != event.kind).cloned());
         // A scene counts the copies of such an entry, which tells how things stand and not what this node has done.
         let is_state = highlight.rank == Rank::Uncommitted;
-        let caption = if is_state { Caption::quote(event) } else { highlight.caption(bounds) };
+        let caption = if is_state { Caption::quote(event) } else { highlight.caption(context) };
         Some(EventCaption { number: event.line.number, caption })
     };
     StepCaptions {

@@ -3,15 +3,15 @@
 use serde::Serialize;
 
 use super::caption::Caption;
-use super::describe::{Bounds, silent_steps};
+use super::describe::{SceneContext, describe_silent_steps};
 use super::highlights::{Highlight, Memory};
-use super::outcome_captions::News;
+use super::outcome_captions::NewOutcome;
 use super::payload::name_payload;
 use super::situation::story_view;
 use super::step_captions::{StepCaptions, describe_step};
-use super::telling::Telling;
+use super::verbosity::Verbosity;
 use crate::playground::Playground;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent, TimerName};
 use crate::playground::view::{DetailedView, MessageCard};
 use crate::protocol::Value;
 use crate::protocol::view::Shape;
@@ -37,47 +37,56 @@ pub(crate) fn summarize_step(cluster: &Playground, step: u64) -> Result<StepSumm
 
     let captions = describe_step(&copy, &before, &after);
     let messages = MessageChanges::between(&earlier_messages, &copy.view(None).messages);
-    let bounds =
-        Bounds { before: &before, prior: &before, after: &after, cluster: &copy, tracked_write: &None, messages: &[] };
+    let context = SceneContext {
+        before: &before,
+        prior: &before,
+        after: &after,
+        cluster: &copy,
+        tracked_write: &None,
+        messages: &[],
+    };
     let trigger = events
         .first()
         .and_then(|event| logged_trigger(event, &captions, &messages))
         .or_else(|| messages.arrival())
         .or_else(|| finished_write(&before, &after))
-        .unwrap_or_else(|| silent_steps(bounds));
+        .unwrap_or_else(|| describe_silent_steps(context));
 
     let main_event = captions.main.and_then(|number| captions.caption_of(number));
-    let main = outcome_caption(events, bounds).or(main_event).unwrap_or_else(|| trigger.clone());
+    let main = outcome_caption(events, context).or(main_event).unwrap_or_else(|| trigger.clone());
     Ok(StepSummary { main, trigger })
 }
 
 /// The outcome that a scene of just this step would name.
-fn outcome_caption(events: Vec<LoggedEvent>, bounds: Bounds<'_>) -> Option<Caption> {
-    let memory = Memory::new(bounds.after);
-    let highlight = Highlight::find(events, bounds.after.clone(), &memory, Telling::Full)
-        .map(|highlight| highlight.with_breach(bounds.cluster.breach(), &memory, Telling::Full));
-    let shown = [bounds.before.clone(), bounds.after.clone()];
-    let all = News::find(bounds.cluster, &shown, &memory);
-    Some(News::choose(&all, highlight.as_ref(), bounds)?.caption(highlight.as_ref(), bounds, &shown))
+fn outcome_caption(events: Vec<LoggedEvent>, context: SceneContext<'_>) -> Option<Caption> {
+    let memory = Memory::new(context.after);
+    let highlight = Highlight::find(events, context.after.clone(), &memory, Verbosity::Full)
+        .map(|highlight| highlight.with_breach(context.cluster.breach(), &memory, Verbosity::Full));
+    let shown = [context.before.clone(), context.after.clone()];
+    let all = NewOutcome::find(context.cluster, &shown, &memory);
+    Some(NewOutcome::choose(&all, highlight.as_ref(), context)?.caption(highlight.as_ref(), context, &shown))
 }
 
 /// The first event of a step, unless it is already a reaction to something.
 fn logged_trigger(event: &LoggedEvent, captions: &StepCaptions, messages: &MessageChanges) -> Option<Caption> {
+    use EventData::*;
     let quote = Caption::quote(event);
     let as_in_lab = captions.caption_of(event.line.number).unwrap_or_else(|| quote.clone());
-    match event.kind {
+    match event.data {
         // The Lab's sentence would tell whether the node was the leader, or what it has forgotten.
-        "crashed" | "restarted" => Some(quote),
-        "message-lost" => Some(name_payload(quote, "lost", &messages.lost).unwrap_or(as_in_lab)),
-        "timer-fired" | "timer-triggered" if event.word("timer") == "retry" && messages.asks_for_votes() => {
+        Crashed { .. } | Restarted => Some(quote),
+        MessageLost { .. } => Some(name_payload(quote, "lost", &messages.lost).unwrap_or(as_in_lab)),
+        TimerFired { timer: TimerName::Retry } | TimerTriggered { timer: TimerName::Retry }
+            if messages.asks_for_votes() =>
+        {
             let receivers = messages.sent.iter().map(|card| Value::Process(card.to)).collect();
             Some(quote.into_kind("asks-again").with_list("nodes", receivers))
         }
-        "timer-fired" | "timer-triggered" => {
+        TimerFired { .. } | TimerTriggered { .. } => {
             Some(messages.heartbeats().unwrap_or_else(|| quote.into_kind("timer-triggered")))
         }
-        "message-delayed" | "message-duplicated" | "message-held" => Some(as_in_lab),
-        "request-sent" | "request-timed-out" | "admin-command-received" => Some(as_in_lab),
+        MessageDelayed { .. } | MessageDuplicated | MessageHeld => Some(as_in_lab),
+        RequestSent { .. } | RequestTimedOut { .. } | AdminCommandReceived => Some(as_in_lab),
         _ => event.is_fault.then_some(as_in_lab),
     }
 }
@@ -120,6 +129,7 @@ impl MessageChanges {
         Some(name_payload(plain.clone(), "delivered", self.arrived.as_slice()).unwrap_or(plain))
     }
 
+    /// A triangle is the shape of a message about an election, in any protocol.
     fn asks_for_votes(&self) -> bool {
         self.sent.iter().any(|card| card.shape == Shape::Triangle)
     }
@@ -127,7 +137,8 @@ impl MessageChanges {
     /// None unless the step sends heartbeats and nothing else.
     fn heartbeats(&self) -> Option<Caption> {
         let first = self.sent.first()?;
-        if self.sent.iter().any(|card| card.shape != Shape::Dot) {
+        let are_all_heartbeats = self.sent.iter().all(|card| card.shape == Shape::Dot);
+        if !are_all_heartbeats {
             return None;
         }
         Some(Caption::new("heartbeats-sent").about(first.from).with("count", &(self.sent.len() as u64)))

@@ -7,13 +7,13 @@
 //! All of this changes only what scenes say, and never where they end.
 
 use super::caption::Caption;
-use super::events::read_command;
+use super::pointing::CaptionTarget;
 use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::view::lookup::{entry_of, epoch_of, nodes_where};
 use crate::playground::view::{DetailedView, NodeCard, View, WINDOW};
 use crate::protocol::Value;
-use crate::protocol::view::{Retry, Slot};
+use crate::protocol::view::{Retry, Slot, client_command};
 use crate::types::NodeId;
 
 /// A story remembers the write as a topic that begins like this, because a lost one is soon in no log any more.
@@ -43,7 +43,7 @@ pub(super) enum Fate {
 impl TrackedWrite {
     /// None unless the entry is a write.
     pub(super) fn of(entry: &Slot) -> Option<TrackedWrite> {
-        let command = read_command(&entry.text);
+        let command = entry.command()?;
         let is_write = matches!(command, Command::Put { .. } | Command::Delete { .. });
         is_write.then_some(TrackedWrite { index: entry.index, term: entry.epoch.number, command })
     }
@@ -62,7 +62,7 @@ impl TrackedWrite {
 
     /// Whether a later leader has appended the same command.
     pub(super) fn is_repeated_by(&self, entry: &Slot) -> bool {
-        entry.epoch.number > self.term && read_command(&entry.text) == self.command
+        entry.epoch.number > self.term && entry.command().as_ref() == Some(&self.command)
     }
 
     pub(super) fn fate(&self, view: &View) -> Fate {
@@ -82,17 +82,27 @@ impl TrackedWrite {
         let connected = view.clients.iter().filter(|client| !view.disconnected_clients.contains(&client.id));
         connected
             .filter_map(|client| client.running.as_ref())
-            .any(|request| read_command(&request.text) == self.command)
+            .any(|request| client_command(&request.text).as_ref() == Some(&self.command))
     }
 
     /// Whether the leader that appended it can no longer commit it.
     fn is_orphaned(&self, view: &DetailedView) -> bool {
-        working_leader(view).is_none_or(|leader| epoch_of(&leader.node) != Some(self.term))
+        leader_with_majority(view).is_none_or(|leader| epoch_of(&leader.node) != Some(self.term))
     }
 
     /// Names it in a sentence.
     pub(super) fn named_in(&self, caption: Caption) -> Caption {
-        caption.with_command(&self.command).with("oldIndex", &self.index).with("oldTerm", &self.term)
+        caption.with_command(Some(&self.command)).with("oldIndex", &self.index).with("oldTerm", &self.term)
+    }
+
+    /// Names it, and points at it in all logs.
+    pub(super) fn framed_in(&self, caption: Caption) -> Caption {
+        self.named_in(caption).pointing_at(CaptionTarget::TrackedWrite { index: self.index, term: self.term })
+    }
+
+    /// Names it, and points at it with the number of its copies.
+    pub(super) fn counted_in(&self, caption: Caption) -> Caption {
+        self.named_in(caption).pointing_at(CaptionTarget::TrackedWriteCopies { index: self.index, term: self.term })
     }
 
     /// Whether none of the nodes that have voted for the leader of this term has it.
@@ -105,9 +115,9 @@ impl TrackedWrite {
         nodes_where(view, |card| may_have_voted(card) && self.is_held_by(view, Some(card.id))).is_empty()
     }
 
-    /// Its fate with the reason, once that is decided and a later leader is at work.
-    pub(super) fn verdict(&self, view: &DetailedView, retries: &[Retry]) -> Option<Caption> {
-        let leader = working_leader(view).filter(|leader| epoch_of(&leader.node) > Some(self.term))?;
+    /// Says that it has survived or is lost, and why. None until that is decided and a later leader has a majority.
+    pub(super) fn describe_fate(&self, view: &DetailedView, retries: &[Retry]) -> Option<Caption> {
+        let leader = leader_with_majority(view).filter(|leader| epoch_of(&leader.node) > Some(self.term))?;
         let committed = || leader.node.slots.iter().filter(|entry| entry.committed);
 
         let caption = match self.fate(view) {
@@ -150,7 +160,7 @@ fn all_entries(view: &View) -> impl Iterator<Item = &Slot> {
 }
 
 /// The running leader of the highest term, if it reaches a majority.
-fn working_leader(view: &DetailedView) -> Option<&NodeCard> {
+fn leader_with_majority(view: &DetailedView) -> Option<&NodeCard> {
     let leader = view.running().filter(|card| card.is_leader()).max_by_key(|card| epoch_of(&card.node));
     leader.filter(|leader| view.reaches_quorum(leader.id))
 }
@@ -161,14 +171,14 @@ impl TrackedWrite {
     pub(super) fn from_topic(topic: &str) -> Option<TrackedWrite> {
         let (index, rest) = topic.strip_prefix(TOPIC)?.split_once(' ')?;
         let (term, command) = rest.split_once(' ')?;
-        Some(TrackedWrite { index: index.parse().ok()?, term: term.parse().ok()?, command: read_command(command) })
+        Some(TrackedWrite { index: index.parse().ok()?, term: term.parse().ok()?, command: client_command(command)? })
     }
 
     pub(super) fn topic(&self) -> String {
         format!("{TOPIC}{} {} {}", self.index, self.term, self.command)
     }
 
-    /// Chooses the write to follow, for a scene between these views. A story follows only one, up to its verdict.
+    /// Chooses the write to follow, for a scene between these views. A story follows only one, until its fate is told.
     pub(super) fn choose(
         followed: Option<TrackedWrite>,
         cluster: &Playground,
@@ -195,7 +205,7 @@ impl TrackedWrite {
 
         // If two entries have the same value, it would be confusing to hear that a leader lacks one while it has the
         // other.
-        let leader = working_leader(after).map(|leader| leader.id);
+        let leader = leader_with_majority(after).map(|leader| leader.id);
         let chosen = in_doubt.min_by_key(|write| {
             let leader_lacks_it = !write.is_held_by(after, leader);
             let is_new_to_reader = Some(write) != followed.as_ref();

@@ -1,10 +1,11 @@
 //! The outcomes that happen in a single step.
 
 use super::Outcome;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent, SkipReason};
 use crate::playground::view::lookup::{entry_of, epoch_of, holders_of, node_of};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::view::Slot;
+use crate::types::NodeId;
 
 impl Outcome {
     /// All that happen in the step between two views, which has logged these events.
@@ -15,29 +16,26 @@ impl Outcome {
 
     /// What one event of the step between two views amounts to.
     pub(crate) fn of_event(event: &LoggedEvent, before: &View, after: &View) -> Option<Outcome> {
-        match event.kind {
-            "entries-removed" => discarded(event, before, after),
-            "entries-stored" => log_repaired(event, after),
-            "entry-skipped" => retry_skipped(event, before, after),
+        let node = event.node()?;
+        match event.data {
+            EventData::EntriesRemoved { first, leader, .. } => discarded(node, leader, first, before, after),
+            EventData::EntriesStored { first, last, leader } => log_repaired(node, leader, first, last, after),
+            EventData::EntrySkipped { index, why: SkipReason::Duplicate } => retry_skipped(node, index, before, after),
             _ => None,
         }
     }
 }
 
-fn discarded(event: &LoggedEvent, before: &View, after: &View) -> Option<Outcome> {
-    let node = event.node()?;
-    let leader = event.node_named("leader")?;
+/// `node` has removed its entries from `first` on.
+fn discarded(node: NodeId, leader: NodeId, first: u64, before: &View, after: &View) -> Option<Outcome> {
     // An injected bug can make a follower remove the very entry that it then stores again.
-    let is_gone = |entry: &&Slot| entry.index >= event.number("first") && !holders_of(after, entry).contains(node);
+    let is_gone = |entry: &&Slot| entry.index >= first && !holders_of(after, entry).contains(node);
     let entries: Vec<Slot> = node_of(before, node)?.slots.iter().filter(is_gone).cloned().collect();
     (!entries.is_empty()).then_some(Outcome::Discarded { node, leader, entries })
 }
 
-fn log_repaired(event: &LoggedEvent, after: &View) -> Option<Outcome> {
-    let node = event.node()?;
-    let leader = event.node_named("leader")?;
-    let first = event.number("first");
-    let last = event.number("last");
+/// `node` has stored the entries from `first` to `last`.
+fn log_repaired(node: NodeId, leader: NodeId, first: u64, last: u64, after: &View) -> Option<Outcome> {
     let follower = node_of(after, node)?;
     let is_of_earlier_term = |entry: &Slot| Some(entry.epoch.number) < epoch_of(follower);
 
@@ -48,12 +46,12 @@ fn log_repaired(event: &LoggedEvent, after: &View) -> Option<Outcome> {
     (was_missed && !misses_more).then_some(Outcome::LogRepaired { node, leader, first, last })
 }
 
-fn retry_skipped(event: &LoggedEvent, before: &View, after: &View) -> Option<Outcome> {
-    let index = event.number("index");
+/// `node` has skipped the entry at `index` as a duplicate.
+fn retry_skipped(node: NodeId, index: u64, before: &View, after: &View) -> Option<Outcome> {
     // Followers skip the entry too, and every node does so again after a restart.
     let is_first_time = index > before.committed;
-    if event.word("why") != "duplicate" || !is_first_time {
+    if !is_first_time {
         return None;
     }
-    Some(Outcome::RetrySkipped { leader: event.node()?, entry: entry_of(after, event.node(), index)?.clone() })
+    Some(Outcome::RetrySkipped { leader: node, entry: entry_of(after, Some(node), index)?.clone() })
 }

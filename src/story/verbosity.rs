@@ -2,7 +2,7 @@
 
 /// How much of a request is told.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Telling {
+pub(super) enum Verbosity {
     /// A scene each for the request, the entry, the commit and the answer.
     Full,
     /// Only the answer, and the first obstacle of each client.
