@@ -22,7 +22,7 @@ async function measure(browser, url, hasOneCore) {
   if (hasOneCore) await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
   await page.goto(`${url}?view=break`);
   await page.waitForSelector('html[data-ready]');
-  await page.evaluate(() => /** @type {any} */ (window).raftPlayground.stage.pause());
+  await page.evaluate(() => /** @type {any} */ (window).raftPlayground.stage.playback.stopAfterScene());
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   const readLater = async (before = 0) => {
     await page.waitForTimeout(MILLISECONDS);

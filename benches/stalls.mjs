@@ -225,7 +225,7 @@ async function writeOnStage() {
   stage.finishMotion();
   stage.scenes.write();
   await stage.whenReady();
-  while (!stage.isSettled) await stage.step(1);
+  while (!stage.isSettled) await stage.navigation.step(1);
   if (session.view.committed === committed) throw new Error('A write was not committed.');
 }
 

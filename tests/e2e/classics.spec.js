@@ -78,7 +78,7 @@ async function openInLockstep(page) {
     gate(stage, 'nextScene');
     gate(stage.scenes, 'idle');
     stage.speed = 20;
-    stage.play();
+    stage.playback.play();
   });
 }
 
@@ -93,7 +93,7 @@ async function playUntil(page, { caption }) {
     await expect(page.locator('.sentence')).toHaveText(pattern);
   } else {
     await page.evaluate(() => void (window.isWaiting = () => true));
-    await page.waitForFunction(() => !window.raftPlayground.stage.isRunning);
+    await page.waitForFunction(() => !window.raftPlayground.stage.playback.isRunning);
   }
   await page.evaluate(() => void (window.isWaiting = () => false));
 }
@@ -102,7 +102,7 @@ async function playUntil(page, { caption }) {
 const waitForStillness = (page) =>
   page.waitForFunction(() => {
     const { stage } = window.raftPlayground;
-    return !stage.isBusy && !stage.scenes.isBehind && (!stage.isMoving || stage.playhead.isStopped);
+    return !stage.isBusy && !stage.scenes.isBehind && (!stage.isMoving || stage.playState.isFrozen);
   });
 
 async function takeStep(page, press, { target: name, choice }) {

@@ -31,7 +31,7 @@ async function expectFrozen(page) {
 async function openAfterTwoRounds(page) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await page.evaluate(() => window.raftPlayground.stage.next());
+  await page.evaluate(() => window.raftPlayground.stage.navigation.next());
   await setSpeed(page, 4);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
 }
@@ -132,7 +132,7 @@ test('a story moves by events while paused, Share has an action in mid-scene, an
   await page.keyboard.press('u');
   await expect(page.locator('.sentence')).toHaveText(sentence);
   expect(await readStep(page)).toBe(step);
-  await page.evaluate(() => window.raftPlayground.stage.step(3));
+  await page.evaluate(() => window.raftPlayground.stage.navigation.step(3));
   await expect(page.locator('.bar-position')).toHaveText('6 of 6');
 });
 
@@ -173,15 +173,15 @@ test('a script that seeks and plays, in either order, is not paused by its own s
   const isPaused = await page.evaluate(async () => {
     const { stage, session } = window.raftPlayground;
     await session.seekStep(2);
-    stage.play();
+    stage.playback.play();
     await stage.whenReady();
-    const wasPaused = stage.isPaused;
-    stage.pause();
+    const wasPaused = stage.playState.isPaused;
+    stage.playback.stopAfterScene();
     await stage.whenReady();
-    stage.play();
+    stage.playback.play();
     await session.seekStep(1);
     await stage.whenReady();
-    return wasPaused || stage.isPaused;
+    return wasPaused || stage.playState.isPaused;
   });
   expect(isPaused).toBe(false);
   await expect.poll(() => readStep(page)).toBeGreaterThan(2);
@@ -194,7 +194,7 @@ test('with reduced motion, a step to the next event does not pass the end of its
     const { stage } = window.raftPlayground;
     const shown = [];
     stage.watch(({ frame }) => shown.push(frame.step));
-    await stage.stepEvent(1);
+    await stage.navigation.stepEvent(1);
     return shown;
   });
   expect(Math.max(...steps)).toBe(await readStep(page));
@@ -206,7 +206,7 @@ test('quick steps to the next event all count, also at the end of a scene', asyn
   const steps = await page.evaluate(async () => {
     const { stage } = window.raftPlayground;
     const shown = [];
-    while (shown.length < 4) shown.push(await stage.stepEvent(1).then(() => stage.frame.step));
+    while (shown.length < 4) shown.push(await stage.navigation.stepEvent(1).then(() => stage.frame.step));
     return shown;
   });
   expect(steps).toEqual([2, 3, 4, 5]);
@@ -251,14 +251,14 @@ test('both windows of a lecture freeze and act at the same event, also after a r
   await page.keyboard.press('Shift+P');
   const presenter = await opened;
   await waitUntilReady(presenter);
-  await page.evaluate(() => window.raftPlayground.stage.step(1));
+  await page.evaluate(() => window.raftPlayground.stage.navigation.step(1));
   const paused = pauseWhenShown(page, '.message.request');
-  await page.evaluate(() => window.raftPlayground.stage.step(1));
+  await page.evaluate(() => window.raftPlayground.stage.navigation.step(1));
   await paused;
   const readMoment = (window) =>
     window.evaluate(() => {
       const { stage, session } = globalThis.raftPlayground;
-      return [stage.isPaused, stage.frame.step, session.view.hash];
+      return [stage.playState.isPaused, stage.frame.step, session.view.hash];
     });
   const frozen = await readMoment(page);
   await expect.poll(() => readMoment(presenter)).toEqual(frozen);

@@ -143,10 +143,10 @@ test('keys and bar choose the speed, and Escape closes a message without a pause
   expect(await page.evaluate(() => window.raftPlayground.stage.speed)).toBe(0.5);
   const isPlaying = await page.evaluate(() => {
     const { stage } = window.raftPlayground;
-    stage.play();
+    stage.playback.play();
     stage.setError('A message.');
     document.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
-    return [stage.isPlaying, document.querySelector('.stage-message')];
+    return [stage.playState.isPlaying, document.querySelector('.stage-message')];
   });
   expect(isPlaying).toEqual([true, null]);
 });

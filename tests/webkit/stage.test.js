@@ -53,8 +53,8 @@ test('the link of a QR code opens the same moment', async () => {
   await browser.waitFor(() => document.querySelector('.sentence')?.textContent?.includes('4 of 5 servers'));
   // The dialog would hold a scene that still moves, and take the session back to the step on screen.
   await browser.waitFor(() => {
-    const { isPlaying, isMoving, isBusy } = /** @type {any} */ (window).raftPlayground.stage;
-    return !isPlaying && !isMoving && !isBusy;
+    const { playState, isMoving, isBusy } = /** @type {any} */ (window).raftPlayground.stage;
+    return !playState.isPlaying && !isMoving && !isBusy;
   });
   const hash = await browser.run(readHash);
   await browser.press('q');

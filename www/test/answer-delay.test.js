@@ -105,7 +105,7 @@ test('while the Lab plays, an outdated answer waits for Pause', async (context) 
 });
 
 test('the endless heartbeats of an idle stage neither hold an answer back nor outdate it', async (context) => {
-  const stage = { isVisible: false, isRunning: true, scenes: { current: { isIdle: true } } };
+  const stage = { isVisible: false, playback: { isRunning: true }, scenes: { current: { isIdle: true } } };
   const { session, inquiry, step, wait, countAnswers } = await openPanel(context, stage);
   stage.isVisible = true;
   const follower = session.view.nodes.find(({ node }) => node.role === 'follower');

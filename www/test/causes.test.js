@@ -143,15 +143,15 @@ test('the reader’s question stays while it makes sense, and that of a selectio
 test('it answers about the step on screen, and never ahead of the picture', async () => {
   const { app, session, scenes } = await openAt('replication', 5);
   const { frames } = scenes.current;
-  const stage = { scenes, isVisible: true, isRunning: true, frame: frames[0] };
+  const stage = { scenes, isVisible: true, playback: { isRunning: true }, frame: frames[0] };
   const inquiry = new Inquiry(app, ENGLISH, stage);
   assert.equal(read(inquiry), undefined);
 
-  stage.isRunning = false;
+  stage.playback.isRunning = false;
   await session.seekStep(frames[0].step);
   assert.equal(read(inquiry).subject, 'uncommitted');
 
-  stage.isRunning = true;
+  stage.playback.isRunning = true;
   await session.seekStep(frames.at(-1).step);
   assert.equal(read(inquiry).subject, 'uncommitted');
   stage.frame = frames.at(-1);

@@ -32,7 +32,7 @@ function readPicture() {
 
 async function openFrontPage(t, actions, language) {
   const player = await openLive(t, RUN, language);
-  player.keepsRunning = true;
+  player.playback.keepsRunning = true;
   for (const action of actions) {
     const { app } = player.scenes;
     const idOf = (link) => player.frame.messages.find(({ id }) => id.startsWith(link)).id;
@@ -47,7 +47,7 @@ async function openFrontPage(t, actions, language) {
 /** Presses once, and checks what the reader sees. */
 async function press(player, direction = 1) {
   const before = { picture: readPicture(), sentence: player.sentence, step: player.frame.step };
-  await player.stepEvent(direction);
+  await player.navigation.stepEvent(direction);
   const { sentence, frame } = player;
   const where = `from step ${before.step} to ${frame.step}: ${sentence}`;
   assert.equal(Math.sign(frame.step - before.step), direction, where);
@@ -114,7 +114,7 @@ test('the retries of a disconnected client get no press', async (t) => {
 
 test('a press ends even if nothing can happen any more', async (t) => {
   const player = await openFrontPage(t, [SERVERS.map((id) => `crash ${id}`)]);
-  await player.stepEvent(1);
+  await player.navigation.stepEvent(1);
   assert.equal(player.sentence, 'No server is running, so nothing can happen.');
 });
 
@@ -133,9 +133,9 @@ test('the author’s sentence comes back with Play, Next and Back', async (t) =>
     const player = await openLive(t, textOf('election'));
     await pressOften(player, 3);
     assert.notEqual(player.sentence, player.scene.sentence);
-    await player[move]();
+    await (move === 'resume' ? player.playback : player.navigation)[move]();
     assert.equal(player.sentence, player.scene.sentence, move);
-    player.freeze();
+    player.playback.pauseNow();
   }
 });
 
@@ -143,7 +143,7 @@ test('another window that shows the same position tells the same event', async (
   const player = await openLive(t, textOf('election'));
   await pressOften(player, 3);
   const other = await openLive(t, textOf('election'));
-  await other.goTo(player.scenes.number);
+  await other.navigation.goTo(player.scenes.number);
   other.playhead.showPosition(player.position);
   assert.equal(other.sentence, player.sentence);
 });
@@ -167,7 +167,7 @@ crash n2
   player.setControls('step', true);
   do assert.doesNotMatch(await press(player), /lead|major|commit|needs/);
   while (player.isMoving);
-  await player.stepEvent(1);
-  await player.stepEvent(1);
+  await player.navigation.stepEvent(1);
+  await player.navigation.stepEvent(1);
   assert.equal(player.scenes.number, 2);
 });

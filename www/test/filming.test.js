@@ -83,7 +83,7 @@ test('an action during the filming of the next scene does not skip that scene', 
   const player = await openLive(t, TRAFFIC);
   const { scenes } = player;
   slowDownViews(t);
-  player.nextScene();
+  player.navigation.nextScene();
   await untilFilming(player);
   const { first } = scenes.current;
 
@@ -104,12 +104,12 @@ say "Third."
 
 test('an action does not wait for the frames of a scene, and Undo brings back that whole scene', async (t) => {
   const undisturbed = await openLive(t, LONG_SCENE);
-  await undisturbed.nextScene();
+  await undisturbed.navigation.nextScene();
   const { frames } = undisturbed.shownScene;
   const player = await openLive(t, LONG_SCENE);
   const { app } = player.scenes;
   const view = slowDownViews(t);
-  player.nextScene();
+  player.navigation.nextScene();
   await untilFilming(player);
 
   assert.ok(app.apply('caption', 'crash n1'));
@@ -118,7 +118,7 @@ test('an action does not wait for the frames of a scene, and Undo brings back th
 
   app.run('undo');
   await player.whenReady();
-  await player.goTo(2);
+  await player.navigation.goTo(2);
   assert.deepEqual(player.shownScene.frames, frames);
 });
 
@@ -126,7 +126,7 @@ test('an action right after a seek applies at its step, and leaves the stage pau
   const player = await openLive(t, TRAFFIC);
   const { app, earlier } = player.scenes;
   const step = earlier.find(({ first, to }) => to - first > 3).to - 1;
-  player.playhead.resume();
+  player.playback.unpause();
   slowDownViews(t);
   app.seekStep(step);
   await untilFilming(player);
@@ -135,14 +135,14 @@ test('an action right after a seek applies at its step, and leaves the stage pau
   await player.whenReady();
 
   assert.deepEqual([player.shownScene.place, player.shownScene.from], [0, step]);
-  assert.ok(player.isPaused);
+  assert.ok(player.playState.isPaused);
 });
 
 /** A stage that is filming the scene after a press of Back or Next. */
 async function openAndPress(t, button) {
   const player = await openLive(t, TRAFFIC);
   slowDownViews(t);
-  player[button]();
+  player.navigation[button]();
   await untilFilming(player);
   return player;
 }
@@ -158,7 +158,7 @@ async function enter(player, ...inputs) {
 test('presses of Back and an action during the filming all count, in their order', async (t) => {
   const player = await openAndPress(t, 'back');
   const { app, earlier } = player.scenes;
-  const back = () => player.back();
+  const back = () => player.navigation.back();
 
   await enter(player, back, back, back, () => app.apply('caption', 'crash n1'));
 
@@ -169,7 +169,7 @@ test('presses of Back and an action during the filming all count, in their order
 test('a click on the timeline does not overtake a press of Back', async (t) => {
   const player = await openAndPress(t, 'back');
   const { app, earlier } = player.scenes;
-  app.inputs.add(() => player.back());
+  app.inputs.add(() => player.navigation.back());
 
   await travelAndShow(app, player, () => app.seekStep(earlier[3].to));
   await enter(player);
@@ -187,7 +187,7 @@ test('waiting seeks end at the last one, even if each takes several slices', asy
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
     return continueSeek.call(this, Math.min(count, 4));
   });
-  player.back();
+  player.navigation.back();
 
   await Promise.all(steps.map((step) => travelAndShow(app, player, () => app.seekStep(step))));
   await enter(player);
@@ -200,7 +200,7 @@ test('input does not wait for a scene that Play is loading', async (t) => {
   // Play does nothing while the stage is still following the opened run.
   await player.whenReady();
   slowDownViews(t);
-  player.resume();
+  player.playback.resume();
   assert.ok(player.isBusy);
   await untilFilming(player);
   assert.equal(player.scenes.app.inputs.isBlocked, false);
@@ -210,13 +210,13 @@ test('input does not wait for a scene that Play is loading', async (t) => {
 test('after a jump, the rules panel finds the last rule of an earlier scene in slices', async (t) => {
   const player = await openLive(t, TRAFFIC);
   const { scenes } = player;
-  await player.goTo(scenes.earlier.findLastIndex(({ first, to }) => to - first > 3) + 1);
+  await player.navigation.goTo(scenes.earlier.findLastIndex(({ first, to }) => to - first > 3) + 1);
   await enter(player, () => scenes.app.apply('caption', 'crash n1'));
   const expected = lastReport(scenes.earlier);
   assert.ok(expected);
   const { number } = scenes;
   // The camera keeps only a few scenes, so this drops the frames of the earlier one.
-  for (const other of [1, 2, 3, 4, number]) await player.goTo(other);
+  for (const other of [1, 2, 3, 4, number]) await player.navigation.goTo(other);
   const view = slowDownViews(t);
   const show = t.mock.method(RulesPanel.prototype, 'show', () => {});
 
@@ -236,9 +236,9 @@ test('a click on a server during the seek of Back opens its menu after all earli
   // As on a slow computer, each seek takes several slices.
   let now = 0;
   t.mock.method(performance, 'now', () => (now += 30));
-  player.back();
+  player.navigation.back();
   while (!app.session.isTravelling) await nextTask();
-  app.inputs.add(() => player.back());
+  app.inputs.add(() => player.navigation.back());
 
   figureHandlers(player, { chooser() {}, evidenceLabel() {} }).onMenu({ kind: 'node', id: 'n1' });
   await enter(player);
@@ -248,16 +248,16 @@ test('a click on a server during the seek of Back opens its menu after all earli
 
 test('Space during the filming of the next scene pauses', async (t) => {
   const player = await openAndPress(t, 'next');
-  player.togglePlay();
+  player.playback.toggle();
   await player.whenReady();
-  assert.deepEqual([player.isRunning, player.frame.step], [false, player.shownScene.first]);
+  assert.deepEqual([player.playback.isRunning, player.frame.step], [false, player.shownScene.first]);
 });
 
 test('panels that show the session do not get the end of a scene while it is being filmed', async (t) => {
   const player = await openLive(t, TRAFFIC);
-  player.sessionFollows = true;
+  player.playhead.sessionFollows = true;
   slowDownViews(t);
-  player.nextScene();
+  player.navigation.nextScene();
   await untilFilming(player);
   assert.equal(player.scenes.app.session.view.steps, player.scenes.current.first);
   await player.whenReady();
@@ -267,7 +267,7 @@ for (const [phase, wait] of Object.entries({ cut: () => nextTask(), filmed: unti
   test(`after the Lab, an action applies at its moment while the scenes are still being ${phase}`, async (t) => {
     const stage = await openLive(t, TRAFFIC);
     const { app } = stage.scenes;
-    stage.playhead.resume();
+    stage.playback.unpause();
     stage.setVisible(false);
     app.session.runUntil(3e6, Infinity);
     const { steps } = app.session.view;
@@ -280,8 +280,8 @@ for (const [phase, wait] of Object.entries({ cut: () => nextTask(), filmed: unti
     await stage.whenReady();
 
     assert.deepEqual([stage.shownScene.place, stage.shownScene.from], [0, steps]);
-    assert.equal(stage.playhead.isStopped, false, 'the action shows');
-    assert.ok(stage.isPaused, 'as the Lab was');
+    assert.equal(stage.playState.isFrozen, false, 'the action shows');
+    assert.ok(stage.playState.isPaused, 'as the Lab was');
   });
 }
 

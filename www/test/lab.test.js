@@ -104,7 +104,10 @@ test('a write starts the clock that has taken over from a still stage, unless th
   for (const isPaused of [false, true]) {
     const session = start();
     const app = new App(session, new SessionPlayer(session, false));
-    handOverToClock(app, { stage: { isVisible: true, isRunning: false, isPaused }, showStage() {} });
+    handOverToClock(app, {
+      stage: { isVisible: true, playback: { isRunning: false }, playState: { isPaused } },
+      showStage() {},
+    });
     assert.equal(app.player.isPlaying, false);
     app.submit(app.suggestedWrite());
     assert.equal(app.player.isPlaying, !isPaused);

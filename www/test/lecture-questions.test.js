@@ -51,7 +51,7 @@ for (const [source, open] of Object.entries(SOURCES)) {
       player.setControls('all', hasQuestions);
       const hidden = [];
       for (const number of [1, 2, 3, 4]) {
-        await player.goTo(number);
+        await player.navigation.goTo(number);
         hidden.push(player.hidden);
       }
       return hidden;

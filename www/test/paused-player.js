@@ -33,7 +33,7 @@ export async function openPlayer(t, scenes, language = ENGLISH) {
   t.after(() => assert.deepEqual(errors, []));
   await player.open(scenes);
   player.finishMotion();
-  player.freeze();
+  player.playback.pauseNow();
   return player;
 }
 

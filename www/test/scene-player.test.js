@@ -13,6 +13,7 @@ const writeTo = (leader) => record(scriptOf(leader, `put c1 x 7 to ${leader}\nse
 const WRITE = writeTo('n1');
 const copiesIn = ({ messages }) => messages.filter(({ kind, isLost }) => kind === 'entry' && !isLost);
 const SENT = WRITE.findIndex((frame) => copiesIn(frame).length === 4);
+const PLAYING = { isPlaying: true, restsBetweenScenes: true };
 
 function open(t, frames, room = ROOMS.laptop, options = {}) {
   const host = fakeHost(room);
@@ -54,15 +55,14 @@ function assertSamePlaces(actual, expected) {
 
 test('out of view, a scene ends without animation frames, and the next one waits until the stage is back', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
-  const { host, player, calls } = open(t, WRITE);
+  const pacing = { isPlaying: true, restsBetweenScenes: false };
+  const { host, player, calls } = open(t, WRITE, ROOMS.laptop, { pacing });
   const waitAMinute = () => {
     for (let second = 0; second < 60; second += 1) {
       t.mock.timers.tick(1000);
       assert.equal(isAnimating(), false);
     }
   };
-  player.isPlaying = true;
-  player.rests = false;
   player.cue(SENT, 0, () => calls.push('cue'));
   setInView(host, false);
   advance(20);
@@ -96,8 +96,7 @@ test('a scene that comes back into view goes on at once, without a jump', (t) =>
 });
 
 test('a stage that something else follows plays on out of view', (t) => {
-  const { host, player, calls } = open(t, WRITE, ROOMS.laptop, { isFollowed: () => true });
-  player.isPlaying = true;
+  const { host, player, calls } = open(t, WRITE, ROOMS.laptop, { isFollowed: () => true, pacing: PLAYING });
   setInView(host, false);
   player.finish();
   advance(2000);
@@ -105,8 +104,7 @@ test('a stage that something else follows plays on out of view', (t) => {
 });
 
 test('a frozen scene stands still, in its motion and in its rest, and goes on from there', (t) => {
-  const { player, calls, places, playTo } = open(t, WRITE);
-  player.isPlaying = true;
+  const { player, calls, places, playTo } = open(t, WRITE, ROOMS.laptop, { pacing: PLAYING });
   playTo(SENT);
   advance(500);
   player.isFrozen = true;

@@ -28,8 +28,8 @@ export async function openStage(text) {
   };
   /** @returns {Promise<string[]>} the sentences from the current scene on */
   const playOn = async (start) => {
-    const autoplay = new Autoplay();
-    autoplay.begin('consequences', start);
+    const autoplay = new Autoplay({ mode: 'consequences' });
+    autoplay.startAt(start);
     const sentences = [scenes.current.sentence];
     while (autoplay.decide(source) === 'consequence') {
       await move(() => scenes.next());

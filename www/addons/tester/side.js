@@ -53,7 +53,7 @@ export class SidePanel {
    * @param {TestScenes} scenes
    */
   async #showAtRest(scenes) {
-    this.#player.pause();
+    this.#player.playback.stopAfterScene();
     await this.#player.open(scenes);
     this.#player.finishMotion();
   }

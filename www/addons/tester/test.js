@@ -75,7 +75,7 @@ async function open(file) {
   closer.abort();
   closer = new AbortController();
   const closed = closer.signal;
-  player.pause();
+  player.playback.stopAfterScene();
   showRun();
   find('.error').textContent = '';
   find('.no-run [role="status"]').textContent = 'Opening the run …';

@@ -1,6 +1,6 @@
-// What releases offered to scripts and the page itself does not use: members of `session`, `player` and `engine`, and
-// the event `told`. Importing this file adds the members. All are deprecated, and only old links and scripts need them.
-// docs/upgrading/renames.md lists what could not be kept.
+// What releases offered to scripts and the page itself does not use: members of `session`, `player`, `engine` and
+// `stage`, and the event `told`. Importing this file adds those of the first two. All are deprecated, and only old
+// links and scripts need them. docs/upgrading/renames.md lists what could not be kept.
 
 import { Clock } from './clock.js';
 import { SessionPlayer } from './session-player.js';
@@ -193,6 +193,53 @@ extend(
     },
   },
 );
+
+/** For each old member of `raftPlayground.stage`, the part that has it today, and its name there. */
+const MOVED_STAGE_MEMBERS = {
+  next: 'navigation.next',
+  nextScene: 'navigation.nextScene',
+  back: 'navigation.back',
+  previousScene: 'navigation.previousScene',
+  step: 'navigation.step',
+  goTo: 'navigation.goTo',
+  showScene: 'navigation.showScene',
+  goToStep: 'navigation.goToStep',
+  stepEvent: 'navigation.stepEvent',
+  askAfter: 'navigation.askAfter',
+  play: 'playback.play',
+  pause: 'playback.stopAfterScene',
+  freeze: 'playback.pauseNow',
+  resume: 'playback.resume',
+  togglePlay: 'playback.toggle',
+  skipReading: 'playback.skipReading',
+  isRunning: 'playback.isRunning',
+  keepsRunning: 'playback.keepsRunning',
+  isPlaying: 'playState.isPlaying',
+  isPaused: 'playState.isPaused',
+  frameForActions: 'playhead.frame',
+  sessionFollows: 'playhead.sessionFollows',
+  isOver: 'scenes.isOver',
+};
+
+/**
+ * Adds the old members to `raftPlayground.stage`. Its class belongs to a higher layer, so this file can't import it.
+ *
+ * @param {Record<string, any>} stage
+ */
+export function addOldStageMembers(stage) {
+  for (const [old, path] of Object.entries(MOVED_STAGE_MEMBERS)) {
+    const [part, name] = path.split('.');
+    Object.defineProperty(stage, old, {
+      get() {
+        const member = stage[part][name];
+        return typeof member === 'function' ? member.bind(stage[part]) : member;
+      },
+      set(value) {
+        stage[part][name] = value;
+      },
+    });
+  }
+}
 
 /**
  * What scripts find in `raftPlayground.wasm` and `raftPlayground.engine`.

@@ -4,9 +4,15 @@ import { isElement } from '../../core/widgets/any-window.js';
 
 /** @typedef {import('../../views/story/player.js').StoryPlayer} StoryPlayer */
 /**
- * What the stage and the Lab have in common.
+ * What the element can ask of both the stage and the Lab.
  *
- * @typedef {Pick<StoryPlayer, 'setVisible' | 'showScene' | 'play' | 'pause' | 'setError' | 'step'>} Story
+ * @typedef {object} Story
+ * @property {(isVisible: boolean) => void} setVisible
+ * @property {(scene?: string) => Promise<boolean>} showScene resolves to whether there is such a scene
+ * @property {() => void} play
+ * @property {() => void} pause
+ * @property {(error: string) => void} setError
+ * @property {(count: number) => Promise<void>} step
  */
 
 export class Content {
@@ -14,6 +20,8 @@ export class Content {
   #controller = new AbortController();
   /** @type {Story | undefined} */
   story;
+  /** The Lab has none. @type {StoryPlayer | undefined} */
+  player;
   /** A recording has none. @type {import('./live-run.js').LiveRun | undefined} */
   run;
   /** Only a live run on the stage has these. @type {import('./figure-scenes.js').FigureScenes | undefined} */
@@ -32,6 +40,20 @@ export class Content {
   /** Aborts when something else replaces it. */
   get signal() {
     return this.#controller.signal;
+  }
+
+  /** @param {StoryPlayer} player */
+  setPlayer(player) {
+    this.player = player;
+    this.story = {
+      setVisible: (isVisible) => player.setVisible(isVisible),
+      showScene: (scene) => player.navigation.showScene(scene),
+      play: () => player.playback.play(),
+      // The element's `pause()` has always let the current scene finish.
+      pause: () => player.playback.stopAfterScene(),
+      setError: (error) => player.setError(error),
+      step: (count) => player.navigation.step(count),
+    };
   }
 
   #createParts() {

@@ -17,10 +17,10 @@ function playUntilStopped(player) {
   // A speed that the reader chooses, before or on the way, stays.
   const slowsDown = prefersStillness() && player.speed === 1;
   if (slowsDown) player.speed = STILL_SPEED;
-  player.play();
+  player.playback.play();
   return new Promise((resolve) => {
     const unsubscribe = player.subscribe(() => {
-      if (player.isPlaying) return;
+      if (player.playState.isPlaying) return;
       unsubscribe();
       if (slowsDown && player.speed === STILL_SPEED) player.speed = 1;
       resolve();
@@ -40,13 +40,13 @@ export async function playToQuestion(player, scene, root) {
   const isAsking = () => root.querySelector('.quiz') !== null && !root.querySelector('.verdict');
   const target = findScene(player.scenes.names, scene);
   // This ends an earlier call that is still playing.
-  player.pause();
+  player.playback.stopAfterScene();
   const { number } = player.scenes;
   const hasShownScene = number > target || (number === target && !player.isMoving);
-  if (hasShownScene) return player.askAfter(scene);
+  if (hasShownScene) return player.navigation.askAfter(scene);
 
   do {
-    if (isAsking()) await player.nextScene();
+    if (isAsking()) await player.navigation.nextScene();
     await playUntilStopped(player);
   } while (isAsking() && player.scenes.number < target);
   return isAsking();

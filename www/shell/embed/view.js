@@ -120,8 +120,7 @@ export class ElementView {
 
   /** Undefined in the Lab. */
   get #player() {
-    const story = this.#content?.story;
-    return story instanceof StoryPlayer ? story : undefined;
+    return this.#content?.player;
   }
 
   /**
@@ -249,8 +248,8 @@ export class ElementView {
    * @param {boolean} isWanted
    */
   async #showRules(content, isWanted) {
-    const player = content?.story;
-    if (!content || !(player instanceof StoryPlayer) || (!isWanted && !content.page.dataset.panel)) return;
+    const player = content?.player;
+    if (!content || !player || (!isWanted && !content.page.dataset.panel)) return;
     try {
       const { toggleRules, styles } = await import('./rules.js').then(withTexts);
       addIsolatedStyles(this.#root, styles);
@@ -297,17 +296,17 @@ export class ElementView {
       if (opening !== this.#opening) return;
       const isLab = showsLab(this.#element) || opening.session;
       const content = await (isLab ? this.#openLab(opening, inline) : this.#openStory(opening, inline));
-      const { story, page } = content;
+      const { story, player, page } = content;
       const attribute = this.#get('scene');
       const { hasNewScene } = opening;
       const scene = hasNewScene ? attribute : (opening.scene ?? attribute);
       const staysAtMoment = content.isAtMoment && !hasNewScene;
       const isThere = scene === null || staysAtMoment || (await story?.showScene(scene));
       // A story waits for the reader, while a cluster without one shows how it starts.
-      if (story instanceof StoryPlayer && story.scenes.total) story.finishMotion();
-      if (story instanceof StoryPlayer && opening.picture && !hasNewScene) {
-        if (opening.picture.isPaused) story.freeze();
-        story.playhead.showPosition(opening.picture.position);
+      if (player?.scenes.total) player.finishMotion();
+      if (player && opening.picture && !hasNewScene) {
+        if (opening.picture.isPaused) player.playback.pauseNow();
+        player.playhead.showPosition(opening.picture.position);
       }
       const hasRules = isOn(this.#element, 'rules');
       await this.#showRules(content, hasRules);
@@ -452,7 +451,7 @@ export class ElementView {
       tools: () => this.#rulesButton(content, language.texts.rules),
       send: (type, detail) => content === this.#content && this.#send(type, detail),
     });
-    content.story = player;
+    content.setPlayer(player);
     await player.open(scenes);
     return content;
   }
@@ -460,7 +459,7 @@ export class ElementView {
   /** From here on the reader changes a live cluster, from the moment on screen. */
   async #goLive() {
     const recorded = this.#player;
-    const picture = recorded && { position: recorded.position, isPaused: recorded.isPaused };
+    const picture = recorded && { position: recorded.position, isPaused: recorded.playState.isPaused };
     if (!this.run) await this.#open({ ...this.#keep(), picture, isLive: true });
     const scenes = this.#content?.liveScenes;
     if (!scenes) return undefined;
@@ -519,7 +518,7 @@ export class ElementView {
     if (!isOn(this.#element, 'questions')) return this.#refuse(texts.asksNothing);
     // The answer may be in the story's next scene.
     this.forgetChangesBefore(scene, { alsoAfter: true });
-    if (!(await this.#player?.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
+    if (!(await this.#player?.navigation.askAfter(scene))) return this.#refuse(texts.noQuestion(scene));
     this.#focusFirstChoice();
   }
 

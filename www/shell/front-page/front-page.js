@@ -73,7 +73,7 @@ export class FrontPage {
     const picture = /** @type {HTMLElement | null} */ (document.querySelector('.hero-recording'));
     this.#stage.look = { ...this.#lookOf(scenes), startsAt: Number(picture?.dataset.time ?? 0) };
     // Reduced motion needs no pause, which would also keep the consequences of a click from playing.
-    if (isPaused() && !prefersStillness()) this.#stage.freeze();
+    if (isPaused() && !prefersStillness()) this.#stage.playback.pauseNow();
     await this.#stage.open(scenes);
     picture?.remove();
     await this.#takeClicks();
@@ -126,10 +126,10 @@ export class FrontPage {
   #keepRunning() {
     const stage = this.#stage;
     const wasPaused = isPaused();
-    stage.keepsRunning = true;
-    if (wasPaused || stage.isPaused) stage.pause();
+    stage.playback.keepsRunning = true;
+    if (wasPaused || stage.playState.isPaused) stage.playback.stopAfterScene();
     // For reduced motion the cluster does not start by itself, but an action or Play has started it.
-    else if (!stage.isPlaying) stage.play();
+    else if (!stage.playState.isPlaying) stage.playback.play();
     this.#update();
   }
 
@@ -216,7 +216,7 @@ export class FrontPage {
   get #canPlayRecordedAction() {
     const stage = this.#stage;
     const isUnchanged = stage.scenes.number === 1 && !stage.hasWaitingChange;
-    return !this.#isActionFixed && isUnchanged && !stage.isPaused;
+    return !this.#isActionFixed && isUnchanged && !stage.playState.isPaused;
   }
 
   /** @param {FirstAction} action */
@@ -240,12 +240,12 @@ export class FrontPage {
     if (this.#live) return;
     const firstAction = FIRST_ACTIONS.find((name) => name === action);
     if (action === 'play' || action === 'back') {
-      root.toggleAttribute('data-paused', action === 'back' || stage.isRunning);
+      root.toggleAttribute('data-paused', action === 'back' || stage.playback.isRunning);
     } else if (action === 'next' && stage.scenes.number === 1) {
       event.stopPropagation();
       // The next scene of the recording is an action, which only the visitor may cause. A step waits until all
       // that `whenLive` has is done, so that must not wait for the step in turn.
-      stage.whenLive(() => void stage.next(), true, action);
+      stage.whenLive(() => void stage.navigation.next(), true, action);
     } else if (firstAction && this.#canPlayRecordedAction) {
       event.stopPropagation();
       this.#playRecordedAction(firstAction);
@@ -275,13 +275,13 @@ export class FrontPage {
   async startOver(live, run) {
     await this.#openRun(live, run);
     await this.#stage.whenReady();
-    this.#stage.keepsRunning = true;
+    this.#stage.playback.keepsRunning = true;
   }
 
   /** Whether the picture invites the first click. That takes the click on the leader, so it ends with any change. */
   get #hasFirstCallout() {
     const stage = this.#stage;
-    const isUntouched = !stage.scenes || !(this.isChanged || stage.isPaused || stage.hasWaitingChange);
+    const isUntouched = !stage.scenes || !(this.isChanged || stage.playState.isPaused || stage.hasWaitingChange);
     return isUntouched && root.dataset.path !== 'dismissed';
   }
 
@@ -319,21 +319,24 @@ export class FrontPage {
       this.#look = look;
       stage.look = look;
     }
-    this.#isStepping = stage.isPaused && (this.#isStepping || stage.tellsEvent);
+    this.#isStepping = stage.playState.isPaused && (this.#isStepping || stage.tellsEvent);
     root.dataset.frontPage = stage.scenes.number > 1 || this.#isStepping ? 'told' : 'running';
     if (!this.#live) return;
     if (!stage.isVisible) this.#wasInterrupted ||= !isPaused();
     else if (this.#wasInterrupted) {
       this.#wasInterrupted = false;
-      if (!stage.isPaused) stage.play();
+      if (!stage.playState.isPaused) stage.playback.play();
     }
-    root.toggleAttribute('data-paused', !stage.isPlaying);
+    root.toggleAttribute('data-paused', !stage.playState.isPlaying);
   }
 
   close() {
     if (this.#controller.signal.aborted) return;
     this.#controller.abort();
-    Object.assign(this.#stage, { keepsRunning: false, look: {} }).pause();
+    const stage = this.#stage;
+    stage.playback.keepsRunning = false;
+    stage.look = {};
+    stage.playback.stopAfterScene();
     delete root.dataset.frontPage;
   }
 }

@@ -72,6 +72,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
     .catch(() => undefined)
     .then((compat) => {
       const engine = compat?.engineOf(session);
+      compat?.addOldStageMembers(stage);
       // For tests, and for experiments in the browser's console.
       Object.assign(window, { raftPlayground: { session, player, wasm: engine, engine, stage } });
     });

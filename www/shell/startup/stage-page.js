@@ -126,9 +126,9 @@ function pressAgain(event, keys) {
 export async function openScene(stage, scene, event) {
   if (!scene) return;
   const position = findLinkedScene(stage.scenes.names, scene);
-  await (position > 1 ? stage.goTo(position) : stage.whenReady());
+  await (position > 1 ? stage.navigation.goTo(position) : stage.whenReady());
   if (/^\d+$/.test(event ?? '')) {
-    stage.freeze();
+    stage.playback.pauseNow();
     stage.playhead.showStep(Number(event));
   }
   if (Number.isNaN(position)) stage.setError('This story has no such scene.');

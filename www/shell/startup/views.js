@@ -145,7 +145,7 @@ export class Views {
     const stage = this.#stage;
     await stage.whenReady();
     const isMoment = this.#current === 'stage' && this.#app.session.view.steps > 0;
-    if (isMoment && !stage.isMoving && !stage.hasTask && !stage.sequence) stage.freeze();
+    if (isMoment && !stage.isMoving && !stage.hasTask && !stage.sequence) stage.playback.pauseNow();
   }
 
   /** @param {string} sentence */
@@ -167,7 +167,7 @@ export class Views {
     if (isFresh) await this.#app.load(() => this.#openStory(story ?? FIRST_STORY));
     // The stage finds the moment of a scene, also for the other views.
     if (view === 'stage' || scene) await this.#goToScene(scene);
-    if (view === 'lab' && scene && !this.#stage.isPaused) this.#stage.finishMotion();
+    if (view === 'lab' && scene && !this.#stage.playState.isPaused) this.#stage.finishMotion();
     return this.#show(view);
   }
 
@@ -242,7 +242,7 @@ export class Views {
       // Otherwise Play would only finish the first scene, in which nothing moves.
       stage.finishMotion();
       // On a paused stage the user can crash servers and fire timers before anything else happens.
-      stage.freeze();
+      stage.playback.pauseNow();
     });
   }
 
@@ -263,7 +263,7 @@ export class Views {
     if (hasOpened) this.#story = { name, runId: this.#app.session.runId };
 
     await this.#stage.whenReady();
-    this.#stage.play();
+    this.#stage.playback.play();
     // Share is offered at the end of the story, and must not wait for the network then.
     Promise.allSettled([import('./dialogs/links.js'), import('../../core/widgets/menu.js')]);
   }
@@ -292,7 +292,7 @@ export class Views {
       if (this.#lecture) return this.#lecture.openStory(text, start);
       await this.#app.open('open', text, { isPaused: true });
       await this.#stage.whenReady();
-      await this.#stage.goTo(start);
+      await this.#stage.navigation.goTo(start);
     };
     const showAnswer = (/** @type {import('../../views/story/controls.js').StageAnswer} */ answer) =>
       this.#lecture ? this.#lecture.showAnswer(answer) : this.#stage.showAnswer(answer);
@@ -360,8 +360,8 @@ export class Views {
 
   /** The number of the event at which the reader has paused inside a scene. */
   get #pausedEvent() {
-    const { isPaused, isMoving, frame } = this.#stage;
-    return isPaused && isMoving ? frame?.step : undefined;
+    const { playState, isMoving, frame } = this.#stage;
+    return playState.isPaused && isMoving ? frame?.step : undefined;
   }
 
   async #showQrCode() {
@@ -401,7 +401,7 @@ export class Views {
     if (this.#frontPage?.isOpen) await this.#frontPage.startOver(this.#scenes, frontPageRun);
     else if (this.#story?.runId === session.runId) await this.#openStory(this.#story.name);
     else if (session.scenario.lines.length === 0) await this.#app.start(session.settings);
-    else if (this.#stage.isVisible) await this.#stage.showScene();
+    else if (this.#stage.isVisible) await this.#stage.navigation.showScene();
     else await this.#app.seekStep(0);
   }
 

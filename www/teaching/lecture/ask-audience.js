@@ -46,7 +46,7 @@ export async function askAudience(stage, question) {
   }
   // The next scene shows what happens, and the answer takes the place of its caption.
   const isLater = question.is_now === false;
-  if (isLater) await stage.nextScene();
+  if (isLater) await stage.navigation.nextScene();
   return show(stage, { ...poll, phase: 'revealed', graded: question }, isLater ? stage.scene.sentence : undefined);
 }
 

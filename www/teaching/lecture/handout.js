@@ -84,7 +84,7 @@ export class Handout {
   /** Drawing a scene takes long enough to make an animation on the projector stutter. */
   async #awaitRest() {
     const stage = this.#stage;
-    const isAnimating = () => stage.isBusy || (stage.isMoving && !stage.isPaused);
+    const isAnimating = () => stage.isBusy || (stage.isMoving && !stage.playState.isPaused);
     while (isAnimating() && !this.#isWanted) await new Promise((done) => setTimeout(done, REST_POLL));
   }
 

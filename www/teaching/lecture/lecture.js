@@ -342,7 +342,7 @@ export class Lecture {
   async #goOn() {
     if (!this.#place) return;
     const { lecture, part, text } = this.#place;
-    const isOver = this.isPage || (this.#stage.isOver && this.#scenes.isScripted);
+    const isOver = this.isPage || (this.#stage.scenes.isOver && this.#scenes.isScripted);
     if (!isOver) await this.#step({ do: 'next' });
     else if (text !== undefined) await this.returnToLecture();
     else if (part < lecture.parts.length) await this.#open({ lecture, part: part + 1, scene: 1 });
@@ -438,14 +438,14 @@ export class Lecture {
       else if (step.do === 'undo' || step.do === 'redo') this.#undoOrRedo(step.do);
       await this.#stage.whenReady();
       this.#picture.follow(step, { isReplay });
-      if (step.do === 'next') await this.#stage.nextScene();
-      else if (step.do === 'back') await this.#stage.previousScene();
+      if (step.do === 'next') await this.#stage.navigation.nextScene();
+      else if (step.do === 'back') await this.#stage.navigation.previousScene();
       else if (step.do === 'answer') this.#replaceAnswer(step);
       else if (step.do === 'ask' && question) await this.#ask(question);
       else if (step.do === 'again') voteAgain(this.#stage);
       else if (step.do === 'count') countHands(this.#stage, step.counts, step.isShown);
       // A frozen picture stays so through later steps that don't move it, such as an answer.
-      const skipsMotion = isReplay && !this.#stage.playhead.isStopped;
+      const skipsMotion = isReplay && !this.#stage.playState.isFrozen;
       if (skipsMotion || step.do === 'end') this.#stage.finishMotion();
       if (step.do === 'open') this.#enterScene({ mayReturn: true });
       else if (this.#scenes.current !== scene) this.#enterScene({ mayReturn: wasInterrupted });
@@ -515,7 +515,7 @@ export class Lecture {
     const part = this.isInterrupted ? undefined : this.#part;
     // A question names the scene that it follows, or 0 for the end of its part.
     const isDue = (/** @type {Question} */ { after }) =>
-      after ? after === this.#scenes.scriptedNumber : this.#stage.isOver;
+      after ? after === this.#scenes.scriptedNumber : this.#stage.scenes.isOver;
     const own = (part?.questions ?? []).filter(isDue);
     return ofStory ? [...own, ofStory] : own;
   }
@@ -533,6 +533,6 @@ export class Lecture {
     await this.#app.open('open', text ?? this.#part?.text ?? '', { isPaused: true });
     await this.#stage.whenReady();
     const first = text === undefined ? scene : start;
-    if (first > 1) await this.#stage.goTo(first);
+    if (first > 1) await this.#stage.navigation.goTo(first);
   }
 }

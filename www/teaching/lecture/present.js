@@ -97,16 +97,17 @@ class LectureWindow {
       language: stage.language,
       shown: () => this.#shown,
       // A remote control also steps while a field has the focus, where deferred-input.js holds back no key.
-      step: (direction) => app.inputs.add(() => (direction === '→' ? stage.next() : stage.back())),
+      step: (direction) =>
+        app.inputs.add(() => (direction === '→' ? stage.navigation.next() : stage.navigation.back())),
       send: (command) => app.load(() => lecture.command(command)),
       locals: {
         'qr-code': () => app.show('qr-code'),
         questions: () => app.show('questions'),
         handout: () => this.#openHandoutDialog(),
         undo: () => app.run('undo'),
-        play: () => stage.togglePlay(),
-        'event-back': () => stage.stepEvent(-1),
-        'event-forward': () => stage.stepEvent(1),
+        play: () => stage.playback.toggle(),
+        'event-back': () => stage.navigation.stepEvent(-1),
+        'event-forward': () => stage.navigation.stepEvent(1),
         ...(!channel && { presenter: () => say(lectureTexts(stage.language.tag).needsStorage) }),
       },
       say,
@@ -164,7 +165,7 @@ class LectureWindow {
   get #timeActions() {
     const { pause, play, eventBack, eventForward, task } = this.#language.texts;
     return [
-      { label: this.#stage.isRunning ? pause : play, key: 'Space', local: 'play' },
+      { label: this.#stage.playback.isRunning ? pause : play, key: 'Space', local: 'play' },
       { label: eventBack, key: '<', local: 'event-back' },
       { label: eventForward, key: '>', local: 'event-forward' },
       this.lecture.scenes.app.canUndo && { label: task.undo, key: 'U', local: 'undo' },
@@ -219,8 +220,8 @@ class LectureWindow {
       </div>
       <footer>
         <span>${partText(talk, language)}</span>
-        ${button(language.texts.back, () => this.#stage.back())}
-        ${button(this.#forwardLabel(talk), () => this.#stage.next())}
+        ${button(language.texts.back, () => this.#stage.navigation.back())}
+        ${button(this.#forwardLabel(talk), () => this.#stage.navigation.next())}
       </footer>`;
   }
 
@@ -250,7 +251,7 @@ class LectureWindow {
     const { start, keys, learn } = lectureTexts(tag);
     const placeOf = (/** @type {string} */ name) =>
       document.querySelector(`.site-header[lang="${tag}"] [data-place="${name}"]`)?.getAttribute('href');
-    const step = () => (isTitle ? this.#stage.next() : this.#stage.back());
+    const step = () => (isTitle ? this.#stage.navigation.next() : this.#stage.navigation.back());
     return html`<div class="lecture-buttons" data-for=${card}>
       <button type="button" @click=${step}>${isTitle ? start : texts.back}</button>
       <button type="button" @click=${() => this.#openHandoutDialog()}>${handoutTexts(tag).open}</button>

@@ -23,7 +23,7 @@ export class SharedPicture {
     stage.subscribe(() => {
       const holds = stage.playhead.isHeld && !this.#isHeldElsewhere;
       // A picture that stands still anyway needs no step.
-      if (holds && !this.#hasSharedHold && stage.isRunning) {
+      if (holds && !this.#hasSharedHold && stage.playback.isRunning) {
         this.#hasSharedHold = true;
         share({ do: 'hold', position: stage.position });
       } else if (!stage.playhead.isHeld && this.#hasSharedHold) {
@@ -45,12 +45,12 @@ export class SharedPicture {
     this.#isHeldElsewhere = step.do === 'hold' && !isReplay;
     if (step.do === 'freeze') {
       // The window that has paused shows this already, perhaps still in a motion to the next event.
-      const isThere = stage.playhead.isStopped && JSON.stringify(stage.position) === JSON.stringify(step.position);
-      stage.freeze();
+      const isThere = stage.playState.isFrozen && JSON.stringify(stage.position) === JSON.stringify(step.position);
+      stage.playback.pauseNow();
       if (!isThere) stage.playhead.showPosition(step.position);
     } else if (step.do === 'resume') {
       // Only the window in which Play was pressed goes on to further scenes.
-      stage.playhead.resume();
+      stage.playback.unpause();
     } else if (step.do === 'hold' && !isReplay) {
       this.#release = stage.playhead.hold();
       stage.playhead.showPosition(step.position);

@@ -68,7 +68,7 @@ class BreakView {
     const wasVisible = !this.#root.hidden;
     if (isVisible === wasVisible) return;
     this.#root.hidden = !isVisible;
-    this.#page.stage.keepsRunning = false;
+    this.#page.stage.playback.keepsRunning = false;
     if (!isVisible) return this.#end();
     this.#page.showStage(true);
     this.#openAddress();
@@ -165,7 +165,7 @@ class BreakView {
     const search = this.#search;
     this.#mode = mode;
     if (mode !== 'hand') search.method = mode;
-    if (mode === 'here') this.#page.stage.freeze();
+    if (mode === 'here') this.#page.stage.playback.pauseNow();
     if (search.rules.length > 0) search.suggestBounds(search.rules[search.rules.length - 1]);
     this.#end();
   }

@@ -89,7 +89,7 @@ export class RunChooser {
   /** A cluster that nobody has touched elects a leader and sends heartbeats, as on the front page. */
   #keepRunning() {
     const { scenario, view } = this.#app.session;
-    this.#stage.keepsRunning = scenario.lines.length === 0 && view.timeline.undo === undefined;
+    this.#stage.playback.keepsRunning = scenario.lines.length === 0 && view.timeline.undo === undefined;
   }
 
   /** @param {import('./rules.js').Rule} rule */
@@ -111,7 +111,7 @@ export class RunChooser {
   playWhenFound(startSearch) {
     this.#requestId += 1;
     // Otherwise the stage would leave the moment at which the search begins.
-    if (this.#search.method === 'here') this.#stage.freeze();
+    if (this.#search.method === 'here') this.#stage.playback.pauseNow();
     this.#whenFound = 'play';
     startSearch();
   }
@@ -157,7 +157,7 @@ export class RunChooser {
       const opened = this.#open(scenarioOf(this.#app.session.wasm, run, this.#search.rules));
       const requestId = this.#requestId;
       if (await opened) await this.#cutScenes({ isFinished: false });
-      if (requestId === this.#requestId) this.#stage.play();
+      if (requestId === this.#requestId) this.#stage.playback.play();
     } catch (error) {
       this.#app.setFeedback('bugs', errorMessage(error));
     }
@@ -170,8 +170,8 @@ export class RunChooser {
   async #open(text) {
     this.#requestId += 1;
     const requestId = this.#requestId;
-    this.#stage.keepsRunning = false;
-    this.#stage.pause();
+    this.#stage.playback.keepsRunning = false;
+    this.#stage.playback.stopAfterScene();
     this.#openingCount += 1;
     const isOpen = await this.#app.open('bugs', text, { isPaused: true }).finally(() => (this.#openingCount -= 1));
     if (isOpen) this.#runId = this.#app.session.runId;

@@ -20,7 +20,7 @@ export function toggleDiagram(root, stage, app) {
   let isSeeking = false;
   const seek = async (/** @type {number} */ step) => {
     isSeeking = true;
-    await stage.goToStep(step);
+    await stage.navigation.goToStep(step);
     isSeeking = false;
   };
   const diagram = new Diagram(panel.body, { app, language, signal: panel.signal, playhead: () => playhead, seek });

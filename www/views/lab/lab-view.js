@@ -74,7 +74,7 @@ export class LabView {
     this.tabs = new Tabs(this.#find('side'), this.#sections, app.id, () => app.update());
     this.#bar = new Bar(this.#find('lab-bar'), app, panels.includes('timeline'), page?.menu ?? (() => []));
     this.#cluster = new ClusterView(app, this.#find('column'), menuHost, {
-      isStageMoving: () => page !== undefined && page.stage.isVisible && page.stage.isRunning,
+      isStageMoving: () => page !== undefined && page.stage.isVisible && page.stage.playback.isRunning,
       tick: (now) => this.#isVisible && this.#bar.tick(now),
       renderPanels: () => this.#isVisible && this.#renderPanels(),
       renderBar: () => this.#isVisible && this.#bar.render(),
@@ -170,7 +170,7 @@ export class LabView {
   #placeStage(page) {
     const app = this.#app;
     const needsClock = this.#isVisible && this.picture !== 'columns';
-    page.stage.sessionFollows = this.#isVisible;
+    page.stage.playhead.sessionFollows = this.#isVisible;
     if (needsClock) handOverToClock(app, page);
     // The other views of the page all have the stage.
     else if (this.#hasBeenVisible) app.load(() => handOverToStage(app, page));

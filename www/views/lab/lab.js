@@ -40,10 +40,11 @@ export async function openLab(app, page, visit) {
     app.defaultPlace = isVisible ? 'header' : 'caption';
     lab.setVisible(isVisible);
   };
-  const isNew = session.view.steps === 0 && !hasScript && !page.stage.isPaused;
+  const isNew = session.view.steps === 0 && !hasScript && !page.stage.playState.isPaused;
   setVisible(true);
   // A new cluster elects its leader by itself, as in the ring.
-  if (isNew && lab.picture === 'columns' && !prefersStillness()) page.stage.whenReady().then(() => page.stage.play());
+  if (isNew && lab.picture === 'columns' && !prefersStillness())
+    page.stage.whenReady().then(() => page.stage.playback.play());
   app.subscribe(() => document.documentElement.dataset.view === 'lab' && updateAddress(lab, app));
   const allErrors = [...errors, session.settingsError ?? ''].join(' ').trim();
   if (allErrors) app.setFeedback('header', allErrors);

@@ -15,6 +15,14 @@ import { findVisibleSteps } from './visible-steps.js';
 /** @typedef {import('./position.js').Position} Position */
 /** @typedef {import('./stage.js').StageHandlers} StageHandlers */
 
+/**
+ * Whether scenes follow each other by themselves. The owner of this object calls `startClock` after each change.
+ *
+ * @typedef {{ readonly isPlaying: boolean, readonly restsBetweenScenes: boolean }} Pacing
+ */
+
+/** @type {Pacing} */
+const ONE_SCENE_AT_A_TIME = { isPlaying: false, restsBetweenScenes: true };
 /** While scenes play, each rests this long after its motion. */
 const REST_MS = 1100;
 /** A scene that plays without rests speeds up, so that it reaches its cue within this time. */
@@ -36,13 +44,13 @@ export class ScenePlayer {
   #onRest;
   #onFrame;
   #isFollowed;
+  #pacing;
   /** The frame that `onFrame` got last. @type {Frame | undefined} */
   #shown;
   #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   /** Milliseconds since the start of the scene or its part. Negative while a cue holds it, beyond the end in a rest. */
   #time = 0;
   #isMoving = false;
-  #isPlaying = false;
   #isFrozen = false;
   /** Whether the picture moves to the frame of `showFrame`, which it does even while it is frozen. */
   #isStepping = false;
@@ -65,8 +73,6 @@ export class ScenePlayer {
   #part;
   /** @type {{ index: number, run: () => void } | undefined} */
   #cue;
-  /** Whether scenes that play rest after their motion. With reduced motion they always do. */
-  rests = true;
   /** A factor for motions and rests. */
   speed = 1;
 
@@ -82,8 +88,9 @@ export class ScenePlayer {
    * @param {(frame: Frame) => void} [options.onFrame] when another step is on screen
    * @param {() => boolean} [options.isFollowed] whether something else, such as another window, follows this stage, so
    *   that it must play on out of view
+   * @param {Pacing} [options.pacing]
    */
-  constructor(host, handlers, signal, { language, onChange, onRest, onFrame, isFollowed = () => false }) {
+  constructor(host, handlers, signal, { language, onChange, onRest, onFrame, isFollowed = () => false, pacing }) {
     this.#host = host;
     this.#stage = new Stage(host, handlers, signal);
     this.#stage.translate = language.translate;
@@ -93,27 +100,18 @@ export class ScenePlayer {
     this.#onRest = onRest;
     this.#onFrame = onFrame;
     this.#isFollowed = isFollowed;
+    this.#pacing = pacing ?? ONE_SCENE_AT_A_TIME;
     watchInView(host, signal, (isInView) => {
       this.#isInView = isInView;
       clearTimeout(this.#tickTimer);
       this.#tickTimer = undefined;
-      this.#startClock();
+      this.startClock();
     });
   }
 
   /** Whether the current scene has yet to reach its end, also while it is frozen. */
   get isMoving() {
     return this.#isMoving;
-  }
-
-  /** Whether scenes follow each other by themselves; see `onRest`. */
-  get isPlaying() {
-    return this.#isPlaying;
-  }
-
-  set isPlaying(isPlaying) {
-    this.#isPlaying = isPlaying;
-    this.#startClock();
   }
 
   /** Whether the clock stands still, in a motion or in a rest. Showing something else does not change that. */
@@ -187,7 +185,7 @@ export class ScenePlayer {
   /** Nothing runs while the stage is not visible. */
   set isVisible(/** @type {boolean} */ isVisible) {
     this.#isVisible = isVisible;
-    this.#startClock();
+    this.startClock();
   }
 
   /**
@@ -372,7 +370,7 @@ export class ScenePlayer {
   draw() {
     this.#isMoving = !this.#hasReachedEnd;
     this.#drawNow();
-    this.#startClock();
+    this.startClock();
   }
 
   get #hasReachedEnd() {
@@ -402,11 +400,11 @@ export class ScenePlayer {
   get #needsClock() {
     if (!this.#isVisible) return false;
     if (this.#isFrozen) return this.#isStepping;
-    return this.#isMoving || (this.#isPlaying && this.#isWatched);
+    return this.#isMoving || (this.#pacing.isPlaying && this.#isWatched);
   }
 
   /** Starts the ticks, unless they run already or nothing needs them. */
-  #startClock() {
+  startClock() {
     if (this.#tickRequest === 0) this.#lastTickAt = 0;
     this.#requestTick();
   }
@@ -428,14 +426,14 @@ export class ScenePlayer {
 
   /** How much faster than usual the scene plays, so that it reaches its cue within `MAX_CUE_MS`. */
   #cueSpeedup() {
-    if (!this.#cue || this.rests || this.#isStepping) return 1;
+    if (!this.#cue || this.#pacing.restsBetweenScenes || this.#isStepping) return 1;
     return Math.max(1, this.#stage.timeOf(this.#cue.index) / MAX_CUE_MS);
   }
 
   /** How long the end of the scene stays before the next one can come, in milliseconds. */
   #restTime() {
     if (this.#reducedMotion.matches) return REST_MS;
-    return this.rests && !this.#stage.look.isSteady ? REST_MS : 0;
+    return this.#pacing.restsBetweenScenes && !this.#stage.look.isSteady ? REST_MS : 0;
   }
 
   /** Goes on with the rest of the scene, if the picture has stopped inside it. Reduced motion skips to the end. */
@@ -467,7 +465,7 @@ export class ScenePlayer {
       this.#onChange();
     }
     const hasRested = !this.#isMoving && this.#time >= this.#stage.duration + this.#restTime();
-    if (this.#isPlaying && hasRested && !this.#isFrozen && this.#isWatched) this.#onRest();
+    if (this.#pacing.isPlaying && hasRested && !this.#isFrozen && this.#isWatched) this.#onRest();
     this.#requestTick();
   }
 }

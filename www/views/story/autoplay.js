@@ -11,26 +11,22 @@ const READING = 42;
 const MIN_READING = 2000;
 
 export class Autoplay {
-  /**
-   * `all`: scene after scene. `consequences`: only until the cluster is calm.
-   *
-   * @type {'all' | 'consequences' | undefined}
-   */
-  mode;
+  #playState;
   /** Whether a calm cluster goes on with heartbeats. */
   keepsRunning = false;
   /** The scene at which the reader has pressed Play: that leads beyond any end. @type {ShownScene | undefined} */
   #start;
   #readAt = 0;
 
-  /**
-   * @param {Autoplay['mode']} mode
-   * @param {ShownScene} [start]
-   */
-  begin(mode, start) {
-    this.mode = mode;
-    this.#start = start;
-    if (start) this.skip();
+  /** @param {Pick<import('./play-state.js').PlayState, 'mode'>} playState */
+  constructor(playState) {
+    this.#playState = playState;
+  }
+
+  /** @param {ShownScene | undefined} scene at whose end the user has pressed Play, if any */
+  startAt(scene) {
+    this.#start = scene;
+    if (scene) this.skip();
   }
 
   /** The reader asks for more, and so has read enough. */
@@ -40,7 +36,7 @@ export class Autoplay {
 
   /** For how many milliseconds the sentence on screen must stay. */
   get unread() {
-    return this.mode ? Math.max(0, this.#readAt - performance.now()) : 0;
+    return this.#playState.mode ? Math.max(0, this.#readAt - performance.now()) : 0;
   }
 
   /**
@@ -60,17 +56,18 @@ export class Autoplay {
   decide({ scenes, live }) {
     /** @type {ShownScene | undefined} */
     const scene = scenes.current;
+    const { mode } = this.#playState;
     const isStart = scene === this.#start;
     // An action that has just happened gets its own scene first.
     if (live?.isBehind) return 'wait';
     if (this.keepsRunning && scenes.canIdle) return 'idle';
-    if (this.mode === 'consequences' && !isStart && scenes.isSettled) return 'stop';
+    if (mode === 'consequences' && !isStart && scenes.isSettled) return 'stop';
     const endsScript = scene?.hasLines && scenes.isOver;
     const isEnd = scene?.ending === 'solved' || scene?.ending === 'broken' || endsScript;
     if (isEnd && !isStart) return 'stop';
     // A consequence can begin to move under the sentence before it.
     const isBeingRead = scene?.event !== undefined && this.unread > 0;
-    if (isBeingRead && (this.mode === 'all' || prefersStillness())) return 'wait';
-    return this.mode === 'all' ? 'next' : 'consequence';
+    if (isBeingRead && (mode === 'all' || prefersStillness())) return 'wait';
+    return mode === 'all' ? 'next' : 'consequence';
   }
 }

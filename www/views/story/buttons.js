@@ -56,7 +56,7 @@ export function storyButtons(bar) {
   if (controls === 'none') return nothing;
   if (source.recorded?.task)
     return html`<div class="stage-task is-waiting">${button(texts.task.start, start, texts.tryHint, 'start')}</div>`;
-  const hasPosition = !player.keepsRunning && !task?.hasBegun;
+  const hasPosition = !player.playback.keepsRunning && !task?.hasBegun;
   const total = hasPosition ? knownTotal(player.scenes) : undefined;
   const tryIt = controls === 'full' ? [{ name: 'try', label: texts.tryIt, hint: texts.tryHint, run: start }] : [];
   const { label, count } = shownPosition(player.scenes.names, player.scenes.number, total);
@@ -87,7 +87,7 @@ function undoButton({ player, source, host, own, task }) {
 
   const app = source.live?.app;
   // The front page plays the visitor's first action from a recording.
-  const canUndo = app ? app.canUndo : player.keepsRunning && player.scenes.number > 1;
+  const canUndo = app ? app.canUndo : player.playback.keepsRunning && player.scenes.number > 1;
   if (!canUndo && !app?.session.view.timeline.redo) return undefined;
   const run = () => player.whenLive((live) => live.app.run('undo'), true, 'undo');
   return { name: 'undo', label: player.language.texts.task.undo, isDisabled: !canUndo, run };
@@ -102,13 +102,13 @@ function timeButtons(player, position) {
   const { texts, tag } = player.language;
   return {
     position,
-    isPlaying: player.isRunning,
+    isPlaying: player.playback.isRunning,
     invitation: player.halt || awaitsRetry(player) ? texts.time.run : undefined,
-    back: player.scenes.number > 1 || player.sequence ? () => player.back() : undefined,
-    togglePlay: () => player.togglePlay(),
-    next: () => player.next({ skipsMotion: true }),
+    back: player.scenes.number > 1 || player.sequence ? () => player.navigation.back() : undefined,
+    togglePlay: () => player.playback.toggle(),
+    next: () => player.navigation.next({ skipsMotion: true }),
     isAtEnd: player.isAtEnd,
-    stepEvent: offersEvents(player) ? (direction) => player.stepEvent(direction) : undefined,
+    stepEvent: offersEvents(player) ? (direction) => player.navigation.stepEvent(direction) : undefined,
     speed: { value: player.speed, choices: speedChoices(tag), choose: (speed) => (player.speed = speed) },
   };
 }
@@ -118,12 +118,12 @@ function timeButtons(player, position) {
  *
  * @param {Bar['player']} player
  */
-function awaitsRetry({ keepsRunning, isPaused, scenes: { current }, frame }) {
+function awaitsRetry({ playback, playState, scenes: { current }, frame }) {
   const isStuck = current !== undefined && 'ending' in current && current.ending === 'stuck';
   const hasWaitingClient = frame?.clients.some(
     ({ request, answer, isDisconnected }) => request && !answer && !isDisconnected,
   );
-  return keepsRunning && !isPaused && isStuck && hasWaitingClient;
+  return playback.keepsRunning && !playState.isPaused && isStuck && hasWaitingClient;
 }
 
 /**
@@ -132,8 +132,8 @@ function awaitsRetry({ keepsRunning, isPaused, scenes: { current }, frame }) {
  *
  * @param {Bar['player']} player
  */
-function offersEvents({ isPaused, isRunning, answer }) {
-  return (isPaused || prefersStillness()) && !isRunning && !answer;
+function offersEvents({ playback, playState, answer }) {
+  return (playState.isPaused || prefersStillness()) && !playback.isRunning && !answer;
 }
 
 /**
@@ -150,7 +150,8 @@ function sceneTrack(player, total) {
   const stateOf = (/** @type {number} */ scene) =>
     scene < number ? 'past' : scene > number ? '' : isBroken ? 'now broken' : 'now';
   // The other window of a lecture would not follow.
-  const goTo = (/** @type {number} */ scene) => player.sequence || (player.pause(), player.goTo(scene));
+  const goTo = (/** @type {number} */ scene) =>
+    player.sequence || (player.playback.stopAfterScene(), player.navigation.goTo(scene));
   return html`<div class="scene-track" aria-hidden="true">
     ${Array.from({ length: total }, (_, at) => html`<span class=${stateOf(at + 1)} @click=${() => goTo(at + 1)}></span>`)}
   </div>`;
@@ -161,9 +162,9 @@ function sceneTrack(player, total) {
  * @returns {BarButton[]}
  */
 function changes({ player, host, task }) {
-  const { frameForActions, hidden } = player;
+  const { playhead, hidden } = player;
   // Whether "Crash the leader" is enabled would tell whether anyone leads.
-  const frame = frameForActions && frameEvidence(frameForActions, hidden);
+  const frame = playhead.frame && frameEvidence(playhead.frame, hidden);
   const state = { allows: task?.allows, isSettled: player.isSettled && !player.isMoving };
   const buttons = (frame ? suggestChanges(frame, player.language, state) : []).map(({ change, ...words }) => ({
     ...words,

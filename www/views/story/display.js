@@ -10,6 +10,7 @@ import { hidesVerdicts } from '../stage/verdicts.js';
 
 /**
  * @typedef {object} DisplayListener
+ * @property {import('../stage/scene-player.js').Pacing} playState
  * @property {() => void} onCue when the sentence of a scene has taken the place of the words before it
  * @property {(frame: Frame) => void} onFrame when another step is on screen
  * @property {() => void} onMotionEnd
@@ -62,6 +63,7 @@ export class SceneDisplay {
     this.#listener = listener;
     this.motion = new ScenePlayer(figure, handlers, signal, {
       language,
+      pacing: listener.playState,
       onChange: listener.onMotionEnd,
       onRest: listener.onRest,
       isFollowed: listener.isFollowed,

@@ -86,11 +86,13 @@ const changeSpeed = (player, direction) =>
  * @returns {Record<string, () => void>}
  */
 export const keyCommands = (player) => ({
-  play: () => player.togglePlay(),
-  'event-forward': () => player.stepEvent(1),
-  'event-back': () => player.stepEvent(-1),
+  play: () => player.playback.toggle(),
+  'event-forward': () => player.navigation.stepEvent(1),
+  'event-back': () => player.navigation.stepEvent(-1),
   slower: () => changeSpeed(player, -1),
   faster: () => changeSpeed(player, 1),
-  ...Object.fromEntries(['next-event', 'next-key-event', 'skip-details'].map((name) => [name, () => player.next()])),
-  ...Object.fromEntries(['previous-event', 'previous-key-event'].map((name) => [name, () => player.back()])),
+  ...Object.fromEntries(
+    ['next-event', 'next-key-event', 'skip-details'].map((name) => [name, () => player.navigation.next()]),
+  ),
+  ...Object.fromEntries(['previous-event', 'previous-key-event'].map((name) => [name, () => player.navigation.back()])),
 });

@@ -7,6 +7,7 @@ export class Navigation {
   #source;
   #display;
   #playhead;
+  #playback;
   #questions;
   #events;
   /** Whether the next scene opens frozen. Reduced motion would otherwise show its end, which can solve a task. */
@@ -22,6 +23,7 @@ export class Navigation {
     this.#source = source;
     this.#display = display;
     this.#playhead = playhead;
+    this.#playback = player.playback;
     this.#questions = questions;
     this.#events = events;
   }
@@ -53,8 +55,8 @@ export class Navigation {
    * step together.
    */
   get #canSkipMotion() {
-    const { hasTask, sequence, answer } = this.#player;
-    return !this.#display.isBeforeCue && !this.#playhead.isStopped && !hasTask && !sequence && !answer;
+    const { hasTask, sequence, answer, playState } = this.#player;
+    return !this.#display.isBeforeCue && !playState.isFrozen && !hasTask && !sequence && !answer;
   }
 
   /** Does one thing per press: whatever is unfinished on screen comes before the next scene. */
@@ -62,7 +64,7 @@ export class Navigation {
     const player = this.#player;
     const { answer, sequence } = player;
     const { quiz, isOn: hasQuestions } = this.#questions;
-    player.skipReading();
+    this.#playback.skipReading();
 
     // A lecture decides for itself what comes next.
     if (sequence) {
@@ -83,7 +85,7 @@ export class Navigation {
 
     // The next scene could give the answer away, so the scene's question comes first.
     const awaitsReader = quiz && !quiz.isChecked;
-    if (awaitsReader) return player.pause();
+    if (awaitsReader) return this.#playback.stopAfterScene();
     const hasOpenedQuiz = hasQuestions && (await this.#questions.ask());
     if (!hasOpenedQuiz) await this.nextScene();
   }
@@ -91,13 +93,13 @@ export class Navigation {
   /** @returns {Promise<void>} */
   async nextScene() {
     const player = this.#player;
-    if (player.hasNothingToPlay) return player.pause();
+    if (player.hasNothingToPlay) return this.#playback.stopAfterScene();
     // After the story, the cluster goes on.
     if (this.#source.recorded?.isOver) return player.whenLive(() => this.nextScene());
     const before = this.#display.scene;
-    if (!this.#entersByEvent) this.#playhead.unfreeze();
+    if (!this.#entersByEvent) this.#playback.unfreeze();
     await this.#source.move(() => player.scenes.next());
-    if (this.#display.scene === before) player.pause();
+    if (this.#display.scene === before) this.#playback.stopAfterScene();
   }
 
   back() {
@@ -107,14 +109,14 @@ export class Navigation {
   async #back() {
     const player = this.#player;
     this.#display.tellsEvent = false;
-    player.pause();
+    this.#playback.stopAfterScene();
     if (player.sequence) await player.sequence.back();
     else if (player.answer) player.showAnswer();
     else if (player.scenes.number > 1) await this.previousScene();
   }
 
   previousScene() {
-    this.#player.pause();
+    this.#playback.stopAfterScene();
     return this.#source.move(() => this.#player.scenes.back(), { isFinished: true });
   }
 
@@ -126,7 +128,7 @@ export class Navigation {
   async step(count) {
     for (let i = 0; i < Math.abs(count); i += 1) {
       await this.#source.whenReady();
-      if (this.#player.answer?.isIntroduction) this.#player.showAnswer();
+      this.#player.closeIntroduction();
       this.#player.finishMotion();
       await (count > 0 ? this.next({ passesEnd: true, isAutomatic: true }) : this.back());
     }
@@ -157,7 +159,7 @@ export class Navigation {
       this.#display.scene = undefined;
       return this.#player.scenes.goTo(number);
     };
-    this.#playhead.unfreeze();
+    this.#playback.unfreeze();
     await this.#source.move(move, { isFinished: number !== scenes.number + 1 });
     return true;
   }
@@ -179,7 +181,7 @@ export class Navigation {
    */
   async goToStep(step) {
     const source = this.#source;
-    this.#player.freeze();
+    this.#playback.pauseNow();
     await source.move(() => source.live?.goTo(source.live.numberAt(step)), { isFinished: true });
     this.#playhead.showStep(step);
   }
@@ -192,12 +194,12 @@ export class Navigation {
   stepEvent(direction) {
     return this.#source.step(async () => {
       const player = this.#player;
-      if (player.answer?.isIntroduction) player.showAnswer();
-      player.freeze();
+      player.closeIntroduction();
+      this.#playback.pauseNow();
       await this.#source.recorded?.loadSteps();
       const showsEvent = await (direction > 0 ? this.#nextEvent() : this.#previousEvent());
       if (showsEvent) this.#events.tell();
-      player.freeze();
+      this.#playback.pauseNow();
       await player.sequence?.shareFreeze();
     });
   }
@@ -257,13 +259,13 @@ export class Navigation {
     const player = this.#player;
     const before = this.#display.scene;
     // The recording of the front page would go on with an action, which only the visitor may cause.
-    if (player.keepsRunning && player.scenes.canIdle) await this.#source.move(() => player.scenes.idle());
+    if (this.#playback.keepsRunning && player.scenes.canIdle) await this.#source.move(() => player.scenes.idle());
     else if (!player.isAtEnd) {
       this.#entersByEvent = true;
       await this.#next().finally(() => (this.#entersByEvent = false));
     }
     if (this.#display.scene === before) return false;
-    player.freeze();
+    this.#playback.pauseNow();
     this.#playhead.showFrame(0);
     return true;
   }

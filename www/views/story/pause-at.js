@@ -25,7 +25,7 @@ export async function pauseStageAt(stage, step) {
   const { scenes, frame } = stage;
   const isActionComing = 'app' in scenes && scenes.isBehind;
   const isActionShown = scenes.actionCount > actionCount && scenes.current?.to !== step;
-  if (frame?.step === step || isActionComing || isActionShown) stage.freeze();
-  else await stage.goToStep(step);
-  if (isActionShown) stage.playhead.unfreeze();
+  if (frame?.step === step || isActionComing || isActionShown) stage.playback.pauseNow();
+  else await stage.navigation.goToStep(step);
+  if (isActionShown) stage.playback.unfreeze();
 }

@@ -1,4 +1,5 @@
-// Play and Pause: whether scenes follow each other by themselves. autoplay.js decides which one comes next.
+// Play and Pause. This class changes the state in play-state.js, and makes the picture follow each change. autoplay.js
+// decides which scene comes next.
 
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { Autoplay } from './autoplay.js';
@@ -8,140 +9,209 @@ export class Playback {
   #source;
   #display;
   #playhead;
+  #state;
   #onChange;
-  /** What Play goes on with after the reader has paused. @type {Autoplay['mode']} */
-  #pausedMode;
-  /** Whether Play has come before the stage could follow a seek, as when a script does both. Play then counts. */
-  overridesSeek = false;
-  autoplay = new Autoplay();
+  autoplay;
 
   /**
    * @param {import('./player.js').Parts} parts
+   * @param {import('./play-state.js').PlayState} state
    * @param {() => void} onChange
    */
-  constructor({ player, source, display, playhead }, onChange) {
+  constructor({ player, source, display, playhead }, state, onChange) {
     this.#player = player;
     this.#source = source;
     this.#display = display;
     this.#playhead = playhead;
+    this.#state = state;
     this.#onChange = onChange;
+    this.autoplay = new Autoplay(state);
   }
 
   /** Whether the bar offers Pause. The scene of an action on a paused stage moves, but that is still a pause. */
   get isRunning() {
     const { scene, motion } = this.#display;
-    const { isPaused, isStopped } = this.#playhead;
-    const showsEffect = isPaused && scene?.place === 0;
-    if (isStopped || showsEffect || this.#player.answer?.isIntroduction) return false;
+    const { isPlaying, isPaused, isFrozen } = this.#state;
+    const isActionScene = scene?.place === 0;
+    if (isFrozen || (isPaused && isActionScene) || this.#player.answer?.isIntroduction) return false;
     const isAboutToMove = this.#source.filming?.isAhead ?? false;
-    return motion.isPlaying || motion.isMoving || isAboutToMove;
+    return isPlaying || motion.isMoving || isAboutToMove;
   }
 
-  /**
-   * @param {Autoplay['mode']} mode
-   * @param {import('./autoplay.js').ShownScene} [start]
-   */
-  #begin(mode, start) {
-    const { motion } = this.#display;
-    this.autoplay.begin(mode, start);
-    motion.rests = mode !== 'consequences';
-    motion.isPlaying = mode !== undefined;
-    this.#onChange();
+  // ------------------------------------------------------------------------------------------------ commands
+
+  /** The Play and Pause button. */
+  toggle() {
+    if (this.isRunning) {
+      this.pauseNow();
+      this.#player.sequence?.shareFreeze();
+    } else {
+      this.#player.sequence?.shareResume();
+      this.resume();
+    }
   }
 
   /**
    * Plays one scene after the other. A figure that is at its end begins again.
    *
-   * @param {{ stopsWhenCalm?: boolean }} [how]
+   * @param {{ onlyConsequences?: boolean }} [how] whether to stop once the cluster is idle
    */
-  play({ stopsWhenCalm = false } = {}) {
+  play({ onlyConsequences = false } = {}) {
     const player = this.#player;
+    player.closeIntroduction();
     const { scene, motion } = this.#display;
     const { scenes, live, isBusy } = this.#source;
-    this.overridesSeek = live !== undefined && (isBusy || live.isBehind);
+    const mayHavePendingSeek = live !== undefined && (isBusy || live.isBehind);
     if (player.hasNothingToPlay && !motion.isMoving) this.#source.move(() => scenes.goTo(1));
-    const letsTimeRun = player.halt && !player.sequence;
+    const mode = onlyConsequences ? 'consequences' : this.#defaultMode;
+    this.unpause();
+    this.#state.play(mode, { survivesSeek: mayHavePendingSeek });
+    // Play leads beyond an end only if the user has seen that end.
+    this.#applyMode(motion.isMoving ? undefined : scene);
+  }
+
+  /** @returns {import('./play-state.js').PlayMode} */
+  get #defaultMode() {
+    // The button then says "Let time run".
+    if (this.#player.halt && !this.#player.sequence) return 'consequences';
     // Every scene of a stuck cluster is a last one, so Play would stop again after one round of heartbeats.
-    const wouldStopAgain = scene?.ending === 'stuck';
-    const returnsToHeartbeats = this.autoplay.keepsRunning && !wouldStopAgain;
-    const mode = stopsWhenCalm || letsTimeRun || returnsToHeartbeats ? 'consequences' : 'all';
-    this.#pausedMode = undefined;
-    this.#playhead.resume();
-    // Play leads beyond an end only if the reader has seen that end.
-    this.#begin(mode, motion.isMoving ? undefined : scene);
+    const isStuck = this.#display.scene?.ending === 'stuck';
+    return this.keepsRunning && !isStuck ? 'consequences' : 'all';
   }
 
-  /** No further scene follows, but the current one goes on to its end. */
-  stop() {
-    this.overridesSeek = false;
-    this.#begin(undefined);
-  }
-
-  /** The reader's Pause, which stops the picture at once. */
-  freeze() {
-    // A second freeze, such as a step to the next event, must not forget what the first one has stopped.
-    const earlierMode = this.#playhead.isPaused ? this.#pausedMode : undefined;
-    this.#pausedMode = this.autoplay.mode ?? earlierMode;
-    this.#playhead.freeze();
-    this.stop();
-  }
-
-  /** The reader's Play. */
+  /** Continues whatever a pause has interrupted, or else plays. At the end of a scene, the next one comes at once. */
   resume() {
+    const player = this.#player;
+    player.closeIntroduction();
     const { isMoving } = this.#display.motion;
-    // A lecturer who has interrupted one scene wants its rest, and not the rest of the lecture.
-    if (this.#player.sequence && isMoving && !this.#pausedMode) return this.#playhead.resume();
-    const hasConsequencesLeft = isMoving || !this.#player.isSettled;
-    this.play({ stopsWhenCalm: this.#pausedMode === 'consequences' && hasConsequencesLeft });
-    if (!isMoving) this.playOn();
+    const { resumeMode } = this.#state;
+    // A lecturer who has interrupted one scene wants to finish that scene, and not the whole lecture.
+    if (player.sequence && isMoving && !resumeMode) return this.unpause();
+    const hasConsequencesLeft = isMoving || !player.isSettled;
+    this.play({ onlyConsequences: resumeMode === 'consequences' && hasConsequencesLeft });
+    if (!isMoving) this.advance();
   }
 
-  /** After the run has gone to another moment, what was playing before has no meaning. */
-  forgetMode() {
-    this.#pausedMode = undefined;
-    this.stop();
+  /** Lets the current scene move to its end, but starts no further one. This neither begins nor ends a pause. */
+  stopAfterScene() {
+    this.#state.stop();
+    this.#applyMode();
+  }
+
+  /** Freezes the picture where it is. The pause lasts until Play. */
+  pauseNow() {
+    this.#state.pause();
+    this.#playhead.stopPicture();
+    this.#applyMode();
+  }
+
+  /** Lets the current scene move, without ending a pause. */
+  unfreeze() {
+    this.#state.unfreeze();
+    this.#playhead.releasePicture();
+  }
+
+  /** Ends a pause, without starting to play further scenes. */
+  unpause() {
+    this.#state.unpause();
+    this.#playhead.releasePicture();
+  }
+
+  /** The user asks for more, so the next scene need not wait until the caption has been read. */
+  skipReading() {
+    this.autoplay.skip();
+  }
+
+  /** Whether an idle cluster goes on with heartbeats. */
+  get keepsRunning() {
+    return this.autoplay.keepsRunning;
+  }
+
+  /** Heartbeats begin at once, unless the user has paused or prefers reduced motion. */
+  set keepsRunning(keepsRunning) {
+    this.autoplay.keepsRunning = keepsRunning;
+    if (!keepsRunning || this.#state.isPaused || prefersStillness()) return;
+    this.#state.playConsequencesUnlessPaused(true);
+    this.#applyMode();
+    if (!this.#display.motion.isMoving) this.advance();
+  }
+
+  /**
+   * Call this after the state has got another mode, or none.
+   *
+   * @param {import('./autoplay.js').ShownScene} [startScene] see `Autoplay`
+   */
+  #applyMode(startScene) {
+    this.autoplay.startAt(startScene);
+    this.#display.motion.startClock();
+    this.#onChange();
+  }
+
+  // ------------------------------------------------------------------------------------------------ actions and seeks
+
+  /** Call this before the user changes the cluster. */
+  noteUserAction() {
+    this.#state.noteUserAction();
   }
 
   /** Call this when the scene of an action shows. On a paused stage its consequences wait for Play. */
   followAction() {
-    const mode = this.#player.isSettled ? undefined : 'consequences';
-    if (this.#playhead.isPausedBySeek) this.#playhead.resume();
-    if (this.#playhead.isPaused) this.#pausedMode = mode;
-    else this.#begin(mode);
+    const state = this.#state;
+    const hasConsequences = !this.#player.isSettled;
+    if (state.isPaused && !state.isPausedByUser) this.unpause();
+    state.playConsequencesUnlessPaused(hasConsequences);
+    if (!state.isPaused) this.#applyMode();
   }
 
-  /**
-   * Heartbeats begin at once, unless the reader has paused or prefers reduced motion.
-   *
-   * @param {boolean} keepsRunning whether a calm cluster goes on with them
-   */
-  setKeepsRunning(keepsRunning) {
-    this.autoplay.keepsRunning = keepsRunning;
-    if (!keepsRunning || this.#playhead.isPaused || prefersStillness()) return;
-    this.#begin('consequences');
-    if (!this.#display.motion.isMoving) this.playOn();
+  /** Whether playback goes on after a seek. A script that seeks expects that, but in the Lab a seek is the user's. */
+  get continuesAfterSeek() {
+    const isScriptSeeking = this.#state.mode === 'all' && !this.#playhead.sessionFollows;
+    return isScriptSeeking || this.#state.survivesSeek;
   }
 
-  /** The last consequence needs no rest after it. */
+  /** Unlike `stopAfterScene`, this also forgets what a pause has interrupted. */
+  stopForSeek() {
+    this.#state.forgetResumeMode();
+    this.stopAfterScene();
+  }
+
+  /** Unlike `pauseNow`, this lets a script's next action end the pause, unless the user had paused already. */
+  pauseForSeek() {
+    const wasPausedByUser = this.#state.isPausedByUser;
+    this.pauseNow();
+    if (!wasPausedByUser) this.#state.markPausedBySeek();
+  }
+
+  /** Call this when the stage shows everything that has happened in the session. */
+  noteCaughtUp() {
+    this.#state.noteCaughtUp();
+  }
+
+  // ------------------------------------------------------------------------------------------------ the next scene
+
+  /** Call this when a scene has reached its end. After the last consequence, playback stops without a delay. */
   endMotion() {
-    const { mode, keepsRunning } = this.autoplay;
-    if (mode === 'consequences' && this.#player.isSettled && !keepsRunning) this.playOn();
+    const isLastConsequence = this.#state.mode === 'consequences' && this.#player.isSettled;
+    if (isLastConsequence && !this.keepsRunning) this.advance();
   }
 
-  /** Goes on after a scene has rested. */
-  playOn() {
-    const player = this.#player;
+  /** Starts the scene that `Autoplay` chooses, or stops if there is none. */
+  advance() {
     const source = this.#source;
     // A scene that is on its way comes anyway.
     if (source.isBusy || this.#playhead.isHeld) return;
-    const { sequence } = player;
-    const move = this.autoplay.decide(source);
+    const { sequence, navigation } = this.#player;
+    const decision = this.autoplay.decide(source);
     // After the end of a story, a lecture has its next one.
-    const opensNextPart = move === 'stop' && sequence && this.autoplay.mode === 'all';
-    const nextConsequence = () => (sequence ? sequence.playOn() : player.nextScene());
-    if (move === 'next' || opensNextPart) player.next({ passesEnd: true, isAutomatic: true });
-    else if (move === 'stop') this.stop();
-    else if (move === 'idle') source.move(() => source.scenes.idle());
-    else if (move === 'consequence') source.step(nextConsequence, { isAutomatic: true });
+    const opensNextStory = decision === 'stop' && sequence && this.#state.mode === 'all';
+    if (decision === 'next' || opensNextStory) {
+      navigation.next({ passesEnd: true, isAutomatic: true });
+    } else if (decision === 'consequence') {
+      source.step(() => (sequence ? sequence.playOn() : navigation.nextScene()), { isAutomatic: true });
+    } else if (decision === 'idle') {
+      source.move(() => source.scenes.idle());
+    } else if (decision === 'stop') {
+      this.stopAfterScene();
+    }
   }
 }

@@ -4,9 +4,12 @@
 // parts:
 //
 // - source.js has the scenes, display.js shows the current one, and transitions.js brings the next one on screen.
-// - playhead.js freezes the picture, and applies actions at the step on screen.
-// - playback.js is Play and Pause, and navigation.js Back and Next. event-steps.js finds and tells single events.
+// - playhead.js keeps the session at the step on screen, so that actions apply there.
+// - playback.js is Play and Pause, whose states are in play-state.js.
+// - navigation.js is Back and Next. event-steps.js finds single events and their captions.
 // - surroundings.js draws the sentence and the buttons.
+//
+// Callers use `playback`, `playState`, `navigation` and `playhead` directly.
 
 import { isNumbered } from '../../core/model/scene-ids.js';
 import { hidesVerdicts } from '../stage/verdicts.js';
@@ -15,6 +18,7 @@ import { SceneDisplay } from './display.js';
 import { EventSteps } from './event-steps.js';
 import { figureHandlers, keyCommands } from './handlers.js';
 import { Navigation } from './navigation.js';
+import { PlayState } from './play-state.js';
 import { Playback } from './playback.js';
 import { Playhead } from './playhead.js';
 import { StoryQuestions } from './questions.js';
@@ -52,9 +56,6 @@ export class StoryPlayer {
   #source;
   #display;
   #events;
-  #playhead;
-  #playback;
-  #navigation;
   #transitions;
   #questions;
   #around;
@@ -75,6 +76,14 @@ export class StoryPlayer {
   /** The entry that the user clicked in this scene. @type {{ node: string, index: number } | undefined} */
   entry;
   commands = keyCommands(this);
+  /** @readonly @type {import('./play-state.js').ReadonlyPlayState} */
+  playState;
+  /** @readonly @type {Playback} */
+  playback;
+  /** @readonly @type {Navigation} */
+  navigation;
+  /** @readonly @type {Playhead} */
+  playhead;
 
   /**
    * @param {HTMLElement} root contains elements with the classes `sentence`, `stage` and `stage-controls`
@@ -82,6 +91,8 @@ export class StoryPlayer {
    */
   constructor(root, host) {
     const render = () => this.#render();
+    const playState = new PlayState();
+    this.playState = playState;
     this.#root = root;
     this.#host = host;
     this.language = host.language;
@@ -90,11 +101,18 @@ export class StoryPlayer {
     this.#source = this.#createSource();
     this.#display = this.#createDisplay();
     this.#events = new EventSteps(this.#source, this.#display, this.language);
-    this.#playhead = new Playhead(root, this.#source, this.#display, this.#events, render);
-    const parts = { player: this, source: this.#source, display: this.#display, playhead: this.#playhead };
-    this.#playback = new Playback(parts, render);
-    this.#navigation = new Navigation(parts, this.#questions, this.#events);
-    this.#transitions = new Transitions(parts, this.#playback, {
+    this.playhead = new Playhead(
+      root,
+      { source: this.#source, display: this.#display, events: this.#events, playState },
+      {
+        onChange: render,
+        onUserAction: () => this.playback.noteUserAction(),
+      },
+    );
+    const parts = { player: this, source: this.#source, display: this.#display, playhead: this.playhead };
+    this.playback = new Playback(parts, playState, render);
+    this.navigation = new Navigation(parts, this.#questions, this.#events);
+    this.#transitions = new Transitions(parts, {
       beforeNews: () => this.#clearScene(),
       afterNews: () => host.send?.('scene', this.scene),
     });
@@ -116,7 +134,7 @@ export class StoryPlayer {
       onRun: (live) => this.#beginRun(live),
       onSessionAhead: () => {
         // Panels that show the session must not give away the end of the scene.
-        if (this.#playhead.sessionFollows) this.#playhead.waitAtSceneStart();
+        if (this.playhead.sessionFollows) this.playhead.waitAtSceneStart();
       },
       onSlowMove: (isSlow) => this.#display.setNotice(isSlow ? this.language.texts.wait : undefined),
       onMove: (move) => {
@@ -136,17 +154,18 @@ export class StoryPlayer {
     });
     const figure = /** @type {HTMLElement} */ (this.#root.querySelector('.stage'));
     return new SceneDisplay(figure, handlers, this.#host, {
+      playState: this.playState,
       onCue: () => {
-        this.#playback.autoplay.show(this.sentence, this.speed);
+        this.playback.autoplay.show(this.sentence, this.speed);
         this.#source.live?.forgetRefusal();
         this.#render();
       },
       onFrame: (frame) => this.#followFrame(frame),
       onMotionEnd: () => {
-        this.#playback.endMotion();
+        this.playback.endMotion();
         this.#render();
       },
-      onRest: () => this.#playback.playOn(),
+      onRest: () => this.playback.advance(),
       isFollowed: () => this.#isFollowed,
       hiddenIn: (scene, number) => this.sequence?.hiddenIn?.(scene, number) ?? questions.hiddenIn(scene, number),
     });
@@ -159,7 +178,7 @@ export class StoryPlayer {
    * @returns {boolean}
    */
   get #isFollowed() {
-    return this.sequence !== undefined || this.#playhead.sessionFollows || this.#host.send !== undefined;
+    return this.sequence !== undefined || this.playhead.sessionFollows || this.#host.send !== undefined;
   }
 
   // ------------------------------------------------------------------------------------------------ the source
@@ -216,11 +235,11 @@ export class StoryPlayer {
       this.#tell(this.language.texts.wait);
     }
     const atMoment = (/** @type {LiveScenes} */ live) => {
-      this.#playhead.alignSession();
+      this.playhead.alignSession();
       return action(live);
     };
     const waiting = this.#source.whenLive(atMoment, isChange, name);
-    if (waiting) this.#playhead.holdFor(waiting);
+    if (waiting) this.playhead.holdFor(waiting);
   }
 
   /** Whether a change of the cluster waits for the live run. */
@@ -249,10 +268,10 @@ export class StoryPlayer {
     if (!app) return;
     app.viewCommands = isVisible ? this.commands : undefined;
     app.onClose = isVisible ? () => this.#close() : undefined;
-    app.playhead = isVisible ? this.#playhead : undefined;
+    app.playhead = isVisible ? this.playhead : undefined;
     if (isVisible) app.player.pause();
     // A figure that is only scrolled away goes on when it is back.
-    else if (this.#playback.autoplay.mode === 'all' || this.#root.offsetWidth === 0) this.pause();
+    else if (this.playState.mode === 'all' || this.#root.offsetWidth === 0) this.playback.stopAfterScene();
     this.whenReady();
   }
 
@@ -264,7 +283,7 @@ export class StoryPlayer {
   async #beginRun(live) {
     this.#task = undefined;
     this.#questions.forgetAnswers();
-    this.#playhead.resume();
+    this.playback.unpause();
     if (live.app.session.outline.task === undefined) return;
     const { Task } = await import('./task.js');
     this.#task = new Task(live, this, {
@@ -293,7 +312,7 @@ export class StoryPlayer {
   /** @param {Frame} frame which has come on screen */
   #followFrame(frame) {
     this.#source.live?.markSeen(frame.step);
-    this.#playhead.followPicture();
+    this.playhead.followPicture();
     for (const listener of this.#watchers) listener({ frame, scene: this.scene });
     if (this.#around.hasOutdatedButtons) this.#render();
   }
@@ -306,11 +325,6 @@ export class StoryPlayer {
   /** The scene on screen. `scenes.current` is ahead of it while the next one is being filmed. */
   get shownScene() {
     return this.#display.scene;
-  }
-
-  /** The step that an action would apply to; see `Playhead`. */
-  get frameForActions() {
-    return this.#playhead.frame;
   }
 
   /**
@@ -326,7 +340,7 @@ export class StoryPlayer {
   }
 
   /**
-   * @param {() => void} listener called when anything but the figure may have changed, such as `isPlaying`
+   * @param {() => void} listener called when anything but the figure may have changed, such as `playState`
    * @returns {() => void} ends that
    */
   subscribe(listener) {
@@ -365,14 +379,9 @@ export class StoryPlayer {
     this.#display.look = look;
   }
 
-  /** Whether the script has ended. */
-  get isOver() {
-    return this.scenes.isOver;
-  }
-
   /** A figure that the reader can't change ends with its story, unless a script has changed the cluster. */
   get hasNothingToPlay() {
-    return !this.isInteractive && this.isOver && this.#source.live?.isScripted !== false;
+    return !this.isInteractive && this.scenes.isOver && this.#source.live?.isScripted !== false;
   }
 
   /** Whether the last scene of a story that has scenes of its own has ended, and Next has nothing more to show. */
@@ -384,7 +393,7 @@ export class StoryPlayer {
 
     const hasQuestion = this.#questions.isOn && scenes.current?.question !== undefined;
     const isSceneDone = !this.isMoving && !hasQuestion && !this.#answer;
-    const continuesAfterStory = this.keepsRunning || this.hasTask || this.sequence !== undefined;
+    const continuesAfterStory = this.playback.keepsRunning || this.hasTask || this.sequence !== undefined;
     return isSceneDone && !continuesAfterStory;
   }
 
@@ -425,110 +434,6 @@ export class StoryPlayer {
     return this.#source.move(() => this.#source.live?.tellUpTo(findVerdict), how);
   }
 
-  // ------------------------------------------------------------------------------------------------ see navigation.js
-
-  /** @param {Parameters<Navigation['next']>[0]} [how] */
-  next(how) {
-    return this.#navigation.next(how);
-  }
-
-  nextScene() {
-    return this.#navigation.nextScene();
-  }
-
-  back() {
-    return this.#navigation.back();
-  }
-
-  previousScene() {
-    return this.#navigation.previousScene();
-  }
-
-  /** @param {number} count of scenes */
-  step(count) {
-    return this.#navigation.step(count);
-  }
-
-  /** @param {number} number of a scene */
-  goTo(number) {
-    return this.#navigation.goTo(number);
-  }
-
-  /** @param {string} [scene] its ID or its name */
-  showScene(scene) {
-    return this.#navigation.showScene(scene);
-  }
-
-  /** @param {number} step */
-  goToStep(step) {
-    return this.#navigation.goToStep(step);
-  }
-
-  /** @param {1 | -1} direction */
-  stepEvent(direction) {
-    return this.#navigation.stepEvent(direction);
-  }
-
-  // ------------------------------------------------------------------------------------------------ see playback.js
-
-  /** Whether scenes follow each other by themselves. */
-  get isPlaying() {
-    return this.#display.motion.isPlaying;
-  }
-
-  /** Whether the bar offers Pause. */
-  get isRunning() {
-    return this.#playback.isRunning;
-  }
-
-  /** Whether the reader has paused. */
-  get isPaused() {
-    return this.#playhead.isPaused;
-  }
-
-  play() {
-    if (this.#answer?.isIntroduction) this.showAnswer();
-    this.#playback.play();
-  }
-
-  /** Lets the current scene end, and plays no further one. The reader's Pause is `freeze`. */
-  pause() {
-    this.#playback.stop();
-  }
-
-  freeze() {
-    this.#playback.freeze();
-  }
-
-  resume() {
-    if (this.#answer?.isIntroduction) this.showAnswer();
-    this.#playback.resume();
-  }
-
-  togglePlay() {
-    if (this.isRunning) {
-      this.freeze();
-      this.sequence?.shareFreeze();
-    } else {
-      this.sequence?.shareResume();
-      this.resume();
-    }
-  }
-
-  /** The reader asks for more, and so has read enough. */
-  skipReading() {
-    this.#playback.autoplay.skip();
-  }
-
-  /** Whether a calm cluster goes on with heartbeats. */
-  get keepsRunning() {
-    return this.#playback.autoplay.keepsRunning;
-  }
-
-  set keepsRunning(keepsRunning) {
-    this.#playback.setKeepsRunning(keepsRunning);
-  }
-
   /** A factor for all that moves or waits. */
   get speed() {
     return this.#display.motion.speed;
@@ -539,22 +444,10 @@ export class StoryPlayer {
     this.#render();
   }
 
-  // ------------------------------------------------------------------------------------------------ see playhead.js
-
-  get playhead() {
-    return this.#playhead;
-  }
-
   /** Where the picture is in its scene. */
   get position() {
     const { motion, tellsEvent } = this.#display;
     return tellsEvent ? { ...motion.position, tellsEvent } : motion.position;
-  }
-
-  /** Whether the session is at the step on screen even while the picture moves. */
-  set sessionFollows(/** @type {boolean} */ follows) {
-    this.#playhead.sessionFollows = follows;
-    this.#playhead.followPicture();
   }
 
   // ------------------------------------------------------------------------------------------------ questions
@@ -565,15 +458,6 @@ export class StoryPlayer {
     let question;
     await this.#source.move(async () => void (question = await this.scenes.question()));
     return question;
-  }
-
-  /**
-   * Goes to the end of a scene and asks its question.
-   *
-   * @param {string} scene its ID or its name
-   */
-  askAfter(scene) {
-    return this.#navigation.askAfter(scene);
   }
 
   /** What the figure leaves out, because it would answer a question. */
@@ -601,7 +485,12 @@ export class StoryPlayer {
    */
   showAnswer(answer) {
     this.#setAnswer(answer);
-    this.pause();
+    this.playback.stopAfterScene();
+  }
+
+  /** Shows the caption again if an introduction has replaced it. Other answers stay. */
+  closeIntroduction() {
+    if (this.#answer?.isIntroduction) this.showAnswer();
   }
 
   /** @param {StageAnswer | undefined} answer */
@@ -609,8 +498,8 @@ export class StoryPlayer {
     this.#answer = answer;
     this.#endIntroduction?.();
     if (!answer?.isIntroduction) return;
-    this.#endIntroduction = this.#playhead.hold();
-    this.#playhead.showFrame(0);
+    this.#endIntroduction = this.playhead.hold();
+    this.playhead.showFrame(0);
   }
 
   // ------------------------------------------------------------------------------------------------ around the figure

@@ -21,35 +21,34 @@ export class Playhead {
   #source;
   #display;
   #events;
-  #onChange;
-  /** Whether a pause stops the motion now. While paused, the scene of an action or of Next still moves. */
-  #isStopped = false;
+  #playState;
+  #listener;
   /** One token for each thing that holds the picture, such as an open menu. @type {Set<object>} */
   #holds = new Set();
   /** Whether the reader has chosen the frame on screen, which may then lie before their last action. */
   #isChosen = false;
   /** Where the messages stand during this pause. @type {PausedMessages | undefined} */
   #pausedMessages;
-  /** Whether the reader has paused. That lasts until Play, so that no consequence of an action follows by itself. */
-  isPaused = false;
-  /** Whether only a seek has paused the stage. A script may have made it, and expects its next change to play out. */
-  isPausedBySeek = false;
-  /** Whether the session always follows the picture, for panels that show it. */
-  sessionFollows = false;
+  #sessionFollows = false;
 
   /**
    * @param {HTMLElement} root of the stage
-   * @param {import('./source.js').SceneSource} source
-   * @param {import('./display.js').SceneDisplay} display
-   * @param {import('./event-steps.js').EventSteps} events
-   * @param {() => void} onChange after the picture has stopped, moved to another step by hand, or been released
+   * @param {object} parts
+   * @param {import('./source.js').SceneSource} parts.source
+   * @param {import('./display.js').SceneDisplay} parts.display
+   * @param {import('./event-steps.js').EventSteps} parts.events
+   * @param {import('./play-state.js').ReadonlyPlayState} parts.playState
+   * @param {object} listener
+   * @param {() => void} listener.onChange after the picture has been stopped, released or moved by hand
+   * @param {() => void} listener.onUserAction before the user changes the run
    */
-  constructor(root, source, display, events, onChange) {
+  constructor(root, { source, display, events, playState }, listener) {
     this.#root = root;
     this.#source = source;
     this.#display = display;
     this.#events = events;
-    this.#onChange = onChange;
+    this.#playState = playState;
+    this.#listener = listener;
   }
 
   get isHeld() {
@@ -61,9 +60,14 @@ export class Playhead {
     return this.#source.live?.isInsideScene ?? false;
   }
 
-  /** Whether a pause has stopped the picture. */
-  get isStopped() {
-    return this.#isStopped;
+  /** Whether the session follows the picture even while that moves, for panels that show the session. */
+  get sessionFollows() {
+    return this.#sessionFollows;
+  }
+
+  set sessionFollows(follows) {
+    this.#sessionFollows = follows;
+    this.followPicture();
   }
 
   /**
@@ -84,33 +88,22 @@ export class Playhead {
   }
 
   get #isStill() {
-    return this.#isStopped || this.isHeld;
+    return this.#playState.isFrozen || this.isHeld;
   }
 
-  /** Stops the picture where it is. */
-  freeze() {
-    this.isPaused = true;
+  /** For `Playback`, after it has frozen the state. */
+  stopPicture() {
     this.#pausedMessages ??= new PausedMessages();
-    this.isPausedBySeek = false;
-    this.#isStopped = true;
     this.#display.matchWordsToPicture();
     this.#update();
   }
 
-  /** Lets the picture move again, although the stage may stay paused. */
-  unfreeze() {
-    this.#isStopped = false;
+  /** For `Playback`, after it has unfrozen the state. This ends all holds, too. */
+  releasePicture() {
+    if (!this.#playState.isPaused) this.#pausedMessages = undefined;
     this.#holds.clear();
     this.#display.tellsEvent = false;
     this.#update();
-  }
-
-  /** Ends the pause. */
-  resume() {
-    this.isPaused = false;
-    this.#pausedMessages = undefined;
-    this.isPausedBySeek = false;
-    this.unfreeze();
   }
 
   /**
@@ -185,7 +178,7 @@ export class Playhead {
   #update() {
     this.#display.motion.setPause({ isFrozen: this.#isStill, messages: this.#pausedMessages });
     this.followPicture();
-    this.#onChange();
+    this.#listener.onChange();
   }
 
   /** Call this whenever another step is on screen. */
@@ -243,7 +236,7 @@ export class Playhead {
    * @returns {T} whatever `change` returns
    */
   act(change) {
-    this.isPausedBySeek = false;
+    this.#listener.onUserAction();
     this.alignSession();
     const { filming } = this.#source;
     if (filming) filming.hasReaderActed = true;

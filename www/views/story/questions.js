@@ -64,7 +64,7 @@ export class StoryQuestions {
     const question = await this.#player.question();
     if (!question || question === this.quiz?.question) return false;
     this.quiz = new Quiz(question);
-    this.#player.pause();
+    this.#player.playback.stopAfterScene();
     return true;
   }
 
@@ -91,7 +91,7 @@ export class StoryQuestions {
     if (!quiz.question.is_now) {
       this.#isFetchingAnswer = true;
       try {
-        await this.#player.nextScene();
+        await this.#player.navigation.nextScene();
       } finally {
         this.#isFetchingAnswer = false;
       }

@@ -81,7 +81,7 @@ export class Surroundings {
 
   /** All that the bar's actions depend on, such as "Crash the leader". */
   get #clusterState() {
-    const { nodes = [], cuts = [] } = this.#parts.player.frameForActions ?? {};
+    const { nodes = [], cuts = [] } = this.#parts.player.playhead.frame ?? {};
     return `${nodes.map(({ isUp, mark }) => isUp && mark)} ${cuts}`;
   }
 
@@ -154,6 +154,10 @@ export class Surroundings {
     const { choose, check } = this.#actions;
     const { player } = this.#parts;
     const toggle = (/** @type {string} */ id) => choose(quiz, id);
-    return quizControls(quiz, { toggle, check: () => check(quiz), goOn: () => player.next() }, player.language);
+    return quizControls(
+      quiz,
+      { toggle, check: () => check(quiz), goOn: () => player.navigation.next() },
+      player.language,
+    );
   }
 }

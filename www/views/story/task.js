@@ -122,11 +122,11 @@ export class Task {
     app.setFeedback('caption', error);
     if (error !== undefined) return;
     const player = this.#player;
-    player.pause();
+    player.playback.stopAfterScene();
     await player.whenReady();
     this.#scenes.forgetNext();
     // A new try starts like the first one, whatever the reader has paused before.
-    player.playhead.resume();
-    if (showsSolution) player.resume();
+    player.playback.unpause();
+    if (showsSolution) player.playback.resume();
   }
 }

@@ -20,15 +20,14 @@ export class Transitions {
 
   /**
    * @param {import('./player.js').Parts} parts
-   * @param {import('./playback.js').Playback} playback
    * @param {NewsListener} listener
    */
-  constructor({ player, source, display, playhead }, playback, listener) {
+  constructor({ player, source, display, playhead }, listener) {
     this.#player = player;
     this.#source = source;
     this.#display = display;
     this.#playhead = playhead;
-    this.#playback = playback;
+    this.#playback = player.playback;
     this.#listener = listener;
   }
 
@@ -47,9 +46,9 @@ export class Transitions {
     if (live && isSeek) {
       this.#showSoughtStep(step);
       live.isAtSoughtStep = true;
-      if (hasReaderActed) this.#playhead.isPausedBySeek = false;
+      if (hasReaderActed) this.#playback.noteUserAction();
     }
-    if (!live?.isBehind) this.#playback.overridesSeek = false;
+    if (!live?.isBehind) this.#playback.noteCaughtUp();
     this.#playhead.followPicture();
   }
 
@@ -69,7 +68,7 @@ export class Transitions {
     this.#playhead.enterScene();
     display.show(scene, { number, earlier, epoch, isFinished, readingTime });
     // Even a paused stage shows the effect of an action.
-    if (isAction) this.#playhead.unfreeze();
+    if (isAction) this.#playback.unfreeze();
     if (!isNews) return;
     if (!display.isBeforeCue) autoplay.show(player.sentence, player.speed);
     this.#listener.afterNews();
@@ -81,20 +80,16 @@ export class Transitions {
    * @param {number} step
    */
   #showSoughtStep(step) {
-    const playhead = this.#playhead;
+    const playback = this.#playback;
     const { scene, motion } = this.#display;
     const isAtSceneEnd = step === scene?.frames.at(-1)?.step;
-    const wasPausedByReader = playhead.isPaused && !playhead.isPausedBySeek;
-    // A script that seeks while the story plays expects it to play on. In the Lab, a seek is the reader's.
-    const keepsPlaying = this.#playback.autoplay.mode === 'all' && !playhead.sessionFollows;
-    const playsOn = keepsPlaying || this.#playback.overridesSeek;
-    if (!playsOn) this.#playback.forgetMode();
+    const { continuesAfterSeek } = playback;
+    if (!continuesAfterSeek) playback.stopForSeek();
     // A picture that shows this step already keeps its messages where they are.
-    if (step !== motion.frame?.step || isAtSceneEnd) playhead.showStep(step);
-    if (playsOn) return;
+    if (step !== motion.frame?.step || isAtSceneEnd) this.#playhead.showStep(step);
+    if (continuesAfterSeek) return;
     // After Undo in a task, the next try should play out as the first one did.
     if (isAtSceneEnd && this.#player.hasTask) return;
-    this.#playback.freeze();
-    playhead.isPausedBySeek = !wasPausedByReader;
+    playback.pauseForSeek();
   }
 }

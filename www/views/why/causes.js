@@ -162,7 +162,7 @@ export class Causes {
   // ------------------------------------------------------------------------------------------------ templates
 
   get #isPlaying() {
-    return this.#options.stage?.isPlaying || this.#app.player.isPlaying;
+    return this.#options.stage?.playState.isPlaying || this.#app.player.isPlaying;
   }
 
   /** The old answer stays in place while a new one is pending, which preserves the layout and the focus. */

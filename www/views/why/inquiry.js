@@ -189,12 +189,12 @@ export class Inquiry {
     const isOnScreen = steps === stage.frame?.step;
     if (this.#isStageIdling) return isAtEnd || isOnScreen ? 'idling' : 'behind';
     if (!isOnScreen) return 'behind';
-    return isAtEnd || !stage.isRunning ? 'resting' : 'moving';
+    return isAtEnd || !stage.playback.isRunning ? 'resting' : 'moving';
   }
 
   get #isStageIdling() {
     const stage = this.#stage;
-    if (!stage?.isVisible || !stage.isRunning) return false;
+    if (!stage?.isVisible || !stage.playback.isRunning) return false;
     /** @type {{ isIdle?: boolean }} */
     const { isIdle = false } = stage.scenes.current ?? {};
     return isIdle;
@@ -357,7 +357,7 @@ export class Inquiry {
     const visit = {};
     this.#visit = visit;
     if (steps > this.sharedSteps) await this.#ownFuture?.leave(steps);
-    else if (this.#stage?.isVisible) await this.#stage.goToStep(steps);
+    else if (this.#stage?.isVisible) await this.#stage.navigation.goToStep(steps);
     else await this.#app.seekStep(steps);
     visit.moment = momentOf(this.#app.session);
     this.#app.update();

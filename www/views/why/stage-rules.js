@@ -64,7 +64,8 @@ export class StageRules {
 
   /** @param {Frame} frame on screen */
   follow(frame) {
-    const { scenes, shownScene, isPaused } = this.#player;
+    const { scenes, shownScene } = this.#player;
+    const { isPaused } = this.#player.playState;
     /** @type {{ frames?: Frame[], isIdle?: boolean }} */
     const { frames = [], isIdle } = shownScene ?? {};
     if (frames !== this.#frames) this.#begin(frames);

@@ -35,9 +35,8 @@ const root = document.documentElement;
  */
 function dueHint(stage, hint) {
   // Undo pauses too, but only until the next action.
-  const hasPaused = stage.isPaused && !stage.playhead.isPausedBySeek;
-  if (isAtRest(stage) && !hasPaused) return hint;
-  return stage.isRunning ? undefined : { kind: 'play' };
+  if (isAtRest(stage) && !stage.playState.isPausedByUser) return hint;
+  return stage.playback.isRunning ? undefined : { kind: 'play' };
 }
 
 export class Path {

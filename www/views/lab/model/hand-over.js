@@ -15,7 +15,8 @@ import { pauseStageAt } from '../../story/pause-at.js';
  */
 export function handOverToClock({ player }, { stage, showStage }) {
   if (!stage.isVisible) return showStage(false);
-  const { isRunning, isPaused } = stage;
+  const { isRunning } = stage.playback;
+  const { isPaused } = stage.playState;
   showStage(false);
   if (isRunning) player.play();
   else if (isPaused) player.pause();
@@ -35,7 +36,7 @@ export async function handOverToStage({ player, session }, { stage, showStage })
   const { steps } = session.view;
   showStage(true);
   await pauseStageAt(stage, steps);
-  if (wasRunning && stage.isVisible) stage.resume();
+  if (wasRunning && stage.isVisible) stage.playback.resume();
 }
 
 /**

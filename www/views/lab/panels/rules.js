@@ -39,7 +39,7 @@ export class LabRulesPanel {
     this.#hash = hash;
     this.#jumpId = session.jumpId;
     const isRaft = session.vocabulary.protocol === 'raft';
-    const isRunning = this.#stage?.isVisible ? this.#stage.isRunning : player.isPlaying;
+    const isRunning = this.#stage?.isVisible ? this.#stage.playback.isRunning : player.isPlaying;
     this.#panel.show({ report: this.#report, isRaft, isEarlier: this.#isEarlier, isResting: !isRunning });
   }
 }

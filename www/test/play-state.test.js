@@ -1,0 +1,120 @@
+// The states of play and pause, and the names under which releases offered them to scripts.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { addOldStageMembers } from '../core/session/compat.js';
+import { SvgRenderer } from '../core/widgets/svg.js';
+import { PlayState } from '../views/story/play-state.js';
+import { openLive } from './paused-player.js';
+import { textOf } from './stories.js';
+
+SvgRenderer.prototype.render = () => {};
+
+const EVENTS = {
+  playAll: (state) => state.play('all'),
+  playConsequences: (state) => state.play('consequences'),
+  stop: (state) => state.stop(),
+  pause: (state) => state.pause(),
+  seek: (state) => state.markPausedBySeek(),
+  unfreeze: (state) => state.unfreeze(),
+  userAction: (state) => state.noteUserAction(),
+  unpause: (state) => state.unpause(),
+};
+
+/** For each state, the events that lead there, and the flags that are true in it. */
+const STATES = {
+  idle: { path: [], flags: [] },
+  playingAll: { path: ['playAll'], flags: ['isPlaying'] },
+  playingConsequences: { path: ['playConsequences'], flags: ['isPlaying'] },
+  frozen: { path: ['pause'], flags: ['isPaused', 'isPausedByUser', 'isFrozen'] },
+  paused: { path: ['pause', 'unfreeze'], flags: ['isPaused', 'isPausedByUser'] },
+  frozenBySeek: { path: ['pause', 'seek'], flags: ['isPaused', 'isFrozen'] },
+  pausedBySeek: { path: ['pause', 'seek', 'unfreeze'], flags: ['isPaused'] },
+};
+
+function after(...events) {
+  const state = new PlayState();
+  for (const event of events) EVENTS[event](state);
+  return state;
+}
+
+/** The row of the header's table for an event, as a map from the old state to the new one. */
+function documentedTransitions(event) {
+  const source = readFileSync(new URL('../views/story/play-state.js', import.meta.url), 'utf8');
+  const row = source.split('\n').find((line) => line.startsWith(`// | ${event} `));
+  const [from, to] = row.split('|').slice(3, 5);
+  const names = Object.keys(STATES);
+  const groups = { 'any state': names, 'the four paused states': names.slice(3) };
+  const sources = groups[from.trim()] ?? from.trim().split(', ');
+  const targets = to.trim().split(', ');
+  return new Map(sources.map((name, at) => [name, targets[at] ?? targets[0]]));
+}
+
+test('each event leads where the table in the header says, and changes nothing in other states', () => {
+  for (const event of Object.keys(EVENTS)) {
+    const documented = documentedTransitions(event);
+    for (const [name, { path }] of Object.entries(STATES)) {
+      assert.equal(after(...path, event).name, documented.get(name) ?? name, `${event} in ${name}`);
+    }
+  }
+});
+
+test('the flags follow from the state', () => {
+  for (const [name, { path, flags }] of Object.entries(STATES)) {
+    const state = after(...path);
+    const trueFlags = ['isPlaying', 'isPaused', 'isPausedByUser', 'isFrozen'].filter((flag) => state[flag]);
+    assert.deepEqual([state.name, trueFlags], [name, flags]);
+    assert.equal(state.restsBetweenScenes, name !== 'playingConsequences');
+  }
+});
+
+test('a pause remembers what it has interrupted, until Play or the next pause of a stopped story', () => {
+  assert.equal(after('playAll', 'pause').resumeMode, 'all');
+  assert.equal(after('playConsequences', 'pause', 'unfreeze', 'stop', 'pause').resumeMode, 'consequences');
+  assert.equal(after('playConsequences', 'pause', 'playAll').resumeMode, undefined);
+  assert.equal(after('playAll', 'pause', 'unpause', 'pause').resumeMode, undefined);
+});
+
+test('the consequences of an action play at once, but wait during a pause', () => {
+  for (const [path, hasConsequences, expected] of [
+    [[], true, ['playingConsequences', undefined]],
+    [['playAll'], false, ['idle', undefined]],
+    [['pause'], true, ['frozen', 'consequences']],
+    [['playAll', 'pause'], false, ['frozen', undefined]],
+  ]) {
+    const state = after(...path);
+    state.playConsequencesUnlessPaused(hasConsequences);
+    assert.deepEqual([state.name, state.resumeMode], expected);
+  }
+});
+
+test('Play survives an earlier seek only until the stage has caught up or stopped', () => {
+  for (const end of ['noteCaughtUp', 'stop', 'pause']) {
+    const state = new PlayState();
+    state.play('all', { survivesSeek: true });
+    assert.ok(state.survivesSeek);
+    state[end]();
+    assert.equal(state.survivesSeek, false, end);
+  }
+});
+
+test('the members that `raftPlayground.stage` had in releases keep their meaning', async (t) => {
+  const stage = await openLive(t, textOf('election'));
+  addOldStageMembers(stage);
+  const methods = `next nextScene back previousScene step goTo showScene goToStep stepEvent askAfter
+    play pause freeze resume togglePlay skipReading`;
+  for (const name of methods.split(/\s+/)) assert.equal(typeof stage[name], 'function', name);
+  for (const name of ['isRunning', 'isOver', 'keepsRunning', 'sessionFollows']) assert.equal(stage[name], false, name);
+
+  await stage.goTo(2);
+  assert.deepEqual([stage.scenes.number, stage.frameForActions], [2, stage.frame]);
+  stage.play();
+  assert.deepEqual([stage.isPlaying, stage.isPaused], [true, false]);
+  stage.pause();
+  assert.deepEqual([stage.isPlaying, stage.isPaused], [false, false]);
+  stage.freeze();
+  assert.deepEqual([stage.isPlaying, stage.isPaused], [false, true]);
+  stage.keepsRunning = true;
+  assert.ok(stage.playback.keepsRunning);
+});
