@@ -3,10 +3,10 @@
 //! Raft starts with the rules of Figure 2, which beginners learn first, and its extensions are options. The preset
 //! `practice` sets those of production clusters.
 
-// To add an option:
+// `Config` is public, so a new field would break users' struct literals. New options are therefore stored in the private
+// part of `Config::bugs`, in one of two ways.
 //
-// `Config` is public, so a new field would break users' struct literals. A new on/off option is stored in a private bit
-// instead, and each protocol has room for 64 of them.
+// To add a rule that is on by default, and off in runs that were saved earlier (each protocol has room for 64):
 //
 // 1. Declare an `AddedRule` in this file, with the next free number.
 // 2. In `src/raft/show/options.rs`, add an `added_rule_option!` to `OPTIONS`. The option is on by default.
@@ -20,6 +20,29 @@
 //    "Compatibility options" in `docs/upgrading.md`.
 // 7. Regenerate the options table, and run `cargo test`. If the rule changes runs of built-in scenarios, review and
 //    accept their hashes. The `released::` tests must pass unchanged.
+//
+// To add an option that is numeric or off by default:
+//
+// Its default must be what Raft has done so far. Saved runs then replay unchanged, and `FORMAT` stays as it is.
+//
+// 1. In `src/protocol/injected_bug.rs`, add a field `pub(crate) NAME: u64` (or `bool`) to `Bugs`. If its default isn't
+//    0 or `false`, implement `Default` by hand.
+// 2. In the same file, add `bugs.NAME = self.NAME;` to `Bugs::replace`, or else setting `bug` resets the option. Append
+//    `if self.NAME != Bugs::default().NAME { ("NAME", self.NAME).hash(hasher); }` to `Bugs::hash`, so that existing
+//    fingerprints stay the same.
+// 3. In `src/raft/show/options.rs`, add a `ProtocolOption` like that of `heartbeat` to `OPTIONS`. Use `Kind::Number`
+//    and the parser `number`, or `Kind::Switch` and `switch`:
+//        get: |config| config.bugs.NAME.to_string(),
+//        set: |config, text| number(text).map(|value| config.bugs.NAME = value),
+//    That makes it available in scenario files, `set` steps, `swarm --set`, links and the Lab.
+// 4. In the same file, make `with_preset` take the option from the preset, as it does the public fields:
+//        let mut bugs = config.bugs;
+//        bugs.NAME = preset.bugs.NAME;
+//        Config { bugs, ..preset }
+// 5. Read `config.bugs.NAME` in the algorithm. As above, it must work with the existing messages.
+// 6. Let the fuzzer set another value in `SWARM_VARIANTS`, or give a reason in `EXCEPTIONS`, as in step 5 above. A new
+//    variant changes the fuzzer's runs, so raise `SEEDS` in `tests/native/swarm_reach.rs` if they miss a rare event.
+// 7. Regenerate the options table, and run `cargo test`. No hash in `tests/golden/` may change.
 //
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 

@@ -386,8 +386,7 @@ pub(in crate::raft) const PRESET: ProtocolOption<Config> = ProtocolOption {
     kind: Kind::Word(&["paper", "practice"]),
     safety: false,
     get: |config| {
-        // Injected bugs and the options for compatibility are not a part of a preset.
-        let matches = |preset: Config| Config { bugs: config.bugs, ..preset } == *config;
+        let matches = |preset: Config| with_preset(config, preset) == *config;
         let name = if matches(Config::new(config.nodes)) {
             "paper"
         } else if matches(Config::in_practice(config.nodes)) {
@@ -403,10 +402,15 @@ pub(in crate::raft) const PRESET: ProtocolOption<Config> = ProtocolOption {
             "practice" => Config::in_practice(config.nodes),
             _ => return Err("paper or practice".to_string()),
         };
-        *config = Config { bugs: config.bugs, ..preset };
+        *config = with_preset(config, preset);
         Ok(())
     },
 };
+
+/// Injected bugs and the options for compatibility are not a part of a preset, so they keep their values from `config`.
+fn with_preset(config: &Config, preset: Config) -> Config {
+    Config { bugs: config.bugs, ..preset }
+}
 
 /// Options that random fault runs change. Safety depends on none of them. Mostly the lowest and the highest useful
 /// value.
