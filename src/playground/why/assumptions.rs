@@ -6,10 +6,20 @@ use crate::playground::view::OptionCard;
 use crate::protocol::{AdminCommand, NO_BUG};
 use crate::sim::{DiskOp, Step};
 
-/// What voids the guarantees in a run that started with this bug, has these options, and got these steps.
+/// The name of the option that injects a bug, in any protocol.
+const BUG_OPTION: &str = "bug";
+
+impl Finding {
+    pub(super) fn is_injected_bug(&self) -> bool {
+        matches!(self, Finding::UnsafeOption { option, .. } if option == BUG_OPTION)
+    }
+}
+
+/// The settings and steps that void the guarantees, in a run that started with this bug, has these options, and got
+/// these steps.
 pub(crate) fn broken_assumptions(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Finding> {
-    let breach_by = |name: &str, value: &str| {
-        let is_unsafe = if name == "bug" {
+    let unsafe_option = |name: &str, value: &str| {
+        let is_unsafe = if name == BUG_OPTION {
             value != NO_BUG
         } else {
             let option = options.iter().find(|option| option.name == name);
@@ -17,19 +27,19 @@ pub(crate) fn broken_assumptions(bug: Option<&str>, options: &[OptionCard], scri
         };
         is_unsafe.then(|| Finding::UnsafeOption { option: name.to_string(), value: value.to_string() })
     };
-    let mut broken_assumptions: Vec<Finding> = bug.and_then(|bug| breach_by("bug", bug)).into_iter().collect();
+    let mut broken: Vec<Finding> = bug.and_then(|bug| unsafe_option(BUG_OPTION, bug)).into_iter().collect();
     for option in options {
-        broken_assumptions.extend(breach_by(option.name, &option.initial));
+        broken.extend(unsafe_option(option.name, &option.initial));
     }
     for RecordedStep { when, step, .. } in script {
-        broken_assumptions.extend(match step {
+        broken.extend(match step {
             Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore), _) => {
                 Some(Finding::DataLost { node: *node, at: when.at, wiped: *op == DiskOp::Wipe })
             }
             Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
                 Some(Finding::ClusterForced { node: *node, at: when.at })
             }
-            Step::Set(name, value) | Step::SetOn(_, name, value, _) => breach_by(name, value),
+            Step::Set(name, value) | Step::SetOn(_, name, value, _) => unsafe_option(name, value),
             Step::ChangeDisk(_, DiskOp::Backup, _)
             | Step::Until(_)
             | Step::Deliver(_)
@@ -60,5 +70,5 @@ pub(crate) fn broken_assumptions(bug: Option<&str>, options: &[OptionCard], scri
             | Step::Spread => None,
         });
     }
-    broken_assumptions
+    broken
 }

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::record::Record;
 use super::step_record::{LinkFault, Rule, StepIndex, StepRecord};
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
 use crate::types::{MessageId, Process, Time};
@@ -189,7 +189,7 @@ impl Record {
         let step = &self.steps[index];
         let number = |event: Option<&LoggedEvent>| event.map_or(0, |event| event.line.number);
         let message = step.arrived.first().or(step.lost.first().map(|(id, _)| id));
-        let (text, section) = step.sentence(name);
+        let (text, section) = step.text_and_section(name);
         ChainLink {
             steps: step.number,
             at: step.at,
@@ -228,17 +228,18 @@ impl StepRecord {
         own.filter(move |event| Some(event.line.event.weight) == weight).take(MAX_TEXTS)
     }
 
-    /// Those events without a full stop, or the step if there are none, and the section that describes them.
-    fn sentence(&self, name: &dyn Fn(Process) -> String) -> (String, &'static str) {
-        let text = |event: &LoggedEvent| match (event.line.who, event.values.get("invariant")) {
+    /// The text of the step in a chain, without a full stop, and the section of the paper that describes it. That text
+    /// consists of the main events, or else of the step as a script writes it.
+    fn text_and_section(&self, name: &dyn Fn(Process) -> String) -> (String, &'static str) {
+        let text_of = |event: &LoggedEvent| match (event.line.who, &event.data) {
             (Some(who), _) => format!("{} {}", name(who), event.line.event.text),
-            // The event of a violation begins with what the guarantee says, which here would read as a fact.
-            (None, Some(invariant)) => format!("The guarantee {invariant} is broken"),
-            (None, None) => event.line.event.text.clone(),
+            // The text of a violation begins with what the guarantee says, which here would read as a fact.
+            (None, EventData::Violation { invariant }) => format!("The guarantee {invariant} is broken"),
+            (None, _) => event.line.event.text.clone(),
         };
         let section = self.main_events(None).map(|event| event.line.event.section).find(|section| !section.is_empty());
-        let texts: Vec<String> = self.main_events(None).map(text).collect();
-        let sentence = if texts.is_empty() { format!("`{}`", self.text) } else { texts.join("; ") };
-        (sentence, section.unwrap_or(""))
+        let texts: Vec<String> = self.main_events(None).map(text_of).collect();
+        let text = if texts.is_empty() { format!("`{}`", self.text) } else { texts.join("; ") };
+        (text, section.unwrap_or(""))
     }
 }

@@ -8,7 +8,7 @@ use super::record::ElectionEvent;
 use super::step_record::{Rule, StepIndex, StepRecord};
 use super::subject::RequestName;
 use crate::kv::Command;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::view::{EventText, Quorum, Slot};
 use crate::protocol::{Point, Statement, Values};
 use crate::rng::Ratio;
@@ -204,26 +204,35 @@ impl Finding {
     }
 }
 
-/// An event of the event list.
+/// An event as the event list shows it.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Quote {
     pub at: Time,
     pub steps: u64,
     /// The subject of the sentence, if it has one.
     pub who: Option<Process>,
+    /// For decisions. `kind` and `values` say the same, and are passed on to the claim.
+    pub data: EventData,
     pub kind: &'static str,
     pub values: Values,
     pub text: EventText,
 }
 
 impl Quote {
-    pub(super) fn of(&StepRecord { at, number: steps, .. }: &StepRecord, logged: &LoggedEvent) -> Box<Quote> {
-        let LoggedEvent { kind, values, line, .. } = logged;
-        Box::new(Quote { at, steps, who: line.who, kind, values: values.clone(), text: line.event.clone() })
+    pub(super) fn of(step: &StepRecord, event: &LoggedEvent) -> Box<Quote> {
+        Box::new(Quote {
+            at: step.at,
+            steps: step.number,
+            who: event.line.who,
+            data: event.data.clone(),
+            kind: event.kind,
+            values: event.values.clone(),
+            text: event.line.event.clone(),
+        })
     }
 
     pub(super) fn is_violation(&self) -> bool {
-        self.values.get("invariant").is_some()
+        matches!(self.data, EventData::Violation { .. })
     }
 }
 
@@ -316,8 +325,9 @@ pub(crate) enum TermFailure {
 pub(crate) struct TriedRefusal {
     pub candidate: NodeId,
     pub voter: NodeId,
-    /// The step in the copy.
+    /// The event in the copy, as a sentence and as data.
     pub refusal: Statement,
+    pub data: EventData,
     pub later: Option<LaterReason>,
 }
 

@@ -4,9 +4,8 @@ use std::ops::Range;
 
 use super::record::{ElectionEvent, Execution, IndexChange, Record};
 use super::request_log::LoggedRequest;
-use super::step_record::{StepIndex, StepRecord};
-use crate::playground::timeline::LoggedEvent;
-use crate::protocol::Value;
+use super::step_record::{EventKind, StepIndex, StepRecord, kind};
+use crate::playground::timeline::{ElectionReason, EventData, LoggedEvent};
 use crate::protocol::view::{LeadAttempt, Slot};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Span};
 
@@ -46,21 +45,21 @@ impl Record {
     pub(super) fn last_event_of(
         &self,
         node: NodeId,
-        kind: &str,
+        kind: EventKind,
         before: StepIndex,
     ) -> Option<(StepIndex, &LoggedEvent)> {
-        let index = self.last_step_of(node.into(), before, |step| step.event_of(node, kind).is_some())?;
+        let index = self.last_step_of(node.into(), before, |step| step.has_at(node, kind))?;
         Some((index, self.steps[index].event_of(node, kind)?))
     }
 
     /// The last of these steps that has an event of this kind, with that event.
-    pub(super) fn last_event(&self, kind: &str, during: Range<StepIndex>) -> Option<(StepIndex, &LoggedEvent)> {
+    pub(super) fn last_event(&self, kind: EventKind, during: Range<StepIndex>) -> Option<(StepIndex, &LoggedEvent)> {
         during.rev().find_map(|index| Some((index, self.steps[index].event(kind)?)))
     }
 
     /// Those of these steps that have an event of this kind about a node.
-    pub(super) fn steps_with(&self, node: NodeId, kind: &str, during: Range<StepIndex>) -> Vec<StepIndex> {
-        during.filter(|index| self.steps[*index].event_of(node, kind).is_some()).collect()
+    pub(super) fn steps_with(&self, node: NodeId, kind: EventKind, during: Range<StepIndex>) -> Vec<StepIndex> {
+        during.filter(|index| self.steps[*index].has_at(node, kind)).collect()
     }
 
     pub(super) fn time_between(&self, earlier: StepIndex, later: StepIndex) -> Span {
@@ -73,7 +72,7 @@ impl Record {
     }
 
     pub(super) fn last_restart(&self, node: NodeId) -> Option<StepIndex> {
-        self.last_event_of(node, "restarted", StepIndex::MAX).map(|(index, _)| index)
+        self.last_event_of(node, kind!(Restarted), StepIndex::MAX).map(|(index, _)| index)
     }
 
     pub(super) fn arrival_of(&self, message: MessageId) -> Option<StepIndex> {
@@ -132,20 +131,18 @@ impl Record {
     /// What set off an election. With pre-vote, that is the start of the pre-vote.
     pub(super) fn trigger_of(&self, start: &ElectionEvent) -> ElectionTrigger {
         let mut step = start.step;
-        if self.steps[step].is_election_for("pre-vote-won") {
-            step = self.last_event_of(start.node, "pre-vote-started", step + 1).map_or(step, |(index, _)| index);
+        if self.steps[step].starts_election_for(ElectionReason::PreVoteWon) {
+            step = self.last_event_of(start.node, kind!(PreVoteStarted), step + 1).map_or(step, |(index, _)| index);
         }
         ElectionTrigger { node: start.node, step }
     }
 
     /// The step in which a node votes in the election that began with `start`.
     pub(super) fn vote_of(&self, voter: NodeId, start: &ElectionEvent) -> Option<StepIndex> {
-        let is_vote = |event: &LoggedEvent| {
-            event.node_named("candidate") == Some(start.node) && event.number("term") == start.epoch
+        let votes_in_it = |step: &StepRecord| {
+            step.vote_granted_by(voter).is_some_and(|vote| vote.candidate == start.node && vote.term == start.epoch)
         };
-        self.last_step_of(voter.into(), StepIndex::MAX, |step| {
-            step.event_of(voter, "vote-granted").is_some_and(is_vote)
-        })
+        self.last_step_of(voter.into(), StepIndex::MAX, votes_in_it)
     }
 
     /// The term of a leader, which lasts at most up to the step `end`.
@@ -179,13 +176,12 @@ impl Record {
         self.last_step(|step| step.ex_leader.is_some())
     }
 
-    /// The first step since a node last began to follow a leader, or restarted.
+    /// The first step after a node last began to follow a leader, restarted or stopped leading, up to the step
+    /// `before`. Any elections that it has started since then belong to one attempt to replace a leader.
     pub(super) fn first_step_since_following(&self, node: NodeId, before: StepIndex) -> StepIndex {
-        let follows = |step: &StepRecord| {
-            let is_reset = ["leader-recognized", "restarted"].iter().any(|kind| step.event_of(node, kind).is_some());
-            is_reset || step.ex_leader == Some(node)
-        };
-        self.last_step_of(node.into(), before, follows).map_or(0, |index| index + 1)
+        let becomes_follower =
+            |step: &StepRecord| step.has_at(node, kind!(LeaderRecognized | Restarted)) || step.ex_leader == Some(node);
+        self.last_step_of(node.into(), before, becomes_follower).map_or(0, |index| index + 1)
     }
 
     /// The last takeover, if a node has tried in vain to be the successor.
@@ -252,13 +248,16 @@ impl Record {
         answered.into_iter().chain([request.sent.steps]).filter_map(|steps| self.index_of_step(steps))
     }
 
-    /// The steps in which a node has put a request from its client into its log.
+    /// The steps in which a Raft node has appended this request to its log. A retry can be appended again.
     pub(super) fn append_steps(&self, request: &LoggedRequest, node: NodeId) -> Vec<StepIndex> {
-        let command = Value::text(&request.request.command);
+        let has_same_command = |event: &LoggedEvent| match &event.data {
+            EventData::EntryProposed { command, .. } => command.as_ref() == Some(&request.request.command),
+            _ => false,
+        };
         let appends_it = |index: &StepIndex| {
-            let proposal = self.steps[*index].event_of(node, "entry-proposed");
-            proposal.is_some_and(|event| event.values.get("command") == Some(&command))
-                && self.requester(*index) == Some(request.client.into())
+            let appends_command = self.steps[*index].event_of(node, kind!(EntryProposed)).is_some_and(has_same_command);
+            // Another client can have sent the same command.
+            appends_command && self.requester(*index) == Some(request.client.into())
         };
         self.steps_of_request(request).filter(appends_it).collect()
     }

@@ -108,7 +108,7 @@ use questions::Prospect;
 use record::{ElectionEvent, IndexChange};
 use request_log::{LoggedRequest, Stamp};
 use run::{MAX_REPLAYS, Run};
-use step_record::{LinkFault, StepIndex, StepRecord};
+use step_record::{EventKind, LinkFault, SentMessage, StepIndex, StepRecord, VoteRefusal, kind};
 use subject::{EntryName, RequestName, Situation};
 
 /// The answer to a question.

@@ -11,7 +11,8 @@ use super::run::{History, Run};
 use super::source::ExplainSource;
 use super::votes::word_vote;
 use super::wording;
-use crate::protocol::{Point, Value, claim, node_id};
+use crate::playground::timeline::{EventData, RefusalReason};
+use crate::protocol::{Point, claim, node_id};
 use crate::types::NodeId;
 
 /// What a choice is about.
@@ -54,7 +55,7 @@ pub(crate) fn quiz_reason(
         QuizTopic::MissingVote { voter, candidate } => {
             // The node's last refusal explains the missing vote only if it went to this candidate.
             let mut refusals = facts_about(Question::Refusal(voter))?;
-            refusals.retain(|fact| matches!(fact, Quoted(quote) if node_in(quote, "candidate") == Some(candidate)));
+            refusals.retain(|fact| refuses_vote_for(fact, candidate));
             refusals
         }
     };
@@ -97,11 +98,18 @@ fn is_bare_result(fact: &Finding) -> bool {
 /// Whether a reason also says the result, so that the fact before it would only repeat that.
 fn includes_result(reason: &Finding) -> bool {
     match reason {
-        Quoted(quote) => ["elected", "entries-committed", "ballot-won", "slot-chosen"].contains(&quote.kind),
+        Quoted(quote) => matches!(
+            quote.data,
+            EventData::Elected { .. }
+                | EventData::EntriesCommitted { .. }
+                | EventData::BallotWon
+                | EventData::SlotChosen { .. }
+        ),
         _ => reason.makes_point(Point::ReadUnconfirmed),
     }
 }
 
+/// The claim for a fact. Where its usual sentence would be unclear without the rest of an answer, it gets another text.
 fn word_fact(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
     if let (QuizTopic::Question(Question::Entry { slot, .. }), Quoted(quote)) = (topic, fact)
         && let Some(claim) = word_indirect_commit(quote, slot)
@@ -109,42 +117,44 @@ fn word_fact(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
         return claim;
     }
     let claim = wording::claim(run, fact);
-    let own_text = match fact {
+    let clearer_text = match fact {
         WouldRefuse(tried) => wording::supposed_refusal(run, tried),
-        Quoted(quote) if quote.kind == "slot-chosen" => slot_chosen_text(quote),
         Quoted(quote) if matches!(topic, QuizTopic::MissingVote { .. }) => own_vote_text(quote),
+        Quoted(quote) => slot_chosen_text(quote),
         _ => None,
     };
-    Claim { text: own_text.unwrap_or(claim.text), ..claim }
+    Claim { text: clearer_text.unwrap_or(claim.text), ..claim }
 }
 
 /// The real reason, if a leader has committed `slot` together with later entries: only the copies of the last one were
 /// counted. For an entry of an earlier term, its own copies would not do (§5.4.2).
 fn word_indirect_commit(quote: &Quote, slot: u64) -> Option<Claim> {
-    let (Some(leader), Some(&Value::Number(last))) = (quote.who, quote.values.get("last")) else { return None };
+    let EventData::EntriesCommitted { last, .. } = quote.data else { return None };
+    let leader = quote.who?;
     let sentence = claim!(
         "committed-along"(leader, last),
         "{leader} has enough copies of entry {last} to commit it, and that commits all entries before it."
     );
-    (quote.kind == "entries-committed" && last != slot).then(|| Claim::new("", &sentence, &node_id))
+    (last != slot).then(|| Claim::new("", &sentence, &node_id))
 }
 
-/// The line of the event list is too terse to stand alone.
+/// A full sentence for the event that a slot is chosen, whose text in the event list is too terse to stand alone.
 fn slot_chosen_text(quote: &Quote) -> Option<String> {
-    let slot = quote.values.get("slot")?;
-    let accepted = quote.values.get("accepted")?;
-    let acceptors = quote.values.get("of")?;
+    let EventData::SlotChosen { slot, accepted, of: acceptors } = quote.data else { return None };
     Some(format!("Slot {slot} is chosen: {accepted} of {acceptors} acceptors have accepted its command."))
 }
 
-/// The event list says "n2 … has already voted for n2", because a node's notes do not know whose they are.
+/// The text of a refusal by a node that has voted for itself. The event list says "n2 … has already voted for n2",
+/// because a node's notes do not know whose they are.
 fn own_vote_text(refusal: &Quote) -> Option<String> {
-    let voter = node_in(refusal, "other").filter(|other| refusal.who == Some((*other).into()))?;
-    let candidate = node_in(refusal, "candidate")?;
+    let EventData::VoteRefused { candidate, why: RefusalReason::AlreadyVoted { other }, .. } = refusal.data else {
+        return None;
+    };
+    let voter = refusal.who?.node().filter(|voter| *voter == other)?;
     Some(format!("{voter} refuses to vote for {candidate}: it has already voted for itself in this term."))
 }
 
-fn node_in(quote: &Quote, name: &str) -> Option<NodeId> {
-    let Value::Process(process) = quote.values.get(name)? else { return None };
-    process.node()
+fn refuses_vote_for(fact: &Finding, node: NodeId) -> bool {
+    let Quoted(quote) = fact else { return false };
+    matches!(quote.data, EventData::VoteRefused { candidate, .. } if candidate == node)
 }

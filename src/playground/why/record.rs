@@ -2,9 +2,9 @@
 
 use super::request_log::{RequestLog, Stamp};
 use super::source::{ExplainSource, Trial};
-use super::step_record::{FaultyLink, LinkFault, StepIndex, StepRecord};
+use super::step_record::{FaultyLink, LinkFault, SentMessage, StepIndex, StepRecord};
 use super::summary::{LinkSummary, NodeSummary, summarize_links};
-use crate::playground::timeline::{ObservedRun, RunState};
+use crate::playground::timeline::{EventData, ObservedRun, RunState};
 use crate::playground::view::late_copy_receiver;
 use crate::protocol::Protocol;
 use crate::protocol::view::{AppliedRequest, DescribeMessage, LeadAttempt};
@@ -144,8 +144,8 @@ impl Record {
                 }
                 StepEvent::Noted(node, note) => step.add_note(*node, note),
                 StepEvent::Sim(SimEvent::Sent(id)) => {
-                    let kind = cluster.network().flight(*id).map_or("message", |flight| flight.payload.kind());
-                    step.sent.push((*id, kind));
+                    let type_name = cluster.network().flight(*id).map_or("message", |flight| flight.payload.kind());
+                    step.sent.push(SentMessage { id: *id, type_name });
                 }
                 StepEvent::Sim(sim_event) => step.add_sim_event(sim_event),
                 StepEvent::Persisted(..) | StepEvent::Outgoing { .. } => {}
@@ -334,9 +334,9 @@ impl Record {
                 }
             }
         }
-        for event in step.events.iter().filter(|event| event.kind == "slot-chosen") {
-            let slot = event.number("slot");
-            if let Some(node) = event.node()
+        for event in &step.events {
+            if let EventData::SlotChosen { slot, .. } = event.data
+                && let Some(node) = event.node()
                 && self.choices.get(&slot).is_none()
             {
                 self.choices.insert(slot, IndexChange { step: index, node, from: slot - 1, to: slot });

@@ -2,10 +2,10 @@
 
 use crate::check::Gap;
 use crate::kv::ShownKeys;
-use crate::playground::timeline::{ObservedRun, RunState};
+use crate::playground::timeline::{EventData, ObservedRun, RunState};
 use crate::playground::view::{DetailedView, View};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, NodeView, RoleMark, Vocabulary, Window};
-use crate::protocol::{Claims, ClusterState, Explanation, Mechanism, Protocol, Topic};
+use crate::protocol::{Claims, ClusterState, Explanation, Mechanism, Protocol, Topic, node_id};
 use crate::rng::Ratio;
 use crate::sim::{Cluster, Links, Payload, Step, StepEvent};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Span, Spread};
@@ -120,13 +120,10 @@ pub struct TriedElection {
 pub(super) struct RefusedSupport {
     pub node: NodeId,
     pub description: Description,
+    pub data: EventData,
     /// The state of that node in the copy, right after it refused.
     pub state: NodeView,
 }
-
-/// The kinds of events in which a node refuses to support a candidate: those of Raft and Multi-Paxos, and the one kind
-/// that all events of other protocols have.
-const REFUSALS_OF_SUPPORT: [&str; 3] = ["vote-refused", "ballot-rejected", "note"];
 
 /// The highest number of steps without a timeout. It only matters for a protocol that never stops sending.
 pub(super) const MAX_STEPS: u32 = 2_000;
@@ -186,16 +183,18 @@ impl TriedElection {
         }
     }
 
-    /// Keeps the refusals of the last step, each in place of the same node's earlier one.
+    /// Keeps the refusals of support in the last step, each in place of the same node's earlier one.
     fn record_refusals(&mut self, trial: &dyn Trial) {
         for (node, description) in trial.refusals() {
-            // Requests and entries that were still on their way can be refused, too.
-            if !REFUSALS_OF_SUPPORT.contains(&description.sentence.kind()) {
+            let (kind, values, _) = description.write(&node_id);
+            let data = EventData::decode(kind, &values);
+            // Raft and Multi-Paxos also refuse requests and entries. In other protocols, all events are notes.
+            if !matches!(data, EventData::VoteRefused { .. } | EventData::BallotRejected { .. } | EventData::Note) {
                 continue;
             }
             self.refusals.retain(|earlier| earlier.node != node);
             if let Some(state) = trial.node(node) {
-                self.refusals.push(RefusedSupport { node, description, state });
+                self.refusals.push(RefusedSupport { node, description, data, state });
             }
         }
     }

@@ -2,14 +2,28 @@
 
 use super::summary::NodeSummary;
 use crate::kv::Command;
-use crate::playground::timeline::LoggedEvent;
-use crate::protocol::view::{AppliedRequest, DescribeNote, Description, Landmark, LeadAttempt, Weight};
-use crate::protocol::{AdminCommand, Answer, Value};
+use crate::playground::timeline::{ElectionReason, EventData, LoggedEvent, RefusalReason};
+use crate::protocol::view::{
+    AppliedRequest, DescribeNote, Description, Landmark, LeadAttempt, MessageKind, Slot, Weight,
+};
+use crate::protocol::{AdminCommand, Answer};
 use crate::sim::{LossReason, SimEvent};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
 /// The position of a step in a [`Record`](super::Record), which need not start at the start of the run.
 pub(crate) type StepIndex = usize;
+
+/// Tests whether an event is of a certain kind. [`kind!`] makes such a test.
+pub(crate) type EventKind = fn(&EventData) -> bool;
+
+/// The test for these variants of [`EventData`], whatever their fields: `step.has(kind!(DiskWiped | DiskRestored))`.
+macro_rules! kind {
+    ($($variant:ident)|+) => {
+        (|data| matches!(data, $($crate::playground::timeline::EventData::$variant { .. })|+))
+            as $crate::playground::why::EventKind
+    };
+}
+pub(super) use kind;
 
 /// One step with its effects.
 #[derive(Clone, Debug, Default)]
@@ -31,8 +45,8 @@ pub(super) struct StepRecord {
     pub arrived: Vec<MessageId>,
     /// Messages that were lost.
     pub lost: Vec<(MessageId, LossReason)>,
-    /// Messages that were sent, each with its kind.
-    pub sent: Vec<(MessageId, &'static str)>,
+    /// Messages that were sent.
+    pub sent: Vec<SentMessage>,
     /// Duplicates that the network made.
     pub copies: Vec<MessageId>,
     /// Whether a user or a script interfered: with a fault, a repair or a command. A request does not count.
@@ -68,6 +82,53 @@ pub(super) struct StepRecord {
     pub answered: Vec<(ClientId, u64)>,
 }
 
+#[derive(Clone, Copy, Debug)]
+pub(super) struct SentMessage {
+    pub id: MessageId,
+    /// Such as `AppendEntries`. Each protocol names its own messages.
+    pub type_name: &'static str,
+}
+
+impl SentMessage {
+    pub(super) fn is(&self, kind: MessageKind) -> bool {
+        self.type_name == kind.name()
+    }
+}
+
+/// A Raft leader steps down because it learns of a later term.
+pub(super) struct StepDown {
+    pub leader: NodeId,
+    /// The node from which it learns that.
+    pub from: NodeId,
+    pub later_term: u64,
+}
+
+/// A Raft node votes for a candidate.
+pub(super) struct GrantedVote<'a> {
+    pub voter: NodeId,
+    pub candidate: NodeId,
+    pub term: u64,
+    /// Whether it had cast this vote before, and only answers a repeated request.
+    pub is_repeated: bool,
+    pub event: &'a LoggedEvent,
+}
+
+/// A Raft node refuses a vote or a pre-vote.
+pub(super) struct VoteRefusal<'a> {
+    pub voter: NodeId,
+    pub candidate: NodeId,
+    pub is_pre_vote: bool,
+    pub reason: &'a RefusalReason,
+    pub event: &'a LoggedEvent,
+}
+
+impl RefusalReason {
+    /// Whether the candidate's log is less up to date than the voter's.
+    pub(super) fn is_about_log(&self) -> bool {
+        matches!(self, RefusalReason::LogEmpty | RefusalReason::LogShorter | RefusalReason::LogOlder)
+    }
+}
+
 /// Something that a node refused to do, such as to vote.
 #[derive(Clone, Debug)]
 pub(super) struct NodeRefusal {
@@ -98,23 +159,28 @@ pub(super) enum LinkFault {
 pub(crate) struct Rule {
     pub text: &'static str,
     pub section: &'static str,
-    /// The weight of the step that it explains.
+    /// The weight of the event that it explains.
     pub weight: Weight,
 }
 
 impl StepRecord {
-    /// Whether the event list has an event of this kind for the step.
-    pub(super) fn has(&self, kind: &str) -> bool {
+    /// Whether the step has an event of this kind.
+    pub(super) fn has(&self, kind: EventKind) -> bool {
         self.event(kind).is_some()
     }
 
-    pub(super) fn event(&self, kind: &str) -> Option<&LoggedEvent> {
-        self.events.iter().find(|event| event.kind == kind)
+    /// Whether the step has an event of this kind at a node.
+    pub(super) fn has_at(&self, node: NodeId, kind: EventKind) -> bool {
+        self.event_of(node, kind).is_some()
     }
 
-    /// The event of this kind about a node.
-    pub(super) fn event_of(&self, node: NodeId, kind: &str) -> Option<&LoggedEvent> {
-        self.events.iter().find(|event| event.kind == kind && event.node() == Some(node))
+    pub(super) fn event(&self, kind: EventKind) -> Option<&LoggedEvent> {
+        self.events.iter().find(|event| kind(&event.data))
+    }
+
+    /// The first event of this kind at a node.
+    pub(super) fn event_of(&self, node: NodeId, kind: EventKind) -> Option<&LoggedEvent> {
+        self.events.iter().find(|event| kind(&event.data) && event.node() == Some(node))
     }
 
     /// The event that marks the timeline in this way.
@@ -124,12 +190,17 @@ impl StepRecord {
 
     /// The first message that this process sent in the step.
     pub(super) fn first_sent_by(&self, process: Process) -> Option<MessageId> {
-        self.sent.iter().map(|(id, _)| *id).find(|id| id.from == process)
+        self.sent.iter().map(|message| message.id).find(|id| id.from == process)
+    }
+
+    /// The message with this ID, if it was sent in the step.
+    pub(super) fn sent_message(&self, id: MessageId) -> Option<&SentMessage> {
+        self.sent.iter().find(|message| message.id == id)
     }
 
     /// The type of a message that was sent in the step, such as `AppendEntries`.
-    pub(super) fn type_of_sent(&self, message: MessageId) -> Option<&'static str> {
-        self.sent.iter().find(|(id, _)| *id == message).map(|(_, kind)| *kind)
+    pub(super) fn type_of_sent(&self, id: MessageId) -> Option<&'static str> {
+        self.sent_message(id).map(|message| message.type_name)
     }
 
     /// The node whose message arrived.
@@ -148,7 +219,8 @@ impl StepRecord {
 
     /// Whether the user has delayed or dropped a message to a node.
     pub(super) fn holds_back_message_to(&self, node: NodeId) -> bool {
-        let is_delayed = |event: &LoggedEvent| event.kind == "message-delayed" && event.node_named("to") == Some(node);
+        let is_delayed =
+            |event: &LoggedEvent| matches!(event.data, EventData::MessageDelayed { to } if to == node.into());
         let is_dropped = |(id, why): &(MessageId, LossReason)| id.to == node.into() && *why == LossReason::Manual;
         self.is_intervention && (self.events.iter().any(is_delayed) || self.lost.iter().any(is_dropped))
     }
@@ -168,17 +240,40 @@ impl StepRecord {
     }
 
     pub(super) fn loses_disk(&self) -> bool {
-        self.has("disk-wiped") || self.has("disk-restored")
+        self.has(kind!(DiskWiped | DiskRestored))
     }
 
     pub(super) fn is_election_timeout(&self) -> bool {
         self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()))
     }
 
-    /// The leader that steps down because it learns of a later term, with the event that says so.
-    pub(super) fn step_down(&self) -> Option<(NodeId, &LoggedEvent)> {
+    /// `None` unless a leader steps down because it learns of a later term.
+    pub(super) fn step_down(&self) -> Option<StepDown> {
         let leader = self.ex_leader?;
-        Some((leader, self.event_of(leader, "stepped-down")?))
+        match self.event_of(leader, kind!(SteppedDown))?.data {
+            EventData::SteppedDown { from, new, .. } => Some(StepDown { leader, from, later_term: new }),
+            _ => None,
+        }
+    }
+
+    /// The votes that nodes granted in the step.
+    pub(super) fn granted_votes(&self) -> impl Iterator<Item = GrantedVote<'_>> {
+        self.events.iter().filter_map(|event| {
+            let EventData::VoteGranted { candidate, term, again } = event.data else { return None };
+            Some(GrantedVote { voter: event.node()?, candidate, term, is_repeated: again, event })
+        })
+    }
+
+    pub(super) fn vote_granted_by(&self, voter: NodeId) -> Option<GrantedVote<'_>> {
+        self.granted_votes().find(|vote| vote.voter == voter)
+    }
+
+    /// The votes and pre-votes that nodes refused in the step.
+    pub(super) fn vote_refusals(&self) -> impl Iterator<Item = VoteRefusal<'_>> {
+        self.events.iter().filter_map(|event| {
+            let EventData::VoteRefused { candidate, pre, why: ref reason } = event.data else { return None };
+            Some(VoteRefusal { voter: event.node()?, candidate, is_pre_vote: pre, reason, event })
+        })
     }
 
     /// The node that applied or answered this request, and how.
@@ -187,29 +282,43 @@ impl StepRecord {
         Some((*node, applied))
     }
 
-    /// For a step that starts an election: whether it has the reason of this kind.
-    pub(super) fn is_election_for(&self, reason: &str) -> bool {
-        self.events.iter().filter_map(|event| event.values.get("why")).any(|why| why.to_string() == reason)
+    /// Whether a node starts an election or a pre-vote for this reason.
+    pub(super) fn starts_election_for(&self, reason: ElectionReason) -> bool {
+        self.events.iter().any(|event| match &event.data {
+            EventData::ElectionStarted { why } | EventData::PreVoteStarted { why } => *why == reason,
+            _ => false,
+        })
     }
 
-    /// The slot for which a node proposed a request. Raft calls it `index`, and Multi-Paxos `slot`.
+    /// The slot for which a node proposed a request.
     pub(super) fn proposed_slot(&self) -> Option<u64> {
         self.proposals().next().map(|(slot, _)| slot)
     }
 
     /// Whether a node proposed this command for this slot.
     pub(super) fn proposes(&self, command: &Command, slot: u64) -> bool {
-        self.proposals().any(|(own, proposed)| own == slot && *proposed == Value::text(command))
+        self.proposals().any(|(own, proposed)| own == slot && proposed == command)
     }
 
-    /// The slot and the command of each proposal.
-    pub(super) fn proposals(&self) -> impl Iterator<Item = (u64, &Value)> {
-        self.events.iter().filter(|event| matches!(event.kind, "entry-proposed" | "slot-proposed")).filter_map(
-            |event| {
-                let Value::Number(slot) = event.values.get("index").or(event.values.get("slot"))? else { return None };
-                Some((*slot, event.values.get("command")?))
-            },
-        )
+    /// Whether a node proposed the command of this entry for its slot. A view shows that command only as a text.
+    pub(super) fn proposes_entry(&self, entry: &Slot) -> bool {
+        self.proposals().any(|(slot, command)| slot == entry.index && command.to_string() == entry.text)
+    }
+
+    /// Whether a node proposed any command for this slot.
+    pub(super) fn proposes_for(&self, slot: u64) -> bool {
+        self.proposals().any(|(proposed, _)| proposed == slot)
+    }
+
+    /// The slot and the command of each proposal of a Raft or Multi-Paxos leader.
+    pub(super) fn proposals(&self) -> impl Iterator<Item = (u64, &Command)> {
+        self.events.iter().filter_map(|event| match &event.data {
+            EventData::EntryProposed { index: slot, command } | EventData::SlotProposed { slot, command } => {
+                // Apart from clients' commands, leaders propose only no-ops.
+                Some((*slot, command.as_ref().unwrap_or(&Command::Noop)))
+            }
+            _ => None,
+        })
     }
 
     /// For a protocol that reports no attempts to lead: a node starts one if its timer takes it to a later epoch, and

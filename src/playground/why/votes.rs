@@ -41,8 +41,7 @@ pub(super) fn word_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sent
 
 fn compare_at_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Option<(&'static str, String)> {
     // A node grants its vote again if the request is repeated, but the logs at the first time decided it.
-    let vote =
-        run.record.last_step(|step| step.event_of(voter, "vote-granted").is_some_and(|event| !event.flag("again")))?;
+    let vote = run.record.last_step(|step| step.vote_granted_by(voter).is_some_and(|vote| !vote.is_repeated))?;
     let at_vote = run.view_after(vote, None)?;
     let term = at_vote.card(voter).epoch_number();
 

@@ -1,11 +1,12 @@
 //! The retired kinds that sum up the last series of elections: who started them and why, and how leaders were lost.
 
 use super::{find_sufficient_election_time, retired};
+use crate::playground::timeline::{ElectionReason, EventData};
 use crate::playground::why::mechanisms::cite;
 use crate::playground::why::questions::{has_ended, last_election_series, note_election_series};
 use crate::playground::why::subjects::takeover;
 use crate::playground::why::wording::times;
-use crate::playground::why::{ElectionEvent, Facts, Finding, Run, StepRecord};
+use crate::playground::why::{ElectionEvent, Facts, Finding, Run, StepRecord, kind};
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Mechanism, Point, claim};
 use crate::sim::LossReason;
@@ -23,6 +24,14 @@ enum Challenge {
     Refused,
     Unheard,
     Told,
+}
+
+/// How a leader lost its role.
+#[derive(Clone, Copy, PartialEq)]
+enum LeaderLoss {
+    Crash,
+    /// It stepped down because it heard from no majority.
+    NoMajority,
 }
 
 /// Each challenge with the value `why` of its claim, and the end of its sentence.
@@ -73,8 +82,8 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, series: &[ElectionEvent]) {
     let takeovers: Vec<&ElectionEvent> = series.iter().filter(|election| election.predecessor.is_some()).collect();
     facts.add(takeover::headline(&takeovers));
     facts.add(find_most_frequent_loser(run, series));
-    facts.add(count_lost_leaders(run, first, last, true));
-    facts.add(count_lost_leaders(run, first, last, false));
+    facts.add(count_lost_leaders(run, first, last, LeaderLoss::Crash));
+    facts.add(count_lost_leaders(run, first, last, LeaderLoss::NoMajority));
 
     let starts = series.iter().filter(|election| election.kind == LeadAttempt::Started);
     let starts: Vec<(&ElectionEvent, Option<Challenge>)> =
@@ -140,14 +149,15 @@ fn find_most_frequent_loser(run: &Run<'_>, series: &[ElectionEvent]) -> Option<F
     )))
 }
 
-/// Counts the leaders that `crashed` during a series, or else those that stepped down for lack of a majority.
-fn count_lost_leaders(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEvent, crashed: bool) -> Option<Finding> {
-    let endings = if crashed { ["crashed", "write-torn"] } else { ["quorum-lost", "ballot-abandoned"] };
+/// Counts the leaders that were lost in this way during the series of elections from `first` to `last`. `None` if there
+/// were none.
+fn count_lost_leaders(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEvent, loss: LeaderLoss) -> Option<Finding> {
+    let crashed = loss == LeaderLoss::Crash;
+    let ending = if crashed { kind!(Crashed | WriteTorn) } else { kind!(QuorumLost | BallotAbandoned) };
     // A leadership ends an election timeout before the next election, so look back from the start of the series.
     let stable_period = run.stable_period();
-    let is_counted = |step: &&StepRecord| {
-        step.ex_leader.is_some() && step.at + stable_period >= first.at && endings.iter().any(|kind| step.has(kind))
-    };
+    let is_counted =
+        |step: &&StepRecord| step.ex_leader.is_some() && step.at + stable_period >= first.at && step.has(ending);
     let losses: Vec<&StepRecord> = run.record.steps[..last.step].iter().filter(is_counted).collect();
     let count = losses.len() as u64;
     Some(retired(claim!(
@@ -171,13 +181,16 @@ fn count_lost_messages(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEven
     )))
 }
 
+/// Why a node started this election although it had no need to. `None` if no other node led and its timer just ran out.
 fn classify_challenge(run: &Run<'_>, start: &ElectionEvent) -> Option<Challenge> {
     let record = run.record;
     let step = run.step(start.step);
     // Many scripts begin with a timeout, only to choose their first leader.
     let is_first = record.is_complete && record.election_events.first() == Some(start) && start.other_leader.is_none();
     let is_forced = step.is_timer_forced && !is_first;
-    if is_forced || step.is_election_for("transfer") || step.is_election_for("operator") {
+    let is_requested =
+        step.starts_election_for(ElectionReason::Transfer) || step.starts_election_for(ElectionReason::Operator);
+    if is_forced || is_requested {
         return Some(Challenge::Told);
     }
 
@@ -188,13 +201,16 @@ fn classify_challenge(run: &Run<'_>, start: &ElectionEvent) -> Option<Challenge>
     if leader.is_link_cut {
         return Some(Challenge::CutOff);
     }
-    let last_of_leader = |kind| record.last_event_of(leader.id, kind, start.step).map(|(index, _)| index);
-    if last_of_leader("paused") > last_of_leader("resumed").max(last_of_leader("restarted")) {
+    let last_step_of_leader = |kind| record.last_event_of(leader.id, kind, start.step).map(|(index, _)| index);
+    if last_step_of_leader(kind!(Paused)) > last_step_of_leader(kind!(Resumed | Restarted)) {
         return Some(Challenge::LeaderPaused);
     }
+
+    // A node in a later term refuses the leader's heartbeats, so they do not reset its timer.
     let previous_start = record.last_start(start.node, start.step).map(|previous| previous.step);
-    let refusal = record.last_event_of(start.node, "stale-append", start.step);
-    let has_refused =
-        refusal.is_some_and(|(index, event)| Some(index) > previous_start && event.number("term") == leader.epoch);
+    let refusal = record.last_event_of(start.node, kind!(StaleAppend), start.step);
+    let has_refused = refusal.is_some_and(|(index, event)| {
+        Some(index) > previous_start && event.data == EventData::StaleAppend { term: leader.epoch }
+    });
     Some(if has_refused { Challenge::Refused } else { Challenge::Unheard })
 }

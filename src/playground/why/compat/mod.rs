@@ -18,6 +18,7 @@ use super::{
     Account, Asked, Claim, Diagnosis, Facts, Finding, Question, Run, Situation, first_fact, questions, wording,
 };
 use crate::playground::view::NodeCard;
+use crate::playground::why::kind;
 use crate::protocol::view::Landmark;
 use crate::protocol::{Mechanism, Point, Sentence, Statement, Topic, claim};
 use crate::types::NodeSet;
@@ -149,7 +150,7 @@ fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
         facts.add(retired(claim!("last-elected"(node), "The last node to take the lead was {node}.")));
     }
     cite::note_step(run, facts, end, None);
-    if run.step(end).has("quorum-lost") {
+    if run.step(end).has(kind!(QuorumLost)) {
         facts.add(cite::rule_for(run, Mechanism::CheckQuorum));
     }
     Some(())

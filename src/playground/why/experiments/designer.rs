@@ -10,6 +10,7 @@ use crate::playground::timeline::RecordedStep;
 use crate::playground::why::finding::Finding;
 use crate::playground::why::request_log::{LoggedRequest, Stamp};
 use crate::playground::why::run::{Run, USUAL_TIMEOUT};
+use crate::playground::why::step_record::kind;
 use crate::playground::why::subject::{RequestName, Situation};
 use crate::protocol::AdminCommand;
 use crate::sim::{Client, Step};
@@ -201,7 +202,7 @@ impl<'a> Designer<'a> {
         let elected = record.last_win_before(last).map_or(0, |won| won.step);
         let Some(crash) = (elected..last).find(|index| self.is_crash_of_leader(*index)) else { return end };
         let mut since_crash = record.steps[crash..last].iter().filter(|event| event.number <= end.steps);
-        let Some(disturbance) = since_crash.find(|event| event.is_timer_forced || event.has("links-healed")) else {
+        let Some(disturbance) = since_crash.find(|event| event.is_timer_forced || event.has(kind!(LinksHealed))) else {
             return end;
         };
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::playground::why::step_record::Rule;
-use crate::playground::why::{Account, Facts, Finding, Run, StepIndex};
+use crate::playground::why::{Account, EventKind, Facts, Finding, Run, StepIndex};
 use crate::protocol::{Claims, Mechanism, StatedRule, Topic};
 use crate::types::Process;
 
@@ -34,7 +34,7 @@ pub(crate) fn quote_step(run: &Run<'_>, account: &mut Account, index: StepIndex)
 pub(crate) fn quote_last_event(
     run: &Run<'_>,
     account: &mut Account,
-    kind: &str,
+    kind: EventKind,
     during: Range<StepIndex>,
 ) -> Option<()> {
     let (index, event) = run.record.last_event(kind, during)?;

@@ -3,11 +3,14 @@
 use std::ops::Range;
 
 use super::{cite, lost_terms, missed_entries, other_protocols, reach, timeouts};
+use crate::playground::timeline::{ElectionReason, EventData};
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::finding::TransferFailure;
-use crate::playground::why::{Account, ElectionEvent, Finding, LinkFault, Quote, Run, Silence, StepIndex, Tenure};
+use crate::playground::why::{
+    Account, ElectionEvent, Finding, LinkFault, Quote, Run, Silence, StepIndex, StepRecord, Tenure, kind,
+};
 use crate::protocol::Point;
-use crate::protocol::view::Slot;
+use crate::protocol::view::{MessageKind, Slot};
 use crate::types::NodeSet;
 
 /// Explains from the end of the leader before up to the votes with which a node has `win`.
@@ -74,16 +77,18 @@ pub(crate) fn explain_campaigns(
     rule
 }
 
-/// With whose support a node has won, or else how its protocol words the win.
+/// The finding that a node has won: with whose votes, or else in the words of its protocol's event.
 pub(crate) fn describe_win(run: &Run<'_>, win: &ElectionEvent) -> Option<Finding> {
-    let step = run.step(win.step);
     if win.is_imposed {
         return Some(Finding::ClusterForced { node: win.node, at: win.at });
     }
-    match step.event_of(win.node, "elected") {
-        Some(event) => Some(Finding::WonVotes { win: *win, of: event.number("of"), event: Quote::of(step, event) }),
-        None => cite::main_quotes(run, win.step, Some(win.node.into())).into_iter().next(),
+    let step = run.step(win.step);
+    if let Some(event) = step.event_of(win.node, kind!(Elected))
+        && let EventData::Elected { of, .. } = event.data
+    {
+        return Some(Finding::WonVotes { win: *win, of, event: Quote::of(step, event) });
     }
+    cite::main_quotes(run, win.step, Some(win.node.into())).into_iter().next()
 }
 
 /// Who voted for a node, and whether it had an entry when it won.
@@ -103,12 +108,12 @@ pub(crate) fn describe_win_with_entry(run: &Run<'_>, win: &ElectionEvent, entry:
     Some(Finding::WonRegardingEntry { win: *win, slot: entry.index, has, later })
 }
 
-/// Explains if a leader gave up a transfer in these steps, and what was wrong with its target.
+/// If a leader gave up a leadership transfer in these steps, explains what was wrong with its target.
 pub(crate) fn explain_failed_transfer(run: &Run<'_>, account: &mut Account, during: Range<StepIndex>) -> Option<()> {
-    let (aborted, event) = run.record.last_event("transfer-aborted", during)?;
+    let (aborted, event) = run.record.last_event(kind!(TransferAborted), during)?;
+    let EventData::TransferAborted { target } = event.data else { return None };
     let leader = event.node()?;
-    let target = event.node_named("target")?;
-    let (started, _) = run.record.last_event_of(leader, "transfer-started", aborted)?;
+    let (started, _) = run.record.last_event_of(leader, kind!(TransferStarted), aborted)?;
     let view = run.view_after(aborted, None)?;
     // The target can have won without the leader hearing of it.
     if view.nodes.get(target.index())?.is_leader() {
@@ -117,14 +122,16 @@ pub(crate) fn explain_failed_transfer(run: &Run<'_>, account: &mut Account, duri
 
     let steps = &run.record.steps[started..aborted];
     let mut sent = steps.iter().flat_map(|step| &step.sent);
-    let order = sent.rfind(|(id, kind)| id.from == leader.into() && *kind == "TimeoutNow").map(|(id, _)| *id);
-    let failure = if steps.iter().any(|step| step.drops_and_random_losses().any(|(lost, _)| Some(lost) == order)) {
+    let timeout_now = sent.rfind(|message| message.id.from == leader.into() && message.is(MessageKind::TimeoutNow));
+    let mut losses = steps.iter().flat_map(StepRecord::drops_and_random_losses);
+    let failure = if timeout_now.is_some_and(|message| losses.any(|(lost, _)| lost == message.id)) {
         TransferFailure::TimeoutNowLost
     } else if let Some(absence) = missed_entries::absence_of(&view, target, leader) {
         TransferFailure::Absent(absence)
-    } else if steps.iter().any(|step| step.has("timeout-now-sent")) {
+    } else if steps.iter().any(|step| step.has(kind!(TimeoutNowSent))) {
         TransferFailure::Late
     } else {
+        // A leader sends TimeoutNow only once the target has all its entries.
         TransferFailure::Behind
     };
     account.add(Finding::TransferFailed { leader, target, failure, at: run.step(aborted).at });
@@ -135,8 +142,10 @@ pub(crate) fn explain_failed_transfer(run: &Run<'_>, account: &mut Account, duri
 /// The user's command to hand over the leadership, if it has set off the election that was `win`.
 pub(crate) fn find_transfer_command(run: &Run<'_>, win: &ElectionEvent) -> Option<StepIndex> {
     let record = run.record;
-    let start = record.start_of_election(win).filter(|start| run.step(start.step).is_election_for("transfer"))?;
-    let (index, _) = record.last_event("transfer-started", record.tenure_before(win)?.steps.start..start.step)?;
+    let start = record
+        .start_of_election(win)
+        .filter(|start| run.step(start.step).starts_election_for(ElectionReason::Transfer))?;
+    let (index, _) = record.last_event(kind!(TransferStarted), record.tenure_before(win)?.steps.start..start.step)?;
     run.step(index).is_intervention.then_some(index)
 }
 

@@ -76,7 +76,7 @@ fn last_message_about(run: &Run<'_>, slot: u64, leader: NodeId, other: NodeId) -
     let has_slot = run.node(other).node.last_slot >= slot;
     let (from, to) = if has_slot { (other, leader) } else { (leader, other) };
     let sent = run.record.steps[run.record.arrival_of_slot(from, slot)?..].iter().flat_map(|step| &step.sent);
-    sent.map(|(id, _)| *id).rfind(|id| id.from == from.into() && id.to == to.into())
+    sent.map(|message| message.id).rfind(|id| id.from == from.into() && id.to == to.into())
 }
 
 /// Notes which of the other nodes cannot answer a node, and why.

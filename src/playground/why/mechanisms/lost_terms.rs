@@ -4,15 +4,13 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::{cite, missed_entries, progress, reach, timeouts, timing};
+use crate::playground::timeline::RefusalReason;
 use crate::playground::view::DetailedView;
 use crate::playground::why::finding::{LostTerms, TermFailure};
-use crate::playground::why::{Account, ElectionEvent, Finding, Run, StepIndex};
+use crate::playground::why::{Account, ElectionEvent, Finding, Run, StepIndex, kind};
 use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, Point};
 use crate::types::{NodeId, NodeSet};
-
-/// The values of `why` with which a voter refuses a candidate whose log is less up to date than its own.
-pub(crate) const LOG_REFUSALS: [&str; 3] = ["log-empty", "log-shorter", "log-older"];
 
 /// One node's election, with the answers that it got.
 struct Campaign {
@@ -49,7 +47,7 @@ pub(crate) fn explain_lost_terms(
     let series = group_lost_terms(run, &campaigns, end);
 
     if let Some(split) = series.iter().find(|terms| terms.failure == TermFailure::Split) {
-        cite::quote_last_event(run, account, "timers-aligned", during.start..split.step);
+        cite::quote_last_event(run, account, kind!(TimersAligned), during.start..split.step);
         for start in
             run.record.election_starts(split.candidates, during.clone()).filter(|start| start.epoch == split.first)
         {
@@ -123,25 +121,25 @@ pub(crate) fn explain_choice_of_winner(run: &Run<'_>, account: &mut Account, win
     Some(())
 }
 
+/// The elections that these nodes started in these steps, each with the reasons for which voters refused it.
 fn collect_campaigns(run: &Run<'_>, nodes: NodeSet, during: Range<StepIndex>) -> Vec<Campaign> {
     let record = run.record;
-    let new = |start: &ElectionEvent| {
+    let new_campaign = |start: &ElectionEvent| {
         let next = record.first_start(start.node, start.step + 1..during.end);
         let end = next.map_or(during.end - 1, |next| next.step);
         Campaign { start: *start, end, has_rival: false, newer_logs: NodeSet::EMPTY }
     };
-    let mut campaigns: Vec<Campaign> = record.election_starts(nodes, during.clone()).map(new).collect();
+    let mut campaigns: Vec<Campaign> = record.election_starts(nodes, during.clone()).map(new_campaign).collect();
     for index in during {
-        let mut events = run.step(index).events.iter();
-        let Some(refusal) = events.find(|event| event.kind == "vote-refused" && !event.flag("pre")) else { continue };
+        let Some(refusal) = run.step(index).vote_refusals().find(|refusal| !refusal.is_pre_vote) else { continue };
         // A refusal does not name its term, but the request was sent in the candidate's latest election.
         let sent = record.sending_step(index).unwrap_or(index);
-        let candidate = refusal.node_named("candidate");
-        let is_refused = |it: &&mut Campaign| Some(it.start.node) == candidate && it.start.step <= sent;
+        let is_refused =
+            |campaign: &&mut Campaign| campaign.start.node == refusal.candidate && campaign.start.step <= sent;
         let Some(campaign) = campaigns.iter_mut().rfind(is_refused) else { continue };
-        campaign.has_rival |= refusal.word("why") == "already-voted";
-        if LOG_REFUSALS.contains(&refusal.word("why")) {
-            campaign.newer_logs = campaign.newer_logs.or(refusal.node().into_iter().collect());
+        campaign.has_rival |= matches!(refusal.reason, RefusalReason::AlreadyVoted { .. });
+        if refusal.reason.is_about_log() {
+            campaign.newer_logs.insert(refusal.voter);
         }
     }
     campaigns

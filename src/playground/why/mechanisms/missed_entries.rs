@@ -3,7 +3,7 @@
 use super::{cite, replicas, timing};
 use crate::playground::view::{DetailedView, NodeCard, WINDOW};
 use crate::playground::why::finding::Absence;
-use crate::playground::why::{Account, Finding, IndexChange, LinkFault, MAX_REPLAYS, Proposal, Run, StepIndex};
+use crate::playground::why::{Account, Finding, IndexChange, LinkFault, MAX_REPLAYS, Proposal, Run, StepIndex, kind};
 use crate::protocol::Mechanism;
 use crate::types::NodeId;
 
@@ -34,7 +34,7 @@ pub(crate) fn explain_missed_commit(run: &Run<'_>, account: &mut Account, node: 
     }
 
     let proposal = Proposal { leader, step: run.record.last_arrival(leader, slot, committed)? };
-    if replicas::lost_copies(run, proposal).iter().any(|(receiver, ..)| *receiver == node) {
+    if replicas::lost_copies(run, proposal).iter().any(|copy| copy.receiver == node) {
         replicas::explain_lost_copies(run, account, proposal, slot);
         return Some(());
     }
@@ -80,9 +80,9 @@ pub(crate) fn explain_absence(run: &Run<'_>, account: &mut Account, node: NodeId
 
 /// Explains if a node has installed a snapshot since the step `since`, and why it needed one.
 pub(crate) fn explain_snapshot(run: &Run<'_>, account: &mut Account, node: NodeId, since: StepIndex) -> Option<()> {
-    let installed = run.record.steps_with(node, "snapshot-installed", since..run.end()).pop()?;
+    let installed = run.record.steps_with(node, kind!(SnapshotInstalled), since..run.end()).pop()?;
     explain_first_missed_commit(run, account, node, installed);
-    cite::quote_last_event(run, account, "snapshot-installed", installed..installed + 1);
+    cite::quote_last_event(run, account, kind!(SnapshotInstalled), installed..installed + 1);
     cite::add_rule(run, account, &[Mechanism::Snapshot]);
     Some(())
 }
@@ -90,15 +90,15 @@ pub(crate) fn explain_snapshot(run: &Run<'_>, account: &mut Account, node: NodeI
 /// Quotes the command and the entry of the last membership change that has added, promoted or removed a node.
 pub(crate) fn explain_membership_change(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
     let concerns_node = |index: StepIndex| {
-        let leader = run.step(index).event("members-changed")?.node()?;
+        let leader = run.step(index).event(kind!(MembersChanged))?.node()?;
         let status_in = |view: &DetailedView| {
             let card = view.card(leader);
             (card.voters().contains(node), card.node.learners.contains(node))
         };
         (status_in(&*run.view_before(index, None)?) != status_in(&*run.view_after(index, None)?)).then_some(index)
     };
-    let changes = (0..run.end()).rev().filter(|index| run.step(*index).has("members-changed"));
+    let changes = (0..run.end()).rev().filter(|index| run.step(*index).has(kind!(MembersChanged)));
     let index = changes.take(MAX_REPLAYS).find_map(concerns_node)?;
-    cite::quote_last_event(run, account, "admin-command-received", index..index + 1);
-    cite::quote_last_event(run, account, "members-changed", index..index + 1)
+    cite::quote_last_event(run, account, kind!(AdminCommandReceived), index..index + 1);
+    cite::quote_last_event(run, account, kind!(MembersChanged), index..index + 1)
 }

@@ -10,10 +10,10 @@ use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::{Absence, Silence};
 use crate::playground::why::run::MAX_REPLAYS;
 use crate::playground::why::{
-    Account, ElectionEvent, Facts, Finding, IndexChange, LoggedRequest, Run, Situation, StepIndex, StepRecord,
+    Account, ElectionEvent, Facts, Finding, IndexChange, LoggedRequest, Run, Situation, StepIndex, kind,
 };
 use crate::protocol::view::Slot;
-use crate::protocol::{Mechanism, Point, Topic, Value};
+use crate::protocol::{Mechanism, Point, Topic};
 use crate::types::{NodeId, NodeSet};
 
 /// Fewer ballots are also preempted when several processes start at once, and one of them wins for good.
@@ -49,7 +49,7 @@ fn find_dueling_leaders(run: &Run<'_>) -> Vec<Finding> {
         if since.since(step.at) > run.stable_period() {
             break;
         }
-        if let Some(loser) = step.event("ballot-preempted").and_then(|event| event.node()) {
+        if let Some(loser) = step.event(kind!(BallotPreempted)).and_then(|event| event.node()) {
             losers.push(loser);
             since = step.at;
         }
@@ -67,8 +67,8 @@ fn find_dueling_leaders(run: &Run<'_>) -> Vec<Finding> {
 pub(crate) fn find_adoption(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
     let decided = run.record.commit_step(slot).unwrap_or(run.end());
-    let proposes_for_slot = |step: &StepRecord| step.proposals().any(|(own, _)| own == slot);
-    let proposed = run.record.steps[..decided].iter().rposition(proposes_for_slot)?;
+
+    let proposed = run.record.steps[..decided].iter().rposition(|step| step.proposes_for(slot))?;
     let win = run.record.wins().find(|win| win.step == proposed)?;
     find_adoption_by(run, win, entry)
 }
@@ -83,8 +83,8 @@ pub(crate) fn find_last_adoption(run: &Run<'_>, win: &ElectionEvent) -> Option<F
 /// Whether a node proposed this entry as soon as it had `win`, because its supporters had reported it.
 fn find_adoption_by(run: &Run<'_>, win: &ElectionEvent, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
-    let command = Value::text(&entry.text);
-    if !run.step(win.step).proposals().any(|proposal| proposal == (slot, &command)) {
+
+    if !run.step(win.step).proposes_entry(entry) {
         return None;
     }
 
@@ -97,7 +97,7 @@ fn find_adoption_by(run: &Run<'_>, win: &ElectionEvent, entry: &Slot) -> Option<
 /// What an acceptor had in a slot when it promised the ballot that was `win`.
 fn accepted_at_promise(run: &Run<'_>, acceptor: NodeId, win: &ElectionEvent, slot: u64) -> Option<Slot> {
     let start = run.record.start_of_election(win)?;
-    let mut promises = run.record.steps_with(acceptor, "ballot-promised", start.step..win.step).into_iter();
+    let mut promises = run.record.steps_with(acceptor, kind!(BallotPromised), start.step..win.step).into_iter();
     let promise = promises.find(|index| run.step(*index).sender() == Some(win.node))?;
     run.view_after(promise, Some(slot))?.card(acceptor).slot(slot).cloned()
 }
@@ -105,11 +105,11 @@ fn accepted_at_promise(run: &Run<'_>, acceptor: NodeId, win: &ElectionEvent, slo
 /// Whether a leader proposed this entry in the place of an earlier proposal, because none of its supporters had one.
 pub(crate) fn find_free_proposal(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
-    let command = Value::text(&entry.text);
+
     let steps = &run.record.steps;
-    let proposed = steps.iter().position(|step| step.proposals().any(|proposal| proposal == (slot, &command)))?;
-    let leader = steps[proposed].event("slot-proposed")?.node()?;
-    let has_rival = steps[..proposed].iter().any(|step| step.proposals().any(|(own, _)| own == slot));
+    let proposed = steps.iter().position(|step| step.proposes_entry(entry))?;
+    let leader = steps[proposed].event(kind!(SlotProposed))?.node()?;
+    let has_rival = steps[..proposed].iter().any(|step| step.proposes_for(slot));
     if !has_rival || !run.assumptions_hold() {
         return None;
     }
@@ -166,7 +166,7 @@ fn explain_disruption_by_minority(run: &Run<'_>, account: &mut Account, during: 
         _ => false,
     };
     if account.mechanism.iter().any(is_cut_off_minority) {
-        cite::quote_last_event(run, account, "links-healed", during);
+        cite::quote_last_event(run, account, kind!(LinksHealed), during);
         cite::add_rule(run, account, &[Mechanism::LaterEpoch]);
     }
 }
@@ -223,7 +223,7 @@ fn find_abort(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) -> b
     // The record shows no log for a node that is down, so what a crash has cost becomes clear only at the restart.
     let restarted = run.step(step).stops_a_node;
     let decided = if restarted {
-        *run.record.steps_with(node, "restarted", step..run.end()).first()?
+        *run.record.steps_with(node, kind!(Restarted), step..run.end()).first()?
     } else if run.step(step).timer_fired.is_some() {
         step
     } else {

@@ -3,7 +3,7 @@
 
 use super::{cite, faults, timing};
 use crate::playground::view::{NodeCard, View};
-use crate::playground::why::{Facts, Finding, Run, StepIndex, StepRecord};
+use crate::playground::why::{Facts, Finding, Run, StepIndex, StepRecord, kind};
 use crate::protocol::view::{Landmark, Slot};
 use crate::protocol::{Claims, Point, Topic};
 use crate::types::{NodeId, NodeSet, Time};
@@ -169,8 +169,8 @@ pub(crate) fn note_snapshots(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
     }
 
     let since_last_entry =
-        run.record.last_event_of(node, "entries-stored", run.end()).map_or(0, |(index, _)| index + 1);
-    let installs = run.record.steps_with(node, "snapshot-installed", since_last_entry..run.end());
+        run.record.last_event_of(node, kind!(EntriesStored), run.end()).map_or(0, |(index, _)| index + 1);
+    let installs = run.record.steps_with(node, kind!(SnapshotInstalled), since_last_entry..run.end());
     // One snapshot is an ordinary way to catch up, so it takes at least two.
     if let [earliest, _, ..] = installs[..] {
         facts.add(Finding::SnapshotsOnly { node, count: installs.len() as u64, since: run.step(earliest).at });

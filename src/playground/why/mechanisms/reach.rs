@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use crate::playground::timeline::EventData;
 use crate::playground::view::{DetailedView, NodeCard};
-use crate::playground::why::{Account, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, first_fact};
+use crate::playground::why::{Account, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, first_fact, kind};
 use crate::protocol::Point;
 use crate::types::{NodeId, NodeSet};
 
@@ -37,8 +38,9 @@ pub(crate) fn find_past_minority(run: &Run<'_>, leader: NodeId, during: Range<St
 /// Which voters a leader counted in a view, if a membership change in the record had chosen them.
 pub(crate) fn find_membership_change(run: &Run<'_>, view: &DetailedView, leader: NodeId) -> Option<Finding> {
     let [quorum] = view.details[leader.index()].quorums[..] else { return None };
-    let index = run.record.last_step(|step| step.number <= view.steps && step.has("members-changed"))?;
-    let slot = run.step(index).event_of(leader, "members-changed")?.number("index");
+    let index = run.record.last_step(|step| step.number <= view.steps && step.has(kind!(MembersChanged)))?;
+    let change = run.step(index).event_of(leader, kind!(MembersChanged))?;
+    let EventData::MembersChanged { index: slot } = change.data else { return None };
     let has_these_voters = |view: &DetailedView| view.card(leader).node.quorums == [quorum.voters];
     // The entry may only have added a learner, or been overwritten.
     let has_chosen_them =

@@ -3,20 +3,32 @@
 use super::{cite, faults, reach, timing};
 use crate::playground::view::DetailedView;
 use crate::playground::view::lookup::holders_of;
-use crate::playground::why::{Account, Facts, Finding, Proposal, Run, Situation, StepIndex, first_fact};
-use crate::protocol::view::Slot;
+use crate::playground::why::{
+    Account, Facts, Finding, Proposal, Run, SentMessage, Situation, StepIndex, first_fact, kind,
+};
+use crate::protocol::view::{MessageKind, Slot};
 use crate::protocol::{Mechanism, Point, Topic};
 use crate::sim::LossReason;
 use crate::types::{MessageId, NodeId, NodeSet, Time};
 
-/// The messages that a leader sent when it appended an entry, as far as they were dropped or lost at random: each with
-/// its receiver and the step of its loss.
-pub(crate) fn lost_copies(run: &Run<'_>, proposal: Proposal) -> Vec<(NodeId, StepIndex, LossReason)> {
-    let sent = &run.step(proposal.step).sent;
+/// An AppendEntries that did not arrive.
+pub(crate) struct LostCopy {
+    pub receiver: NodeId,
+    lost_in: StepIndex,
+    why: LossReason,
+}
+
+/// The AppendEntries that a leader sent when it appended an entry, as far as they were dropped or lost at random.
+pub(crate) fn lost_copies(run: &Run<'_>, proposal: Proposal) -> Vec<LostCopy> {
+    let sending = run.step(proposal.step);
     let mut copies = Vec::new();
     for index in proposal.step..run.end() {
-        let losses = run.step(index).drops_and_random_losses().filter(|(id, _)| sent.contains(&(*id, "AppendEntries")));
-        copies.extend(losses.filter_map(|(id, why)| Some((id.to.node()?, index, why))));
+        for (id, why) in run.step(index).drops_and_random_losses() {
+            let is_copy = sending.sent_message(id).is_some_and(|message| message.is(MessageKind::AppendEntries));
+            if is_copy && let Some(receiver) = id.to.node() {
+                copies.push(LostCopy { receiver, lost_in: index, why });
+            }
+        }
     }
     copies
 }
@@ -24,10 +36,10 @@ pub(crate) fn lost_copies(run: &Run<'_>, proposal: Proposal) -> Vec<(NodeId, Ste
 /// Returns the nodes whose copies were lost.
 pub(crate) fn explain_lost_copies(run: &Run<'_>, account: &mut Account, proposal: Proposal, slot: u64) -> NodeSet {
     let copies = lost_copies(run, proposal);
-    let nodes: NodeSet = copies.iter().map(|(receiver, ..)| *receiver).collect();
-    let dropped = copies.iter().all(|(.., why)| *why == LossReason::Manual);
+    let nodes: NodeSet = copies.iter().map(|copy| copy.receiver).collect();
+    let dropped = copies.iter().all(|copy| copy.why == LossReason::Manual);
     account.add(nodes.nonempty().map(|nodes| Finding::CopiesLost { leader: proposal.leader, slot, nodes, dropped }));
-    account.cite(copies.iter().map(|(_, step, _)| *step));
+    account.cite(copies.iter().map(|copy| copy.lost_in));
     nodes
 }
 
@@ -61,7 +73,7 @@ pub(crate) fn find_lost_replicas(run: &Run<'_>, slot: u64, end: StepIndex) -> Ve
         let stored = run.record.last_slots.iter().find(|change| change.node == node && change.reaches(slot))?;
         let since_stored = run.record.steps.get(stored.step..end)?;
         let lost = since_stored.iter().find(|step| step.loses_disk() && step.participants.contains(&node.into()))?;
-        Some(Finding::DataLost { node, at: lost.at, wiped: lost.has("disk-wiped") })
+        Some(Finding::DataLost { node, at: lost.at, wiped: lost.has(kind!(DiskWiped)) })
     };
     run.all_nodes().iter().filter_map(loss_of).collect()
 }
@@ -192,7 +204,7 @@ fn explain_write_before_sending(
     slot: u64,
 ) -> Option<StepIndex> {
     let Proposal { leader, step } = proposal;
-    let is_append = |(id, kind): &(MessageId, &str)| id.from == leader.into() && *kind == "AppendEntries";
+    let is_append = |message: &SentMessage| message.id.from == leader.into() && message.is(MessageKind::AppendEntries);
     let sent = (step..run.end()).find(|index| run.step(*index).sent.iter().any(is_append))?;
     let waited = run.record.time_between(step, sent);
     if !timing::is_slow(waited) || run.view_before(sent, None)?.card(leader).unflushed == 0 {

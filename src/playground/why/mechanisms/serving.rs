@@ -1,24 +1,33 @@
 //! Finds out how a node served a request without applying an entry: a get from its store, or a retry from a session.
 
 use super::{cite, missed_entries};
-use crate::kv::Command;
-use crate::playground::why::{Account, Finding, LoggedRequest, Run, StepIndex};
+use crate::kv::{Command, Read};
+use crate::playground::timeline::{EventData, SkipReason};
+use crate::playground::why::{Account, Finding, LoggedRequest, Run, StepIndex, StepRecord, kind};
 use crate::protocol::Mechanism;
 use crate::types::ClientId;
 
-/// How a node last answered this get, if it did so without an entry in the log.
+/// How a node last answered this get, if it did so from its store and without an entry in the log.
 pub(crate) fn read_mechanism(run: &Run<'_>, read: &LoggedRequest) -> Option<Mechanism> {
-    let event = run.record.steps.iter().rev().find_map(|step| {
-        // Each read from the store has one such event, in the same order.
+    let how = run.record.steps.iter().rev().find_map(|step| {
+        // Events do not name the request, but each read from the store has one, in the same order.
         let mut reads = step.applied.iter().filter(|(_, applied)| !applied.in_log);
         let position = reads.position(|(_, applied)| applied.request.origin == Some((read.client, read.seq)))?;
-        step.events.iter().filter(|event| event.kind == "read-answered").nth(position)
+        ways_of_reading(step).nth(position)
     })?;
-    Some(match event.word("how") {
-        "local" => Mechanism::LocalRead,
-        "lease" => Mechanism::Lease,
-        "follower" => Mechanism::FollowerRead,
-        _ => Mechanism::ReadIndex,
+    Some(match how {
+        Read::Local => Mechanism::LocalRead,
+        Read::Lease => Mechanism::Lease,
+        Read::Follower => Mechanism::FollowerRead,
+        Read::Index | Read::Log => Mechanism::ReadIndex,
+    })
+}
+
+/// For each get that a node answered from its store in this step, how it did so.
+fn ways_of_reading(step: &StepRecord) -> impl Iterator<Item = Read> {
+    step.events.iter().filter_map(|event| match event.data {
+        EventData::ReadAnswered { how, .. } => Some(how),
+        _ => None,
     })
 }
 
@@ -37,12 +46,11 @@ pub(crate) fn is_local_read(run: &Run<'_>, request: &LoggedRequest) -> bool {
     is_get && read_mechanism(run, request).or(run.source.unchecked_reads()) == Some(Mechanism::LocalRead)
 }
 
-/// Whether a node answered a read by its lease in this step.
+/// The finding that a node answered reads in this step, if it answered all of them by its lease.
 pub(crate) fn find_lease_read(run: &Run<'_>, index: StepIndex) -> Option<Finding> {
     let step = run.step(index);
-    let node = step.event("read-answered")?.line.who?;
-    let mut reads = step.events.iter().filter(|event| event.kind == "read-answered");
-    reads.all(|event| event.word("how") == "lease").then_some(Finding::ReadByLease { node, at: step.at })
+    let node = step.event(kind!(ReadAnswered))?.line.who?;
+    ways_of_reading(step).all(|how| how == Read::Lease).then_some(Finding::ReadByLease { node, at: step.at })
 }
 
 /// Explains if the node that answered a read in the step `index` had not applied the entry of a write yet.
@@ -78,14 +86,16 @@ pub(crate) struct SkippedRetry {
     pub step: StepIndex,
 }
 
-/// In the order in which nodes reached them.
+/// The entries that nodes did not apply because they repeat an earlier request, in the order in which that happened.
 pub(crate) fn skipped_retries(run: &Run<'_>) -> impl Iterator<Item = SkippedRetry> {
     run.record.steps.iter().enumerate().flat_map(move |(index, step)| {
         let skipped = step.applied.iter().filter(|(_, applied)| applied.in_log && applied.outcome.is_none());
         skipped.filter_map(move |(_, applied)| {
             // A node can skip several entries in one step, for different reasons.
-            let mut skips = step.events.iter().filter(|event| event.kind == "entry-skipped");
-            skips.find(|event| event.number("index") == applied.slot && event.word("why") == "duplicate")?;
+            let as_duplicate = EventData::EntrySkipped { index: applied.slot, why: SkipReason::Duplicate };
+            if !step.events.iter().any(|event| event.data == as_duplicate) {
+                return None;
+            }
             let origin = applied.request.origin;
             let first = run.record.first_execution(origin)?.applied.slot;
             Some(SkippedRetry { origin, first, slot: applied.slot, step: index })

@@ -3,10 +3,13 @@
 use std::ops::Range;
 
 use super::{cite, reach, timing};
+use crate::playground::timeline::ElectionReason;
 use crate::playground::view::DetailedView;
+use crate::playground::why::step_record::StepDown;
 use crate::playground::why::{
-    Account, ElectionEvent, ElectionTrigger, Finding, Run, Silence, StepIndex, StepRecord, Tenure,
+    Account, ElectionEvent, ElectionTrigger, Finding, Run, SentMessage, Silence, StepIndex, StepRecord, Tenure, kind,
 };
+use crate::protocol::view::MessageKind;
 use crate::protocol::{Mechanism, Point};
 use crate::sim::LossReason;
 use crate::types::{MessageId, NodeId, NodeSet};
@@ -55,7 +58,7 @@ pub(crate) fn explain_timeout(
 
     // The leader or an operator has asked for the election.
     account.add(cite::main_quotes(run, step, Some(node.into())).pop());
-    if rule.is_none() && run.step(step).is_election_for("transfer") {
+    if rule.is_none() && run.step(step).starts_election_for(ElectionReason::Transfer) {
         return cite::rule_for(run, transfer_mechanism(run, step, tenure));
     }
     rule
@@ -71,7 +74,7 @@ fn transfer_mechanism(run: &Run<'_>, start: StepIndex, tenure: Option<&Tenure>) 
     // The leader can give up while its message is still in flight, so look back to when it was sent.
     let sent = run.record.sending_step(start).unwrap_or(start);
     let end = tenure.map_or(run.end(), |tenure| tenure.steps.end);
-    let was_aborted = run.record.last_event("transfer-aborted", sent..end).is_some();
+    let was_aborted = run.record.last_event(kind!(TransferAborted), sent..end).is_some();
     if was_aborted { Mechanism::TransferTimeout } else { Mechanism::Transfer }
 }
 
@@ -88,7 +91,7 @@ fn describe_timeout(run: &Run<'_>, node: NodeId, index: StepIndex) -> Finding {
     let last_election = run.record.last_win_before(index).map_or(0, |win| win.step + 1);
     let since = last_election.min(run.record.first_step_since_following(node, index));
     // A repeated pre-vote leaves the role, term and tally as they were, so `is_election_timeout` misses it.
-    let is_timeout = |step: &StepRecord| step.is_election_timeout() || step.has("pre-vote-started");
+    let is_timeout = |step: &StepRecord| step.is_election_timeout() || step.has(kind!(PreVoteStarted));
     let first = !forced && !run.record.steps[since..index].iter().any(is_timeout);
     Finding::TimedOut { node, at, forced, first }
 }
@@ -124,17 +127,15 @@ pub(crate) fn explain_resignation(run: &Run<'_>, account: &mut Account, tenure: 
     }
 }
 
-/// Explains if a leader steps down in this step because it learns of a later term.
+/// If a leader steps down in the step `index` because it learns of a later term, explains that.
 pub(crate) fn explain_step_down(run: &Run<'_>, account: &mut Account, index: Option<StepIndex>) -> Option<()> {
     let index = index?;
     let step = run.step(index);
-    let (leader, event) = step.step_down()?;
-    let from = event.node_named("from")?;
-    let reunion = find_reconnection(run, leader, from, index);
-    let term = event.number("new");
-    account
-        .add_and_cite(index, Finding::SteppedDown { leader, from, term, at: step.at, reconnected: reunion.is_some() });
-    account.cite(reunion);
+    let StepDown { leader, from, later_term: term } = step.step_down()?;
+    let reconnection = find_reconnection(run, leader, from, index);
+    let reconnected = reconnection.is_some();
+    account.add_and_cite(index, Finding::SteppedDown { leader, from, term, at: step.at, reconnected });
+    account.cite(reconnection);
     Some(())
 }
 
@@ -167,8 +168,8 @@ pub(crate) fn explain_leader_silence(
         run.record.step_ending(tenure).filter(|end| trigger.is_none_or(|it| *end < it.step && is_over_at(it.step)));
     let silence = match end.map(|end| run.step(end)) {
         Some(step) if step.stops_a_node || step.has_panic => Silence::Crashed,
-        Some(step) if step.has("quorum-lost") || step.has("ballot-abandoned") => Silence::LostQuorum,
-        Some(step) if step.has("leader-retired") => Silence::Retired,
+        Some(step) if step.has(kind!(QuorumLost | BallotAbandoned)) => Silence::LostQuorum,
+        Some(step) if step.has(kind!(LeaderRetired)) => Silence::Retired,
         Some(_) => return None,
         None => classify_silence(run, tenure, trigger?)?,
     };
@@ -220,50 +221,66 @@ pub(crate) fn classify_silence(
     Some(classify_silence_from_messages(run, leader, node, tenure.steps.start..step))
 }
 
-/// The same if the state at the timeout shows no reason, because a fault was brief or has just been repaired.
+/// Why a node heard nothing from its leader in these steps, judging by what became of the leader's messages. The state
+/// at the timeout shows no reason if a fault was brief or has just been repaired.
 fn classify_silence_from_messages(run: &Run<'_>, leader: NodeId, node: NodeId, during: Range<StepIndex>) -> Silence {
     let steps = &run.record.steps;
-    // Messages of the leader's election can still be under way, and it also replies to late rivals.
-    let is_heartbeat = |id: &MessageId| {
-        let is_vote = |kind: &str| ["RequestVote", "RequestVoteReply", "PreVote", "PreVoteReply"].contains(&kind);
-        let is_of_term =
-            |sent: StepIndex| sent + 1 >= during.start && !steps[sent].type_of_sent(*id).is_some_and(is_vote);
-        id.from == leader.into() && id.to == node.into() && run.record.sent_in(*id, during.end).is_none_or(is_of_term)
-    };
+    let is_heartbeat = |id: &MessageId| is_heartbeat(run, *id, leader, node, &during);
     let last_heard = during.clone().rfind(|index| steps[*index].arrived.iter().any(is_heartbeat));
-    if last_heard.is_some_and(|index| steps[index].event_of(node, "stale-append").is_some()) {
+    if last_heard.is_some_and(|index| steps[index].has_at(node, kind!(StaleAppend))) {
         return Silence::Refused;
     }
     let silent = last_heard.unwrap_or(during.start)..during.end;
-    if !run.record.steps_with(leader, "resumed", silent.clone()).is_empty() {
+    if steps[silent.clone()].iter().any(|step| step.has_at(leader, kind!(Resumed))) {
         return Silence::Paused;
     }
 
-    let lost = || steps[silent.clone()].iter().flat_map(|step| &step.lost).filter(|(id, _)| is_heartbeat(id));
-    if lost().any(|(_, why)| *why == LossReason::Cut) {
+    let losses = steps[silent.clone()].iter().flat_map(|step| &step.lost);
+    let loss_reasons: Vec<LossReason> = losses.filter(|(id, _)| is_heartbeat(id)).map(|(_, why)| *why).collect();
+    if loss_reasons.contains(&LossReason::Cut) {
         return Silence::CutOff(NodeSet::only(node));
     }
     // What a node missed while it was down does not matter, since a restart also restarts its timer.
-    match (lost().filter(|(_, why)| *why != LossReason::Down).count(), last_heard) {
-        (0, _) if has_waited_for_disk(run, leader, silent) => Silence::Writing,
-        (0, _) if has_overdue_message(run, leader, node, during.clone()) => Silence::Delayed,
-        (0, None) => Silence::NotYet,
-        (0, Some(index)) => Silence::Gap(run.record.time_between(index, during.end)),
-        (count, _) => Silence::Lost(count as u64),
+    let lost_count = loss_reasons.iter().filter(|why| **why != LossReason::Down).count();
+    if lost_count > 0 {
+        return Silence::Lost(lost_count as u64);
     }
+    if has_waited_for_disk(run, leader, silent) {
+        return Silence::Writing;
+    }
+    if has_overdue_message(run, leader, node, during.clone()) {
+        return Silence::Delayed;
+    }
+    last_heard.map_or(Silence::NotYet, |index| Silence::Gap(run.record.time_between(index, during.end)))
+}
+
+/// Whether a message tells `node` that `leader` leads. `tenure` begins right after the step that elected the leader.
+fn is_heartbeat(run: &Run<'_>, id: MessageId, leader: NodeId, node: NodeId, tenure: &Range<StepIndex>) -> bool {
+    use MessageKind::{PreVote, PreVoteReply, RequestVote, RequestVoteReply};
+
+    if id.from != leader.into() || id.to != node.into() {
+        return false;
+    }
+    // A message that is older than the record gets the benefit of the doubt.
+    let Some(sent) = run.record.sent_in(id, tenure.end) else { return true };
+    // Messages of the leader's election can still be under way, and it also replies to late rivals.
+    let is_sent_as_leader = sent + 1 >= tenure.start;
+    let is_about_votes = |message: &SentMessage| {
+        [RequestVote, RequestVoteReply, PreVote, PreVoteReply].iter().any(|kind| message.is(*kind))
+    };
+    is_sent_as_leader && !run.step(sent).sent_message(id).is_some_and(is_about_votes)
 }
 
 /// Whether a message that a leader sent to a node in these steps had been in flight for long at their end.
 fn has_overdue_message(run: &Run<'_>, leader: NodeId, node: NodeId, during: Range<StepIndex>) -> bool {
     let message_in = |index: StepIndex| {
-        let mut sent = run.step(index).sent.iter().map(|(id, _)| *id);
+        let mut sent = run.step(index).sent.iter().map(|message| message.id);
         Some((index, sent.find(|id| id.from == leader.into() && id.to == node.into())?))
     };
     let early = during.clone().filter(|index| timing::is_slow(run.record.time_between(*index, during.end)));
     let Some((sent, id)) = early.rev().find_map(message_in) else { return false };
     // A paused node lets messages wait that have arrived in time.
-    let ends_flight =
-        |it: &StepRecord| it.arrived.contains(&id) || it.has_lost(id) || it.event_of(node, "resumed").is_some();
+    let ends_flight = |it: &StepRecord| it.arrived.contains(&id) || it.has_lost(id) || it.has_at(node, kind!(Resumed));
     !run.record.steps[sent..during.end].iter().any(ends_flight)
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::playground::why::run::NOTABLE_PART;
-use crate::playground::why::{Facts, Finding, Run, StepIndex};
+use crate::playground::why::{Facts, Finding, Run, StepIndex, kind};
 use crate::protocol::{Point, Topic};
 use crate::sim::LinkRules;
 use crate::types::{NodeId, Span};
@@ -60,6 +60,6 @@ fn find_slow_message(run: &Run<'_>, sent: StepIndex, arrived: StepIndex) -> Opti
     let message = run.step(sent).type_of_sent(id)?;
     let took = run.record.time_between(sent, arrived);
     let was_receiver_paused =
-        run.record.steps[sent..=arrived].iter().any(|it| it.has("resumed") && it.participants.contains(&id.to));
+        run.record.steps[sent..=arrived].iter().any(|it| it.has(kind!(Resumed)) && it.participants.contains(&id.to));
     (is_slow(took) && !was_receiver_paused).then_some(Finding::MessageSlow { id, message, took })
 }

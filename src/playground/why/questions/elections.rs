@@ -4,14 +4,15 @@
 //! who has voted already, pre-vote, priorities. So nothing is computed here. In a copy of the cluster the election
 //! timer of the node fires, and all messages arrive.
 
+use crate::playground::timeline::{EventData, RefusalReason};
 use crate::playground::view::NodeCard;
 use crate::playground::why::finding::{LaterReason, TriedRefusal};
-use crate::playground::why::mechanisms::{faults, lost_terms, missed_entries, progress, timing};
+use crate::playground::why::mechanisms::{faults, missed_entries, progress, timing};
 use crate::playground::why::source::{RefusedSupport, TriedElection};
 use crate::playground::why::subjects::no_leader;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::view::Shape;
-use crate::protocol::{Claims, Point, Statement, Topic, Value, node_id};
+use crate::protocol::{Claims, Point, Statement, Topic};
 use crate::types::NodeSet;
 
 /// How an election would end for a node that started one now.
@@ -83,8 +84,7 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 
 /// Which nodes can become leader, if the protocol tells that from the logs. An injected bug may have changed its rules.
 fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
-    let is_bug = |assumption: &Finding| matches!(assumption, Finding::UnsafeOption { option, .. } if option == "bug");
-    if run.broken_assumptions?.iter().any(is_bug) {
+    if run.broken_assumptions?.iter().any(Finding::is_injected_bug) {
         return None;
     }
     Some(run.source.claims(Topic::Electable)).filter(|claims| !claims.list.is_empty())
@@ -185,7 +185,9 @@ fn note_defeat(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, election: &Tri
     let node = card.id;
     facts.add(progress::not_member(run, node));
     for refused in &election.refusals {
-        let (refusal, is_for_present_log) = describe_tried_refusal(run, card, refused);
+        let refusal = describe_tried_refusal(run, card, refused);
+        let is_for_log = matches!(&refusal.data, EventData::VoteRefused { why, .. } if why.is_about_log());
+        let is_for_present_log = is_for_log && refusal.later.is_none();
         // The other candidates face the same rival, so a refusal for its log is what sets this one apart.
         if election.rival.is_none() || is_for_present_log {
             facts.add(Finding::WouldRefuse(Box::new(refusal)));
@@ -199,23 +201,33 @@ fn note_defeat(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, election: &Tri
     }
 }
 
-/// Also returns whether the voter refuses because the log that it has now is more up to date than the candidate's.
-fn describe_tried_refusal(run: &Run<'_>, candidate: &NodeCard, refused: &RefusedSupport) -> (TriedRefusal, bool) {
-    let RefusedSupport { node: voter, description, state: then } = refused;
-    let now = &run.node(*voter).node;
-    let (_, values, _) = description.write(&node_id);
-    let why = values.get("why").map(Value::to_string).unwrap_or_default();
-    let is_for_log = lost_terms::LOG_REFUSALS.contains(&why.as_str());
-    let later = match why.as_str() {
-        "already-voted" if (now.vote, &now.epoch) != (then.vote, &then.epoch) => then.vote.map(LaterReason::VotedFor),
-        "old-term" if values.get("term") != Some(&Value::Number(candidate.epoch_number())) => {
-            Some(LaterReason::LaterTerm)
+/// A voter's refusal in a copy of the cluster, as the data of a finding.
+fn describe_tried_refusal(run: &Run<'_>, candidate: &NodeCard, refused: &RefusedSupport) -> TriedRefusal {
+    let RefusedSupport { node: voter, description, data, .. } = refused;
+    TriedRefusal {
+        candidate: candidate.id,
+        voter: *voter,
+        refusal: Statement { section: description.section, sentence: description.sentence.clone() },
+        data: data.clone(),
+        later: find_later_reason(run, candidate, refused),
+    }
+}
+
+/// The reason for which a Raft node refused its vote in the copy, if that reason arose only there. Messages that are
+/// in flight now can change the voter before the request for its vote arrives.
+fn find_later_reason(run: &Run<'_>, candidate: &NodeCard, refused: &RefusedSupport) -> Option<LaterReason> {
+    let EventData::VoteRefused { why, .. } = &refused.data else { return None };
+    let voter = run.node(refused.node);
+    let now = &voter.node;
+    let in_copy = &refused.state;
+    match why {
+        RefusalReason::AlreadyVoted { .. } if now.vote != in_copy.vote || now.epoch != in_copy.epoch => {
+            in_copy.vote.map(LaterReason::VotedFor)
         }
-        "leader-heard" if now.leader != then.leader => Some(LaterReason::HeardLeader),
-        "is-leader" if !run.node(*voter).is_leader() => Some(LaterReason::BecameLeader),
-        _ if is_for_log && now.last_slot != then.last_slot => Some(LaterReason::NewerLog),
+        RefusalReason::OldTerm { term } if *term != candidate.epoch_number() => Some(LaterReason::LaterTerm),
+        RefusalReason::LeaderHeard if now.leader != in_copy.leader => Some(LaterReason::HeardLeader),
+        RefusalReason::IsLeader if !voter.is_leader() => Some(LaterReason::BecameLeader),
+        _ if why.is_about_log() && now.last_slot != in_copy.last_slot => Some(LaterReason::NewerLog),
         _ => None,
-    };
-    let refusal = Statement { section: description.section, sentence: description.sentence.clone() };
-    (TriedRefusal { candidate: candidate.id, voter: *voter, refusal, later }, is_for_log && later.is_none())
+    }
 }

@@ -1,5 +1,6 @@
 //! `message n1->n3#17`: why was it sent, what does it contain, and what became of it?
 
+use crate::playground::timeline::EventData;
 use crate::playground::why::mechanisms::{cite, faults};
 use crate::playground::why::subjects::lag;
 use crate::playground::why::{Diagnosis, Facts, Finding, Run, StepIndex};
@@ -37,7 +38,8 @@ fn note_sending(run: &Run<'_>, facts: &mut Facts, id: MessageId, index: StepInde
     cite::note_step(run, facts, index, Some(id.from));
     cite::note_rules_of_step(run, facts, index);
     let step = run.step(index);
-    let quotes_sending = step.main_events(Some(id.from)).any(|event| event.kind == "request-sent");
+    let quotes_sending =
+        step.main_events(Some(id.from)).any(|event| matches!(event.data, EventData::RequestSent { .. }));
     if quotes_sending && id.copy == 0 {
         return;
     }

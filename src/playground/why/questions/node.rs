@@ -1,10 +1,11 @@
 //! `node n3`: why does this node have its role, or why does it lag?
 
 use crate::playground::outcomes::Outcome;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::{cite, election, faults, missed_entries, other_protocols, progress, timeouts};
 use crate::playground::why::subjects::{challenge, lag, leader, no_leader, overwrite, takeover};
-use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
+use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation, kind};
 use crate::protocol::Mechanism;
 use crate::protocol::view::Tally;
 use crate::types::{NodeId, NodeSet};
@@ -27,7 +28,9 @@ pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
 fn explain_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
     let index = run.record.last_step(|step| step.is_intervention)?;
     let step = run.step(index);
-    let event = ["snapshot-taken", "restarted", "resumed"].iter().find_map(|kind| step.event_of(node, kind))?;
+    let event = [kind!(SnapshotTaken), kind!(Restarted), kind!(Resumed)]
+        .into_iter()
+        .find_map(|kind| step.event_of(node, kind))?;
 
     let quote = Finding::quote(step, event);
     let is_included = account.leading_facts.contains(&quote) || account.mechanism.contains(&quote);
@@ -129,26 +132,27 @@ fn account_for_follower(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option
         .or_else(|| account_for_role(run, facts, card))
 }
 
-/// `None` unless a node has just stored the last of the entries that it had missed.
+/// The account of a node that has just stored the last of the entries that it had missed: why it missed them, and how
+/// the leader repaired its log. `None` if it has not just caught up.
 fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
     let record = run.record;
-    let (index, stored) = record.last_event_of(node, "entries-stored", run.end())?;
+    let (index, stored) = record.last_event_of(node, kind!(EntriesStored), run.end())?;
     if !record.is_still_current(index) {
         return None;
     }
-    let view = run.view_after(index, Some(stored.number("first")))?;
+    let view = run.view_after(index, Some(first_stored_slot(stored)?))?;
     let Outcome::LogRepaired { leader, mut first, last, .. } = Outcome::of_event(stored, &view, &view)? else {
         return None;
     };
 
-    // The entries can have come in several messages, or in a snapshot.
+    // The entries can have come in several messages or in a snapshot, so look at all since the user last acted.
     let intervention = record.steps[..index].iter().rposition(|step| step.is_intervention);
     let since = intervention.unwrap_or(0);
-    let own_steps = |kind| record.steps_with(node, kind, since..index + 1);
-    for step in own_steps("entries-stored") {
-        first = first.min(run.step(step).event_of(node, "entries-stored")?.number("first"));
+    let steps_with = |kind| record.steps_with(node, kind, since..index + 1);
+    for step in steps_with(kind!(EntriesStored)) {
+        first = first.min(first_stored_slot(run.step(step).event_of(node, kind!(EntriesStored))?)?);
     }
-    if let Some(&installed) = own_steps("snapshot-installed").first() {
+    if let Some(&installed) = steps_with(kind!(SnapshotInstalled)).first() {
         first = first.min(run.view_before(installed, None)?.card(node).node.last_slot + 1);
     }
 
@@ -156,7 +160,8 @@ fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
     let headline = Finding::CaughtUp { node, leader, first, last, at: run.step(index).at };
     let mut account = Account::since_step(run, Some(index), Situation::CaughtUp { node, missed }, headline);
     account.cite(intervention);
-    if missed_entries::explain_snapshot(run, &mut account, node, since).is_some() {
+    let has_needed_snapshot = missed_entries::explain_snapshot(run, &mut account, node, since).is_some();
+    if has_needed_snapshot {
         return Some(account);
     }
     missed_entries::explain_missed_commit(run, &mut account, node, first);
@@ -164,14 +169,19 @@ fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
         election::explain_election_briefly(run, &mut account, win);
     }
 
-    let Some(&rejected) = own_steps("log-mismatch").first() else {
+    if let Some(&rejected) = steps_with(kind!(LogMismatch)).first() {
+        let mismatch = run.step(rejected).event_of(node, kind!(LogMismatch))?;
+        account.add_and_cite(rejected, Finding::quote(run.step(rejected), mismatch));
+        cite::add_rule(run, &mut account, &[Mechanism::LogRepair]);
+    } else {
         cite::add_rule(run, &mut account, &[Mechanism::Resend]);
-        return Some(account);
-    };
-    account
-        .add_and_cite(rejected, Finding::quote(run.step(rejected), run.step(rejected).event_of(node, "log-mismatch")?));
-    cite::add_rule(run, &mut account, &[Mechanism::LogRepair]);
+    }
     Some(account)
+}
+
+fn first_stored_slot(event: &LoggedEvent) -> Option<u64> {
+    let EventData::EntriesStored { first, .. } = event.data else { return None };
+    Some(first)
 }
 
 /// `None` unless a node is a follower because it was the leader before the last takeover, or a candidate that lost it.
@@ -195,7 +205,7 @@ fn account_for_lost_election(run: &Run<'_>, card: &NodeCard) -> Option<Account> 
 fn account_for_pre_votes(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
     let record = run.record;
     let node = card.id;
-    let (returned, _) = record.last_event_of(node, "leader-recognized", run.end())?;
+    let (returned, _) = record.last_event_of(node, kind!(LeaderRecognized), run.end())?;
     let (first, headline) =
         challenge::find_failed_pre_votes(run, node, record.first_step_since_following(node, returned)..returned)?;
     let has_had_election = record.first_start(node, first.step..run.end()).is_some();

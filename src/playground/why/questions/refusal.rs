@@ -1,11 +1,12 @@
 //! `refusal n3`: what did this node refuse last? For Raft, also how the two nodes came to disagree, and what came of
 //! it.
 
-use crate::playground::timeline::LoggedEvent;
-use crate::playground::why::mechanisms::{cite, election, faults, lost_terms, missed_entries, timeouts};
+use crate::playground::timeline::{EventData, RefusalReason};
+use crate::playground::why::mechanisms::{cite, election, faults, missed_entries, timeouts};
 use crate::playground::why::step_record::Rule;
 use crate::playground::why::{
-    Account, Diagnosis, ElectionTrigger, Facts, Finding, Quote, Run, Situation, StepIndex, StepRecord,
+    Account, Diagnosis, ElectionTrigger, Facts, Finding, Quote, Run, Situation, StepIndex, StepRecord, VoteRefusal,
+    kind,
 };
 use crate::protocol::Mechanism;
 use crate::types::NodeId;
@@ -24,7 +25,8 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
     for refusal in step.refusals.iter().filter(|refusal| refusal.node == node) {
         let (kind, values, text) = refusal.description.write(&|id| run.name(id.into()));
         let rule = refusal.rule.map(|rule| Rule { text: rule, section: text.section, weight: text.weight });
-        let quote = Quote { at: step.at, steps: step.number, who: Some(node.into()), kind, values, text };
+        let data = EventData::decode(kind, &values);
+        let quote = Quote { at: step.at, steps: step.number, who: Some(node.into()), data, kind, values, text };
         facts.add(Finding::Quoted(Box::new(quote)));
         if let Some(rule) = rule {
             cite::note_rule(run, &mut facts, rule);
@@ -34,12 +36,12 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
     faults::note_lost_data(run, &mut facts, node);
 
     let mut account = Account::from_facts(run, "state", &facts);
-    if let Some(refusal) = step.event_of(node, "vote-refused") {
+    if let Some(refusal) = step.vote_refusals().find(|refusal| refusal.voter == node) {
         account.situation = Situation::Ordinary("vote-refused");
-        explain_refused_vote(run, &mut account, refusal, index);
-    } else if step.event_of(node, "stale-append").is_some() {
+        explain_refused_vote(run, &mut account, &refusal, index);
+    } else if step.has_at(node, kind!(StaleAppend)) {
         explain_later_term(run, &mut account, node, index);
-    } else if step.event_of(node, "log-mismatch").is_some() {
+    } else if step.has_at(node, kind!(LogMismatch)) {
         missed_entries::explain_first_missed_commit(run, &mut account, node, index);
         let takeover = run.record.last_win_before(index).filter(|win| win.predecessor.is_some());
         account.add(takeover.and_then(|win| election::describe_win(run, win)));
@@ -48,16 +50,23 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
     Diagnosis { facts, account }
 }
 
-fn explain_refused_vote(run: &Run<'_>, account: &mut Account, refusal: &LoggedEvent, index: StepIndex) -> Option<()> {
+/// Explains the election in which a vote is refused in the step `index`: why the candidate's log was behind or why it
+/// timed out, which rival got the vote, and what the election did to the leader.
+fn explain_refused_vote(
+    run: &Run<'_>,
+    account: &mut Account,
+    refusal: &VoteRefusal<'_>,
+    index: StepIndex,
+) -> Option<()> {
     let record = run.record;
-    let candidate = refusal.node_named("candidate")?;
-    let is_for_log = lost_terms::LOG_REFUSALS.contains(&refusal.word("why"));
+    let candidate = refusal.candidate;
+    let is_for_log = refusal.reason.is_about_log();
     if is_for_log {
         missed_entries::explain_first_missed_commit(run, account, candidate, index);
     }
 
-    if refusal.flag("pre") {
-        let (step, _) = record.last_event_of(candidate, "pre-vote-started", index)?;
+    if refusal.is_pre_vote {
+        let (step, _) = record.last_event_of(candidate, kind!(PreVoteStarted), index)?;
         timeouts::explain_timeout_under_leader(run, account, ElectionTrigger { node: candidate, step });
         return Some(());
     }
@@ -66,15 +75,17 @@ fn explain_refused_vote(run: &Run<'_>, account: &mut Account, refusal: &LoggedEv
     if is_for_log {
         account.add(timeouts::find_forced_timeout(run, record.trigger_of(start).step));
     } else {
-        timeouts::explain_timeout_under_leader(run, account, run.record.trigger_of(start));
+        timeouts::explain_timeout_under_leader(run, account, record.trigger_of(start));
     }
-    if let Some(rival) = refusal.node_named("other").and_then(|rival| record.last_start(rival, index)) {
-        account.add(timeouts::find_forced_timeout(run, rival.step));
-        if let Some(vote) = record.vote_of(refusal.node()?, rival) {
-            cite::quote_last_event(run, account, "vote-granted", vote..vote + 1);
+    if let RefusalReason::AlreadyVoted { other: rival } = *refusal.reason
+        && let Some(rival_start) = record.last_start(rival, index)
+    {
+        account.add(timeouts::find_forced_timeout(run, rival_start.step));
+        if let Some(vote) = record.vote_of(refusal.voter, rival_start) {
+            cite::quote_last_event(run, account, kind!(VoteGranted), vote..vote + 1);
         }
     }
-    // Even if the candidate cannot win, its term does its harm.
+    // Even a candidate that cannot win makes the leader step down, because its term is later.
     explain_step_down_for(run, account, start.epoch)
 }
 
@@ -85,7 +96,7 @@ fn explain_later_term(run: &Run<'_>, account: &mut Account, node: NodeId, index:
         timeouts::explain_timeout_under_leader(run, account, run.record.trigger_of(start));
         match run.record.last_win_before(index).filter(|win| win.epoch == term) {
             Some(win) => account.add(election::describe_win(run, win)),
-            None => _ = cite::quote_last_event(run, account, "election-started", start.step..start.step + 1),
+            None => _ = cite::quote_last_event(run, account, kind!(ElectionStarted), start.step..start.step + 1),
         }
     }
     explain_step_down_for(run, account, term)
@@ -93,6 +104,6 @@ fn explain_later_term(run: &Run<'_>, account: &mut Account, node: NodeId, index:
 
 /// Explains if a leader has stepped down because it learned of this term.
 fn explain_step_down_for(run: &Run<'_>, account: &mut Account, term: u64) -> Option<()> {
-    let is_for_term = |step: &StepRecord| step.step_down().is_some_and(|(_, event)| event.number("new") == term);
+    let is_for_term = |step: &StepRecord| step.step_down().is_some_and(|step_down| step_down.later_term == term);
     timeouts::explain_step_down(run, account, run.record.steps.iter().position(is_for_term))
 }

@@ -1,11 +1,13 @@
 //! A node starts elections or pre-votes although there is a leader.
 
+use std::mem::discriminant;
 use std::ops::Range;
 
+use crate::playground::timeline::RefusalReason;
 use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::{cite, missed_entries, progress, reach, timeouts};
 use crate::playground::why::{
-    Account, ElectionTrigger, Facts, Finding, Run, Situation, StepIndex, StepRecord, Tenure, first_fact,
+    Account, ElectionTrigger, Facts, Finding, Run, Situation, StepIndex, StepRecord, Tenure, first_fact, kind,
 };
 use crate::protocol::Mechanism;
 use crate::protocol::view::RoleMark;
@@ -26,7 +28,7 @@ pub(crate) fn find_failed_pre_votes(
     node: NodeId,
     during: Range<StepIndex>,
 ) -> Option<(ElectionTrigger, Finding)> {
-    let starts = run.record.steps_with(node, "pre-vote-started", during);
+    let starts = run.record.steps_with(node, kind!(PreVoteStarted), during);
     let step = *starts.first()?;
     let finding = Finding::PreVotesOnly { node, count: starts.len() as u64, since: run.step(step).at };
     Some((ElectionTrigger { node, step }, finding))
@@ -51,7 +53,7 @@ pub(crate) fn account_for_challenge(run: &Run<'_>, facts: &Facts, card: &NodeCar
     account.cite(record.last_start(node, run.end()).map(|start| start.step).filter(|last| *last >= since));
 
     // The node may have begun under an earlier leader, or have been that leader.
-    let tenure = match since.checked_sub(1).filter(|last| run.step(*last).has("quorum-lost")) {
+    let tenure = match since.checked_sub(1).filter(|last| run.step(*last).has(kind!(QuorumLost))) {
         Some(resigned) => Some(Tenure { leader: node, steps: resigned..first.step + 1 }),
         None => record.tenure_at(first.step),
     };
@@ -114,25 +116,26 @@ pub(crate) fn explain_last_challenge(run: &Run<'_>, account: &mut Account, leade
     Some(())
 }
 
-/// Quotes the last refusal of a candidate for each reason, since its first attempt. A refusal whose reply was lost
-/// explains nothing that the candidate did.
+/// For each reason for which voters have refused a candidate since its `first` attempt, quotes the last such refusal.
 pub(crate) fn explain_refusals(run: &Run<'_>, account: &mut Account, first: ElectionTrigger) {
     let candidate = first.node;
-    let mut reasons = Vec::new();
+    let mut quoted_reasons = Vec::new();
     for index in (first.step..run.end()).rev() {
         let step = run.step(index);
-        let mut refusals = step.events.iter().filter(|event| event.kind == "vote-refused");
-        let Some(refusal) = refusals.find(|event| event.node_named("candidate") == Some(candidate)) else { continue };
-        let reason = refusal.word("why");
-        let Some(voter) = refusal.node().filter(|_| !reasons.contains(&reason)) else { continue };
+        let Some(refusal) = step.vote_refusals().find(|refusal| refusal.candidate == candidate) else { continue };
+        let reason = discriminant(refusal.reason);
+        if quoted_reasons.contains(&reason) {
+            continue;
+        }
+        // A refusal that does not reach the candidate explains nothing that the candidate did.
         let is_lost = |reply| run.record.steps[index..].iter().any(|step| step.has_lost(reply));
-        if run.view.blocks(voter, candidate) || step.first_sent_by(voter.into()).is_some_and(is_lost) {
+        if run.view.blocks(refusal.voter, candidate) || step.first_sent_by(refusal.voter.into()).is_some_and(is_lost) {
             continue;
         }
 
-        reasons.push(reason);
-        account.add(Finding::quote(step, refusal));
-        if reason == "leader-heard" && !refusal.flag("pre") {
+        quoted_reasons.push(reason);
+        account.add(Finding::quote(step, refusal.event));
+        if *refusal.reason == RefusalReason::LeaderHeard && !refusal.is_pre_vote {
             cite::add_rule(run, account, &[Mechanism::WithheldVotes]);
         }
     }

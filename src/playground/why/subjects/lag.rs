@@ -3,7 +3,7 @@
 use super::no_leader;
 use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::{cite, faults, missed_entries, replicas, timing};
-use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, StepRecord, first_fact};
+use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, StepRecord, first_fact, kind};
 use crate::protocol::{Awaited, Mechanism, Point};
 use crate::types::{MessageId, NodeId};
 
@@ -38,7 +38,7 @@ pub(crate) fn account_for_lag(run: &Run<'_>, facts: &Facts, card: &NodeCard, slo
     // A node can also fall behind by losing what it had: its commit index in a crash, or its disk. A new node is behind
     // from its start.
     let missed = record.commit_step(if has_all_entries { known } else { stored } + 1);
-    let loses_log = |step: &StepRecord| step.loses_disk() || step.has("started");
+    let loses_log = |step: &StepRecord| step.loses_disk() || step.has(kind!(Started));
     let setback = if has_all_entries {
         record.last_restart(node)
     } else {
@@ -150,7 +150,7 @@ pub(crate) fn account_for_late_copy(run: &Run<'_>, index: StepIndex) -> Option<A
     let sent = record.sent_in(MessageId { copy: 0, ..id }, index).unwrap_or(index);
     let holds_back = |index: &StepIndex| {
         let step = run.step(*index);
-        step.is_intervention && (step.has("message-delayed") || step.has("message-duplicated"))
+        step.is_intervention && step.has(kind!(MessageDelayed | MessageDuplicated))
     };
     account.cite([sent]);
     account.cite(record.arrival_of_slot(node, last));

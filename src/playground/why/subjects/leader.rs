@@ -5,7 +5,7 @@ use crate::playground::outcomes::Outcome;
 use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::{cite, election, other_protocols, progress, reach, replicas, timeouts};
 use crate::playground::why::{
-    Account, ElectionEvent, Facts, Finding, MAX_REPLAYS, Minority, Run, Situation, StepIndex, first_fact,
+    Account, ElectionEvent, Facts, Finding, MAX_REPLAYS, Minority, Run, Situation, StepIndex, first_fact, kind,
 };
 use crate::protocol::view::{Quorum, RoleMark};
 use crate::protocol::{Mechanism, Point};
@@ -100,7 +100,7 @@ fn loss_of_majority(run: &Run<'_>, leader: NodeId) -> Option<StepIndex> {
     let elected = run.election_of(leader).map(|win| win.step);
     let may_change_reach = |index: &StepIndex| {
         let step = run.step(*index);
-        let changes_members = step.has("members-changed") || step.has("joint-change-started");
+        let changes_members = step.has(kind!(MembersChanged | JointChangeStarted));
         step.is_intervention || changes_members || Some(*index) == elected
     };
 
@@ -235,11 +235,11 @@ pub(crate) fn explain_why_still_leader(run: &Run<'_>, account: &mut Account, win
 fn explain_outage(run: &Run<'_>, account: &mut Account, leader: NodeId, interventions: &[StepIndex]) -> Option<()> {
     let silences_leader = |index: &&StepIndex| {
         let step = run.step(**index);
-        step.event_of(leader, "paused").is_some() || step.link_faults.iter().any(|it| it.from == leader.into())
+        step.has_at(leader, kind!(Paused)) || step.link_faults.iter().any(|it| it.from == leader.into())
     };
     let fault = *interventions.iter().find(silences_leader)?;
     cite::quote_step(run, account, fault);
-    let repair = if run.step(fault).stops_a_node { "resumed" } else { "links-healed" };
+    let repair = if run.step(fault).stops_a_node { kind!(Resumed) } else { kind!(LinksHealed) };
     cite::quote_last_event(run, account, repair, fault..run.end())
 }
 

@@ -2,7 +2,7 @@
 
 use crate::playground::outcomes::Outcome;
 use crate::playground::why::mechanisms::{cite, election, lost_terms, progress, reach, timeouts, timing};
-use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, Tenure, first_fact};
+use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, Tenure, first_fact, kind};
 use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, Point};
 use crate::types::NodeSet;
@@ -72,14 +72,15 @@ fn last_tenure(run: &Run<'_>) -> Option<Tenure> {
     Some(run.record.tenure_of(leader, run.end()))
 }
 
-/// Explains what set off the election that has made the leader of a term step down, if one has.
+/// If a tenure has ended because its leader learned of a later term, explains why the node that began that term started
+/// its first election.
 fn explain_deposing_election(run: &Run<'_>, account: &mut Account, tenure: &Tenure) -> Option<()> {
     let end = run.record.step_ending(tenure)?;
-    let (_, event) = run.step(end).step_down()?;
+    let later_term = run.step(end).step_down()?.later_term;
     let during = tenure.steps.start..end;
-    let fatal =
-        run.record.election_starts(run.all_nodes(), during.clone()).find(|start| start.epoch == event.number("new"))?;
-    let first = run.record.first_start(fatal.node, during)?;
+    let deposing =
+        run.record.election_starts(run.all_nodes(), during.clone()).find(|start| start.epoch == later_term)?;
+    let first = run.record.first_start(deposing.node, during)?;
     timeouts::explain_timeout(run, account, Some(tenure), Some(run.record.trigger_of(first)));
     Some(())
 }
@@ -152,7 +153,7 @@ fn account_for_split_vote(run: &Run<'_>) -> Option<Account> {
     }
 
     let since = last_tenure(run).map_or(0, |term| term.steps.start);
-    cite::quote_last_event(run, &mut account, "timers-aligned", since..run.end());
+    cite::quote_last_event(run, &mut account, kind!(TimersAligned), since..run.end());
     lost_terms::explain_lost_terms(run, &mut account, run.view.nodes_heard_by(nodes), since..run.end(), None);
     if timing.has_statement(Point::TimeoutTight) {
         account.add_all(find_worst_timing_problem(run));

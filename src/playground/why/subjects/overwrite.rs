@@ -1,10 +1,10 @@
 //! An entry has lost its place to another one.
 
 use crate::playground::outcomes::Outcome;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::playground::view::lookup::holders_of;
 use crate::playground::why::mechanisms::{cite, election, lost_terms, reach, replicas, timeouts};
-use crate::playground::why::{Account, EntryName, Finding, Run, Situation, StepIndex, StepRecord, Tenure};
+use crate::playground::why::{Account, EntryName, Finding, Run, Situation, StepIndex, StepRecord, Tenure, kind};
 use crate::protocol::Mechanism;
 use crate::protocol::view::{Slot, SlotKind};
 use crate::types::NodeId;
@@ -12,14 +12,15 @@ use crate::types::NodeId;
 /// `None` unless a node has discarded its entry in this slot or, without a slot, has just discarded any.
 pub(crate) fn account_for_overwrite(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Option<Account> {
     let discards_it = |step: &StepRecord| {
-        step.event_of(node, "entries-removed").is_some_and(|removal| slot.is_none_or(|slot| removes(removal, slot)))
+        step.event_of(node, kind!(EntriesRemoved)).is_some_and(|removal| slot.is_none_or(|slot| removes(removal, slot)))
     };
     let index = run.record.last_step_of(node.into(), run.end(), discards_it)?;
     if slot.is_none() && !run.record.is_still_current(index) {
         return None;
     }
-    let removal = run.step(index).event_of(node, "entries-removed")?;
-    let from = Some(slot.unwrap_or(removal.number("first")));
+    let removal = run.step(index).event_of(node, kind!(EntriesRemoved))?;
+    let EventData::EntriesRemoved { first, .. } = removal.data else { return None };
+    let from = Some(slot.unwrap_or(first));
     let before = run.view_before(index, from)?;
     let after = run.view_after(index, from)?;
     let Outcome::Discarded { leader, entries, .. } = Outcome::of_event(removal, &before, &after)? else { return None };
@@ -35,7 +36,7 @@ pub(crate) fn account_for_overwrite(run: &Run<'_>, node: NodeId, slot: Option<u6
 }
 
 fn removes(event: &LoggedEvent, slot: u64) -> bool {
-    event.kind == "entries-removed" && (event.number("first")..=event.number("last")).contains(&slot)
+    matches!(event.data, EventData::EntriesRemoved { first, last, .. } if (first..=last).contains(&slot))
 }
 
 /// Explains why the entry of a node was not safe, and how a leader without it came to power before the step `end`.
@@ -114,7 +115,7 @@ pub(crate) fn explain_failed_entry(
         return None;
     }
     let step = (0..run.end()).find(|it| Some(*it) != own && run.step(*it).proposed_slot() == Some(slot))?;
-    let node = run.step(step).event("entry-proposed")?.node()?;
+    let node = run.step(step).event(kind!(EntryProposed))?.node()?;
     let view = run.view_after(step, Some(slot))?;
     let entry = view.card(node).slot(slot)?;
     account.add_and_cite(step, Finding::FailedEntry { node, entry: entry.clone() });

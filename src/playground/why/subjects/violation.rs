@@ -1,7 +1,7 @@
 //! The run has broken a guarantee. Only its first violation is explained.
 
 use crate::playground::why::mechanisms::{cite, election, missed_entries, serving, timeouts};
-use crate::playground::why::{Account, Facts, Finding, Run, Situation, Stamp, StepIndex, first_fact};
+use crate::playground::why::{Account, Facts, Finding, Run, Situation, Stamp, StepIndex, first_fact, kind};
 use crate::protocol::Mechanism;
 
 /// `None` unless one of the facts tells of the violation.
@@ -56,20 +56,21 @@ fn add_winners_of_term(run: &Run<'_>, account: &mut Account, term: u64) {
     }
 }
 
-/// Explains how a node came to vote for a second candidate of a term, if it does so in this step.
+/// If a node votes for a second candidate of one term in this step, quotes its first vote, and explains how it forgot
+/// that and who won the term.
 fn explain_double_vote(run: &Run<'_>, account: &mut Account, step: StepIndex) -> Option<()> {
-    let second = run.step(step).event("vote-granted")?;
-    let node = second.node()?;
-    let term = second.number("term");
-    let (voted, first) = run.record.last_event_of(node, "vote-granted", step)?;
-    if first.number("term") != term || first.node_named("candidate") == second.node_named("candidate") {
+    let second = run.step(step).granted_votes().next()?;
+    let node = second.voter;
+    let (first_step, _) = run.record.last_event_of(node, kind!(VoteGranted), step)?;
+    let first = run.step(first_step).vote_granted_by(node)?;
+    if first.term != second.term || first.candidate == second.candidate {
         return None;
     }
 
-    account.add(Finding::quote(run.step(voted), first));
-    let restart = run.record.steps_with(node, "restarted", voted..step).pop();
+    account.add(Finding::quote(run.step(first_step), first.event));
+    let restart = run.record.steps_with(node, kind!(Restarted), first_step..step).pop();
     account.add(restart.map(|restart| Finding::VoteForgotten { node, at: run.step(restart).at }));
-    add_winners_of_term(run, account, term);
+    add_winners_of_term(run, account, second.term);
     Some(())
 }
 

@@ -1,13 +1,14 @@
 //! The sentences about leaders and elections that have several forms.
 
 use super::phrases::{self, leader_role, names, range, times};
+use crate::playground::timeline::EventData;
 use crate::playground::why::Run;
 use crate::playground::why::claim::{rounded, rounded_time};
 use crate::playground::why::finding::{
     Absence, LaterReason, LostTerms, Minority, Silence, TermFailure, TransferFailure, TriedRefusal,
 };
 use crate::protocol::view::Quorum;
-use crate::protocol::{Sentence, Value, claim};
+use crate::protocol::{Sentence, claim};
 use crate::types::{NodeId, NodeSet, Span, Time};
 
 pub(super) fn other_leader(run: &Run<'_>, node: NodeId, leader: NodeId) -> Sentence {
@@ -218,16 +219,19 @@ pub(super) fn would_win(run: &Run<'_>, node: NodeId, lossy: bool, slow: bool) ->
     claim!("would-win"(node, lossy, slow), "{}{node} would {}{}.", condition, goal, ending)
 }
 
+/// Says that a voter would refuse to support a candidate, and why if its protocol tells.
 pub(super) fn would_refuse(run: &Run<'_>, tried: &TriedRefusal) -> Sentence {
-    let TriedRefusal { candidate: node, voter: who, ref refusal, later } = *tried;
-    let (event, values, _) = refusal.sentence.write(&|id| run.name(id.into()));
-    let action = match (later, values.get("ballot").zip(values.get("promised"))) {
+    let TriedRefusal { candidate: node, voter: who, ref refusal, ref data, later } = *tried;
+    let event = refusal.sentence.kind();
+    let action = match (later, data) {
         (Some(reason), _) => format!("would refuse to vote for {node}, because {}", later_reason(reason, node, who)),
-        _ if event == "vote-refused" => {
+        (None, EventData::VoteRefused { .. }) => {
             format!("would refuse to vote for {node}: {}", refusal.sentence.write_reason(&|id| run.name(id.into())))
         }
-        (_, Some((ballot, promised))) => format!("would reject ballot {ballot}, which is lower than {promised}"),
-        _ => format!("would refuse to support {}", run.node(node).name),
+        (None, EventData::BallotRejected { ballot, promised }) => {
+            format!("would reject ballot {ballot}, which is lower than {promised}")
+        }
+        (None, _) => format!("would refuse to support {}", run.node(node).name),
     };
     claim!("would-refuse"(node, who, event, later = later.is_some()), "{who} {}.", action)
 }
@@ -235,8 +239,8 @@ pub(super) fn would_refuse(run: &Run<'_>, tried: &TriedRefusal) -> Sentence {
 /// The text of a refused vote in a question to a learner, which already supposes the election. `None` if it has to stay
 /// conditional, as for a pre-vote, which asks only what a node would do.
 pub(crate) fn supposed_refusal(run: &Run<'_>, tried: &TriedRefusal) -> Option<String> {
-    let (_, values, text) = tried.refusal.sentence.write(&|id| run.name(id.into()));
-    let is_real_vote = values.get("pre") == Some(&Value::Bool(false));
+    let (_, _, text) = tried.refusal.sentence.write(&|id| run.name(id.into()));
+    let is_real_vote = matches!(tried.data, EventData::VoteRefused { pre: false, .. });
     (is_real_vote && tried.later.is_none()).then(|| format!("{} {text}.", tried.voter))
 }
 

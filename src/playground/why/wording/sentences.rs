@@ -5,6 +5,7 @@
 
 use super::phrases::{self, absence_name, leader_role, names, role_article, share, times};
 use super::{elections, entries};
+use crate::playground::timeline::EventData;
 use crate::playground::view::ViolationCard;
 use crate::playground::why::Finding::{self, *};
 use crate::playground::why::Run;
@@ -638,13 +639,15 @@ fn violation_of<'a>(run: &Run<'a>) -> &'a ViolationCard {
 
 fn quoted(run: &Run<'_>, quote: &Quote) -> Sentence {
     let Quote { at, steps, who, kind: event, .. } = *quote;
-    // The line of a violation begins with what the guarantee says, which here would read as a fact.
-    let text = match (quote.values.get("invariant"), &run.view.violation) {
-        (Some(invariant), Some(broken)) if broken.steps == steps && invariant.to_string() == broken.invariant => {
+    // The text of a violation begins with what the guarantee says, which here would read as a fact.
+    let text = match (&quote.data, &run.view.violation) {
+        (EventData::Violation { invariant }, Some(broken))
+            if broken.steps == steps && invariant == broken.invariant =>
+        {
             format!("The guarantee {invariant} is broken: {}", broken.text)
         }
-        (Some(invariant), _) => format!("The guarantee {invariant} is broken"),
-        (None, _) => quote.text.text.clone(),
+        (EventData::Violation { invariant }, _) => format!("The guarantee {invariant} is broken"),
+        _ => quote.text.text.clone(),
     };
     match who {
         Some(who) => claim!("event"(at, steps, event, who), "{who} {}.", text),

@@ -1,6 +1,6 @@
 //! Explains how a Raft leader committed an entry, and how the entry outlasted the leaders before and after that.
 
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::EventData;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::Commit;
 use crate::playground::why::mechanisms::{
@@ -21,10 +21,12 @@ pub(super) fn account_for_commit(
 ) -> Option<Account> {
     let record = run.record;
     let step = record.commit_step(slot)?;
-    let commits_it = |event: &&LoggedEvent| event.kind == "entries-committed" && event.number("last") >= slot;
-    let event = run.step(step).events.iter().find(commits_it)?;
+    let (event, first, last) = run.step(step).events.iter().find_map(|event| match event.data {
+        EventData::EntriesCommitted { first, last, .. } if last >= slot => Some((event, first, last)),
+        _ => None,
+    })?;
     let leader = event.node()?;
-    let last = event.number("last");
+
     let view = run.view_after(step, Some(slot))?;
     let card = view.card(leader);
     let entry = card.slot(slot)?;
@@ -44,7 +46,8 @@ pub(super) fn account_for_commit(
         account.add(reach::find_membership_change(run, &view, leader));
         explain_other_followers(run, &mut account, commit, entry);
     }
-    if event.number("first") == 1 {
+    // A leader commits from the start of the log if it has lost its commit index.
+    if first == 1 {
         account.add(find_repeated_commit(run, commit, &view));
     }
 

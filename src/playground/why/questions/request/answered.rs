@@ -5,12 +5,13 @@ use super::logged::note_entry;
 use super::{late, missed};
 use crate::check::LINEARIZABILITY;
 use crate::kv::{Command, KvError, outcome_text};
+use crate::playground::timeline::EventData;
 use crate::playground::why::finding::StoreRule;
 use crate::playground::why::mechanisms::{cite, faults, other_protocols, reach, serving, timing};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{
     Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, StepIndex,
-    first_fact,
+    first_fact, kind,
 };
 use crate::protocol::view::AppliedRequest;
 use crate::protocol::{Mechanism, Point, Topic};
@@ -25,11 +26,11 @@ pub(super) fn diagnose(
 ) -> Diagnosis {
     let mut facts = Facts::default();
     cite::note_step(run, &mut facts, arrival, None);
-    if run.step(arrival).has("request-failed") {
+    if run.step(arrival).has(kind!(RequestFailed)) {
         facts.add(Finding::OutcomeUnknown(name));
         note_entry(run, &mut facts, name);
     }
-    if run.step(arrival).has("request-expired") {
+    if run.step(arrival).has(kind!(RequestExpired)) {
         note_forgotten_outcome(run, &mut facts, name);
     } else {
         note_execution(run, &mut facts, name, arrival);
@@ -80,8 +81,8 @@ fn note_forgotten_outcome(run: &Run<'_>, facts: &mut Facts, request: RequestName
 /// Notes if the answer that a node sent to the client in the step `index` was lost.
 fn note_lost_answer(run: &Run<'_>, facts: &mut Facts, request: RequestName, index: StepIndex) {
     facts.cite([index]);
-    if let Some((answer, _)) = run.step(index).sent.iter().find(|(id, _)| id.to == request.client.into()) {
-        faults::note_loss(run, facts, *answer);
+    if let Some(answer) = run.step(index).sent.iter().find(|message| message.id.to == request.client.into()) {
+        faults::note_loss(run, facts, answer.id);
     }
 }
 
@@ -125,12 +126,13 @@ fn find_answering_execution<'a>(
     request: RequestName,
     arrival: StepIndex,
 ) -> Option<(StepIndex, NodeId, &'a AppliedRequest)> {
-    let outcome = run.step(arrival).events.iter().find_map(|event| event.values.get("outcome"))?.to_string();
+    let answer = run.step(arrival).event(kind!(RequestAnswered))?;
+    let EventData::RequestAnswered { outcome } = &answer.data else { return None };
     let sender = run.step(arrival).sender()?;
     for index in (0..=run.record.sending_step(arrival)?).rev() {
         for (node, applied) in &run.step(index).applied {
             let is_same_request = *node == sender && applied.request.origin == Some(request.origin());
-            if is_same_request && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == outcome) {
+            if is_same_request && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == *outcome) {
                 return Some((index, *node, applied));
             }
         }
@@ -198,7 +200,7 @@ fn account_for_repeated_execution(
     let own = run.record.executions().filter(|it| it.applied.request.origin == request.request.origin);
     account.cite(own.map(|execution| execution.step));
     account.add(first_fact!(facts, MessageLost { .. }));
-    cite::quote_last_event(run, &mut account, "request-answered", run.record.steps_of_request(request));
+    cite::quote_last_event(run, &mut account, kind!(RequestAnswered), run.record.steps_of_request(request));
     if request.retries > 0 {
         cite::add_rule(run, &mut account, &[Mechanism::Retry]);
     }

@@ -1,19 +1,18 @@
 //! Explains what became of the earlier attempts of a request, whether it still waits or was answered late.
 
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::playground::why::finding::AttemptFailure;
 use crate::playground::why::mechanisms::{cite, faults, reach};
-use crate::playground::why::{Account, Finding, LoggedRequest, Run, Stamp, StepIndex};
+use crate::playground::why::{Account, EventKind, Finding, LoggedRequest, Run, Stamp, StepIndex, kind};
 use crate::protocol::Mechanism;
 use crate::types::{MessageId, NodeId, Process};
 
-pub(super) const TIMED_OUT: &str = "request-timed-out";
-/// Each way in which an attempt fails, with the kind of its event in the event list and the rule behind the wait that
-/// follows. The most telling one comes first.
-const FAILURES: [(AttemptFailure, &str, Mechanism); 3] = [
-    (AttemptFailure::TimedOut, TIMED_OUT, Mechanism::Retry),
-    (AttemptFailure::Throttled, "request-throttled", Mechanism::BackPressure),
-    (AttemptFailure::KnewNoLeader, "request-rejected", Mechanism::NeedsLeader),
+/// Each way in which an attempt fails, with the kind of its event and the rule behind the wait that follows. The most
+/// informative one comes first.
+const FAILURES: [(AttemptFailure, EventKind, Mechanism); 3] = [
+    (AttemptFailure::TimedOut, kind!(RequestTimedOut), Mechanism::Retry),
+    (AttemptFailure::Throttled, kind!(RequestThrottled), Mechanism::BackPressure),
+    (AttemptFailure::KnewNoLeader, kind!(RequestRejected), Mechanism::NeedsLeader),
 ];
 
 /// When a request became late: at its first retry, or after an election timeout. Until then it is the present.
@@ -27,9 +26,9 @@ pub(super) fn late_since(run: &Run<'_>, request: &LoggedRequest) -> Stamp {
 pub(super) fn last_client_event<'a>(
     run: &Run<'a>,
     request: &LoggedRequest,
-    kind: &str,
+    kind: EventKind,
 ) -> Option<(StepIndex, &'a LoggedEvent)> {
-    let is_it = |event: &&LoggedEvent| event.kind == kind && event.line.who == Some(request.client.into());
+    let is_it = |event: &&LoggedEvent| kind(&event.data) && event.line.who == Some(request.client.into());
     let during = run.record.steps_of_request(request);
     during.rev().find_map(|index| Some((index, run.step(index).events.iter().find(is_it)?)))
 }
@@ -61,7 +60,7 @@ pub(super) fn explain_append_without_majority(run: &Run<'_>, account: &mut Accou
 
 /// Explains the last loss of a message after which the client timed out, or else the last attempt that failed.
 pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-    if let Some((timed_out, _)) = last_client_event(run, request, TIMED_OUT)
+    if let Some((timed_out, _)) = last_client_event(run, request, kind!(RequestTimedOut))
         && let Some((index, id)) = last_lost_message(run, request, timed_out)
     {
         account.cite([index, timed_out]);
@@ -73,7 +72,12 @@ pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, reque
 
     for (failure, kind, mechanism) in FAILURES {
         let Some((index, event)) = last_client_event(run, request, kind) else { continue };
-        let node = event.node_named("node")?;
+        let (EventData::RequestTimedOut { node }
+        | EventData::RequestThrottled { node }
+        | EventData::RequestRejected { node }) = event.data
+        else {
+            return None;
+        };
         let at = run.step(index).at;
         account.add_and_cite(index, Finding::AttemptFailed { client: request.client, node, failure, at });
         cite::add_rule(run, account, &[mechanism]);
@@ -86,9 +90,9 @@ pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, reque
 pub(super) fn explain_redirection(run: &Run<'_>, account: &mut Account, request: &LoggedRequest, end: StepIndex) {
     let client = Some(request.client.into());
     let detour_in = |index: StepIndex| {
-        let event = run.step(index).events.iter().find(|event| match event.kind {
-            "request-redirected" => event.line.who == client,
-            "request-forwarded" => run.record.requester(index) == client,
+        let event = run.step(index).events.iter().find(|event| match event.data {
+            EventData::RequestRedirected { .. } => event.line.who == client,
+            EventData::RequestForwarded { .. } => run.record.requester(index) == client,
             _ => false,
         })?;
         Some(Finding::quote(run.step(index), event))
@@ -105,8 +109,8 @@ fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: StepIndex) -> 
     let is_own = |id: MessageId, lost_in: StepIndex| {
         let Some(sent_in) = run.record.sent_in(id, lost_in) else { return false };
         let sending = run.step(sent_in);
-        let passes_it_on = (sending.has("request-forwarded") || sending.has("read-index-requested"))
-            && run.record.requester(sent_in) == Some(client);
+        let passes_it_on =
+            sending.has(kind!(RequestForwarded | ReadIndexRequested)) && run.record.requester(sent_in) == Some(client);
         let is_attempt = (id.from == client || passes_it_on) && during.contains(&sent_in);
         let is_result = id.to == client && sending.execution_of(request.request.origin).is_some();
         is_attempt || is_result

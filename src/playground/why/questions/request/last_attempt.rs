@@ -2,7 +2,8 @@
 
 use super::logged::EntryStatus;
 use crate::playground::why::mechanisms::{cite, faults, progress};
-use crate::playground::why::{Facts, Finding, Run, StepIndex, StepRecord};
+use crate::playground::why::{Facts, Finding, Run, SentMessage, StepIndex, StepRecord, kind};
+use crate::protocol::view::MessageKind;
 use crate::protocol::{Point, Topic};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
@@ -25,14 +26,14 @@ pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: Client
     }
     let node = end.node;
     let arrival = run.step(end.step);
-    let is_busy = arrival.has("busy");
-    let is_rejected = is_busy || arrival.has("redirect-sent") || arrival.has("redirect-failed");
+    let is_busy = arrival.has(kind!(Busy));
+    let is_rejected = is_busy || arrival.has(kind!(RedirectSent | RedirectFailed));
     let is_forwarded = first.step != end.step;
     if is_forwarded && is_rejected {
         cite::note_step(run, facts, end.step, None);
     }
 
-    let responses = || sent_since(run, end.step).map(|(id, _)| *id).filter(|id| id.to == client.into());
+    let responses = || sent_since(run, end.step).map(|message| message.id).filter(|id| id.to == client.into());
     let mut from_node = responses().filter(|id| id.from == node.into());
     // A rejection is sent at once, so it is the node's first message. Otherwise its latest one counts.
     let response = if is_rejected { from_node.next() } else { from_node.next_back() };
@@ -66,36 +67,38 @@ fn follow_request(run: &Run<'_>, facts: &mut Facts, client: ClientId) -> Option<
 
     let first = follow_message(run, facts, run.step(sent).first_sent_by(sender)?)?;
     let mut end = first;
-    while run.step(end.step).has("request-forwarded") {
+    while run.step(end.step).has(kind!(RequestForwarded)) {
         cite::note_step(run, facts, end.step, None);
         end = follow_message(run, facts, run.step(end.step).first_sent_by(end.node.into())?)?;
     }
     Some((first, end))
 }
 
-/// If the node still lacks the read index that it asked for on this arrival, notes whether its question or the leader's
-/// reply is in flight or was lost.
-fn follow_read_index(run: &Run<'_>, facts: &mut Facts, arrival: Arrival) -> Option<Arrival> {
+/// A follower that gets a read asks the leader for the read index. If it still lacks the one that it asked for on this
+/// arrival, notes whether its question or the leader's reply is in flight or was lost.
+fn follow_read_index(run: &Run<'_>, facts: &mut Facts, arrival: Arrival) -> Option<()> {
     if !facts.has_statement(Point::ReadIndexMissing) {
         return None;
     }
-    let (question, _) = run.step(arrival.step).sent.iter().find(|(_, kind)| *kind == "ReadIndex")?;
-    let at_leader = follow_message(run, facts, *question)?;
+    let question = run.step(arrival.step).sent.iter().find(|message| message.is(MessageKind::ReadIndex))?;
+    let at_leader = follow_message(run, facts, question.id)?;
 
     // The record does not say which read a reply is for, so it counts only if the node has asked about no other.
     let node = Process::Node(arrival.node);
-    let questions = sent_since(run, arrival.step).filter(|(id, kind)| id.from == node && *kind == "ReadIndex");
-    let mut replies = sent_since(run, at_leader.step).filter(|(id, kind)| id.to == node && *kind == "ReadIndexReply");
-    let (reply, _) = replies.next()?;
-    let is_held = facts.has_statement(Point::ReadUnconfirmed) || facts.has_statement(Point::ReadNeedsCommit);
-    if questions.count() > 1 || replies.next().is_some() || is_held {
-        return None;
+    let is_question = |message: &&SentMessage| message.id.from == node && message.is(MessageKind::ReadIndex);
+    let is_reply = |message: &&SentMessage| message.id.to == node && message.is(MessageKind::ReadIndexReply);
+    let mut replies = sent_since(run, at_leader.step).filter(is_reply);
+    let reply = replies.next()?;
+    let is_ambiguous = sent_since(run, arrival.step).filter(is_question).count() > 1 || replies.next().is_some();
+    let is_held_by_leader = facts.has_statement(Point::ReadUnconfirmed) || facts.has_statement(Point::ReadNeedsCommit);
+    if !is_ambiguous && !is_held_by_leader {
+        follow_message(run, facts, reply.id);
     }
-    follow_message(run, facts, *reply)
+    Some(())
 }
 
-/// All messages that were sent from a step on, each with its type.
-fn sent_since<'a>(run: &Run<'a>, since: StepIndex) -> impl DoubleEndedIterator<Item = &'a (MessageId, &'static str)> {
+/// All messages that were sent from a step on.
+fn sent_since<'a>(run: &Run<'a>, since: StepIndex) -> impl DoubleEndedIterator<Item = &'a SentMessage> {
     run.record.steps[since..].iter().flat_map(|step| &step.sent)
 }
 
@@ -138,6 +141,6 @@ fn follow_message(run: &Run<'_>, facts: &mut Facts, id: MessageId) -> Option<Arr
 /// Whether a node forgets the requests that it has not answered in this step: it crashes, stops leading or overwrites
 /// entries.
 fn forgets_requests(step: &StepRecord, node: NodeId) -> bool {
-    let removes_entries = step.has("entries-removed") && step.participants.contains(&node.into());
+    let removes_entries = step.has(kind!(EntriesRemoved)) && step.participants.contains(&node.into());
     step.changes_election_of(node.into()) || removes_entries
 }

@@ -2,9 +2,8 @@
 
 use std::ops::Range;
 
-use super::attempts::{
-    TIMED_OUT, explain_append_without_majority, explain_failed_attempt, last_client_event, late_since,
-};
+use super::attempts::{explain_append_without_majority, explain_failed_attempt, last_client_event, late_since};
+use crate::playground::timeline::EventData;
 use crate::playground::why::finding::{Wait, WaitedFor};
 use crate::playground::why::mechanisms::{
     cite, election, other_protocols, progress, reach, replicas, serving, timeouts, timing,
@@ -12,9 +11,9 @@ use crate::playground::why::mechanisms::{
 use crate::playground::why::run::NOTABLE_PART;
 use crate::playground::why::{
     Account, Facts, Finding, IndexChange, LoggedRequest, Proposal, Run, Situation, StepIndex, StepRecord, Tenure,
-    first_fact,
+    first_fact, kind,
 };
-use crate::protocol::{Mechanism, Value};
+use crate::protocol::Mechanism;
 use crate::types::{NodeId, Span};
 
 /// `None` if the request was answered in time and without a notable wait, got no result, or began before the record.
@@ -31,10 +30,7 @@ pub(super) fn account_for_late_answer(run: &Run<'_>, facts: &Facts, request: &Lo
         return None;
     }
 
-    // Unlike `retries`, this includes the attempts that follow a redirect, as the event list does.
-    let events = run.record.steps[sent..=arrival].iter().flat_map(|step| &step.events);
-    let sendings = events.filter(|event| event.kind == "request-sent" && event.line.who == Some(request.client.into()));
-    let attempts = sendings.map(|event| event.number("attempt")).max().unwrap_or(1);
+    let attempts = count_attempts(request, &run.record.steps[sent..=arrival]);
     let command = request.command();
     let headline = Finding::AnsweredLate { request: request.name(), command, took, retries: request.retries, attempts };
 
@@ -54,10 +50,21 @@ pub(super) fn account_for_late_answer(run: &Run<'_>, facts: &Facts, request: &Lo
     }
     // The delay can have let another request go first.
     if outcome.is_err() {
-        cite::quote_last_event(run, &mut account, "request-answered", arrival..arrival + 1);
+        cite::quote_last_event(run, &mut account, kind!(RequestAnswered), arrival..arrival + 1);
         account.add(first_fact!(facts, LastChange { .. }));
     }
     Some(account)
+}
+
+/// How often the client has sent a request in these steps. Unlike `retries`, this includes the attempts that follow a
+/// redirect, as the event list does.
+fn count_attempts(request: &LoggedRequest, steps: &[StepRecord]) -> u64 {
+    let events = steps.iter().flat_map(|step| &step.events);
+    let attempt_numbers = events.filter_map(|event| match event.data {
+        EventData::RequestSent { attempt, .. } if event.line.who == Some(request.client.into()) => Some(attempt),
+        _ => None,
+    });
+    attempt_numbers.max().unwrap_or(1)
 }
 
 /// Explains what held a request up in the steps before its answer.
@@ -71,7 +78,7 @@ fn explain_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &
     let wait = notable_wait(run, request);
     let awaited = wait.map(|wait| wait.awaited);
     let lacked_leader = matches!(awaited, Some(WaitedFor::Leader | WaitedFor::Restart(_)));
-    let has_timed_out = last_client_event(run, request, TIMED_OUT).is_some();
+    let has_timed_out = last_client_event(run, request, kind!(RequestTimedOut)).is_some();
     if (lacked_leader && has_timed_out) || (wait.is_none() && !was_appended_without_majority) {
         explain_failed_attempt(run, account, request);
     }
@@ -110,13 +117,13 @@ fn explain_new_leader(run: &Run<'_>, facts: &Facts, account: &mut Account, reque
     let inherited =
         if request.retries == 0 { run.record.append_steps(request, first.predecessor?).first().copied() } else { None };
     if let Some(appended) = inherited {
-        cite::quote_last_event(run, account, "entry-proposed", appended..appended + 1);
+        cite::quote_last_event(run, account, kind!(EntryProposed), appended..appended + 1);
     }
     for win in [first].into_iter().chain(last) {
         election::explain_election_briefly(run, account, win);
     }
     if inherited.is_some() {
-        cite::quote_last_event(run, account, "entries-committed", during.clone());
+        cite::quote_last_event(run, account, kind!(EntriesCommitted), during.clone());
     }
     account.add(first_fact!(facts, Applied { .. }, ReadFromStore { .. }));
     Some(())
@@ -205,21 +212,21 @@ fn committed_proposal(run: &Run<'_>, request: &LoggedRequest, slot: u64, commit:
     has_led_since.then_some(own)
 }
 
-/// The time from when a leader first held the request back until its transfer ended.
+/// The time in these steps from when a leader first held the request back until its leadership transfer ended.
 fn wait_for_transfer(request: &LoggedRequest, steps: &[StepRecord]) -> Option<Wait> {
-    let command = Value::text(&request.request.command);
-    let (held_in, held) = steps.iter().enumerate().find_map(|(index, step)| {
+    let leader_holding_it = |step: &StepRecord| {
+        let event = step.event(kind!(RequestHeld))?;
+        let EventData::RequestHeld { command, .. } = &event.data else { return None };
         let is_from_client = step.arrived.iter().any(|id| id.from == request.client.into());
-        let event = step.event("request-held")?;
-        let is_same_command = event.values.get("command") == Some(&command);
-        (is_from_client && is_same_command).then_some((index, event))
-    })?;
+        if is_from_client && command.as_ref() == Some(&request.request.command) { event.line.who } else { None }
+    };
+    let (held_in, leader) =
+        steps.iter().enumerate().find_map(|(index, step)| Some((index, leader_holding_it(step)?)))?;
 
     // The transfer ends when the leader gives it up or stops leading.
-    let node = held.line.who?;
-    let gives_up = |step: &StepRecord| step.has("transfer-aborted") && step.participants.contains(&node);
-    let end = steps[held_in..].iter().find(|step| gives_up(step) || step.changes_election_of(node))?;
-    Some(wait_between(WaitedFor::TransferBy(node), &steps[held_in], end))
+    let gives_up = |step: &StepRecord| step.has(kind!(TransferAborted)) && step.participants.contains(&leader);
+    let end = steps[held_in..].iter().find(|step| gives_up(step) || step.changes_election_of(leader))?;
+    Some(wait_between(WaitedFor::TransferBy(leader), &steps[held_in], end))
 }
 
 /// The time between these steps during which no node led, if the request needs a leader.
