@@ -1,22 +1,26 @@
-// Turns the frames of a scene into dated changes: when each message leaves and arrives, and when each node changes.
+// Schedules the animation of a scene. From its frames, one for each simulation step, it computes when each message
+// leaves and arrives (a `Flight`), and when each node changes (a `Track` of keyframes).
 //
-// The simulation's own times do not matter here. A message that causes something arrives before it, what is sent
-// together flies together, and everything rests at the end. All times are milliseconds from the start of the scene. So
-// the picture of any time can be computed: forwards, backwards or as a still.
+// The simulation's own times do not matter here. A message arrives before its effects show, messages that are sent
+// together fly together, and all motion stops at the end. All times are milliseconds from the start of the scene, so
+// the picture at any time can be computed: forwards, backwards or as a still.
 //
 // The order of the steps does matter: none begins to show before the one before it. So the picture always shows one
-// step, and an action at that step keeps all that the reader has seen.
+// step, and an action at that step keeps all that the user has seen.
+//
+// Messages have protocol-independent kinds: `ping` is a heartbeat, `ask` a request for votes, and `yes` and `no` are
+// replies. A node's `counts` are its tallies of votes, or of the replicas of an entry.
 
 import { findPartitions } from '../../core/model/partitions.js';
 import { isFull, isNewYes, withCountKinds, withShownCounts, withYes } from './counts.js';
 import { compareMessages, findExpiredTimer, hasVisibleChange, sameClient } from './frame-changes.js';
 import { findCommitHeartbeats, findRejectedRounds, findShownHeartbeats } from './heartbeats.js';
 import { initialLog, recordLogChange } from './log-changes.js';
+import { ROLE_MARK } from './role-marks.js';
 import { sameData } from './same-data.js';
 import { trackTimer } from './timers.js';
 import {
   APPEND_MS,
-  WALL_FADE_IN_MS,
   COMMIT_MS,
   FLIGHT_MS,
   FULL_COUNT_MS,
@@ -31,6 +35,7 @@ import {
   SLIDE_MS,
   STEADY_HEARTBEAT_MS,
   TIMEOUT_MS,
+  WALL_FADE_IN_MS,
 } from './timing.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
@@ -51,14 +56,15 @@ import {
  *
  * @typedef {object} Flight
  * @property {FrameMessage} message
- * @property {number} sentAt when the step shows that has it in flight first
- * @property {number} appearsAt when it appears
+ * @property {number} sentAt when the step that sends it shows
+ * @property {number} appearsAt when it is first drawn; Infinity while it is left out
  * @property {number} start when it starts to move
  * @property {number} end when it stops moving along its route, to land or to fall
  * @property {boolean} isLost whether it is lost at `end`
  * @property {boolean} isInFlightAtEnd whether it is still on its way when the scene ends
  * @property {boolean} isInFlightAtStart whether it was already on its way when the scene began
- * @property {number} [share] of its route that a resumed message has behind it, if an earlier picture has shown that
+ * @property {number} [share] the fraction of its route that it had flown when the scene began, if the previous picture
+ *   showed it
  * @property {number} [heldAt] when it reached a paused node, which has yet to read it
  * @property {boolean} [isVote] whether it answers a request for votes; unknown if it was sent before the scene
  * @property {boolean} isCounted whether it is a yes that the receiver counts
@@ -98,7 +104,7 @@ import {
  * @property {string} [clientName] in place of its number, if one client stands for many
  * @property {(canvas: import('./canvas.js').Canvas) => void} [paintMore] adds marks; paint-hints.js reads the next
  *   three
- * @property {boolean} [hasLabels] whether grey words name the marks
+ * @property {boolean} [hasLabels] whether gray labels name the marks
  * @property {string} [callout] an invitation above the leader
  * @property {string} [calloutNode] the node that it points at instead
  * @property {number} [maxDuration] milliseconds in which the scene must end
@@ -106,7 +112,7 @@ import {
  */
 
 /**
- * Where messages are, by their IDs: the share of its route that each has behind it. 0 if it is about to take off.
+ * The fraction of its route that each message has flown, by message ID. 0 if it is about to take off.
  *
  * @typedef {Record<string, number>} Shares
  */
@@ -123,7 +129,8 @@ import {
 /**
  * @typedef {object} Heartbeats
  * @property {Set<string>} shown the IDs of those that a scene shows
- * @property {Set<string>} inRejectedRounds those among them whose replies it shows, too
+ * @property {Set<string>} inRejectedRounds those from a round in which a follower rejects one; the replies to them are
+ *   shown too
  */
 
 /** The longest scene, in milliseconds. Longer ones play faster. */
@@ -146,7 +153,7 @@ export function changeAt(track, time) {
 }
 
 /**
- * The time on the clock of an animation.
+ * Converts playback time to animation time, in which all tracks and flights are dated.
  *
  * @param {Animation} animation
  * @param {number} time real milliseconds since its start
@@ -157,30 +164,37 @@ export function toAnimationTime({ startTime, speed }, time) {
 }
 
 /**
+ * Schedules a scene, after choosing which of its heartbeats to show.
+ *
  * @param {Frame[]} frames one before the scene, and one after each of its steps
  * @param {Look} [look]
- * @param {object} [how]
- * @param {Shares} [how.carried] the messages of the picture that the scene continues
- * @param {Part} [how.part] if only this is to play. The other steps still get times, before its start and after its
+ * @param {object} [options]
+ * @param {Shares} [options.carried] the messages of the picture that the scene continues
+ * @param {Part} [options.part] if only this is to play. The other steps still get times, before its start and after its
  *   end, so that the layout and the choice of messages are those of the whole scene.
  * @returns {Animation}
  */
-export function animate(frames, look = {}, how = {}) {
+export function animate(frames, look = {}, options = {}) {
   const inRejectedRounds = findRejectedRounds(frames);
-  const usual = new Set([...findShownHeartbeats(frames, look), ...inRejectedRounds]);
-  const all = new Set([...usual, ...findCommitHeartbeats(frames)]);
-  if (how.part || all.size === usual.size) return schedule(frames, look, { shown: all, inRejectedRounds }, how);
+  const withoutCommits = new Set([...findShownHeartbeats(frames, look), ...inRejectedRounds]);
+  const shown = new Set([...withoutCommits, ...findCommitHeartbeats(frames)]);
+  const addsCommitHeartbeats = shown.size > withoutCommits.size;
+  if (options.part || !addsCommitHeartbeats) return schedule(frames, look, { shown, inRejectedRounds }, options);
 
-  // Heartbeats announce a commit after every write. So that nobody has to wait for them, the scene plays faster.
-  const { duration } = schedule(frames, look, { shown: usual, inRejectedRounds }, how);
-  return schedule(frames, { ...look, maxDuration: duration }, { shown: all, inRejectedRounds }, how);
+  // Heartbeats announce a commit after every write. They must not make the scene longer, so it is sped up to the
+  // duration that it would have without them.
+  const { duration } = schedule(frames, look, { shown: withoutCommits, inRejectedRounds }, options);
+  return schedule(frames, { ...look, maxDuration: duration }, { shown, inRejectedRounds }, options);
 }
 
 /**
+ * Runs all steps of a scene through a `Scheduler`. If only a part is to play, the duration, the flights and the timers
+ * are those of that part, while the tracks still cover the whole scene.
+ *
  * @param {Frame[]} frames
  * @param {Look} look
  * @param {Heartbeats} heartbeats
- * @param {{ carried?: Shares, part?: Part }} how as for `animate`
+ * @param {{ carried?: Shares, part?: Part }} options as for `animate`
  * @returns {Animation}
  */
 function schedule(frames, look, heartbeats, { carried, part }) {
@@ -198,7 +212,7 @@ function schedule(frames, look, heartbeats, { carried, part }) {
   return { ...motion, ...scheduler.tracks() };
 }
 
-/** A flight counts as waiting until a later step delivers or loses its message. */
+/** A message stays in flight until a later step delivers or loses it. */
 const FLIGHT_DEFAULTS = {
   isLost: false,
   isInFlightAtEnd: true,
@@ -251,14 +265,19 @@ class Scheduler {
   #heartbeats;
   /** The earliest time for the next round of heartbeats. */
   #nextHeartbeatAt = 0;
-  /** When everything so far is over. */
+  /** When all motion that is scheduled so far is over. */
   #idleAt;
   /** When all changes so far have begun. No later step may show before this. */
   #nextStepAt;
-  /** When the messages of the scene before fly on, all together. @type {number | undefined} */
+  /**
+   * When the messages left over from the previous scene start moving again. They all do so together. @type {number |
+   * undefined}
+   */
   #resumesAt;
 
   /**
+   * Starts every track with the state in the first frame, and takes over the messages that are in flight there.
+   *
    * @param {Frame[]} frames
    * @param {Look} look
    * @param {Heartbeats} heartbeats
@@ -282,13 +301,16 @@ class Scheduler {
   }
 
   /**
-   * Schedules one step of the simulation: first its cause, then what it changes, then the messages that it sends.
+   * Schedules one step of the simulation: first its cause, such as the arrival of a message, then what it changes, then
+   * the messages that it sends.
    *
    * @param {Frame} before
    * @param {Frame} after
    */
   addStep(before, after) {
     const { arrivals, sent, lost } = compareMessages(before, after);
+
+    // The step shows once its cause is over, and once each message that it loses has come far enough to fall.
     const arrived = arrivals.at(0);
     const landing = this.#flightsOf(arrivals);
     const falling = this.#flightsOf(lost);
@@ -306,6 +328,7 @@ class Scheduler {
     for (const flight of this.#flightsOf(lost)) this.#lose(flight, startsAt);
     for (const flight of this.#flightsOf(after.messages.filter(({ isHeld }) => isHeld))) flight.heldAt ??= startsAt;
 
+    // An event is a step with a visible effect. No later step may show before its changes begin.
     const movesMessage = landing.length + falling.length + this.#flightsOf(sent).length > 0;
     const isEvent = movesMessage || hasVisibleChange(this.#shownFrame, shown);
     this.#steps.push({ at: startsAt, frame: after, expired, isEvent });
@@ -326,7 +349,8 @@ class Scheduler {
   }
 
   /**
-   * Finds the time for a step that no message causes, such as a timeout, a crash or a round of heartbeats.
+   * Finds the time for a step that no message causes, such as a timeout, a crash or a round of heartbeats. Such a step
+   * waits until the stage is idle, and then for a delay that depends on its kind.
    *
    * @param {Frame} before
    * @param {Frame} after
@@ -346,10 +370,11 @@ class Scheduler {
       at = Math.max(at, this.#nextHeartbeatAt);
       this.#nextHeartbeatAt = at + (this.#look.isSteady ? STEADY_HEARTBEAT_MS : HEARTBEAT_MS);
     } else if (sent.length === 0) {
-      // Such a step at most loses a message, which need not wait until everything else is over.
+      // A step that changes and sends nothing at most loses a message, which need not wait until everything else is
+      // over.
       return this.#nextStepAt;
     }
-    // Messages of the scene before that arrive after this step must not fly on before it.
+    // Messages left over from the previous scene that arrive after this step must not start moving before it.
     if (at > this.#idleAt) this.#resumesAt = undefined;
     return at;
   }
@@ -365,6 +390,7 @@ class Scheduler {
     // Nobody sees this message, so its effect need not wait for the motions that are still going on.
     if (!flight) return Math.max(this.#idleAt - FLIGHT_MS, lastArrival);
 
+    // A message from the previous scene waits in midair until the stage is idle, and then flies the remaining half.
     if (flight.isInFlightAtStart) this.#resumesAt ??= this.#idleAt;
     const arrivesAt = flight.isInFlightAtStart ? Number(this.#resumesAt) + HALF_FLIGHT_MS : flight.start + FLIGHT_MS;
     return Math.max(arrivesAt, lastArrival + LANDING_GAP_MS) + LANDING_MS;
@@ -382,7 +408,8 @@ class Scheduler {
   }
 
   /**
-   * Ends the flight of a message at its receiver. One that has to wait for earlier steps flies more slowly.
+   * Ends the flight of a message at its receiver, and notes whether it adds to a count there. A message that has to
+   * wait for earlier steps flies more slowly.
    *
    * @param {Flight} flight
    * @param {number} at when the receiver reacts
@@ -397,14 +424,15 @@ class Scheduler {
 
     const receiver = this.#shownNode(message.to);
     const count = receiver?.counts.find((each) => isNewYes(each, message));
-    // A leader gets late votes as well as acknowledgments, and neither may pass for the other.
-    const isOfOtherKind = flight.isVote === Boolean(count?.isCopies);
-    flight.isCounted = count !== undefined && !(receiver?.mark === 'crown' && isOfOtherKind);
+    // A leader gets late votes as well as acknowledgments. A vote must not count as a copy, nor the other way round.
+    const countsCopies = Boolean(count?.isCopies);
+    const isWrongKind = receiver?.mark === ROLE_MARK.leader && flight.isVote === countsCopies;
+    flight.isCounted = count !== undefined && !isWrongKind;
     flight.discIndex = count?.granted.length ?? 0;
   }
 
   /**
-   * Ends the flight of a message on its way.
+   * Ends the flight of a message that is lost: it stops on its route at this time, and then falls.
    *
    * @param {Flight} flight
    * @param {number} at
@@ -422,8 +450,8 @@ class Scheduler {
   }
 
   /**
-   * The yes that completes a count may start the next count in the same step, so that no frame has the full one. This
-   * inserts it, to show why the node has won or committed.
+   * Inserts a keyframe in which the receiver's count has its majority, to show why the node has won or committed. No
+   * frame has that state if the reply that completes a count starts the next count in the same step.
    *
    * @param {FrameMessage} message that arrives in this step
    * @param {Frame} before
@@ -437,9 +465,9 @@ class Scheduler {
     if (!track || !node?.counts.length || !this.#flights.get(message.id)?.isCounted) return 0;
     const old = track[track.length - 1];
     const counts = old.value.counts.map((count) => withYes(count, message));
-    const staysOnScreen = counts.length === 1 && sameData(counts, node.counts);
+    const isShownAnyway = counts.length === 1 && sameData(counts, node.counts);
     const hasWonOrCommitted = after.committed > before.committed || node.mark !== old.value.mark;
-    if (staysOnScreen || !counts.every(isFull) || !hasWonOrCommitted) return 0;
+    if (isShownAnyway || !counts.every(isFull) || !hasWonOrCommitted) return 0;
     track.push({ at: Math.max(at, old.at), value: { ...old.value, counts } });
     return FULL_COUNT_MS;
   }
@@ -501,29 +529,31 @@ class Scheduler {
     const old = track[track.length - 1].value;
     if (sameData(old, node)) return 0;
     track.push({ at, value: node });
-    // Counts as an arrival, so that the node reacts to no later message before it has shown this change.
+    // The change is recorded like an arrival, so that the node reacts to no later message before it has shown it.
     const lastArrival = this.#lastArrivals.get(node.id) ?? -Infinity;
     this.#lastArrivals.set(node.id, Math.max(lastArrival, at - LANDING_MS));
-    const changesHead = old.mark !== node.mark || old.isUp !== node.isUp || old.epoch?.text !== node.epoch?.text;
+    const changesRoleOrEpoch = old.mark !== node.mark || old.isUp !== node.isUp || old.epoch?.text !== node.epoch?.text;
     const logTime = recordLogChange(this.#entries, old, node, at);
-    return Math.max(changesHead ? ROLE_CHANGE_MS : 0, logTime);
+    return Math.max(changesRoleOrEpoch ? ROLE_CHANGE_MS : 0, logTime);
   }
 
   /**
-   * Starts the flight of a message, unless the scene leaves it out.
+   * Starts the flight of a message. The scene leaves out most heartbeats, and the positive replies to routine
+   * heartbeats and to hidden messages.
    *
    * @param {FrameMessage} message
    * @param {Pick<Flight, 'sentAt' | 'start'>} times
    * @param {FrameMessage | undefined} cause the message whose arrival made the sender send it
    */
   #send(message, { sentAt, start }, cause) {
-    const answersRoutine = cause?.kind === 'ping' && !this.#heartbeats.inRejectedRounds.has(cause.id);
-    const hasQuietCause = answersRoutine || (cause !== undefined && this.#hidden.has(cause.id));
-    const isHiddenReply = message.kind === 'yes' && hasQuietCause && !this.#look.showsAll;
+    const followsRoutineHeartbeat = cause?.kind === 'ping' && !this.#heartbeats.inRejectedRounds.has(cause.id);
+    const hasRoutineCause = followsRoutineHeartbeat || (cause !== undefined && this.#hidden.has(cause.id));
+    const isHiddenReply = message.kind === 'yes' && hasRoutineCause && !this.#look.showsAll;
     if (isHiddenReply || this.#isHiddenHeartbeat(message)) {
       this.#hidden.add(message.id);
       return;
     }
+    // A reply to a request for votes.
     const isVote = cause?.kind === 'ask';
     this.#flights.set(message.id, {
       message,
@@ -534,28 +564,30 @@ class Scheduler {
       ...FLIGHT_DEFAULTS,
       isVote,
     });
+    // Unless a later step ends its flight, the message comes to rest about halfway.
     this.#idleAt = Math.max(this.#idleAt, start + HALF_FLIGHT_MS);
   }
 
   /**
-   * Takes over a message from an earlier scene. It rests in the air until something happens to it.
+   * Takes over a message that is already in flight when the scene begins. It waits in midair until a step delivers or
+   * loses it, unless it is routine traffic that stays hidden.
    *
    * @param {FrameMessage} message
    * @param {Frame} lastFrame of this scene
-   * @param {Shares | undefined} carried
+   * @param {Shares | undefined} carried the messages that the previous picture showed; undefined if that is unknown
    */
   #resume(message, lastFrame, carried) {
     const { id, kind, to } = message;
     const waitsThroughout = lastFrame.messages.some((other) => other.id === id && !other.isLost);
-    // A vote for a node that leads already would pass for its follower's answer to something else.
-    const isLateVote = message.isVote && this.#shownNode(to)?.mark === 'crown';
+    // A vote for a node that already leads would be mistaken for a follower's reply to something else.
+    const isLateVote = message.isVote && this.#shownNode(to)?.mark === ROLE_MARK.leader;
     if (isLateVote && waitsThroughout && !this.#look.showsAll) {
       this.#hidden.add(id);
       return;
     }
 
     const share = carried?.[id];
-    // If it waits on, it has the time until `end` to move to the place where it rests.
+    // If no step ends this flight, the message uses the time until `end` to move to its resting place.
     /** @type {Flight} */
     const flight = {
       message,
@@ -568,21 +600,22 @@ class Scheduler {
       share,
     };
     if (message.isHeld) flight.heldAt = -Infinity;
-    if (share !== undefined) {
+    const wasVisible = share !== undefined;
+    if (wasVisible) {
       this.#flights.set(id, flight);
       return;
     }
-    // A yes answers a heartbeat if the picture before has left it out. Without that picture, a yes that nobody counts
-    // probably does.
-    const isKnown = carried !== undefined;
-    const answersHeartbeat = kind === 'yes' && (isKnown || !this.#shownNode(to)?.counts.length);
+    // If the previous picture left out a positive reply, that is a reply to a heartbeat. Without that picture, a
+    // reply to a node that counts nothing probably is one.
+    const hasPreviousPicture = carried !== undefined;
+    const answersHeartbeat = kind === 'yes' && (hasPreviousPicture || !this.#shownNode(to)?.counts.length);
     const wasHidden = answersHeartbeat && !this.#look.showsAll;
-    const staysHidden = isKnown || this.#look.isSteady;
+    const staysHidden = hasPreviousPicture || this.#look.isSteady;
     if (this.#isHiddenHeartbeat(message) || (wasHidden && staysHidden)) {
       this.#hidden.add(id);
       return;
     }
-    // It appears when something happens to it.
+    // A reply that was probably hidden appears only when a step delivers or loses it; see `reveal`.
     if (wasHidden && !waitsThroughout) Object.assign(flight, { sentAt: Infinity, appearsAt: Infinity });
     this.#flights.set(id, flight);
   }
@@ -604,7 +637,7 @@ class Scheduler {
   }
 
   /**
-   * Lets the next step show only after a time.
+   * Keeps all later steps from showing until just after this time.
    *
    * @param {number} time
    */
@@ -616,30 +649,35 @@ class Scheduler {
   }
 
   /**
-   * Makes the steps so far the past: their changes are complete, and their messages rest in the air.
+   * Call this before the first step that is to play. Playback starts when the motion of all earlier steps is over, and
+   * the messages that are still in flight continue from where they are.
    *
-   * @param {Shares} shares where those messages are
+   * @param {Shares} shares how far each of those messages has flown
    */
   startPart(shares) {
     const at = this.#endTime();
     this.#start = { index: this.#steps.length - 1, at };
     this.#waitUntil(at);
     for (const [id, flight] of this.#flights) {
-      if (flight.isInFlightAtEnd)
+      if (flight.isInFlightAtEnd) {
         Object.assign(flight, { isInFlightAtStart: true, share: shares[id], start: at, end: at + FLIGHT_MS });
-      else this.#flights.delete(id);
+      } else {
+        this.#flights.delete(id);
+      }
     }
   }
 
   /**
-   * Call this after the last step that is to play. A scene that is too long keeps its times, and gets a higher `speed`.
+   * Returns the timing, the flights and the timers of the steps that are to play. Call this after the last of them. If
+   * they take too long, they keep their times and get a higher `speed`.
    *
    * @returns {Pick<Animation, 'startTime' | 'duration' | 'speed' | 'flights' | 'timers'>}
    */
   endPart() {
     const { isSteady, maxDuration } = this.#look;
     const { index, at: startTime } = this.#start;
-    // A steady scene follows the last one without a pause, so it has to last until the next heartbeat is due.
+    // Steady scenes, which show an idle cluster, follow each other without a pause, so each lasts until the next
+    // heartbeat is due.
     const end = Math.max(this.#endTime(), isSteady ? this.#nextHeartbeatAt : 0);
     const length = end - startTime;
     const duration = isSteady ? length : Math.min(MAX_DURATION, maxDuration || Infinity, length);
@@ -654,7 +692,10 @@ class Scheduler {
     return { startTime, duration, speed: length / duration, flights, timers };
   }
 
-  /** A step that shows nothing must not hold up the others, so it moves to a time between its neighbors. */
+  /**
+   * Puts the times of the steps in ascending order. A step without a visible effect was scheduled without holding up
+   * the others, so it may be out of order. It moves to a time between its neighbors.
+   */
   #orderInvisibleSteps() {
     const steps = this.#steps;
     for (let i = 1; i < steps.length; i++) {
@@ -663,7 +704,10 @@ class Scheduler {
     for (let i = steps.length - 2; i > 0; i--) steps[i].at = Math.min(steps[i].at, steps[i + 1].at);
   }
 
-  /** The clients with a request in this scene, and the first client if the look asks for it. */
+  /**
+   * The tracks of the clients to draw: those that have a request or are disconnected at any time of the scene, and the
+   * first client if the options always show one.
+   */
   #clientsInSight() {
     const showsFirst = this.#look.isSteady || this.#look.showsClient;
     const inSight = [...this.#clients].filter(([, track], i) => {
@@ -673,7 +717,9 @@ class Scheduler {
     return new Map(inSight);
   }
 
-  /** What changes in the whole scene. Call this after its last step. */
+  /**
+   * The keyframes of the whole scene, including the steps outside the part that plays. Call this after the last step.
+   */
   tracks() {
     this.#orderInvisibleSteps();
     const steps = this.#steps;
@@ -690,6 +736,8 @@ class Scheduler {
 }
 
 /**
+ * The partitions and the cut links of a frame. Without a partition, all nodes form one group.
+ *
  * @param {Frame} frame
  * @returns {Network}
  */

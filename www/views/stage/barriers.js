@@ -1,11 +1,13 @@
-// What stops a message: the wall between two partitions, or the cut in a single link.
+// Keeps messages from crossing a barrier: the wall between two partitions, or the cut in a single link. A message's
+// route is a Bézier curve. Its course is that route, shortened if a barrier blocks it, and the range of x that it must
+// stay in.
 //
 // The simulator loses a message if its link is cut when it is due, even if it was sent before. So every message on a
 // cut link is drawn in front of the barrier, with two exceptions: one that a paused node holds has crossed already, and
 // a script can deliver one by force.
 
 import { changeAt } from './animation.js';
-import { lerpPoint, lerp, pointAt, easedProgress, split } from './curves.js';
+import { easedProgress, endOf, lerp, lerpPoint, pointAt, split, startOf } from './curves.js';
 import { routeOf, wallTop } from './routes.js';
 import { FLIGHT_MS, SLIDE_MS } from './timing.js';
 import { cutBox } from './wires.js';
@@ -16,7 +18,7 @@ import { cutBox } from './wires.js';
 /** @typedef {import('./curves.js').Curve} Curve */
 /** @typedef {import('./curves.js').Point} Point */
 
-/** @typedef {{ left: number, right: number }} Side the stretch of the sky that a message cannot leave, in pixels */
+/** @typedef {{ left: number, right: number }} Side the range of x that a message cannot leave, in pixels */
 
 /**
  * Where a message can go. `blocked` is 1 if its route ends at a barrier, and a fraction while that comes or goes.
@@ -47,11 +49,11 @@ export function wallPositions({ heads }, groups) {
   });
 }
 
-/** @type {(canvas: Canvas) => Side} */
-const wholeSky = ({ layout: { width } }) => ({ left: -width, right: 2 * width });
+/** A range so wide that it limits nothing. @type {(canvas: Canvas) => Side} */
+const unboundedSide = ({ layout: { width } }) => ({ left: -width, right: 2 * width });
 
 /**
- * The sky above the partition of a node.
+ * The range of x between the walls on both sides of a node's partition. It is unbounded where there is no wall.
  *
  * @param {Canvas} canvas
  * @param {string[][]} groups
@@ -59,7 +61,7 @@ const wholeSky = ({ layout: { width } }) => ({ left: -width, right: 2 * width })
  * @returns {Side}
  */
 export function sideOf(canvas, groups, id) {
-  const side = wholeSky(canvas);
+  const side = unboundedSide(canvas);
   const index = groups.findIndex((ids) => ids.includes(id));
   if (groups.length === 1 || index < 0) return side;
   const walls = wallPositions(canvas, groups);
@@ -80,7 +82,8 @@ export const isLostAtBarrier = (canvas, flight) =>
   flight.isLost && flight.heldAt === undefined && isCutAtEnd(canvas, flight);
 
 /**
- * The course from a node up to the barrier that separates it from another one.
+ * The course from a node up to the barrier that separates it from the receiver: the cut in their link if both are in
+ * one partition, and otherwise the wall.
  *
  * @param {Canvas} canvas
  * @param {Network} network
@@ -103,25 +106,26 @@ function courseToBarrier(canvas, network, { from, to }, start) {
     side[edge] = cut.x + (goesRight ? -CLEARANCE : CLEARANCE) * unit;
     y = cut.y;
   } else {
-    // The copies of a message fan out: that for the farthest receiver meets the wall highest.
+    // The copies of a broadcast fan out: the farther the receiver, the higher its copy meets the wall.
     const farthestFirst = goesRight ? order.reverse() : order;
-    const beyondWall = farthestFirst.findIndex((id) => partition.includes(id));
+    // In this order, the nodes beyond the wall come first, and then the nodes of the sender's partition.
+    const countBeyondWall = farthestFirst.findIndex((id) => partition.includes(id));
     const highest = wallTop(canvas) + BELOW_WALL_TOP * unit;
-    const hasRoomBesideHead =
-      farthestFirst[beyondWall] === from && Math.abs(side[edge] - start.x) > MESSAGE_WIDTH * unit;
+    const isNextToWall = farthestFirst[countBeyondWall] === from;
+    const hasRoomBesideHead = isNextToWall && Math.abs(side[edge] - start.x) > MESSAGE_WIDTH * unit;
     const aboveHeads = Math.max(highest, headY - radius - CLEARANCE * unit);
-    y = lerp(highest, hasRoomBesideHead ? headY : aboveHeads, farthestFirst.indexOf(to) / beyondWall);
+    y = lerp(highest, hasRoomBesideHead ? headY : aboveHeads, farthestFirst.indexOf(to) / countBeyondWall);
   }
   const end = { x: side[edge], y };
   // A long route arches, to clear the heads on its way.
-  const crest = Math.min(y, start.y) - Math.min(Math.abs(end.x - start.x) / 8, 6 * unit);
+  const apexY = Math.min(y, start.y) - Math.min(Math.abs(end.x - start.x) / 8, 6 * unit);
   /** @type {Curve} */
-  const route = [start, { x: start.x, y: crest }, { x: lerp(start.x, end.x, 0.5), y: crest }, end];
+  const route = [start, { x: start.x, y: apexY }, { x: lerp(start.x, end.x, 0.5), y: apexY }, end];
   return { ...side, route, blocked: 1 };
 }
 
 /**
- * The course of a message in one state of the network.
+ * The course of a message in one state of the network: open, or up to the barrier if its link is cut.
  *
  * @param {Canvas} canvas
  * @param {Network} network
@@ -134,17 +138,23 @@ function courseIn(canvas, network, flight, open) {
   const isHeld = (flight.heldAt ?? Infinity) <= canvas.time;
   const isBetweenNodes = canvas.heads.has(from) && canvas.heads.has(to);
   if (!isBetweenNodes) {
+    // The link of a client has no wall, so a message that is blocked stops halfway.
     return isCut(network, flight) && !isHeld ? { ...open, route: split(open.route, 0.5)[0], blocked: 1 } : open;
   }
   if (!isCut(network, flight)) return { ...open, ...sideOf(canvas, network.groups, from) };
-  if (!isHeld) return courseToBarrier(canvas, network, { from, to }, open.route[0]);
+  if (!isHeld) return courseToBarrier(canvas, network, { from, to }, startOf(open.route));
 
-  const beyond = courseToBarrier(canvas, network, { from: to, to: from }, open.route[3]);
+  // A message that a paused node holds has crossed already, so its course runs from the barrier to the receiver.
+  const beyond = courseToBarrier(canvas, network, { from: to, to: from }, endOf(open.route));
   beyond.route.reverse();
   return { ...beyond, blocked: 0 };
 }
 
-/** @type {(a: Course, b: Course, share: number) => Course} */
+/**
+ * Interpolates linearly between two courses.
+ *
+ * @type {(a: Course, b: Course, share: number) => Course}
+ */
 const lerpCourses = (a, b, share) => ({
   route: /** @type {Curve} */ (a.route.map((point, i) => lerpPoint(point, b.route[i], share))),
   left: lerp(a.left, b.left, share),
@@ -153,7 +163,8 @@ const lerpCourses = (a, b, share) => ({
 });
 
 /**
- * The course of a message now. It changes gradually with the network, so that the message never jumps.
+ * The course of a message now. After a network change, it blends from the old course to the new one while the columns
+ * slide, so that the message never jumps.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
@@ -163,7 +174,7 @@ export function courseOf(canvas, flight) {
   const { now, before, since } = canvas.network;
   const route = routeOf(canvas, flight.message);
   if (!route) return undefined;
-  const { left, right } = wholeSky(canvas);
+  const { left, right } = unboundedSide(canvas);
   const open = { route, blocked: 0, left, right };
   if (now.cuts.length + before.cuts.length === 0) return open;
 
@@ -173,6 +184,7 @@ export function courseOf(canvas, flight) {
   }
   const arrives = !flight.isInFlightAtEnd && !flight.isLost;
   if (!arrives || course.blocked === 0) return course;
+  // A script delivers this message despite the barrier, so its course opens during the second half of the flight.
   return lerpCourses(course, open, easedProgress(canvas.time, flight.end - FLIGHT_MS / 2, FLIGHT_MS / 2));
 }
 

@@ -1,4 +1,4 @@
-// The room that things take in the sky, so that they can stay clear of each other.
+// Axis-aligned bounding boxes and collision tests, which keep messages clear of each other and of labels.
 
 /**
  * A rectangle around a center, in pixels.
@@ -16,7 +16,7 @@ export const overlap = (a, b) =>
 /** @type {(box: Box, others: Box[]) => boolean} */
 export const touches = (box, others) => others.some((other) => overlap(other, box));
 
-/** @typedef {{ from: Box, to: Box }} SweptBox a box that moves and grows steadily for a short time */
+/** @typedef {{ from: Box, to: Box }} SweptBox a box that moves and grows linearly during a short interval */
 
 /**
  * How far `b` is right of, left of, below and above `a`. They overlap if all four are negative.
@@ -31,7 +31,8 @@ function gapsBetween(a, b) {
 }
 
 /**
- * Whether two boxes overlap at some time of their moves.
+ * Whether two boxes overlap at any time of the interval in which they move. On each of the four sides, the gap between
+ * them changes linearly, and they overlap while all four gaps are closed.
  *
  * @param {SweptBox} a
  * @param {SweptBox} b
@@ -40,16 +41,16 @@ function gapsBetween(a, b) {
 export function collide(a, b, margin) {
   const gapsBefore = gapsBetween(a.from, b.from);
   const gapsAfter = gapsBetween(a.to, b.to);
-  // The shares of the time between which all gaps are closed.
+  // The part of the interval, from 0 to 1, in which all gaps so far are closed.
   let earliest = 0;
   let latest = 1;
   for (const [side, before] of gapsBefore.entries()) {
     const after = gapsAfter[side];
-    const needed = before === after ? 0 : margin;
-    if (before >= needed && after >= needed) return false;
-    const changesAt = (needed - before) / (after - before);
-    if (before >= needed) earliest = Math.max(earliest, changesAt);
-    if (after >= needed) latest = Math.min(latest, changesAt);
+    const minGap = before === after ? 0 : margin;
+    if (before >= minGap && after >= minGap) return false;
+    const crossesAt = (minGap - before) / (after - before);
+    if (before >= minGap) earliest = Math.max(earliest, crossesAt);
+    if (after >= minGap) latest = Math.min(latest, crossesAt);
   }
   return earliest < latest;
 }

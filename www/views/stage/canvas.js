@@ -1,11 +1,12 @@
-// What all parts of a picture share at one time: where the nodes stand, and the marks so far.
+// The drawing context for one instant of an animation: the layout, the state and position of each node, and the marks
+// (groups of SVG shapes) that have been painted so far. Each node is a column, topped by a disc: its head.
 
 import { changeAt } from './animation.js';
 import { findBandOwner } from './counts.js';
 import { clamp01, ease, lerp } from './curves.js';
 import { columnCenters, columnsLeft, scrollRows } from './layout.js';
 import { round } from './text.js';
-import { WALL_FADE_OUT_MS, WALL_FADE_IN_MS, SLIDE_MS } from './timing.js';
+import { SLIDE_MS, WALL_FADE_IN_MS, WALL_FADE_OUT_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -17,7 +18,8 @@ const PASSING_DISTANCE = 1.2;
 const DUCK_DEPTH = 15.4;
 
 /**
- * How far the columns have slid to their new places, from 0 to 1.
+ * How far the columns have slid to their new places after a network change, from 0 to 1. When partitions heal, the
+ * columns wait for the walls to fade out.
  *
  * @param {Canvas['network']} network
  */
@@ -28,7 +30,8 @@ function slideProgress({ since, now, before }) {
 }
 
 /**
- * How visible the walls are, from 0 to 1, while partitions form or heal.
+ * The opacity of the walls between partitions. They fade in after the columns have slid apart, and fade out as soon as
+ * the network heals.
  *
  * @param {Canvas['network']} network
  */
@@ -62,7 +65,7 @@ function placeHeads(layout, network) {
   const { now, before } = network;
   const share = slideProgress(network);
   const centers = columnCenters(layout, now.groups);
-  // 0 at both ends of the slide, and close to 1 for most of the way.
+  // How far a head is ducked: 0 at both ends of the slide, and close to 1 for most of the way.
   const duckShare = 1 - (2 * share - 1) ** 4;
   const oldCenters = share === 1 ? centers : columnCenters(layout, before.groups);
   /** @type {Map<string, import('./curves.js').Point>} */
@@ -87,6 +90,8 @@ export class Canvas {
   clientBoxes = [];
 
   /**
+   * Looks up the state of the animation at this time, and positions the nodes.
+   *
    * @param {Animation} animation
    * @param {number} time on the clock of the animation
    * @param {Layout} layout
@@ -105,6 +110,7 @@ export class Canvas {
     /** @type {import('./text.js').Pen} */
     this.pen = { epochWord: options.epochWord, translate: options.translate, minFontSize, configurationHeight };
     const { at, value: now, before } = changeAt(animation.network, time);
+    // Freezing the picture completes a transition that is under way.
     const isComplete = at <= (options.frozenAt ?? -Infinity);
     /** The last change of the network, and the milliseconds since then. */
     this.network = { since: isComplete ? Infinity : time - at, now, before };

@@ -1,5 +1,6 @@
-// The configuration that a node uses, written below its role: `needs 2 of` and `n1 n2 n3`. A joint configuration
-// continues with `and 3 of` and the new voters, unless the bands below it show them.
+// The cluster configuration that a node uses, written below its role: `needs 2 of` and `n1 n2 n3`. A joint
+// configuration continues with `and 3 of` and the new voters, unless the bands (the two bars of voters across the
+// columns) show them.
 
 import { splitNames } from '../../core/model/name-lines.js';
 import { LINE_HEIGHT } from './log-shapes.js';
@@ -26,6 +27,9 @@ export function shownConfiguration({ configuration }, bandOwner) {
 }
 
 /**
+ * Breaks a configuration into lines: for each group of voters a heading, and their names on as few lines as fit the
+ * column.
+ *
  * @param {Configuration} configuration
  * @param {number} columnWidth in units
  * @param {number} size of the text
@@ -60,6 +64,8 @@ export const configurationHeight = (configurations, columnWidth, size) =>
   LINE_HEIGHT * size * Math.max(0, ...configurations.map((each) => linesOf(each, columnWidth, size).length));
 
 /**
+ * The text shapes of a configuration, one for each line, in the longest wording that fits.
+ *
  * @param {Configuration} configuration
  * @param {number} top of its first line
  * @param {number} width of the column

@@ -1,7 +1,10 @@
-// What the picture shows below a node that counts: the votes of a candidate, or the copies of a leader's entry.
+// The counts that the picture shows below a node: its tally of votes as a candidate, or of an entry's copies as a
+// leader.
 //
 // A frame has only what a node counts at that moment, so a count vanishes in the very step that completes it. The
 // picture keeps it for a while, since it says why the node has won or committed.
+
+import { ROLE_MARK } from './role-marks.js';
 
 /** @typedef {import('./frame.js').Count} Count */
 /** @typedef {import('./frame.js').Frame} Frame */
@@ -30,13 +33,13 @@ export const withYes = (count, message) =>
   isNewYes(count, message) ? { ...count, granted: [...count.granted, message.from] } : count;
 
 /**
- * A node whose counts say what they count.
+ * Marks the counts of a leader as counts of copies. Those of any other node are votes.
  *
  * @param {FrameNode} node
  * @returns {FrameNode}
  */
 export function withCountKinds(node) {
-  if (node.mark !== 'crown') return node;
+  if (node.mark !== ROLE_MARK.leader) return node;
   return { ...node, counts: node.counts.map((count) => ({ ...count, isCopies: true })) };
 }
 
@@ -61,8 +64,8 @@ function isCopied({ id, epoch }, { nodes }) {
 const isForEarlierEntry = ({ index = 0 }, { from, to }, { matched }) => (matched?.[`${to}->${from}`] ?? index) < index;
 
 /**
- * A node with the counts that the picture shows below it. The last count of a leader stays on screen and collects late
- * answers, until the next one has something to show.
+ * Chooses the counts to show below a node: those of the frame, or the previous ones. A leader's completed count stays
+ * on screen and collects late replies, until the next count has something to show.
  *
  * @param {FrameNode} node after a step
  * @param {FrameNode | undefined} shown the same node as the picture has shown it before
@@ -71,35 +74,37 @@ const isForEarlierEntry = ({ index = 0 }, { from, to }, { matched }) => (matched
  * @returns {FrameNode}
  */
 export function withShownCounts(node, shown, frame, arrival) {
-  const isLeader = node.isUp && node.mark === 'crown';
+  const isLeader = node.isUp && node.mark === ROLE_MARK.leader;
   if (!isLeader || !shown?.counts.length) return withCountKinds(node);
 
   const { counts } = node;
-  const isVotes = !shown.counts[0].isCopies;
+  const showsVotes = !shown.counts[0].isCopies;
   // The two majorities that end a membership change stay until a second node stores the next entry.
   const hasLeftJointConsensus = shown.counts.length > 1 && counts.length === 1;
-  const keepsBothMajorities = !isVotes && hasLeftJointConsensus && counts[0].granted.every((id) => id === node.id);
+  const keepsBothMajorities = !showsVotes && hasLeftJointConsensus && counts[0].granted.every((id) => id === node.id);
   // A winner may append an entry at once. Its votes stay until that has been copied, or it appends another one.
-  const hasAppendedAgain = shown.mark === 'crown' && node.last > shown.last;
-  const keepsVotes = isVotes && !hasAppendedAgain && !isCopied(node, frame);
+  const hasAppendedAgain = shown.mark === ROLE_MARK.leader && node.last > shown.last;
+  const keepsVotes = showsVotes && !hasAppendedAgain && !isCopied(node, frame);
   if (counts.length > 0 && !keepsBothMajorities && !keepsVotes) return withCountKinds(node);
 
+  // The previous counts stay, and a late reply is added to them.
   const isLateAnswer = arrival !== undefined && (arrival.isCounted || keepsBothMajorities);
   const kept = shown.counts.map((count) =>
     isLateAnswer && !isForEarlierEntry(count, arrival.message, frame) ? withYes(count, arrival.message) : count,
   );
-  // A count that was completed out of sight would say that the leader still lacks its majority.
+  // If hidden replies completed a count, it is not full here, and would suggest that the leader lacks its majority.
   return kept.every(isFull) ? { ...node, counts: kept } : withCountKinds(node);
 }
 
 /**
- * The node whose two majorities are drawn as bands. Bands cross the other columns, so no other node may count.
+ * The node whose two counts, of the old and the new voters in a membership change, are drawn as bands: horizontal bars
+ * across the voters' columns. Bands take the room of all other counts, so there are none if a second node counts.
  *
  * @param {FrameNode[]} nodes
  */
 export function findBandOwner(nodes) {
   const counting = nodes.filter(({ counts }) => counts.length > 0);
-  // The two texts of a band need two gaps between columns.
+  // A band's name and its tally each need a gap between two columns, and so at least three nodes.
   if (counting.length !== 1 || nodes.length < 3) return undefined;
   const [node] = counting;
   return node.counts.length > 1 ? node : undefined;

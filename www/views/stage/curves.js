@@ -44,6 +44,12 @@ export const easedProgress = (time, start, duration) =>
  */
 export const lerpPoint = (a, b, share) => ({ x: lerp(a.x, b.x, share), y: lerp(a.y, b.y, share) });
 
+/** @param {Curve} curve */
+export const startOf = ([start]) => start;
+
+/** @param {Curve} curve */
+export const endOf = ([, , , end]) => end;
+
 /**
  * Cuts a curve in two: the part behind a message, and the part ahead, by De Casteljau's algorithm.
  *
@@ -75,7 +81,8 @@ export function pointAt(curve, share) {
 }
 
 /**
- * An arch between the ends of a curve, in two parts that meet at a point.
+ * Replaces a curve with an arch that has the same ends and passes through a point. Returns its two halves, which leave
+ * the ends steeply and are horizontal where they meet.
  *
  * @param {Curve} curve
  * @param {Point} point

@@ -12,7 +12,8 @@ const ROW_TOLERANCE = 14;
 const COLUMN_TOLERANCE = 0.4;
 
 /**
- * The partitions after a node was dropped.
+ * The partitions after a node was dropped. It joins the group on whose heads it lands, and is isolated if it lands
+ * anywhere else.
  *
  * @param {string[][]} groups the partitions before
  * @param {string} id

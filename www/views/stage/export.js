@@ -51,9 +51,9 @@ export function copyStyles(from, to) {
 }
 
 /**
- * The figure as it looks now, with its sentence. Programs and pages without our styles show it in the same way.
+ * The figure as it looks now, with its caption. Programs and pages without our styles show it in the same way.
  *
- * @param {HTMLElement} root contains the sentence and the stage
+ * @param {HTMLElement} root contains the caption and the stage
  * @returns {{ text: string, width: number, height: number }}
  */
 export function exportSvg(root) {
@@ -63,7 +63,7 @@ export function exportSvg(root) {
   const copy = /** @type {SVGSVGElement} */ (figure.cloneNode(true));
   copyStyles(figure, copy);
 
-  // In the page, the sentence is HTML that lies over the upper padding of the stage.
+  // In the page, the caption is HTML that lies over the upper padding of the stage.
   const sentence = /** @type {HTMLElement} */ (root.querySelector('.sentence'));
   const { fontFamily, color } = getComputedStyle(sentence);
   const text = createSvg('g', { 'text-anchor': 'middle', 'font-family': fontFamily, 'font-weight': 700, fill: color });
@@ -84,6 +84,8 @@ export function exportSvg(root) {
 }
 
 /**
+ * Rasterizes an exported SVG as a PNG.
+ *
  * @param {ReturnType<typeof exportSvg>} picture
  * @param {number} [scale] pixels for each unit
  * @returns {Promise<Blob>}

@@ -1,4 +1,5 @@
-// How far each message has come on its route, while the picture moves and when it is frozen.
+// How far each message has come on its route, as a `share` from 0 (at the sender) to 1 (at the receiver). A frozen
+// picture can move a message along its route to make it readable, which is recorded as a pin.
 
 import { isLostAtBarrier } from './barriers.js';
 import { clamp01, ease, lerp } from './curves.js';
@@ -39,11 +40,12 @@ export function isInFlight({ time }, { sentAt, end, isInFlightAtEnd, isLost }) {
 }
 
 /**
- * Where a message stops moving along its route.
+ * Where a message stops moving along its route: at its resting place if it outlasts the scene, at the end if it arrives
+ * or meets a barrier, and on the way if it is simply lost.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
- * @param {Place} from
+ * @param {Place} from where it starts to move
  * @returns {Place}
  */
 function destinationOf(canvas, flight, from) {
@@ -55,6 +57,8 @@ function destinationOf(canvas, flight, from) {
 }
 
 /**
+ * Where a message is on its route now, interpolated between the place where it starts and the one where it stops.
+ *
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @returns {Place & { growth: number }} with its scale, which is below 1 just after it has taken off
@@ -90,7 +94,7 @@ export const hasAppeared = ({ time, options }, { message, appearsAt }) =>
   appearsAt <= time || options.pins?.[message.id] !== undefined;
 
 /**
- * Where the messages in flight are, for a picture that continues this one.
+ * How far each message in flight has come, by its ID, so that the next scene can continue from there.
  *
  * @param {Canvas} canvas
  * @returns {import('./animation.js').Shares}
@@ -103,11 +107,12 @@ export function routeSharesOf(canvas) {
 }
 
 /**
- * The copies of a message leave their sender small, and on top of each other. A frozen picture moves those that nobody
- * could read or click along their routes, and shows those that are about to take off.
+ * Pins the messages of a frozen picture to places where they can be read and clicked. Without that, the copies of a
+ * broadcast that has just left its sender would be tiny and on top of each other. Messages that are about to take off
+ * get a pin too.
  *
- * @param {Canvas} canvas one that is never shown
- * @returns {Pins} with the earlier ones
+ * @param {Canvas} canvas a scratch canvas, since measuring paints on it
+ * @returns {Pins} the existing pins and the new ones
  */
 export function pinMessages(canvas) {
   const { animation, time, options } = canvas;
@@ -117,7 +122,7 @@ export function pinMessages(canvas) {
   const shares = routeSharesOf(canvas);
   const isLanding = (/** @type {Flight} */ { isInFlightAtEnd, end }) => !isInFlightAtEnd && time >= end;
   const flights = animation.flights.filter((flight) => isInFlight(canvas, flight) && !isLanding(flight));
-  // Those with words choose first, so that drawing a frozen picture again leaves them where they are.
+  // Those that show their text choose first, so that drawing a frozen picture again leaves them where they are.
   flights.sort((a, b) => Number(progressOf(canvas, a).isSmall) - Number(progressOf(canvas, b).isSmall));
 
   for (const [flight, place] of placeMessages(canvas, flights, ({ message }) => shares[message.id])) {

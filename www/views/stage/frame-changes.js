@@ -1,18 +1,24 @@
 // What one step has changed, found by comparing the frames before and after it. animation.js gives those changes times.
 
+import { ROLE_MARK } from './role-marks.js';
 import { sameData } from './same-data.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameClient} FrameClient */
 
 /**
- * By the frame after a step. A scene is scheduled several times, and can have hundreds of messages in each frame.
+ * Results of `findMessageChanges`, by the frame after the step. A scene is scheduled several times, and can have
+ * hundreds of messages in each frame.
  *
  * @type {WeakMap<Frame, { earlier: Frame['messages'], changes: ReturnType<typeof findMessageChanges> }>}
  */
 const knownSteps = new WeakMap();
 
-/** @type {typeof findMessageChanges} */
+/**
+ * `findMessageChanges` with a cache.
+ *
+ * @type {typeof findMessageChanges}
+ */
 export function compareMessages(before, after) {
   const known = knownSteps.get(after);
   if (known?.earlier === before.messages) return known.changes;
@@ -41,7 +47,8 @@ function findMessageChanges(before, after) {
 }
 
 /**
- * The ID of the node whose election timer runs out, in a step without a message.
+ * The ID of the node whose election timer runs out in a step that no message causes. That is a node whose timer has
+ * changed, and which is now a candidate or a leader.
  *
  * @param {Frame} before
  * @param {Frame} after
@@ -49,7 +56,7 @@ function findMessageChanges(before, after) {
 export function findExpiredTimer(before, after) {
   const node = after.nodes.find(({ id, isUp, mark }) => {
     // A node that needs no other vote leads at once.
-    const hasStartedElection = isUp && (mark === 'seeking' || mark === 'crown');
+    const hasStartedElection = isUp && (mark === ROLE_MARK.candidate || mark === ROLE_MARK.leader);
     const oldTimer = before.timers[id];
     return hasStartedElection && oldTimer && String(oldTimer) !== String(after.timers[id]);
   });
@@ -57,6 +64,8 @@ export function findExpiredTimer(before, after) {
 }
 
 /**
+ * Whether a step changes anything in the picture besides messages and timers.
+ *
  * @param {Frame} before
  * @param {Frame} after
  */

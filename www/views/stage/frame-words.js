@@ -34,8 +34,9 @@ export function wordsOf(text, content) {
 }
 
 /**
- * A configuration names every server: `n1 n2 n3`, `n1 n2, learner n3`, or `n1 n2 → n2 n3` if it is joint. Where that
- * doesn't fit, a word says what it is, since an abbreviation would be a second notation to learn.
+ * The wordings of a configuration entry. The longest names every server: `n1 n2 n3`, `n1 n2, learner n3`, or `n1 n2 →
+ * n2 n3` if it is joint. The shorter ones only say what it is, since abbreviated names would be a second notation to
+ * learn.
  *
  * @param {Extract<LabelContent, { type: 'members' }>} members
  */

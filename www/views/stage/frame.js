@@ -1,4 +1,5 @@
-// A frame is what the stage shows of one moment: a small, neutral copy of a view.
+// Converts a view, the simulation's state as Rust reports it, into a frame: the small, protocol-independent copy that
+// the stage draws. In a view, a node or a client is a `card`, and a log entry is a `slot`.
 //
 // A recording is a list of frames, one for each step of the simulation. It is plain JSON: a live run produces it, and a
 // file can contain it.
@@ -8,6 +9,7 @@ import { findObserver, hasMembershipChanged, markJoiningNodes, quorumsOf } from 
 import { withRivalCommits } from '../../core/model/rival-commits.js';
 import { tracksCommits } from '../../core/model/selectors.js';
 import { wordsOf } from './frame-words.js';
+import { ROLE_MARK } from './role-marks.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
 /** @typedef {import('../../core/model/types.js').NodeCard} NodeCard */
@@ -177,6 +179,8 @@ const MAX_WAITING = 4;
 const RAFT_COMMIT_WORDS = { committed: 'committed', uncommitted: 'uncommitted', index: 'commitIndex' };
 
 /**
+ * The frame for a view.
+ *
  * @param {View} plainView
  * @param {Pointer[]} [pointers] what its scene points at by now
  * @returns {Frame}
@@ -212,7 +216,8 @@ export function frameOf(plainView, pointers = []) {
 }
 
 /**
- * A frame has a leader's indexes only while a scene points at them, because they change with nearly every message.
+ * Adds the leader's nextIndex or matchIndex for each follower to a pointer (a highlight) of that kind. Frames have
+ * these indexes only while a scene highlights them, because they change with nearly every message.
  *
  * @param {Pointer} pointer
  * @param {View} view
@@ -229,11 +234,14 @@ function withIndexes(pointer, view) {
 }
 
 /**
+ * A node's election timer as an entry for `Frame.timers`. Empty unless the node is a running follower or candidate.
+ *
  * @param {NodeCard} card
  * @returns {[string, [number, number]][]}
  */
 function electionTimer({ id, up, timers, node }) {
-  const timer = up && ['plain', 'seeking'].includes(node.mark) && timers.find(({ name }) => name === 'election');
+  const canStartElection = node.mark === ROLE_MARK.follower || node.mark === ROLE_MARK.candidate;
+  const timer = up && canStartElection && timers.find(({ name }) => name === 'election');
   return timer ? [[id, [timer.started, timer.due]]] : [];
 }
 
@@ -241,15 +249,17 @@ function electionTimer({ id, up, timers, node }) {
 const matchIndexes = ({ id, node }) => node.peers.map((peer) => [`${id}->${peer.node}`, peer.matched]);
 
 /**
+ * A node of a view as a node of a frame.
+ *
  * @param {NodeCard & { omitted_keys?: number }} card
  * @param {View} view
  * @returns {FrameNode}
  */
 function frameNode(card, view) {
   const { id, name, up, paused, node } = card;
-  const isLeader = up && node.mark === 'crown';
+  const isLeader = up && node.mark === ROLE_MARK.leader;
   const isOutside = !isLeader && !isMember(card, view);
-  // An outsider that has a log was a member once.
+  // A node that is no member but has a log was a member once.
   const wasRemoved = isOutside && node.mark === 'absent' && node.last_slot > 0;
   return {
     id,
@@ -296,8 +306,8 @@ const configurationOf = (card) =>
     .reverse();
 
 /**
- * The first claim of a violation is about the offender, and the others are evidence. Two leaders of one term claim the
- * same.
+ * Whether a node has broken the violated invariant. The first claim of a violation is about the offender, and the
+ * others are evidence, unless they have the same value, as those of two leaders in one term do.
  *
  * @param {string} id
  * @param {Pick<View, 'violation'>} view
@@ -318,7 +328,8 @@ function retryOf({ index, epoch }, { retries }) {
 }
 
 /**
- * Whether the node that knows best counts a node as a member. Only Raft has members that change.
+ * Whether a node is a voter or a learner in the configuration of the best-informed node. In a protocol without
+ * membership changes, every node is a member.
  *
  * @param {NodeCard} card
  * @param {View} view
@@ -340,6 +351,8 @@ export function frameEntry({ index, epoch, text, content, kind, digest, committe
 }
 
 /**
+ * The snapshot of a node, in the form of a log entry, and the progress of a snapshot that it is receiving.
+ *
  * @param {NodeCard} card
  * @returns {Pick<FrameNode, 'snapshot' | 'incoming'>}
  */
@@ -364,7 +377,8 @@ function snapshotsOf({ node, incoming_snapshot: incoming }) {
 }
 
 /**
- * If two leaders repair the same log, the one with the higher epoch will have its way.
+ * The leader that is repairing a follower's log, with its nextIndex. Of two such leaders, the one with the higher epoch
+ * is chosen, since it will prevail.
  *
  * @param {string} id of the follower
  * @param {View} view
@@ -386,14 +400,15 @@ function repairOf(id, { repairs = [], nodes }) {
 function isDeposed(leader, view) {
   const epoch = leader.node.epoch?.number ?? 0;
   const isNewerLeader = (/** @type {NodeCard} */ { up, node }) =>
-    up && node.mark === 'crown' && (node.epoch?.number ?? 0) > epoch;
+    up && node.mark === ROLE_MARK.leader && (node.epoch?.number ?? 0) > epoch;
   // The page that watches real nodes cannot know who reaches whom, and leaves `reaches_quorum` out.
   return leader.reaches_quorum === false || view.nodes.some(isNewerLeader);
 }
 
 /**
- * What a node counts: answers to its own candidacy, or the nodes that store the next entry of a leader. An entry of an
- * earlier epoch is not counted, since its number of copies does not commit it (Raft §5.4.2).
+ * The tallies of a node, one for each group of voters: a candidate's votes, or the nodes that store a leader's first
+ * uncommitted entry. An entry of an earlier epoch is not counted, since its number of copies does not commit it (Raft
+ * §5.4.2).
  *
  * @param {NodeCard} card
  * @returns {Count[]}
@@ -409,21 +424,26 @@ function countsOf(card) {
       refused: voters.filter((voter) => refused.includes(voter)),
       needed,
     }));
-  if (node.mark === 'seeking' && node.tally) {
+  if (node.mark === ROLE_MARK.candidate && node.tally) {
     const { voters, granted, refused, needed } = node.tally;
     return groups.length < 2 ? [{ voters, granted, refused, needed }] : countGroups(granted, refused);
   }
-  if (node.mark !== 'crown') return [];
+  if (node.mark !== ROLE_MARK.leader) return [];
   const own = node.slots.filter(({ epoch }) => epoch.number === node.epoch?.number);
-  // Both majorities stay in sight for as long as the change lasts.
-  const next = own.find(({ index }) => index > node.committed) ?? (groups.length > 1 ? own.at(-1) : undefined);
+  const firstUncommitted = own.find(({ index }) => index > node.committed);
+  // During a membership change, both counts stay in sight even if all entries are committed.
+  const isJoint = groups.length > 1;
+  const next = firstUncommitted ?? (isJoint ? own.at(-1) : undefined);
   if (!next) return [];
   const stored = node.peers.filter(({ matched }) => matched >= next.index).map((peer) => peer.node);
+  // The leader's own copy counts once it is on disk.
   if ((node.durable ?? node.last_slot) >= next.index) stored.push(id);
   return countGroups(stored, []).map((count) => ({ ...count, index: next.index }));
 }
 
 /**
+ * What a client shows: the request that it waits for, or else its last request with the answer.
+ *
  * @param {ClientCard} client
  * @returns {FrameClient}
  */
@@ -457,8 +477,10 @@ function readOf(id, { reads }) {
 }
 
 /**
+ * A message of a view as a message of a frame.
+ *
  * @param {Message} message
- * @param {NonNullable<View['carried_slots']>[number]['runs']} [carried] its entries
+ * @param {NonNullable<View['carried_slots']>[number]['runs']} [carried] its log entries, grouped by epoch
  * @returns {FrameMessage}
  */
 export function frameMessage(message, carried) {
@@ -479,6 +501,8 @@ export function frameMessage(message, carried) {
 }
 
 /**
+ * The kind of a message, derived from the shape that its protocol gives it. A `tag` is a message from or to a client.
+ *
  * @param {Message} message
  * @returns {MessageKind}
  */

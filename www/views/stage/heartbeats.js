@@ -26,8 +26,8 @@ const isRoutine = ({ kind }) => kind === 'ping' || kind === 'yes';
 const rolesOf = ({ nodes }) => nodes.map(({ mark, epoch }) => mark + epoch?.text).join();
 
 /**
- * A scene always shows the heartbeats that change a role or are rejected. It shows whole rounds only if the look asks
- * for them, or if no other message flies.
+ * Chooses the heartbeats to show. Those that change a role or are rejected always show. Whole rounds show only if the
+ * options ask for them, or if no other message flies.
  *
  * @param {Frame[]} frames
  * @param {{ isSteady?: boolean, showsAll?: boolean }} look
@@ -66,8 +66,8 @@ export function findShownHeartbeats(frames, { isSteady, showsAll }) {
 }
 
 /**
- * The rounds of heartbeats of which some are rejected. The scene shows them whole and with all replies, or it would
- * seem that every follower has refused.
+ * Finds the rounds of heartbeats in which at least one is rejected. The scene shows such a round whole and with all
+ * replies, or it would seem that every follower has rejected it.
  *
  * @param {Frame[]} frames
  * @returns {Set<string>} the IDs of their heartbeats
@@ -83,8 +83,8 @@ export function findRejectedRounds(frames) {
 }
 
 /**
- * The heartbeats from which a node learns of a commit. Without them, its log and its store would change for no visible
- * reason.
+ * Finds the heartbeats whose arrival raises a node's commitIndex. If they were hidden, its log and its store would
+ * change for no visible reason.
  *
  * @param {Frame[]} frames
  * @returns {string[]} their IDs

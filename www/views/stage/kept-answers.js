@@ -4,18 +4,20 @@
 /** @typedef {import('./frame.js').Frame} Frame */
 
 /**
- * The IDs of the clients whose answers stay in a scene although they came before it.
+ * The IDs of the clients whose answers remain visible in a scene without steps: those that got their answer during the
+ * last scene that had steps.
  *
- * @param {Frame[]} frames of the scene
+ * @param {Frame[]} frames of the scene; only one if it has no steps
  * @param {{ frames: Frame[] }[]} earlier the scenes before it, in their order
  * @returns {string[]}
  */
 export function keptAnswers(frames, earlier) {
   if (frames.length > 1) return [];
   const [frame] = frames;
-  // From the end, because reading the frames of a live scene can film it.
+  // The last scene that had steps. The search starts at the end, because reading `frames` can replay a live scene.
   const previous = [...earlier].reverse().find((scene) => scene.frames.length > 1)?.frames;
-  if (previous?.at(-1)?.step !== frame.step) return [];
+  const continuesPrevious = previous?.at(-1)?.step === frame.step;
+  if (!continuesPrevious) return [];
   const hasNewAnswer = (/** @type {import('./frame.js').FrameClient} */ { id, answer }) => {
     const answerIn = (/** @type {Frame} */ { clients }) => clients.find((client) => client.id === id)?.answer;
     return answer !== undefined && previous.some((each) => answerIn(each) !== answer);

@@ -30,8 +30,8 @@ const PIXEL_TOLERANCE = 0.8;
 const UNIT_TOLERANCE = 0.08;
 
 /**
- * The moments at which a movement changes its direction: all others lie between them on a line, or nearly so (the
- * algorithm of Ramer, Douglas and Peucker).
+ * Simplifies a series of samples with the Ramer–Douglas–Peucker algorithm. Returns the samples to keep, so that linear
+ * interpolation reproduces all others within the tolerance.
  *
  * @param {{ time: number }[]} moments
  * @param {number[][]} values at each moment
@@ -60,7 +60,8 @@ export function corners(moments, values, tolerance, first = 0, last = moments.le
 }
 
 /**
- * The attributes of a mark and its shapes whose numbers can change.
+ * The animatable values of a mark, by track name: its opacity, the parts of its transform, and the attributes of each
+ * shape, which are prefixed with the shape's index.
  *
  * @param {Mark} mark
  * @param {Shape[]} shapes
@@ -134,7 +135,7 @@ function simplifyTracks({ mark, tracks }) {
  * @param {Piece} piece
  * @param {Record<string, string>} values of its attributes in this sample
  * @param {{ from: number, until: number }} span
- * @param {{ wasVisible: boolean }} how whether it was in the previous sample too
+ * @param {{ wasVisible: boolean }} options whether it was in the previous sample too
  */
 function extendPiece({ spans, tracks }, values, span, { wasVisible }) {
   if (wasVisible) spans[spans.length - 1].until = span.until;

@@ -1,5 +1,7 @@
 // What a single node knows or has decided, and when the picture shows it.
 
+import { ROLE_MARK } from './role-marks.js';
+
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 
 /**
@@ -9,8 +11,8 @@
  */
 
 /**
- * A node's commitIndex, and up to which index it holds committed entries without a gap. Undefined if the frame doesn't
- * say.
+ * A node's commitIndex, and the index up to which its log holds committed entries without a gap. The second is higher
+ * while the node has yet to learn of a commit. Undefined if the frame has no commitIndex.
  *
  * @param {FrameNode} node
  * @returns {CommitIndex | undefined}
@@ -43,18 +45,18 @@ function isSplitVote(nodes) {
 }
 
 /**
- * Whom a follower has voted for, as long as any node counts the votes of that epoch. After a split vote the candidates
- * may give up, and the votes then stay until the next epoch.
+ * The vote to show below a follower, if any. It shows while some node counts the votes of that epoch. After a split
+ * vote the candidates may give up, and the votes then stay until the next epoch.
  *
  * @param {FrameNode} node
- * @param {FrameNode[]} nodes with named counts; see counts.js
+ * @param {FrameNode[]} nodes all nodes, after `withCountKinds` in counts.js
  */
 export function shownVote({ isUp, mark, vote, epoch }, nodes) {
-  if (!isUp || mark !== 'plain' || !vote || !epoch) return undefined;
+  if (!isUp || mark !== ROLE_MARK.follower || !vote || !epoch) return undefined;
   const peers = nodes.filter((other) => other.epoch?.number === epoch.number);
   if (peers.some(countsVotes)) return vote;
 
   const isLatestEpoch = nodes.every((other) => (other.epoch?.number ?? 0) <= epoch.number);
-  const hasLeader = peers.some((other) => other.mark === 'crown');
+  const hasLeader = peers.some((other) => other.mark === ROLE_MARK.leader);
   return isLatestEpoch && !hasLeader && isSplitVote(peers) ? vote : undefined;
 }

@@ -1,8 +1,8 @@
-// The foot of the stage, below the logs: a row with each node's commitIndex, a row with its store, and the words that
-// explain them.
+// Lays out the footer of the stage, below the logs: a row with each node's commitIndex, a row with its store, the
+// labels of these rows, a legend for dashed and solid entries, and a note.
 //
-// A wide stage has the labels of the rows on the left and the key on the right. A narrow one needs that width for its
-// columns, so the labels share a line between the two rows, and the key gets a line below them.
+// A wide stage has the labels on the left and the legend on the right. A narrow one needs that width for its columns,
+// so the labels share a line between the two rows, and the legend gets a line below them.
 
 import { linesForStore, stripHeight } from './store-shapes.js';
 import { smallFontSize } from './text.js';
@@ -11,7 +11,7 @@ import { smallFontSize } from './text.js';
 
 /**
  * @typedef {object} Footer
- * @property {boolean} isWide whether the labels and the key stand beside the columns
+ * @property {boolean} isWide whether the labels and the legend stand beside the columns
  * @property {FooterRow} commitIndex
  * @property {FooterRow} labels
  * @property {FooterRow & { lines: number }} store
@@ -25,7 +25,7 @@ import { smallFontSize } from './text.js';
  * @property {import('./store-shapes.js').Store[]} stores all that the scene shows
  * @property {number} maxStoreLines
  * @property {boolean} hasNote whether there is room for the sentence
- * @property {boolean} hasLegendLine whether a narrow stage has room for the key
+ * @property {boolean} hasLegendLine whether a narrow stage has room for the legend
  * @property {boolean} hasLabels whether there is room to label the rows
  */
 
@@ -37,7 +37,7 @@ const TEXT_LINE = 1.25;
 const STORE_MARGIN = 0.7;
 
 /**
- * Stacks the bands from the lower edge of the stage upward.
+ * Stacks the rows of the footer from the lower edge of the stage upward. A row that is left out gets the height 0.
  *
  * @param {FooterContent} content
  * @param {{ bottom: number, isWide: boolean, unit: number, entryWidth: number }} place `bottom` is the y of that edge
@@ -47,27 +47,31 @@ const STORE_MARGIN = 0.7;
 export function layoutFooter(content, { bottom, isWide, unit, entryWidth }, pen) {
   const { hasCommits, stores, maxStoreLines, hasNote, hasLegendLine, hasLabels } = content;
   const hasStores = stores.length > 0;
-  const line = TEXT_LINE * smallFontSize(pen) * unit;
-  const margin = hasStores ? STORE_MARGIN * unit : 0;
-  let lines = 0;
-  // A busy scene has many stores, and none needs more than the limit.
+  const lineHeight = TEXT_LINE * smallFontSize(pen) * unit;
+  const storeMargin = hasStores ? STORE_MARGIN * unit : 0;
+  let storeLines = 0;
   for (const store of stores) {
-    lines = Math.max(lines, linesForStore(store, entryWidth / unit, maxStoreLines, pen));
-    if (lines === maxStoreLines) break;
+    storeLines = Math.max(storeLines, linesForStore(store, entryWidth / unit, maxStoreLines, pen));
+    // A busy scene has many stores, and none needs more than the limit.
+    if (storeLines === maxStoreLines) break;
   }
+
+  // A wide stage has the legend and the labels beside the columns, so they need no rows of their own.
+  const hasLegendRow = !isWide && hasLegendLine && hasCommits;
+  const hasLabelRow = !isWide && hasLabels && (hasCommits || hasStores);
 
   let y = bottom - STORE_MARGIN * unit;
   const stack = (/** @type {number} */ height, marginBelow = 0) => {
     y -= height + marginBelow;
     return { y, height };
   };
-  const note = stack(hasCommits && hasNote ? line : 0);
-  const legend = stack(hasCommits && hasLegendLine && !isWide ? line : 0);
+  const note = stack(hasCommits && hasNote ? lineHeight : 0);
+  const legend = stack(hasLegendRow ? lineHeight : 0);
   const hasLinesBelow = note.height + legend.height > 0;
-  const store = stack(hasStores ? stripHeight(lines, pen) * unit : 0, hasLinesBelow ? margin : 0);
-  const labels = stack((hasCommits || hasStores) && hasLabels && !isWide ? line : 0);
-  const commitIndex = stack(hasCommits ? COMMIT_ROW * smallFontSize(pen) * unit : 0, isWide ? margin : 0);
-  return { isWide, commitIndex, labels, store: { ...store, lines }, legend, note };
+  const store = stack(hasStores ? stripHeight(storeLines, pen) * unit : 0, hasLinesBelow ? storeMargin : 0);
+  const labels = stack(hasLabelRow ? lineHeight : 0);
+  const commitIndex = stack(hasCommits ? COMMIT_ROW * smallFontSize(pen) * unit : 0, isWide ? storeMargin : 0);
+  return { isWide, commitIndex, labels, store: { ...store, lines: storeLines }, legend, note };
 }
 
 /** @param {FooterRow} band */

@@ -1,9 +1,12 @@
-// Where things are on the stage, for a size in pixels.
+// Computes where things are on the stage, for a size in pixels.
 //
-// Each node is a column. Its head is in the sky, and its log grows upward from the foot (layout-footer.js). `unit` is
-// the unit of length: about a hundredth of the height, or less if columns are narrow. The layout is the same for a
-// whole scene, so that nothing jumps; only the rows of long logs scroll. Where the rows that a scene is about would not
-// fit, the heads shrink.
+// Each node is a column. From top to bottom, the stage has the sky (the area in which messages fly), the heads (a disc
+// for each node), each node's status (its role and counts), the logs with one row per entry, and the footer
+// (layout-footer.js). Logs grow upward.
+//
+// Shapes are measured in units, and `unit` is their length in pixels: about a hundredth of the height, or less if
+// columns are narrow. The layout is the same for a whole scene, so that nothing jumps; only the rows of long logs
+// scroll. If the rows that a scene is about would not fit, the unit shrinks.
 
 import { configurationHeight, shownConfiguration } from './configurations.js';
 import { findBandOwner } from './counts.js';
@@ -23,7 +26,7 @@ import { skyForLane, topLane, wiresOf } from './wires.js';
  * @property {number} width
  * @property {number} height
  * @property {boolean} isPortrait whether it is higher than wide, as on a phone
- * @property {number} unit the length of a unit
+ * @property {number} unit the length of a unit in pixels
  * @property {number} columnWidth
  * @property {number} entryWidth of an entry
  * @property {number} backdropWidth of the pale area behind a log
@@ -31,17 +34,17 @@ import { skyForLane, topLane, wiresOf } from './wires.js';
  * @property {number} headY the center of the heads
  * @property {number} rowHeight
  * @property {number} logBottom the lower edge of the first row
- * @property {import('./layout-footer.js').Footer} footer what stands below the floor
- * @property {number} top where the sky begins, below the sentence
+ * @property {import('./layout-footer.js').Footer} footer what stands below the logs
+ * @property {number} top where the sky begins, below the caption
  * @property {number} rows how many are shown
  * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of
  *   sight
- * @property {number} partitionGap
+ * @property {number} partitionGap between the columns of two partitions
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
  * @property {number} configurationHeight the part of that room for its configuration, in units
  * @property {number} numbersWidth the room for the numbers of the rows, left of the columns
- * @property {boolean} showsOnlyEpochs whether the logs are long or given, and mostly without commands, so that such an
- *   entry shows only its epoch
+ * @property {boolean} showsOnlyEpochs whether an entry without a command shows only its epoch. That is for logs that
+ *   consist mostly of such entries, and are long or were given by the scenario as a list of terms.
  * @property {number} minFontSize the size of the smallest text, in units
  */
 
@@ -57,7 +60,7 @@ const WANTED_PROJECTOR_ROWS = 6;
 const MAX_HIGH_ROWS = 4;
 /** Of a longer log, only the newest entries are shown. */
 const MAX_ROWS = 12;
-/** A tall stage shows more rows than this only if they all have room for two lines. */
+/** A portrait stage shows more rows than this only if they all have room for two lines. */
 const MAX_PORTRAIT_ROWS = 6;
 
 /** No text is smaller, in pixels. The tenth is lost in rounding. */
@@ -67,7 +70,7 @@ const CRAMPED_TEXT_PIXELS = 11.1;
 const CRAMPED_COLUMN_PIXELS = 36;
 /** No text is smaller in units either, even where a unit is large. */
 const MIN_TEXT_UNITS = 2.2;
-/** A stage of this size may be projected, even beside a question, and the back of a hall needs larger text. */
+/** A stage of this size may be projected, even beside a question, and the back of a lecture hall needs larger text. */
 const PROJECTOR_STAGE_PIXELS = { width: 750, height: 600 };
 const PROJECTOR_TEXT_PIXELS = 18.1;
 
@@ -80,7 +83,7 @@ const MAX_HEAD_TEXT = 5;
 // Widths as multiples of the size of the smallest text.
 /** Beside the columns of a wide stage: enough for "commitIndex", and for "uncommitted" after its sample. */
 const SIDE_LABEL_WIDTH = 8.65;
-/** Where columns would be narrower than this, the words beside them move below and leave them their room. */
+/** Where columns would be narrower than this, the labels beside them move below and leave them their room. */
 const MIN_WIDE_COLUMN = 5.7;
 const MIN_WIDE_COLUMN_WITH_CONFIGURATIONS = 8;
 /** Enough for four pairs in the store below. */
@@ -89,7 +92,7 @@ const USUAL_ENTRY = 9.6;
 const CONFIGURATION_ENTRY = 11.6;
 
 // Heights in units.
-/** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
+/** The room between the caption and the buttons: usually, in a small figure, and on a portrait stage. */
 const STAGE_HEIGHT = 90;
 const SMALL_STAGE_HEIGHT = 80;
 const PORTRAIT_STAGE_HEIGHT = 96;
@@ -104,13 +107,13 @@ const HIGH_ROW = 10.6;
 const NORMAL_ROW = 7.6;
 /** Before rows get lower than this, they take room from the sky. A long log of epochs is scaled to such rows. */
 const LOW_ROW = 5.5;
-/** A log that cannot be seen whole anyway has at least such rows, which the back of a hall can read. */
+/** A log that cannot be seen whole anyway has at least such rows, which the back of a lecture hall can read. */
 const LONG_LOG_ROW = 5;
 
 // Widths in units.
 /** Where columns would be narrower than this, the unit shrinks instead. */
 const MIN_COLUMN = 16.4;
-/** The words move below the columns before the heads get so close that no message has room between them. */
+/** The labels move below the columns before the heads get so close that no message has room between them. */
 const MIN_COLUMN_BESIDE_LABELS = 18.5;
 const MAX_COLUMN = 43;
 export const HEAD_RADIUS = 7.4;
@@ -120,13 +123,13 @@ const SINGLE_PARTITION_GAP = 16;
 const NARROW_PARTITION_GAP = 10.7;
 const ROW_NUMBERS = 7;
 /**
- * For the words beside the logs. It is generous, so that the size of their text rarely moves a column: the front page
+ * For the labels beside the logs. It is generous, so that the size of their text rarely moves a column: the front page
  * scales one recording to all windows, and the live picture must coincide with that.
  */
 const SIDE_LABEL_MARGIN = 27;
 /** An entry is wider only if its text needs that. */
 const MAX_ENTRY_WIDTH = 35;
-/** Between the entries of two neighbors, and between their shafts, at least. */
+/** Between the entries of two neighbors, and between their backdrops, at least. */
 const ENTRY_GAP = 1.8;
 const BACKDROP_GAP = 0.7;
 
@@ -149,7 +152,7 @@ const COMPROMISES = [
 const SCROLL_MS = 250;
 
 /**
- * The size of the stage, with the room for the sentence above and for the buttons below.
+ * The size of the stage, with the room for the caption above and for the buttons below.
  *
  * @typedef {{ width: number, height: number, top: number, bottom: number }} Viewport
  */
@@ -194,16 +197,16 @@ const DEFAULT_CONTENT = {
 };
 
 /**
- * The length of a unit in pixels, before narrow columns reduce it.
+ * The length of a unit in pixels that makes the content fill the height, before narrow columns reduce it.
  *
  * @param {Input} input
  */
 function preferredUnit({ width, height, top, bottom, lastEntry, showsOnlyEpochs, isPortrait }) {
   const space = height - bottom - top;
   if (isPortrait) return Math.min(width * MAX_PORTRAIT_UNIT_SHARE, space / PORTRAIT_STAGE_HEIGHT);
-  // Logs of epochs are there to be compared, so the heads shrink until all rows fit.
+  // Logs that show only epochs are there to be compared, so the unit shrinks until all rows fit.
   const heightInUnits = showsOnlyEpochs ? AROUND_LOGS + LOW_ROW * Math.min(lastEntry, MAX_ROWS) : STAGE_HEIGHT;
-  // A small figure gives up sky before it gives up the size of its words.
+  // A small figure keeps its text legible, at the cost of a lower sky.
   const legibleUnit = Math.min(MIN_TEXT_PIXELS / SMALL_TEXT, space / SMALL_STAGE_HEIGHT);
   return Math.max(space / heightInUnits, legibleUnit);
 }
@@ -227,15 +230,16 @@ function legibleFontSize(room, unit) {
 const hasConfigurations = ({ configurations }) => configurations.some(({ length }) => length > 0);
 
 /**
- * The room that the labels and the key take on each side of the columns, or 0 if they must stand below them.
+ * The margin on each side of the columns for the footer's labels and the legend, in pixels. It is 0 if the columns
+ * would get too narrow, and these texts then go below them.
  *
  * @param {Input} input
  * @param {number} maxUnit
  */
 function sideLabelMargin(input, maxUnit) {
   const { width, nodes, isPortrait, hasCommits, stores } = input;
-  const hasText = input.hasLabels && (hasCommits || stores.length > 0);
-  if (isPortrait || !hasText) return 0;
+  const needsLabels = input.hasLabels && (hasCommits || stores.length > 0);
+  if (isPortrait || !needsLabels) return 0;
 
   const size = legibleFontSize(input, maxUnit);
   const margin = Math.max(SIDE_LABEL_MARGIN * maxUnit, SIDE_LABEL_WIDTH * size);
@@ -245,11 +249,11 @@ function sideLabelMargin(input, maxUnit) {
 }
 
 /**
- * Divides the width among the margins, the canyons and the columns. This also decides the final unit.
+ * Divides the width among the margins, the partition gaps and the columns. This also decides the final unit.
  *
  * @param {Input} input
- * @param {number} maxUnit the preferred one
- * @param {number} labelMargin what the labels and the key need on each side
+ * @param {number} maxUnit the unit in pixels, if the columns are wide enough for it
+ * @param {number} labelMargin what the labels and the legend need on each side
  */
 function layoutColumns(input, maxUnit, labelMargin) {
   const { width, nodes, partitions, lastEntry, isPortrait } = input;
@@ -262,7 +266,7 @@ function layoutColumns(input, maxUnit, labelMargin) {
   const numbersWidth = Math.max(isPortrait ? width * PORTRAIT_ROW_NUMBERS_SHARE : ROW_NUMBERS * maxUnit, longestNumber);
   const margin = Math.max(numbersWidth, labelMargin);
 
-  // The smallest text stays as long as it is when the unit shrinks.
+  // The smallest text does not shrink with the unit, so the width that a long entry needs depends on the font size.
   const longEntry = (hasConfigurations(input) ? CONFIGURATION_ENTRY : USUAL_ENTRY) * legibleFontSize(input, maxUnit);
   const maxColumn = Math.max(MAX_COLUMN * maxUnit, longEntry + 2 * ENTRY_GAP * maxUnit);
   const columnWidth = Math.min((width - 2 * margin - gapCount * partitionGap) / nodes, maxColumn);
@@ -280,7 +284,8 @@ function layoutColumns(input, maxUnit, labelMargin) {
 }
 
 /**
- * Decides how many rows the logs show, and how high they are.
+ * Decides how many rows the logs show, and how high they are. Rows get their preferred height if the sky can keep its
+ * full height. Otherwise they shrink to `LOW_ROW`, then take room from the sky, and then shrink to one line of text.
  *
  * @param {Input} input
  * @param {number} space the height that the rows share with the sky, in pixels
@@ -288,17 +293,18 @@ function layoutColumns(input, maxUnit, labelMargin) {
  * @param {{ minFontSize: number }} pen
  */
 function layoutRows({ lastEntry, isPortrait, showsOnlyEpochs, packsRows, wireLane }, space, unit, pen) {
-  // An epoch has no letters that reach below the line, so it can do without padding.
+  // The text of an epoch has no descenders, so packed rows that show nothing else can do without padding.
   const padding = packsRows && showsOnlyEpochs ? 0 : 2 * GAP;
   const oneLine = LINE_HEIGHT * pen.minFontSize + padding;
   const minRow = Math.max(oneLine, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * unit;
+  // Cut links are drawn as wires in the sky, which may need more than its usual height.
   const skyForWires = wireLane > 0 ? skyForLane(wireLane, pen) : 0;
   const roomWithFullSky = space - Math.max(FULL_SKY, skyForWires) * unit;
   const roomWithLowSky = space - Math.max(LOW_SKY, skyForWires) * unit;
 
   let maxRows = Math.min(MAX_ROWS, Math.max(MIN_ROWS, Math.floor(roomWithLowSky / minRow)));
   let twoLineRow = 0;
-  // Narrow columns need two lines for an entry, but a long log of epochs is better seen whole.
+  // Narrow columns need two lines for an entry, but a log that shows only epochs is better seen whole.
   if (isPortrait && !showsOnlyEpochs && !packsRows) {
     // The tenth keeps rounding from making the row too low for its second line.
     twoLineRow = (twoLineHeight(pen) + 0.1) * unit;
@@ -313,7 +319,7 @@ function layoutRows({ lastEntry, isPortrait, showsOnlyEpochs, packsRows, wireLan
 }
 
 /**
- * The y of the centers of the heads.
+ * The y of the centers of the heads: directly above the statuses and the logs, unless that leaves too little sky.
  *
  * @param {Input} input
  * @param {Omit<Layout, 'headY'>} layout
@@ -327,21 +333,22 @@ function computeHeadY({ top }, { logBottom, rows, rowHeight, statusHeight, radiu
 }
 
 /**
- * How many rows a scene needs. A long log of epochs is there to be seen whole, and so is the evidence for a question.
- * Rows that no stage has room for are not needed.
+ * How many log rows a scene needs: those from the lowest relevant entry up, and at least `WANTED_ROWS` if the logs are
+ * that long. It needs all rows if they show only epochs, or if the user must answer a question from them. A need for
+ * more than `MAX_ROWS` is ignored, since no stage could meet it.
  *
  * @param {Input} input
  */
 function neededRows(input) {
   const { lastEntry, lowestRelevantIndex, showsOnlyEpochs, hasQuestion } = input;
   if ((showsOnlyEpochs || hasQuestion) && lastEntry <= MAX_ROWS) return lastEntry;
-  const rows = lastEntry - Math.max(1, lowestRelevantIndex) + 1;
-  return Math.max(Math.min(lastEntry, WANTED_ROWS), rows <= MAX_ROWS ? rows : 0);
+  const relevantRows = lastEntry - Math.max(1, lowestRelevantIndex) + 1;
+  return Math.max(Math.min(lastEntry, WANTED_ROWS), relevantRows <= MAX_ROWS ? relevantRows : 0);
 }
 
 /**
- * Whether a layout has this many rows. In a small figure, the configurations can also push the counts into the logs,
- * which never have fewer than `MIN_ROWS`.
+ * Whether a layout shows this many rows, and its configurations don't push the statuses into the logs. That can happen
+ * in a small figure, because the logs never have fewer than `MIN_ROWS`.
  *
  * @param {Layout} layout
  * @param {number} minRows
@@ -364,7 +371,8 @@ function* shrinkingUnits(largest, smallest) {
 }
 
 /**
- * The layout for a stage of this size with this much content.
+ * The layout for a stage of this size with this much content. If the usual layout has too few rows, it tries each of
+ * the `COMPROMISES` with smaller and smaller units, and takes the first layout that fits.
  *
  * @param {Viewport & Content} size
  * @returns {Layout}
@@ -390,11 +398,11 @@ export function layoutStage(size) {
 }
 
 /**
- * The layout for a stage that lacks room even after all compromises. It makes do with the rows that the scene needs,
- * and gives up the size of its text, and then the words and the rows below the logs.
+ * The last resort for a stage that lacks room even after all compromises. It settles for the rows that the scene needs.
+ * To get them, it shrinks the text, then drops the legend and the room for wires, and finally most of the footer.
  *
  * @param {Input} input
- * @param {number} legibleUnit
+ * @param {number} legibleUnit the largest unit to try
  * @param {boolean} [hasCounts] whether the room for counts is really used
  */
 function layoutCramped(input, legibleUnit, hasCounts = true) {
@@ -412,20 +420,23 @@ function layoutCramped(input, legibleUnit, hasCounts = true) {
 }
 
 /**
- * Below a head stands its role, and then either two bands or a row of discs with "needs 3".
+ * The height of a node's status, below its head: the role, and then either the two bands of a membership change or a
+ * row of discs with a text such as "needs 3".
  *
  * @param {Input} input
  * @param {{ minFontSize: number }} pen
- * @returns {number} their height in units
+ * @returns {number} in units
  */
 function statusHeightInUnits({ isJoint, hasCounts }, pen) {
   const small = smallFontSize(pen);
+  // Each height is a fixed part, for the gaps and the discs, plus one font size for each line of text.
   if (isJoint) return 9.6 + 3 * small;
   return hasCounts ? 8 + 2 * small : 3.2 + small;
 }
 
 /**
- * Widths come first, since narrow columns shrink the unit in which the heights are measured.
+ * The complete layout for a given unit. Widths come first, since narrow columns shrink the unit in which the heights
+ * are measured.
  *
  * @param {Input} input
  * @param {number} maxUnit in pixels
@@ -492,7 +503,7 @@ function distinctStores(frames) {
 }
 
 /**
- * The layout of a whole scene.
+ * The layout of a whole scene. It collects the most that any frame needs, so that nothing jumps while the scene plays.
  *
  * @param {import('./frame.js').Frame[]} frames
  * @param {import('./animation.js').Animation} animation of these frames
@@ -502,8 +513,9 @@ export function layoutScene(frames, { entries, network }, room) {
   const allNodes = [...new Set(frames.flatMap(({ nodes }) => nodes))];
   const lastEntry = Math.max(...allNodes.map(({ last }) => last));
   const noOps = entries.filter(({ entry }) => entry.text === NO_OP);
-  // A leader's no-op is the first entry of its term. Any other one stems from a log that was given as terms.
-  const isGiven = allNodes.some((node) =>
+  // A leader's no-op is the first entry of its term. Any other no-op means that the scenario gave the log as a list of
+  // terms.
+  const hasPresetLogs = allNodes.some((node) =>
     node.entries.some(({ text, epoch }, at) => text === NO_OP && epoch.text === node.entries[at - 1]?.epoch.text),
   );
   const framesWithConfigurations = frames.filter(({ nodes }) => nodes.some(({ configuration }) => configuration));
@@ -515,7 +527,7 @@ export function layoutScene(frames, { entries, network }, room) {
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
     lastEntry,
-    showsOnlyEpochs: noOps.length > entries.length / 2 && (isGiven || lastEntry > MAX_PORTRAIT_ROWS),
+    showsOnlyEpochs: noOps.length > entries.length / 2 && (hasPresetLogs || lastEntry > MAX_PORTRAIT_ROWS),
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
     hasCommits: frames.some(({ commitWords }) => commitWords),
@@ -529,7 +541,8 @@ export function layoutScene(frames, { entries, network }, room) {
 }
 
 /**
- * The layout at a time. The rows follow the longest log, since a scene can add more entries than there are rows.
+ * The layout with its rows scrolled for a time. A scene can add more entries than there are rows, so the rows follow
+ * the end of the longest log.
  *
  * @param {Layout} layout of the scene
  * @param {import('./animation.js').Animation} animation
@@ -567,7 +580,7 @@ export function columnsLeft({ width, columnWidth, partitionGap }, groups) {
 }
 
 /**
- * The center of each column. The nodes of a partition stand together, and a canyon separates the partitions.
+ * The center of each column. The nodes of a partition stand together, and a gap separates the partitions.
  *
  * @param {Layout} layout
  * @param {string[][]} groups

@@ -3,6 +3,7 @@
 import { createSvg } from '../../core/widgets/svg.js';
 import { drawCommitIndex, drawEntry, drawStruckEntry } from './log-shapes.js';
 import { drawPointerFrame } from './pointer-shapes.js';
+import { ROLE_MARK } from './role-marks.js';
 import { drawCount, drawHead, drawTimer } from './shapes.js';
 import { localize, localizeWord } from './text.js';
 
@@ -32,10 +33,12 @@ const WALL = 'M1 -10l-2 4l2 4l-2 4l2 4l-2 4';
  */
 function drawServer(state, pen, radius = HEAD_RADIUS) {
   const node = { name: 'n1', isUp: true, isPaused: false, isDeposed: false, isBroken: false };
-  return drawHead({ ...node, mark: 'plain', ...state }, radius, pen);
+  return drawHead({ ...node, mark: ROLE_MARK.follower, ...state }, radius, pen);
 }
 
 /**
+ * A sample log entry, centered in the picture of a legend item.
+ *
  * @param {string} classes
  * @param {typeof drawEntry} draw
  * @param {Pen} pen
@@ -48,17 +51,19 @@ const entryPart = (classes, draw, pen) => ({
 });
 
 /**
+ * The legend items for servers: a plain one, a candidate, a leader and a crashed one, as far as the protocol has them.
+ *
  * @param {Vocabulary} vocabulary
  * @param {Frame} frame
  * @param {Pen} pen
  * @returns {LegendItem[]}
  */
 function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen) {
-  const leader = roles.find(({ mark }) => mark === 'crown');
-  const candidate = roles.find(({ mark }) => mark === 'seeking');
+  const leader = roles.find(({ mark }) => mark === ROLE_MARK.leader);
+  const candidate = roles.find(({ mark }) => mark === ROLE_MARK.candidate);
   // A simple protocol has default words for an epoch and a leader even if it uses neither.
   const hasEpochs = candidate || nodes.some((node) => node.epoch);
-  const hasLeader = commitWords || nodes.some(({ mark }) => mark === 'crown');
+  const hasLeader = commitWords || nodes.some(({ mark }) => mark === ROLE_MARK.leader);
   const hasTimers = Object.keys(timers).length > 0;
 
   const sentences = [hasEpochs ? `The color stands for its ${epoch}.` : 'The column below it shows what it stores.'];
@@ -66,7 +71,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   const timer = hasTimers ? drawTimer(HEAD_RADIUS, 0.7) : [];
   /** @type {LegendItem[]} */
   const items = [];
-  if (roles.some(({ mark }) => mark === 'plain')) {
+  if (roles.some(({ mark }) => mark === ROLE_MARK.follower)) {
     items.push({
       name: localizeWord(pen, 'server'),
       meaning: localize(pen, sentences.join(' ')),
@@ -78,7 +83,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
       name: localize(pen, candidate.name),
       meaning: localize(pen, 'It asks to lead. Each filled dot is a yes.'),
       parts: [
-        { classes: 'head seeking', shapes: drawServer({ mark: 'seeking' }, pen, 5.4), y: 2 },
+        { classes: 'head seeking', shapes: drawServer({ mark: ROLE_MARK.candidate }, pen, 5.4), y: 2 },
         { classes: 'count', shapes: drawCount(VOTES, 10, WIDTH) },
       ],
     });
@@ -88,7 +93,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
       // The single server's role is an everyday word.
       name: localize(pen, localizeWord(pen, leader.name)),
       meaning: localize(pen, 'The crown marks the server that takes writes.'),
-      parts: [{ classes: 'head crown', shapes: drawServer({ mark: 'crown' }, pen), y: 3 }],
+      parts: [{ classes: 'head crown', shapes: drawServer({ mark: ROLE_MARK.leader }, pen), y: 3 }],
     });
   }
   items.push({
@@ -100,6 +105,8 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
 }
 
 /**
+ * The legend items for logs, in the protocol's words for commits.
+ *
  * @param {NonNullable<Frame['commitWords']>} words
  * @param {Pen} pen
  * @returns {LegendItem[]}
@@ -130,6 +137,8 @@ function logItems({ committed, uncommitted, index }, pen) {
 }
 
 /**
+ * The legend items for the wall between partitions and for the frame that highlights something.
+ *
  * @param {Pen} pen
  * @returns {LegendItem[]}
  */
@@ -150,7 +159,8 @@ function sceneItems(pen) {
 }
 
 /**
- * All ten in Raft. Another protocol has them in its own words, without those that it never shows.
+ * The items of the basic legend. Raft has all ten. Another protocol has them in its own words, without those that it
+ * never shows.
  *
  * @param {Vocabulary} vocabulary
  * @param {Frame} frame any frame of a run of that protocol

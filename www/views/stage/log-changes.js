@@ -22,6 +22,8 @@ import { APPEND_MS, FALL_MS, MERGE_MS, OVERWRITE_MS } from './timing.js';
  */
 
 /**
+ * Starts the record of an entry that has appeared in a node's log.
+ *
  * @param {FrameNode} node
  * @param {Entry} entry one of its entries, or its snapshot
  * @param {number} appearsAt
@@ -49,7 +51,8 @@ export function initialLog(node) {
 }
 
 /**
- * A user's protocol may give a committed entry a later epoch, and with it another digest.
+ * Whether a log still has the entry that it had. Committed entries are also compared by their text, because a user's
+ * protocol may give one a later epoch, and with it another digest.
  *
  * @param {StoredEntry} stored
  * @param {Entry} current at the same index

@@ -1,5 +1,6 @@
-// The marks of a log: entries and snapshots, whose origin is the middle of their upper edge, and the commitIndex below
-// them. See shapes.js.
+// The SVG shapes of a log: entries and snapshots, whose origin is the middle of their upper edge, and the commitIndex
+// below them. Lengths are in layout units. A list of texts holds alternative wordings from long to short, of which the
+// first that fits is drawn. An entry's detail is its epoch, or a note that it is a retry.
 
 import {
   BASELINE,
@@ -7,8 +8,8 @@ import {
   epochTexts,
   fitSize,
   label,
-  round,
   localize,
+  round,
   smallFontSize,
   textAt,
   textWidth,
@@ -41,6 +42,8 @@ const ONE_LINE_SHARE = 0.62;
 export const NO_OP = 'no-op';
 
 /**
+ * The attributes of the rectangle that fills a row of this size, with a gap above and below it.
+ *
  * @param {number} width
  * @param {number} height
  * @param {number} [gap]
@@ -85,7 +88,7 @@ const detailsOf = ({ epoch, isRefused, retry }, pen) =>
   retry && !isRefused ? retryTexts(retry, pen) : epochTexts(epoch, pen);
 
 /**
- * The command, and below it the detail.
+ * An entry's text on two lines: the command, and below it the detail, or a note if the store refused the command.
  *
  * @param {ShownEntry} entry
  * @param {string[]} details
@@ -140,7 +143,8 @@ function textSideBySide(commands, details, line, { minFontSize = 0 }) {
 }
 
 /**
- * A configuration that is too long for one line takes both, with the epoch beside the shorter one.
+ * The text of a configuration entry that is too long for one line. Its servers take both lines, and the shortest
+ * wording of the detail goes beside the shorter one.
  *
  * @param {ShownEntry} entry
  * @param {string[]} details
@@ -181,13 +185,13 @@ function textOnOneLine({ text, labels = [text], isRefused, retry }, details, wid
   const commands = isRefused
     ? [`${labels[0]} ${localize(pen, 'refused')}`, ...labels.map((each) => `✗ ${each}`)]
     : labels;
-  // The detail is not worth a poor wording of the command, nor the loss of the word "refused".
+  // To make room for the detail, the command may use its second wording, but must not lose the word "refused".
   const bestCommands = commands.slice(0, isRefused ? 1 : 2);
   const both = textSideBySide(bestCommands, isRefused && retry ? [localize(pen, 'retry')] : details, line, pen);
   if (both) return both;
 
   let texts = commands;
-  // Of an entry without a command, only the epoch matters.
+  // Only one text fits. For an entry without a command, that is the epoch.
   if (text === NO_OP && details.length > 0) texts = details;
   else if (retry && !isRefused) texts = labels.map((each) => `↻${each}`);
   return label('entry-text', texts, line, pen);
@@ -203,9 +207,9 @@ function textOnOneLine({ text, labels = [text], isRefused, retry }, details, wid
  * @returns {Shape[]}
  */
 export function drawEntry(entry, width, height, pen) {
-  // The lowest rows are made for epochs. A command can have letters that reach below the line, and needs the gap, too.
-  const needsGap = entry.text !== NO_OP && height < LINE_HEIGHT * (pen.minFontSize ?? 0) + GAP;
-  const box = boxOf(width, height, needsGap ? 0 : GAP);
+  // The flattest rows are sized for epochs. A command can have descenders, so there its box also fills the gap.
+  const fillsGap = entry.text !== NO_OP && height < LINE_HEIGHT * (pen.minFontSize ?? 0) + GAP;
+  const box = boxOf(width, height, fillsGap ? 0 : GAP);
   return [
     ['rect', { class: 'entry-back', ...box }],
     ['rect', { class: 'entry-box', ...box }],
@@ -237,7 +241,7 @@ export function minEntryWidth({ text, labels = [text] }, pen) {
 export function drawStruckEntry(entry, width, height, pen, share = 1) {
   const box = boxOf(width, height);
   const line = `M${box.x} ${round(box.y + box.height)}l${round(share * box.width)} ${round(-share * box.height)}`;
-  // Beside its replacement it can be so narrow that the start of a command would only puzzle.
+  // Beside its replacement the box can be very narrow. A command that is cut off before its `=` is left out.
   const shapes = drawEntry(entry, width, height, pen).filter(
     ([, , text]) => !text?.endsWith('…') || text.includes('='),
   );
@@ -255,6 +259,7 @@ export function drawStruckEntry(entry, width, height, pen, share = 1) {
 export function drawCommitIndex({ known, committedInLog }, width, pen) {
   const size = smallFontSize(pen);
   const number = String(known);
+  // The number and the rest, such as `of 3`, have different styles, so they are two texts that are centered together.
   const rest = localize(pen, `${known} of ${committedInLog}`).slice(number.length).trim();
   const restWidth = textWidth(` ${rest}`, size);
   const total = textWidth(number, size) + restWidth;
@@ -268,6 +273,8 @@ export function drawCommitIndex({ known, committedInLog }, width, pen) {
 }
 
 /**
+ * The text inside an entry's box: on two lines if the row is high enough, and otherwise on one.
+ *
  * @param {ShownEntry} entry
  * @param {number} width of its box
  * @param {number} height of its row
@@ -279,7 +286,7 @@ export function drawEntryText(entry, width, height, pen) {
   const drawText = hasTwoLines ? textOnTwoLines : textOnOneLine;
   const room = width - PADDING;
   const wrapped = hasTwoLines ? wrappedText(entry, details, room, height, pen) : undefined;
-  // The servers of a configuration say more in small letters than the word "config" does in large ones.
+  // If the servers of a configuration fit at the smallest font size, they are preferred to a larger "config".
   const spaced = entry.lines?.join(' ') ?? '';
   const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.minFontSize ?? 0) <= room);
   const shown = names ? { ...entry, labels: [names] } : entry;
@@ -287,7 +294,7 @@ export function drawEntryText(entry, width, height, pen) {
 }
 
 /**
- * A snapshot: a stone as high as the entries that it replaces, with a cap in the color of the last one.
+ * A snapshot: a block as high as the entries that it replaces, with a strip on top in the color of the last one.
  *
  * @param {string[][]} details the wordings of each line below its name, as far as there is room
  * @param {number} width

@@ -1,8 +1,10 @@
-// Where a message is at one time, and how large: with its words, or without them.
+// The pose of a message at one time: its shapes, position, scale and rotation. A message shows its text, or is a chip:
+// a small box without text. A flight ends with an exit animation, in which the message lands or, if it is lost, falls.
+// While the user has paused, a message moves off its route to a spot of its own (paused-messages.js).
 
 import { courseOf } from './barriers.js';
 import { boxAround } from './boxes.js';
-import { lerpPoint, clamp01, lerp } from './curves.js';
+import { clamp01, lerp, lerpPoint } from './curves.js';
 import { progressOf } from './flight-progress.js';
 import { STATUS_SHARE, countY, discX } from './shapes.js';
 import { messageCenterAt, steerAround } from './sky-obstacles.js';
@@ -15,7 +17,7 @@ import { LANDING_MS, LOSS_MS } from './timing.js';
 /** @typedef {import('./curves.js').Point} Point */
 
 /**
- * How far a message has come. `isSmall` says that it has no place to rest or to pause with its words.
+ * How far a message has come. `isSmall` says that it has no place to rest or to pause with its text.
  *
  * @typedef {ReturnType<typeof progressOf> & { flight: Flight, course: import('./barriers.js').Course }} Motion
  */
@@ -61,6 +63,9 @@ export function goneAt({ isInFlightAtEnd, isLost, end }) {
 }
 
 /**
+ * The course of a message, how far it has come, and whether it must be a chip. While the user has paused, that depends
+ * on whether it has got a spot.
+ *
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @returns {Motion | undefined} undefined if one of its ends is not in sight
@@ -75,30 +80,34 @@ export function motionOf(canvas, flight) {
 }
 
 /**
+ * The pose of a message now: on its route or at its spot, and then moved by its exit animation.
+ *
  * @param {Canvas} canvas with its `clientBoxes`
  * @param {Motion} motion
- * @param {{ hasText: boolean, size?: number }} how `size` is a share of its full size
+ * @param {{ hasText: boolean, size?: number }} options `size` is a share of its full size
  * @returns {Pose}
  */
 export function poseOf(canvas, { flight, course, share, growth }, { hasText, size = 1 }) {
   const { time, layout, options } = canvas;
   const { message, end, isLost, isInFlightAtEnd, isCounted } = flight;
-  const plain = shapesOf(canvas, message, { isChip: !hasText });
-  const point = messageCenterAt(canvas, course, share, boxAround(plain, ORIGIN, growth * size * layout.unit));
+  const ownShapes = shapesOf(canvas, message, { isChip: !hasText });
+  const point = messageCenterAt(canvas, course, share, boxAround(ownShapes, ORIGIN, growth * size * layout.unit));
   const paused = options.pausedMessages?.appearanceOf(canvas, flight, course.route, point);
-  // A pause takes back a landing that has only begun, since the reader can still drop that message.
+  // A pause undoes a landing that has only begun, since the user can still drop that message.
   const isOnSpot = paused && options.isFreezeFrame && !isFalling(canvas, flight);
   const exitProgress = isInFlightAtEnd || isOnSpot ? 0 : clamp01((time - end) / (isLost ? LOSS_MS : LANDING_MS));
   const onRoute = { place: paused?.place ?? point, scale: isOnSpot ? size : growth * size };
   const { place, scale } = exitPose(canvas, flight, onRoute, exitProgress);
   const rotation = isLost ? LOST_ROTATION * exitProgress : 0;
 
+  // On its spot, a message with text also names its sender and its receiver.
   const addressed = hasText ? paused : undefined;
-  const box = transformBox(addressed?.box ?? boxAround(plain, ORIGIN, layout.unit), place, scale, rotation);
+  const box = transformBox(addressed?.box ?? boxAround(ownShapes, ORIGIN, layout.unit), place, scale, rotation);
+  // A message that sinks into its receiver must still keep clear of the node's name.
   const isSinking = exitProgress > 0 && !isLost && !isCounted;
   const lift = isSinking ? steerAround(canvas, box) - box.y : 0;
   box.y += lift;
-  const shapes = addressed?.shapes ?? plain;
+  const shapes = addressed?.shapes ?? ownShapes;
   return {
     shapes,
     place: { x: place.x, y: place.y + lift },
@@ -111,10 +120,10 @@ export function poseOf(canvas, { flight, course, share, growth }, { hasText, siz
 }
 
 /**
- * A smaller message in the same place, which thus stays inside the room of the large one.
+ * Scales a pose down around its position, so that it stays inside its original box.
  *
  * @param {Pose} pose
- * @param {number} size a share of its size
+ * @param {number} size the scale factor, up to 1
  * @returns {Pose}
  */
 export function shrink(pose, size) {
@@ -129,7 +138,7 @@ export function shrink(pose, size) {
 }
 
 /**
- * The room that a box takes after the transform of its mark.
+ * The bounding box of a box after it is scaled, rotated and moved to `place`.
  *
  * @param {Box} box measured from the middle of the message
  * @param {Point} place
@@ -149,8 +158,8 @@ function transformBox({ y, halfWidth, halfHeight }, place, scale, rotation) {
 }
 
 /**
- * How a message ends: a lost one falls, a counted one becomes a disc of the count, and any other sinks into its
- * receiver.
+ * Applies the exit animation to a pose: a lost message falls, a reply that is counted becomes a disc of the receiver's
+ * tally, and any other message sinks into its receiver.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
@@ -175,7 +184,8 @@ function exitPose(canvas, flight, { place, scale }, exitProgress) {
 }
 
 /**
- * Where a counted yes lands: on the next free disc below its receiver, or on a band in the column of its sender.
+ * Where a reply that is counted lands: on the next free disc of the tally below its receiver. If the tallies are drawn
+ * as bands across the columns, it lands in the column of its sender.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight

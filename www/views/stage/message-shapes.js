@@ -1,8 +1,9 @@
-// The marks of messages, around their own middle; see shapes.js.
+// The SVG shapes of messages, centered on their origin and measured in layout units. A chip is a message without its
+// text. A run is a series of consecutive log entries of one epoch, which share a box.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { ENTRY_CORNER, GAP, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
-import { BASELINE, epochTexts, fit, round, localize, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, epochTexts, fit, localize, round, smallFontSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
 /** @typedef {import('./frame.js').Run} Run */
@@ -61,18 +62,18 @@ export const isYesOrNo = ({ kind, text }) =>
   kind === 'yes' || kind === 'no' || (kind === 'answer' && (text === 'OK' || text === ''));
 
 /**
- * Whether a message has no words to lose.
+ * Whether a message is drawn as a symbol, which never has a text.
  *
  * @param {Pick<FrameMessage, 'kind' | 'text'>} message
  */
 export const isSymbol = (message) => message.kind === 'ping' || isYesOrNo(message);
 
 /**
- * A message on its way. The first shape is its outline, from which callers read its size.
+ * The shapes of a message of any kind. The first shape is its outline, from which callers read its size.
  *
  * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'runs'>} message
  * @param {Pen} pen
- * @param {{ isChip?: boolean, isFlat?: boolean }} [how] for places that have no room for its text, or for two lines
+ * @param {{ isChip?: boolean, isFlat?: boolean }} [options] `isFlat` puts an entry's text on one line
  * @returns {Shape[]}
  */
 export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip = false, isFlat = false } = {}) {
@@ -92,6 +93,8 @@ export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip
 }
 
 /**
+ * A snapshot in flight: the same block as in a log, just large enough for two lines of text.
+ *
  * @param {string[]} labels the wordings of the line below its name
  * @param {Pen} pen
  */
@@ -104,11 +107,12 @@ function drawFlyingSnapshot(labels, pen) {
 }
 
 /**
- * What the box of a run says, and how wide it is.
+ * The text and the width of the box for a run: the command of a single entry, or else the number of entries.
  *
  * @param {Run} run
  * @param {Pen} pen
- * @param {{ isBrief: boolean, hasOneLine: boolean }} how a brief one only counts its entries, to leave room for others
+ * @param {{ isBrief: boolean, hasOneLine: boolean }} options `isBrief` shows only the number of entries, to leave room
+ *   for other runs
  */
 function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, hasOneLine }) {
   const small = smallFontSize(pen);
@@ -126,7 +130,7 @@ function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, has
 }
 
 /**
- * The newest runs of a very long batch share one box, which has no epoch.
+ * Limits a message to `MAX_RUNS` boxes, by merging the newest runs into one that has no epoch.
  *
  * @param {Run[]} runs
  * @returns {Run[]}
@@ -149,7 +153,7 @@ export const flyingRowHeight = (pen) => twoLineHeight(pen) + 1.2;
  *
  * @param {Run[]} runs
  * @param {Pen} pen
- * @param {{ isChip: boolean, isFlat: boolean }} how
+ * @param {{ isChip: boolean, isFlat: boolean }} options
  */
 function drawFlyingEntries(runs, pen, { isChip, isFlat }) {
   // Several runs on one line would be too wide.
@@ -182,6 +186,8 @@ function drawFlyingEntries(runs, pen, { isChip, isFlat }) {
 }
 
 /**
+ * Moves shapes that are positioned by `x` and `y`.
+ *
  * @param {Shape[]} shapes
  * @param {number} dx
  * @param {number} dy

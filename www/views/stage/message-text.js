@@ -1,13 +1,16 @@
-// When a moving message has room for its words.
+// Decides when a moving message shows its text, and when it is a chip: a small box without text. It shows its text only
+// where that overlaps no other text.
 //
-// Deciding that for each picture alone would make words flicker. So the scene is cut into short slices of time, and a
-// message shows its words only during several slices in a row that have room for them. A picture looks only at the
-// slices around its own time, and those depend on nothing that was drawn before.
+// Deciding that for each picture alone would make texts flicker. So the scene is cut into short slices of time, and a
+// message shows its text only during several slices in a row that have room for it. A picture looks only at the slices
+// around its own time, and those depend on nothing that was drawn before.
+//
+// While the user has paused, a message can have a spot of its own off its route; see paused-messages.js.
 
 import { toAnimationTime } from './animation.js';
 import { collide, touches } from './boxes.js';
 import { Canvas } from './canvas.js';
-import { clamp01, lerp } from './curves.js';
+import { clamp01, endOf, lerp, startOf } from './curves.js';
 import { hasAppeared } from './flight-progress.js';
 import { goneAt, isFalling, motionOf, poseOf } from './message-poses.js';
 import { isSymbol, isYesOrNo } from './message-shapes.js';
@@ -22,20 +25,20 @@ import { staticTextBoxes } from './sky-obstacles.js';
 /** With more messages at a time than this, they are chips, and have no paths. */
 const MAX_LARGE_MESSAGES = 16;
 
-/** Words stay for at least this many real milliseconds, and so does their absence. */
+/** A text stays visible, or hidden, for at least this many real milliseconds. */
 const MIN_HOLD_MS = 130;
 /** The length of a slice on the clock of the animation, and the least in real time, however fast the scene plays. */
 const SLICE_MS = 50;
 const MIN_REAL_SLICE_MS = 22;
-/** Words grow out of their chip in this time and from this share of their size, and shrink back into it. */
+/** A text grows out of its chip in this time and from this scale, and shrinks back in the same way. */
 const OPENING_MS = 80;
 const CLOSED_SIZE = 0.4;
 /** How far a message may be from a straight line during a slice, in units. */
 const MARGIN = 0.2;
-/** If it still grazes something, it shrinks to one of these shares, since losing its words briefly would flicker. */
+/** A message that still grazes something takes one of these scales, since hiding its text briefly would flicker. */
 const FALLBACK_SCALES = [1, 0.9, 0.8, 0.6, 0.4];
 
-const RANK = { offered: 0, flying: 1, resting: 2, over: 3 };
+const RANK = { selectable: 0, flying: 1, resting: 2, ended: 3 };
 
 /** The options that move or resize a message or a client. */
 const SKY_OPTIONS = /** @type {const} */ ([
@@ -53,7 +56,8 @@ const SKY_OPTIONS = /** @type {const} */ ([
 export const isBusy = ({ isCrowded }, inSight) => isCrowded || inSight.length > MAX_LARGE_MESSAGES;
 
 /**
- * Whether a message would show words if it had the room. One that a pause has given a spot has at least its address.
+ * Whether a message would show a text if it had the room. One with a spot always would, since it names its sender and
+ * its receiver.
  *
  * @param {Canvas} canvas
  * @param {Motion} motion
@@ -74,12 +78,12 @@ export function canShowText(canvas, { flight, isSmall }, sky) {
  */
 const motionStart = ({ animation, options }) => options.frozenAt ?? animation.startTime;
 
-/** The sky at the border between two slices. */
+/** The boxes of all texts at the boundary between two slices. */
 class SkySample {
   /** @type {Map<Flight, { motion: Motion, box: Box } | undefined>} */
   #messages = new Map();
 
-  /** @param {Canvas} canvas one that is never shown */
+  /** @param {Canvas} canvas a scratch canvas, since measuring paints on it */
   constructor(canvas) {
     this.canvas = canvas;
     canvas.clientBoxes = paintClients(canvas);
@@ -87,7 +91,7 @@ class SkySample {
   }
 
   /**
-   * A message at its full size.
+   * The motion of a message at this time, and the box that it would take with its text. The result is cached.
    *
    * @param {Flight} flight
    */
@@ -101,46 +105,52 @@ class SkySample {
 }
 
 /**
- * The order in which a single picture gives out room. A frozen one has a place for each message but those that are
- * landing or falling, so these come last.
+ * A comparator for the order in which a single picture gives out room: messages that are landing come after the others,
+ * and those that are falling come last. A frozen picture has a place for each message except for these.
  *
  * @param {Canvas} canvas
  * @returns {(a: Motion, b: Motion) => number}
  */
 export function endingLast(canvas) {
-  const rank = (/** @type {Motion} */ { flight }) =>
-    Number(!flight.isInFlightAtEnd && canvas.time >= flight.end) + Number(isFalling(canvas, flight));
+  const rank = (/** @type {Motion} */ { flight }) => {
+    const hasStopped = !flight.isInFlightAtEnd && canvas.time >= flight.end;
+    return Number(hasStopped) + Number(isFalling(canvas, flight));
+  };
   return (a, b) => rank(a) - rank(b);
 }
 
 /**
- * The order in which moving messages get room. Newer ones come first, since the others have been read. Of copies that
- * left together, the one with the longest way comes first, since it gets clear of the others soonest. A message that
- * rests throughout is not what the scene is about, but on a paused stage the reader is choosing among those.
+ * A comparator for the order in which moving messages get room for their text. It sorts by `RANK`. Within a rank, newer
+ * messages come first, since the others have been read. Of copies that left together, the one with the longest route
+ * comes first, since it gets clear of the others soonest.
  *
  * @param {Canvas} canvas
  * @param {Flight[]} inSight
  * @returns {(a: Motion, b: Motion) => number}
  */
 function byPrecedence({ time, options }, inSight) {
-  // Copies give way only when the last of them has ended, or they would pass their words from one to the next.
-  const departures = new Set(
+  // The copies of a broadcast appear at the same time. They all rank as flying until the last one has ended, or the
+  // text would hop from one copy to the next.
+  const activeDepartures = new Set(
     inSight.filter(({ isInFlightAtEnd, end }) => isInFlightAtEnd || time < end).map(({ appearsAt }) => appearsAt),
   );
   const rank = (/** @type {Motion} */ { flight }) => {
-    if (flight.isInFlightAtStart && flight.isInFlightAtEnd) return options.pausedMessages ? RANK.offered : RANK.resting;
-    return departures.has(flight.appearsAt) ? RANK.flying : RANK.over;
+    // A message that rests throughout is not what the scene is about, but a user who has paused chooses among those.
+    const restsThroughout = flight.isInFlightAtStart && flight.isInFlightAtEnd;
+    if (restsThroughout) return options.pausedMessages ? RANK.selectable : RANK.resting;
+    return activeDepartures.has(flight.appearsAt) ? RANK.flying : RANK.ended;
   };
   const length = (/** @type {Motion} */ { course: { route } }) =>
-    Math.round(Math.hypot(route[3].x - route[0].x, route[3].y - route[0].y));
+    Math.round(Math.hypot(endOf(route).x - startOf(route).x, endOf(route).y - startOf(route).y));
   return (a, b) => rank(a) - rank(b) || b.flight.appearsAt - a.flight.appearsAt || length(b) - length(a);
 }
 
 /**
- * The messages that have room for their words all the way from one moment to the next.
+ * The messages that have room for their text during a whole slice. They get room greedily, in order of precedence: a
+ * message has it if its moving box hits no static text and no box that was accepted before.
  *
- * @param {SkySample} first
- * @param {SkySample} last
+ * @param {SkySample} first at the start of the slice
+ * @param {SkySample} last at its end
  */
 function findFlightsWithRoom(first, last) {
   const { canvas } = first;
@@ -163,7 +173,7 @@ function findFlightsWithRoom(first, last) {
     const canKeepText = canShowText(canvas, before.motion, sky) && canShowText(last.canvas, motion, sky);
     const isLarge = !(before.motion.isSmall && motion.isSmall);
     if (canKeepText) candidates.push({ motion, move });
-    // A yes or a no cannot shrink to make room, and the reader is counting them.
+    // A yes or a no is an obstacle, because it cannot shrink to make room and the user is counting them.
     else if (isYesOrNo(flight.message) && isLarge && !isAtRest) taken.push(move);
   }
 
@@ -203,11 +213,11 @@ class Slices {
   }
 
   /**
-   * Whether they hold for another picture too.
+   * Whether these slices are also valid for another canvas, so that it can reuse them.
    *
    * @param {Canvas} canvas
    */
-  fit({ animation, options }) {
+  isValidFor({ animation, options }) {
     const own = this.#canvas;
     return animation === own.animation && SKY_OPTIONS.every((name) => options[name] === own.options[name]);
   }
@@ -222,9 +232,10 @@ class Slices {
   }
 
   /**
-   * Before and after the motion, the sky stands still.
+   * The sample at the start of a slice, computed on first use. Slices before or after the motion get the sample at its
+   * start or its end.
    *
-   * @param {number} slice that begins then
+   * @param {number} slice
    */
   #sampleAt(slice) {
     let sample = this.#samples.get(slice);
@@ -238,6 +249,8 @@ class Slices {
   }
 
   /**
+   * Whether a message has room for its text in a slice. The answer for all messages is computed on first use.
+   *
    * @param {Flight} flight
    * @param {number} slice
    */
@@ -251,7 +264,8 @@ class Slices {
   }
 
   /**
-   * Whether a message has room, and has not just lost it.
+   * Whether a message has room in a slice, and has not lost its room within the last `MIN_HOLD_MS`. A text that has
+   * just been hidden must not come back at once.
    *
    * @param {Flight} flight
    * @param {number} slice
@@ -260,7 +274,8 @@ class Slices {
     if (!this.#hasRoom(flight, slice)) return false;
     for (let earlier = slice - 1; earlier > slice - this.#minHoldSlices; earlier--) {
       if (this.#hasRoom(flight, earlier)) continue;
-      // A message may have stood still with its words before the motion.
+      // It had no room in that slice, which is a loss only if it had room just before. Before slice 0, it may have
+      // stood still with its text.
       const stoodStill = flight.isInFlightAtStart || this.#canvas.options.frozenAt !== undefined;
       const hadRoom = (stoodStill && earlier === 0) || this.#hasRoom(flight, earlier - 1);
       if (hadRoom) return false;
@@ -269,7 +284,8 @@ class Slices {
   }
 
   /**
-   * The time around a moment in which a message shows its words. It looks only as far as it must.
+   * The interval around a time in which a message shows its text. The search stops `MIN_HOLD_MS` away on each side, and
+   * an interval that is shorter than that does not count.
    *
    * @param {Flight} flight
    * @param {number} time
@@ -290,17 +306,22 @@ class Slices {
 /** The last ones for each layout. @type {WeakMap<object, Slices>} */
 const cache = new WeakMap();
 
-/** @param {Canvas} canvas */
+/**
+ * The slices of a canvas's scene, from the cache if they are still valid.
+ *
+ * @param {Canvas} canvas
+ */
 function slicesOf(canvas) {
   const cached = cache.get(canvas.sceneLayout);
-  if (cached?.fit(canvas)) return cached;
+  if (cached?.isValidFor(canvas)) return cached;
   const slices = new Slices(canvas);
   cache.set(canvas.sceneLayout, slices);
   return slices;
 }
 
 /**
- * The sizes that a message with its words may have now, as shares of its full size, the best first.
+ * The scales at which a message may be drawn with its text now, the best first. The text grows at the start of its
+ * interval, and shrinks at the end.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
@@ -314,7 +335,7 @@ export function textScales(canvas, flight) {
 
   const span = slicesOf(canvas).textInterval(flight, time);
   if (!span) return [];
-  // A message grows anyway when it takes off, and shrinks when it ends.
+  // The text needs no animation of its own at takeoff and at the exit, where the whole message grows or shrinks anyway.
   const sinceOpening = span.from <= flight.appearsAt ? Infinity : time - span.from;
   const untilClosing = span.until >= goneAt(flight) ? Infinity : span.until - time;
   const size = lerp(CLOSED_SIZE, 1, clamp01(Math.min(sinceOpening, untilClosing) / OPENING_MS));

@@ -1,5 +1,5 @@
-// A wall between partitions, and a broken wire for a link that is cut inside a partition. Both have straight lines and
-// sharp corners, so that neither looks like the path of a message.
+// Paints a zigzag wall between partitions, and a broken wire above the nodes for a link that is cut inside a partition.
+// Both have straight lines and sharp corners, so that neither looks like the path of a message.
 
 import { wallPositions } from './barriers.js';
 import { wallTop } from './routes.js';
@@ -21,7 +21,7 @@ const CUT = 'M.8 -2.1l-1.6 1.4l1.6 1.4l-1.6 1.4';
 const HALF_GAP = 2.4;
 
 /**
- * Each wall runs from the sky down past the stores.
+ * Paints a zigzag line between each two partitions, from above the nodes down past their stores.
  *
  * @param {Canvas} canvas
  */
@@ -32,7 +32,7 @@ export function paintWalls(canvas) {
   const top = wallTop(canvas);
   const height = canvas.toUnits(layout.footer.store.y + layout.footer.store.height - top);
   const steps = Math.max(1, Math.round(height / WALL_STEP));
-  // Even in a narrow canyon, the wall must not touch the logs.
+  // Even in a narrow gap between partitions, the wall must not touch the logs.
   const swing = Math.min(WALL_SWING, canvas.toUnits(layout.partitionGap / 6));
   const bends = Array.from({ length: steps + 1 }, (_, i) => `${i % 2 ? -swing : swing} ${round((i * height) / steps)}`);
   const d = `M${bends.join('L')}`;
@@ -51,12 +51,13 @@ export function paintWalls(canvas) {
 }
 
 /**
- * Half of a wire, measured from its cut. It rises beside the crown and then follows its lane.
+ * The SVG path of one half of a wire, relative to its cut. It rises from a node's head, and then runs horizontally to
+ * the cut. An arrowhead there shows the direction that is blocked.
  *
  * @param {Canvas} canvas
  * @param {Point} head
  * @param {Point} cut
- * @param {{ hasArrow: boolean }} how
+ * @param {{ hasArrow: boolean }} options
  */
 function halfWire(canvas, head, cut, { hasArrow }) {
   const { radius } = canvas.layout;
@@ -69,7 +70,8 @@ function halfWire(canvas, head, cut, { hasArrow }) {
 }
 
 /**
- * If only one direction of a link is cut, an arrow shows which.
+ * Paints a broken wire for each link that is cut inside a partition. If only one direction is cut, an arrow shows
+ * which.
  *
  * @param {Canvas} canvas
  */

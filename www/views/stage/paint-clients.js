@@ -1,4 +1,4 @@
-// The clients at the top of the sky: each is a person with a name, and a note with its request or its answer.
+// Paints the clients at the top of the stage: each is a person with a name, and a note with its request or its answer.
 
 import { changeAt } from './animation.js';
 import { boxAround } from './boxes.js';
@@ -41,6 +41,8 @@ export const hasOldAnswer = ({ options }, { at, value: { id, answer } }) =>
   answer !== undefined && at < 0 && !options.keptAnswers?.includes(id);
 
 /**
+ * Paints each client that takes part in the scene, with its note and a path to the node that it waits for.
+ *
  * @param {Canvas} canvas
  * @returns {Box[]} the room that the clients and their notes take
  */
@@ -63,7 +65,7 @@ export function paintClients(canvas) {
       changesInScene ||
       isWaiting(client) ||
       animation.flights.some(({ message }) => message.from === id || message.to === id);
-    // Of several clients, those that take no part in the scene only keep their place.
+    // A client that takes no part leaves its place empty, unless it is the only one.
     if (!takesPart && animation.clients.size > 1) continue;
     const place = clientPlace(canvas, id);
     const joinsLater = change.at > time;
@@ -82,6 +84,8 @@ export function paintClients(canvas) {
 }
 
 /**
+ * Paints the icon of a client with its name, and strikes it out if the client is disconnected.
+ *
  * @param {Canvas} canvas
  * @param {FrameClient} client
  * @param {Place} place
@@ -139,6 +143,8 @@ function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
 }
 
 /**
+ * Paints the note beside a client, with its request or its answer in the longest wording that fits.
+ *
  * @param {Canvas} canvas
  * @param {FrameClient} client
  * @param {Place} place of the client

@@ -1,5 +1,6 @@
-// The row with each node's commitIndex, and the words that explain the logs and the rows below them: the labels of the
-// rows, the key, and a sentence about stores that are behind. layout-footer.js says where they stand.
+// Paints the row with each node's commitIndex, and the texts that explain the logs and the rows below them: the labels
+// of the rows, the legend for dashed and solid entries, and a note about stores that are behind. layout-footer.js says
+// where they go.
 
 import { commitIndexOf } from './knowledge.js';
 import { middleOf } from './layout-footer.js';
@@ -10,9 +11,9 @@ import {
   SMALL_TEXT,
   fit,
   label,
-  round,
   localize,
   localizeWord,
+  round,
   smallFontSize,
   textAt,
   textWidth,
@@ -29,17 +30,21 @@ const SAMPLE_WIDTH = 0.95;
 const SAMPLE_HEIGHT = 0.8;
 /** From the left edge of a sample to its word. */
 const SAMPLE_INDENT = 1.25;
-/** Between the columns and the words beside them, and between two items of the key. */
+/** Between the columns and the labels beside them, and between two items of the legend. */
 const WORD_GAP = 0.55;
 
 /**
- * The size of the labels and of the key, in units. Below the columns, there is room only for the smallest text.
+ * The size of the labels and of the legend, in units. Below the columns, there is room only for the smallest text.
  *
  * @param {Canvas} canvas
  */
 const footerFontSize = ({ layout, pen }) => (layout.footer.isWide ? smallFontSize(pen) : layout.minFontSize);
 
-/** @param {Canvas} canvas */
+/**
+ * Paints each node's commitIndex below its log.
+ *
+ * @param {Canvas} canvas
+ */
 export function paintCommitIndexes(canvas) {
   const { layout, pen } = canvas;
   if (layout.footer.commitIndex.height === 0) return;
@@ -61,6 +66,8 @@ export function paintCommitIndexes(canvas) {
 }
 
 /**
+ * Paints the labels of the footer's rows, the legend and the note, as far as the protocol has stores and commits.
+ *
  * @param {Canvas} canvas
  * @param {{ hasNote: boolean }} room whether the line below the columns is free
  */
@@ -74,12 +81,15 @@ export function paintFooterText(canvas, { hasNote }) {
   const hasIndexes = layout.footer.commitIndex.height > 0 && nodes.some(({ commitIndex }) => commitIndex !== undefined);
   if (hasIndexes) paintRowLabel(canvas, 'commitIndex', localize(pen, commitWords.index));
   const hasEntries = canvas.animation.entries.some(({ appearsAt }) => appearsAt <= canvas.time);
-  if (hasEntries)
-    (layout.footer.isWide ? paintLegendBeside : paintLegendBelow)(canvas, legendEntries(canvas, commitWords));
+  const paintLegend = layout.footer.isWide ? paintLegendBeside : paintLegendBelow;
+  if (hasEntries) paintLegend(canvas, legendEntries(canvas, commitWords));
   if (hasNote) paintNote(canvas, commitWords);
 }
 
 /**
+ * Paints the label of a footer row. On a wide stage it is left of the row. On a narrow one, both labels share a line
+ * between the two rows, each with an arrow toward its own.
+ *
  * @param {Canvas} canvas
  * @param {'commitIndex' | 'store'} row
  * @param {string} name
@@ -111,7 +121,7 @@ function paintRowLabel(canvas, row, name) {
     transform: canvas.transformAt(isAbove ? fromEdge : layout.width - fromEdge, middleOf(footer.labels)),
     content: text,
     draw: () => [
-      // A wall may be in its way.
+      // A rectangle in the background color, since a wall may cross the label.
       ['rect', { class: 'sky', x: -width / 2, y: -height / 2, width, height }],
       textAt('label-word', text, 0, BASELINE * size, size),
     ],
@@ -119,8 +129,8 @@ function paintRowLabel(canvas, row, name) {
 }
 
 /**
- * While verdicts are hidden, a note takes the place of the key, since logs without a solid entry would otherwise say
- * that nothing is committed.
+ * The entries of the legend: uncommitted and committed. While a question hides which entries are committed, a notice
+ * replaces them, since logs without a solid entry would otherwise say that nothing is committed.
  *
  * @param {Canvas} canvas
  * @param {CommitWords} words
@@ -135,7 +145,7 @@ function legendEntries({ animation, pen }, { committed, uncommitted }) {
 }
 
 /**
- * The key stands right of the logs, on their floor.
+ * Positions the entries of the legend right of the logs, stacked upward from the logs' lower edge.
  *
  * @param {Canvas} canvas
  * @param {LegendEntry[]} items
@@ -163,7 +173,7 @@ function paintLegendBeside(canvas, items) {
 }
 
 /**
- * The room that the key takes beside the logs, if it stands there.
+ * The boxes that the legend covers beside the logs, extended to the right edge of the stage. None if it is not there.
  *
  * @param {Canvas} canvas
  * @returns {import('./boxes.js').Box[]}
@@ -173,6 +183,7 @@ export function legendBoxes(canvas) {
   const { width, logBottom, footer } = canvas.layout;
   if (!commitWords || !footer.isWide) return [];
   const places = placeLegendBeside(canvas, legendEntries(canvas, commitWords));
+  // Each box is centered on the lower right corner of that area, so that its upper left quarter covers the entry.
   return places.map(({ corner: { x, y } }) => ({
     x: width,
     y: logBottom,
@@ -182,6 +193,8 @@ export function legendBoxes(canvas) {
 }
 
 /**
+ * Paints the entries of the legend side by side, centered on their line below the columns, if they fit there.
+ *
  * @param {Canvas} canvas
  * @param {LegendEntry[]} items
  */
@@ -203,6 +216,8 @@ function paintLegendBelow(canvas, items) {
 }
 
 /**
+ * Paints one entry of the legend: its text, after a small sample box if it has `classes`.
+ *
  * @param {Canvas} canvas
  * @param {LegendEntry} item
  * @param {string[]} lines of its text
@@ -250,8 +265,8 @@ function isBehind(node) {
 }
 
 /**
- * A store without a committed write looks like a loss of data, so a sentence explains it. A lag that is over when the
- * scene ends is too short for a sentence.
+ * Paints a note that explains why a store lacks a committed write, which would otherwise look like a loss of data. The
+ * note is left out if all nodes have caught up by the end of the scene, since that is too soon to read it.
  *
  * @param {Canvas} canvas
  * @param {CommitWords} words

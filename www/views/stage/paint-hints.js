@@ -1,9 +1,11 @@
-// What helps on a first visit: grey words that name the marks, and an invitation at a node.
+// Paints the hints for a first visit: gray labels that name the parts of the picture, and a callout (a speech bubble)
+// that invites the user to click a node.
 
 import { courseOf } from './barriers.js';
 import { clamp01, ease, pointAt } from './curves.js';
 import { rowY } from './layout.js';
-import { BASELINE, fit, round, localize, smallFontSize, textAt, textWidth } from './text.js';
+import { ROLE_MARK } from './role-marks.js';
+import { BASELINE, fit, localize, round, smallFontSize, textAt, textWidth } from './text.js';
 import { LANDING_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -34,7 +36,8 @@ const TAIL_INSET = 3.6;
 const EPSILON = 0.01;
 
 /**
- * The `paintMore` of a look with `hasLabels` or a `callout`. Stories do without this file.
+ * Paints the labels and the callout that the options ask for. Callers pass this as `Look.paintMore`, so that stories
+ * need not load this file.
  *
  * @param {Canvas} canvas
  */
@@ -49,7 +52,7 @@ export function paintHints(canvas) {
 }
 
 /**
- * A grey word, which moves sideways as far as it must to be inside the picture.
+ * Paints a gray label, and moves it sideways as far as needed to keep it inside the picture.
  *
  * @param {Canvas} canvas
  * @param {string} word in English
@@ -73,14 +76,14 @@ function paintLabel(canvas, word, { x, y, opacity }) {
 }
 
 /**
- * A thin line that ties a word to what it names.
+ * Paints a thin line from a label to what it names.
  *
  * @param {Canvas} canvas
  * @param {string} name
  * @param {import('./curves.js').Point} origin
  * @param {string} d its path, in units
  */
-function paintPointer(canvas, name, { x, y }, d) {
+function paintLabelLine(canvas, name, { x, y }, d) {
   canvas.add({
     key: `pointer ${name}`,
     layer: 'hints',
@@ -106,7 +109,8 @@ function labelLog(canvas) {
 }
 
 /**
- * Names the timer of the last node that has one when the scene begins, at the upper right of its head.
+ * Labels one election timer: that of the last node that has one when the scene begins. The label goes to the upper
+ * right of its head, with a short line to the ring.
  *
  * @param {Canvas} canvas
  */
@@ -120,7 +124,7 @@ function labelTimer(canvas) {
     x: head.x + radius + (isPortrait ? -2 : 1) * unit,
     y: head.y - radius - 3.4 * unit,
   });
-  paintPointer(canvas, 'timer', { x: head.x + 0.6 * radius, y: head.y - radius }, 'M0 0l1.2 -2.4');
+  paintLabelLine(canvas, 'timer', { x: head.x + 0.6 * radius, y: head.y - radius }, 'M0 0l1.2 -2.4');
 }
 
 /**
@@ -177,7 +181,11 @@ function findFreeX({ clientBoxes, layout: { width } }, { x, y, halfWidth, halfHe
  * @returns {BubblePlace | undefined} undefined if there is no room
  */
 
-/** Above the crown and the heartbeats, and clear of the clients. @type {PlaceBubble} */
+/**
+ * Places the bubble above a node's crown and the heartbeats, clear of the clients.
+ *
+ * @type {PlaceBubble}
+ */
 function placeAbove(canvas, head, halfWidth, height) {
   const { unit, radius, top, isPortrait } = canvas.layout;
   const tipY = head.y - radius - TIP_GAP * unit;
@@ -188,7 +196,11 @@ function placeAbove(canvas, head, halfWidth, height) {
   return middleX === undefined ? undefined : { middleX, tipY, tail: -tail };
 }
 
-/** Below the role, where no message flies, unless a neighbor needs that room for its count. @type {PlaceBubble} */
+/**
+ * Places the bubble below a node's role, where no message flies, unless it would cover the tally of any node.
+ *
+ * @type {PlaceBubble}
+ */
 function placeBelow({ layout: { unit, radius, width }, pen, heads, nodes }, head, halfWidth) {
   const middleX = Math.max(halfWidth, Math.min(head.x, width - halfWidth));
   const coversCount = [...heads].some(
@@ -199,7 +211,8 @@ function placeBelow({ layout: { unit, radius, width }, pen, heads, nodes }, head
 }
 
 /**
- * A bubble that points down at the leader, or up at the `calloutNode`. If that side has no room, it takes the other.
+ * Paints a bubble that points down at the leader, or up at the `calloutNode`. If that side has no room, it takes the
+ * other.
  *
  * @param {Canvas} canvas
  * @param {string} callout its text
@@ -207,7 +220,9 @@ function placeBelow({ layout: { unit, radius, width }, pen, heads, nodes }, head
 function paintCallout(canvas, callout) {
   const { unit, width } = canvas.layout;
   const { calloutNode } = canvas.options;
-  const leader = [...canvas.nodes.values()].find(({ isUp, mark, isDeposed }) => isUp && mark === 'crown' && !isDeposed);
+  const leader = [...canvas.nodes.values()].find(
+    ({ isUp, mark, isDeposed }) => isUp && mark === ROLE_MARK.leader && !isDeposed,
+  );
   const id = calloutNode ?? leader?.id ?? '';
   const head = canvas.heads.get(id);
   if (!head) return;
@@ -223,10 +238,13 @@ function paintCallout(canvas, callout) {
   // The mark has its origin at the tip of the tail.
   const { middleX, tipY, tail } = place;
   const x = round((middleX - head.x) / unit);
-  const y = round(tail < 0 ? tail - height : tail);
+  const isAboveTip = tail < 0;
+  const y = round(isAboveTip ? tail - height : tail);
   // The tail is upright if the bubble is in line with the head, and leans otherwise.
   const tailX = round(Math.max(x - halfWidth + TAIL_INSET, Math.min(0, x + halfWidth - TAIL_INSET)));
   const box = { x: round(x - halfWidth), y, width: 2 * halfWidth, height, rx: 1.6 };
+  // A triangle from a base that reaches slightly into the bubble to the origin.
+  const tailPath = `M${round(tailX - 2)} ${round(tail + 0.2 * Math.sign(tail))}h4L0 0z`;
   canvas.add({
     key: 'callout',
     layer: 'hints',
@@ -236,7 +254,7 @@ function paintCallout(canvas, callout) {
     transform: canvas.transformAt(head.x, tipY),
     draw: () => [
       ['rect', { class: 'bubble', ...box }],
-      ['path', { class: 'bubble', d: `M${round(tailX - 2)} ${round(tail + 0.2 * Math.sign(tail))}h4L0 0z` }],
+      ['path', { class: 'bubble', d: tailPath }],
       textAt('bubble-text', text, x, y + height / 2 + BASELINE * size, size),
     ],
   });

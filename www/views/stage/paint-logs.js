@@ -1,7 +1,8 @@
-// The lower part of the picture: the columns, and the entries and snapshots of each log.
+// Paints the lower part of the picture: each node's column, with the entries and snapshots of its log. Logs grow
+// upward, with one row for each index.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
-import { clamp01, ease, lerp, easedProgress } from './curves.js';
+import { clamp01, ease, easedProgress, lerp } from './curves.js';
 import { rowY } from './layout.js';
 import { ENTRY_CORNER, NO_OP, PADDING, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
 import { pointedIndex } from './pointers.js';
@@ -45,7 +46,11 @@ const STRUCK_GAP = 0.7;
 /** Enough for the key of a command and the start of its value, as a multiple of the size of the smallest text. */
 const SHORT_COMMAND = 6;
 
-/** @param {Canvas} canvas */
+/**
+ * Paints the column of each node with the visible part of its log, and the numbers of the rows.
+ *
+ * @param {Canvas} canvas
+ */
 export function paintLogs(canvas) {
   const { animation, layout, nodes, heads } = canvas;
   const lowestRow = Math.floor(layout.firstRow);
@@ -58,14 +63,18 @@ export function paintLogs(canvas) {
 }
 
 /**
- * A row fades while it sinks below the floor.
+ * The opacity of a row, which fades while it scrolls out at the bottom.
  *
  * @param {Canvas['layout']} layout
  * @param {number} index
  */
 const rowOpacity = ({ firstRow }, index) => round(clamp01(index - firstRow + 1));
 
-/** @param {Canvas} canvas */
+/**
+ * Paints the log index of each visible row, left of the columns.
+ *
+ * @param {Canvas} canvas
+ */
 function paintRowNumbers(canvas) {
   const { layout, pen } = canvas;
   const { rowHeight, firstRow, numbersWidth, topRow } = layout;
@@ -84,7 +93,7 @@ function paintRowNumbers(canvas) {
 }
 
 /**
- * The pale shaft of a node that is a member, and the log in it.
+ * Paints a node's log as it is now, on a pale backdrop if the node is a member of the cluster.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -118,7 +127,8 @@ function paintColumn(canvas, column) {
 }
 
 /**
- * An arrow in the leader's color, which points at the row that the leader will send to this node next.
+ * Paints an arrow in the leader's color at the row that the leader will send to this node next. It shows while the
+ * scene highlights nextIndex, or while the leader repairs this log.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -129,7 +139,7 @@ function paintNextIndex(canvas, { x, node: { id, repair } }) {
   const arrow = pointed?.name === 'nextIndex' ? { leader: pointed.leader, next: pointed.index } : repair;
   if (!arrow || arrow.next < layout.firstRow) return;
 
-  // The arrow reaches into the entry only as far as that has no text.
+  // The tip reaches only into the entry's padding, and the tail stops short of the next text on the left.
   const tip = PADDING / 2;
   const length = Math.min(ARROW_LENGTH, tip + roomLeftOfLog(canvas, x, arrow.next));
   const tail = round(tip - length);
@@ -145,7 +155,7 @@ function paintNextIndex(canvas, { x, node: { id, repair } }) {
 }
 
 /**
- * From an entry to the next text on its left, in units. That is in the neighbor's entry, or the number of the row.
+ * The free width left of an entry, in units: up to the text of the neighbor's entry, or to the number of the row.
  *
  * @param {Canvas} canvas
  * @param {number} x the center of the column
@@ -160,7 +170,7 @@ function roomLeftOfLog(canvas, x, index) {
 }
 
 /**
- * A log that ends below the rows would look empty, so it says which entries it has.
+ * Paints a text such as `↓ 1–5` for a log whose entries have all scrolled out of sight, which would look empty.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -179,7 +189,7 @@ function paintLogEnd(canvas, { x, node: { id, last } }) {
 }
 
 /**
- * A snapshot of which only parts have arrived. It takes the visible rows that the node lacks.
+ * Paints a snapshot that a node is still receiving, with its progress. It fills the visible rows that the node lacks.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -211,7 +221,7 @@ const classesOf = ({ isUp, isOutside }, { entry }) =>
   `entry ${epochClass(entry.epoch)}${isUp && !isOutside ? '' : ' faded'}`;
 
 /**
- * In a long or given log of epochs, an entry without a command shows only its epoch. Undefined for any other entry.
+ * An entry without a command, labeled with only its epoch, if the layout asks for that. Otherwise undefined.
  *
  * @param {Canvas} canvas
  * @param {StoredEntry['entry']} entry
@@ -228,7 +238,7 @@ const keyOf = ({ node, entry, appearsAt }) =>
   `entry ${node} ${entry.index} ${entry.digest}${appearsAt > 0 ? ` ${appearsAt}` : ''}`;
 
 /**
- * A snapshot is a stone that fades in over the entries that it replaces.
+ * Paints a snapshot as one block, which fades in over the entries that it replaces.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -257,8 +267,8 @@ function paintSnapshot(canvas, { x, node }, stored) {
 }
 
 /**
- * The width that a struck entry keeps beside its replacement, in pixels. If only one of the two can be read, that is
- * the replacement. In the narrowest columns the struck entry has to leave.
+ * The width in pixels that an overwritten (struck-out) entry keeps in the row that it shares with its replacement. It
+ * stays legible if both texts fit. Otherwise it shrinks to a sliver, or to 0 in the narrowest columns.
  *
  * @param {Canvas} canvas
  * @param {StoredEntry} struck
@@ -273,13 +283,14 @@ function widthBeside(canvas, struck, replacement) {
   const legible = minWidth(struck);
   if (spare >= legible) return Math.min(spare, Math.max(STRUCK_SHARE * room, legible)) * unit;
 
-  // A long command is shortened anyway.
+  // A long command is cut off anyway, so it can spare a sliver if its beginning still fits.
   const isRoomy = room - SLIVER_WIDTH > SHORT_COMMAND * (pen.minFontSize ?? 0);
   return spare >= SLIVER_WIDTH || isRoomy ? SLIVER_WIDTH * unit : 0;
 }
 
 /**
- * An entry falls out of the head into its row. It is dashed until it is committed, and solid from then on.
+ * Paints a log entry. A new one falls from the node's head into its row, beside the entry that it overwrites, if any.
+ * It is dashed until it is committed, when it flashes and turns solid.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -298,7 +309,7 @@ function paintEntry(canvas, column, stored) {
   // The square makes it accelerate, as under gravity.
   const y = lerp(column.y, rowY(layout, entry.index), fall * fall);
 
-  // A copy of an entry that was committed earlier is no news.
+  // An entry that is already committed when it arrives does not flash.
   const flash = committedAt > appearsAt ? canvas.progress(committedAt, COMMIT_MS) : 0;
   const isFlashing = flash > 0 && flash < 1;
   const swelling = isFlashing ? COMMIT_SWELLING * Math.sin(Math.PI * flash) : 0;
@@ -306,22 +317,23 @@ function paintEntry(canvas, column, stored) {
   const width = canvas.toUnits(pixels);
   const height = canvas.toUnits(layout.rowHeight);
   const isRefused = refusedAt <= time;
-  const bare = epochOnlyEntry(canvas, entry);
+  const epochOnly = epochOnlyEntry(canvas, entry);
+  const textAndSize = `${entry.text} ${entry.epoch.text} ${width} ${height}`;
   canvas.add({
     key: keyOf(stored),
     layer: 'entries',
     classes: `${classesOf(column.node, stored)}${committedAt <= time ? ' committed' : ''}${canvas.undecidedClass}`,
     opacity: rowOpacity(layout, entry.index),
     transform: canvas.transformAt(x, y - (swelling * layout.rowHeight) / 2, lerp(FALL_START_SCALE, 1, fall) + swelling),
-    content: `${entry.text} ${entry.epoch.text} ${width} ${height} ${isRefused} ${bare?.labels} ${entry.retry?.isSkipped}`,
-    draw: () => drawEntry(bare ?? { ...entry, isRefused }, width, height, canvas.pen),
+    content: `${textAndSize} ${isRefused} ${epochOnly?.labels} ${entry.retry?.isSkipped}`,
+    draw: () => drawEntry(epochOnly ?? { ...entry, isRefused }, width, height, canvas.pen),
     thing: { kind: 'entry', id: column.node.id, index: entry.index },
   });
   if (isFlashing) paintFlash(canvas, stored, { x, y, width, height }, flash);
 }
 
 /**
- * A ring that spreads from an entry and fades, so that a commit catches the eye from the back of a hall.
+ * A ring that spreads from an entry and fades, so that a commit catches the eye from the back of a lecture hall.
  *
  * @param {Canvas} canvas
  * @param {StoredEntry} stored
@@ -349,7 +361,8 @@ function paintFlash(canvas, stored, { x, y, width, height }, share) {
 }
 
 /**
- * Strikes an entry out. It stays in its row until the next scene, left of its replacement if there is one.
+ * Paints an overwritten entry, struck out. It stays in its row until the next scene, and narrows to the left if a
+ * replacement arrives.
  *
  * @param {Canvas} canvas
  * @param {Column} column
@@ -360,8 +373,8 @@ function paintOverwritten(canvas, { x, node, log }, stored) {
   const { entry, overwrittenAt, committedAt } = stored;
   const successors = log.filter((other) => other.entry.index === entry.index && other.appearsAt >= overwrittenAt);
   // A row has room for only one struck entry, and a snapshot covers the whole row.
-  const hasYielded = successors.some((other) => other.overwrittenAt <= time) || entry.index < node.first;
-  if (hasYielded) return;
+  const isDisplaced = successors.some((other) => other.overwrittenAt <= time) || entry.index < node.first;
+  if (isDisplaced) return;
 
   const [replacement] = successors;
   let pixels = layout.entryWidth;

@@ -1,4 +1,6 @@
-// The middle of the picture: the heads with their timers, and below them the roles and what the nodes count.
+// Paints the middle of the picture: each node's head (the disc with its name) and election timer, and below that its
+// role and its counts (tallies of votes or copies). In a membership change, two bands across the columns show the
+// counts.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { changeAt } from './animation.js';
@@ -33,7 +35,11 @@ export const WIDE_COUNT_SHARE = 1.9;
 /** The box of a question is this share of the radius right of and above the center of a head. */
 const TICK_OFFSET = 0.8;
 
-/** @param {Canvas} canvas */
+/**
+ * Paints everything that belongs to the nodes, except for their logs and stores.
+ *
+ * @param {Canvas} canvas
+ */
 export function paintNodes(canvas) {
   const { animation, time, bandOwner } = canvas;
   for (const [id, track] of animation.nodes) {
@@ -50,7 +56,7 @@ export function paintNodes(canvas) {
 }
 
 /**
- * The head of a node, with the ring of its election timer if that runs.
+ * Paints the head of a node, with the ring of its election timer if that runs. The head pulses when its role changes.
  *
  * @param {Canvas} canvas
  * @param {Point} head its center
@@ -86,7 +92,7 @@ function paintHead(canvas, { x, y }, { at, value: node, before }) {
 }
 
 /**
- * The box on a node that a question offers as a choice.
+ * Paints a checkbox on a node that a question offers as a choice.
  *
  * @param {Canvas} canvas
  * @param {Point} head
@@ -107,7 +113,8 @@ function paintTick(canvas, { x, y }, id) {
 }
 
 /**
- * The role of a node below its head, and the discs of what it counts.
+ * Paints the role of a node below its head, and its counts. A follower's vote, or the leader's nextIndex or matchIndex
+ * for it, can take the place of the role.
  *
  * @param {Canvas} canvas
  * @param {Point} head
@@ -136,6 +143,8 @@ function paintStatus(canvas, head, node, counts) {
 }
 
 /**
+ * Paints the cluster configuration that a node uses, below its role.
+ *
  * @param {Canvas} canvas
  * @param {Point} head
  * @param {FrameNode} node
@@ -158,14 +167,15 @@ function paintConfiguration(canvas, head, node) {
 }
 
 /**
- * The room for the text of a count, in pixels. It reaches into the neighboring columns if they have nothing there.
+ * The width available for the text of a node's count, in pixels. It reaches into the neighboring columns, as far as the
+ * edges of the stage and the counts of other nodes allow.
  *
  * @param {Canvas} canvas
  * @param {Point} head
  * @param {FrameNode} node
  */
 function countTextWidth({ frame, heads, nodes, layout: { columnWidth, entryWidth, width } }, { x }, { id }) {
-  // The text must not cross the frame around a server, nor one above a neighbor's log.
+  // The text must not cross a highlight around a server, nor one above a neighbor's log.
   if (frame.pointers?.some(({ kind }) => kind === 'servers' || kind === 'nextIndex')) return entryWidth;
 
   const limits = [WIDE_COUNT_SHARE * columnWidth, 2 * x, 2 * (width - x)];

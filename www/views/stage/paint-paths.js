@@ -1,6 +1,6 @@
 // The path of a message, and the cross at which it ends if the message cannot get through.
 
-import { curvePath, split } from './curves.js';
+import { curvePath, endOf, split } from './curves.js';
 import { round } from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -23,16 +23,18 @@ function fingerprint(curve) {
 }
 
 /**
- * A route as a line that is solid behind a message and dotted ahead of it.
+ * Paints a route as a line that is solid behind a message and dotted ahead of it, with a cross at its end if it is
+ * blocked.
  *
  * @param {Canvas} canvas
  * @param {string} id of the message, or of a client that waits
  * @param {import('./curves.js').Curve} route
- * @param {object} [how]
- * @param {number} [how.share] how much of the route is behind the message
- * @param {number} [how.opacity]
- * @param {import('./curves.js').Curve[]} [how.detour] the parts behind and ahead of a message that has left its route
- * @param {number} [how.blocked] see `Course` in barriers.js
+ * @param {object} [options]
+ * @param {number} [options.share] how much of the route is behind the message
+ * @param {number} [options.opacity]
+ * @param {import('./curves.js').Curve[]} [options.detour] the parts behind and ahead of a message that has left its
+ *   route
+ * @param {number} [options.blocked] see `Course` in barriers.js
  */
 export function paintPath(canvas, id, route, { share = 0, opacity = 1, detour, blocked = 0 } = {}) {
   if (opacity === 0) return;
@@ -54,7 +56,7 @@ export function paintPath(canvas, id, route, { share = 0, opacity = 1, detour, b
     key: `stop ${id}`,
     layer: 'paths',
     opacity: round(opacity * blocked),
-    transform: canvas.transformAt(route[3].x, route[3].y),
+    transform: canvas.transformAt(endOf(route).x, endOf(route).y),
     content: '',
     draw: () => [['path', { class: 'path', d: CROSS, 'stroke-width': PATH_WIDTH }]],
   });

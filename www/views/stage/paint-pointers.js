@@ -1,11 +1,14 @@
-// Frames what a scene points at. Dimming the rest would not do, because a faded log means a crashed node.
+// Paints the pointers of a scene: outlines that highlight what its caption is about. Dimming the rest would not do,
+// because a faded log means a crashed node. A pointer at the copies of an entry also gets a tag, such as `on 3 of 5
+// servers`.
 
 import { middleOf } from './layout-footer.js';
 import { rowY } from './layout.js';
 import { WIDE_COUNT_SHARE } from './paint-nodes.js';
 import { drawPointerFrame, drawTag, tagSize } from './pointer-shapes.js';
 import { findCopies, hasPointer } from './pointers.js';
-import { SMALL_TEXT, round, localize, smallFontSize } from './text.js';
+import { ROLE_MARK } from './role-marks.js';
+import { SMALL_TEXT, localize, round, smallFontSize } from './text.js';
 import { POINTER_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -15,19 +18,22 @@ import { POINTER_MS } from './timing.js';
 /** @typedef {Span & { left: number, right: number }} Area */
 
 // Lengths in units.
-/** From an entry or a store to its frame, sideways. */
+/** From an entry or a store to its outline, sideways. */
 const PADDING = 0.85;
-/** A frame reaches this far beyond its rows, so that it shows whether the entries in it are dashed. */
+/** An outline reaches this far beyond its rows, so that it shows whether the entries in it are dashed. */
 const BEYOND_ROWS = 0.35;
-/** From the rim of a head to its frame: above a crown, above a timer, and the room below it for the role. */
+/** From the rim of a head to its outline: above a crown, above a timer, and the room below it for the role. */
 const ABOVE_CROWN = 9.6;
 const ABOVE_TIMER = 2.6;
 const AROUND_ROLE = 3.2;
 
-/** Columns closer than this many column widths have no wall between them, and can share a frame. */
+/** Columns closer than this many column widths have no wall between them, and can share an outline. */
 const NEIGHBOR_DISTANCE = 1.01;
 
 /**
+ * Paints the outlines of all pointers, and the tag of the first one that counts copies. The tag goes above an outline
+ * if there is room, and otherwise below the columns.
+ *
  * @param {Canvas} canvas
  * @returns {boolean} whether a tag has taken the line below the columns
  */
@@ -35,19 +41,21 @@ export function paintPointers(canvas) {
   let hasTag = false;
   let hasTagBelow = false;
   for (const [number, pointer] of (canvas.frame.pointers ?? []).entries()) {
-    const origin = canvas.animation.frames.find(({ value }) => hasPointer(value, pointer));
-    if (!origin) continue;
-    const opacity = round(canvas.progress(origin.at, POINTER_MS));
+    const firstShown = canvas.animation.frames.find(({ value }) => hasPointer(value, pointer));
+    if (!firstShown) continue;
+    const opacity = round(canvas.progress(firstShown.at, POINTER_MS));
     const copies =
-      pointer.kind === 'copies' ? findCopies(pointer, origin.value, [...canvas.nodes.values()]) : undefined;
+      pointer.kind === 'copies' ? findCopies(pointer, firstShown.value, [...canvas.nodes.values()]) : undefined;
+    // A pointer at nextIndex or matchIndex names the leader, but highlights the followers for which it has `indexes`.
     const ids = copies?.holders ?? (pointer.indexes ? Object.keys(pointer.indexes) : pointer.nodes);
     const areas = joinNeighbors(canvas, pointer, ids);
-    for (const [at, area] of areas.entries()) paintFrame(canvas, `frame ${number} ${at}`, area, opacity);
+    for (const [at, area] of areas.entries()) paintOutline(canvas, `frame ${number} ${at}`, area, opacity);
 
     if (!copies || areas.length === 0 || hasTag) continue;
     hasTag = true;
     const tally = { text: copies.tally, opacity };
-    hasTagBelow = !paintTagAbove(canvas, areas, tally) && paintTagBelow(canvas, pointer, tally);
+    const fitsAbove = paintTagAbove(canvas, areas, tally);
+    if (!fitsAbove) hasTagBelow = paintTagBelow(canvas, pointer, tally);
   }
   return hasTagBelow;
 }
@@ -65,7 +73,7 @@ function statusBottom(canvas, { counts }) {
 }
 
 /**
- * The same without the counts.
+ * The lower edge of a node's role and configuration, above its counts.
  *
  * @param {Canvas} canvas
  */
@@ -74,7 +82,7 @@ function roleBottom({ layout: { headY, radius, configurationHeight, unit }, pen 
 }
 
 /**
- * The part of a column that a pointer means. Undefined if there is nothing to see.
+ * The vertical range that a pointer highlights in a node's column. Undefined if that part is not visible.
  *
  * @param {Canvas} canvas
  * @param {FramePointer} pointer
@@ -85,8 +93,8 @@ function spanOf(canvas, { kind, first = 0, last = first, indexes = {} }, node) {
   const { footer, headY, radius, unit } = canvas.layout;
   switch (kind) {
     case 'servers': {
-      const hasCrown = node.isUp && ['crown', 'seeking'].includes(node.mark);
-      // Bands belong to no single column.
+      const hasCrown = node.isUp && (node.mark === ROLE_MARK.leader || node.mark === ROLE_MARK.candidate);
+      // The bands of a membership change cross several columns, so the outline ends above them.
       const bottom = canvas.bandOwner ? roleBottom(canvas) : statusBottom(canvas, node);
       return { top: headY - radius - (hasCrown ? ABOVE_CROWN : ABOVE_TIMER) * unit, bottom };
     }
@@ -105,7 +113,7 @@ function spanOf(canvas, { kind, first = 0, last = first, indexes = {} }, node) {
 }
 
 /**
- * Those of some rows that are in sight.
+ * The vertical range of the log rows from `first` to `last`, clipped to the visible ones.
  *
  * @param {Canvas} canvas
  * @param {FrameNode} node
@@ -123,7 +131,7 @@ function spanOfRows(canvas, node, first, last) {
 }
 
 /**
- * One area for each run of neighboring columns that have the same span.
+ * The rectangles to outline for a pointer. Neighboring columns with the same vertical range share one.
  *
  * @param {Canvas} canvas
  * @param {FramePointer} pointer
@@ -150,12 +158,14 @@ function joinNeighbors(canvas, pointer, ids) {
 }
 
 /**
+ * Paints the outline around a highlighted area.
+ *
  * @param {Canvas} canvas
  * @param {string} key
  * @param {Area} area
  * @param {number} opacity
  */
-function paintFrame(canvas, key, { left, right, top, bottom }, opacity) {
+function paintOutline(canvas, key, { left, right, top, bottom }, opacity) {
   // Like text, the line must not get too thin where a unit is small.
   const scale = smallFontSize(canvas.pen) / SMALL_TEXT;
   const box = {
@@ -177,7 +187,7 @@ function paintFrame(canvas, key, { left, right, top, bottom }, opacity) {
 /** @typedef {{ text: string, opacity: number }} Tally its text is in English */
 
 /**
- * Puts the tag on top of a frame, where it covers no entry and no count.
+ * Paints the tag on top of an outline, at the first place where it covers no entry and no count.
  *
  * @param {Canvas} canvas
  * @param {Area[]} areas
@@ -193,6 +203,7 @@ function paintTagAbove(canvas, areas, tally) {
   // Entries that arrive later in the scene count, too, so that the tag need not make way for them.
   const reachesAbove = (/** @type {FrameNode} */ node) =>
     animation.entries.some((stored) => stored.node === node.id && rowY(layout, stored.entry.index) < top);
+  // How wide an obstacle each column is at the height of the tag. With -Infinity, no distance is too close.
   const blockedWidth = (/** @type {FrameNode} */ node) => {
     if (statusBottom(canvas, node) > top - height) return WIDE_COUNT_SHARE * layout.columnWidth;
     return reachesAbove(node) ? layout.entryWidth : -Infinity;
@@ -210,7 +221,7 @@ function paintTagAbove(canvas, areas, tally) {
 }
 
 /**
- * Puts the tag below the columns. So far from its frame, it has to name the entry.
+ * Paints the tag below the columns. So far from its outline, it has to name the entry.
  *
  * @param {Canvas} canvas
  * @param {FramePointer} pointer
@@ -227,6 +238,8 @@ function paintTagBelow(canvas, { first }, tally) {
 }
 
 /**
+ * Paints the tag with the number of copies, centered on a point.
+ *
  * @param {Canvas} canvas
  * @param {string} text
  * @param {import('./curves.js').Point} middle

@@ -1,7 +1,8 @@
-// The upper part of the picture: the clients, the walls, the cut links and the messages in flight.
+// Paints the sky, the area above the nodes: the clients, the walls, the cut links and the messages in flight.
 //
-// One rule keeps it readable: a message shows its words only where it touches no client, no name and no other words.
-// Elsewhere it is a chip, and passes behind whatever has words. message-text.js looks ahead, so that none flicker.
+// One rule keeps it readable: a message shows its text only where it touches no client, no name and no other text.
+// Elsewhere it is a chip, a small box without text, and passes behind whatever has text. message-text.js looks ahead,
+// so that no text flickers.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { courseOf, isCut, isCutAtEnd, isLostAtBarrier } from './barriers.js';
@@ -14,7 +15,7 @@ import { paintCuts, paintWalls } from './paint-barriers.js';
 import { paintClients } from './paint-clients.js';
 import { paintPath } from './paint-paths.js';
 import { CHIP_SCALE } from './resting-places.js';
-import { endingLast, canShowText, isBusy, textScales } from './message-text.js';
+import { canShowText, endingLast, isBusy, textScales } from './message-text.js';
 import { staticTextBoxes } from './sky-obstacles.js';
 import { round } from './text.js';
 
@@ -24,7 +25,11 @@ import { round } from './text.js';
 /** @typedef {import('./message-poses.js').Motion} Motion */
 /** @typedef {import('./message-poses.js').Pose} Pose */
 
-/** @param {Canvas} canvas */
+/**
+ * Paints the barriers and the clients, and then the messages that are visible now.
+ *
+ * @param {Canvas} canvas
+ */
 export function paintSky(canvas) {
   const { animation, time, options } = canvas;
   paintCuts(canvas);
@@ -32,13 +37,14 @@ export function paintSky(canvas) {
   canvas.clientBoxes = paintClients(canvas);
   options.pausedMessages?.arrange(canvas);
   const inSight = animation.flights.filter((flight) => {
+    // A paused picture also shows the messages that have been sent but have yet to take off.
     const isOnSpot = options.pausedMessages && options.isFreezeFrame && isInFlight(canvas, flight);
     return (isOnSpot || hasAppeared(canvas, flight)) && time < goneAt(flight);
   });
   const sky = { isBusy: isBusy(animation, inSight) };
   if (!options.isStill) return paintMessages(canvas, inSight, sky);
 
-  // A still shows the paths of the whole scene.
+  // A still image stands for the whole scene, so it shows the path of each message that has arrived or was lost.
   const waiting = [];
   for (const flight of animation.flights) {
     if (flight.isInFlightAtEnd) waiting.push(flight);
@@ -48,14 +54,14 @@ export function paintSky(canvas) {
 }
 
 /**
- * The way that a message has taken, in a still. That of a lost one ends where it fell.
+ * Paints the path that a message has taken, for a still image. That of a lost message ends where it fell.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
  */
 function paintPastPath(canvas, flight) {
   const course = courseOf(canvas, flight);
-  // A message from before a split would seem to have crossed the wall, and one that a former wall stopped, to arrive.
+  // If the link was cut or healed since, the path would mislead: it would cross the new wall, or seem to arrive.
   const isOutdated = isCutAtEnd(canvas, flight) !== isCut(canvas.network.now, flight);
   if (!course || isOutdated) return;
   const [flown] = split(course.route, progressOf(canvas, flight).share);
@@ -63,9 +69,12 @@ function paintPastPath(canvas, flight) {
 }
 
 /**
+ * Paints messages with their paths. Those that have room show their text. Any other message goes to a lower layer if it
+ * overlaps a text, and so does a chip that overlaps another chip or has found no free place.
+ *
  * @param {Canvas} canvas
  * @param {Flight[]} flights
- * @param {{ isBusy: boolean }} sky whether it has too many messages for words and paths
+ * @param {{ isBusy: boolean }} sky whether it has too many messages for texts and paths
  */
 function paintMessages(canvas, flights, sky) {
   const motions = flights.flatMap((flight) => motionOf(canvas, flight) ?? []);
@@ -100,7 +109,7 @@ function paintMessages(canvas, flights, sky) {
 }
 
 /**
- * Whether a message is small while it has no words. A symbol has none to lose, and usually keeps its size.
+ * Whether a message without text is drawn small. A symbol, which never has a text, usually keeps its size.
  *
  * @type {(motion: Motion, sky: { isBusy: boolean }) => boolean}
  */
@@ -111,12 +120,13 @@ const poseWithoutText = (canvas, motion, sky) =>
   poseOf(canvas, motion, { hasText: false, size: becomesChip(motion, sky) ? CHIP_SCALE : 1 });
 
 /**
- * Chooses the messages that show their words now.
+ * Chooses the messages that show their text now, and returns their poses. Each in turn takes the largest scale at which
+ * it overlaps no obstacle and no message that was chosen before.
  *
  * @param {Canvas} canvas
  * @param {Motion[]} candidates
  * @param {Box[]} obstacles
- * @param {Map<Motion, Pose>} withoutText the other messages
+ * @param {Map<Motion, Pose>} withoutText the poses of the messages that are no candidates
  */
 function placeTexts(canvas, candidates, obstacles, withoutText) {
   /** @type {Map<Motion, Pose>} */
@@ -124,18 +134,18 @@ function placeTexts(canvas, candidates, obstacles, withoutText) {
   const taken = [...obstacles];
   /** @type {(isWanted: (motion: Motion) => boolean) => Box[]} */
   const boxesOf = (isWanted) => [...withoutText].filter(([motion]) => isWanted(motion)).map(([, { box }]) => box);
-  const signs = boxesOf(({ flight, isSmall }) => isYesOrNo(flight.message) && !isSmall);
+  const replyBoxes = boxesOf(({ flight, isSmall }) => isYesOrNo(flight.message) && !isSmall);
   for (const motion of candidates.sort(endingLast(canvas))) {
     const sizes = textScales(canvas, motion.flight);
     if (sizes.length === 0) continue;
     const full = poseOf(canvas, motion, { hasText: true });
-    // A message that is lost must not hide one that the reader can still choose.
+    // In a frozen picture, a lost message must not hide one that the user can still select.
     const givesWay = canvas.options.isFreezeFrame && isFalling(canvas, motion.flight);
     const inTheWay = givesWay ? [...taken, ...boxesOf(({ flight }) => !isFalling(canvas, flight))] : taken;
     const isFree = (/** @type {number} */ size, /** @type {Box[]} */ boxes) => !touches(shrink(full, size).box, boxes);
-    // It shrinks for a yes or a no too, but does not give up its words for one, which would flicker.
+    // It also shrinks to avoid a yes or a no, but does not hide its text for one, which would flicker.
     const size =
-      sizes.find((each) => isFree(each, inTheWay) && isFree(each, signs)) ??
+      sizes.find((each) => isFree(each, inTheWay) && isFree(each, replyBoxes)) ??
       sizes.find((each) => isFree(each, inTheWay));
     if (size === undefined) continue;
     const pose = shrink(full, size);
@@ -146,15 +156,18 @@ function placeTexts(canvas, candidates, obstacles, withoutText) {
 }
 
 /**
+ * Paints one message in its pose. A lost message that is falling rotates and fades, and can no longer be clicked.
+ *
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @param {Pose} pose
- * @param {{ hasText: boolean, isBehind: boolean }} how
+ * @param {{ hasText: boolean, isBehind: boolean }} options
  */
 function paintMessage(canvas, flight, { shapes, place, scale, rotation, exitProgress, detour }, { hasText, isBehind }) {
   const { id, kind, text, epoch } = flight.message;
   const falls = isFalling(canvas, flight);
   const transform = canvas.transformAt(place.x, place.y, scale);
+  const [, outline] = shapes[0];
   canvas.add({
     // The renderer never moves an element to another layer, so each layer needs its own key.
     key: `${falls ? 'lost' : 'message'} ${id}${isBehind ? ' behind' : ''}`,
@@ -164,7 +177,7 @@ function paintMessage(canvas, flight, { shapes, place, scale, rotation, exitProg
     opacity: falls ? round(1 - exitProgress ** 3) : 1,
     thing: falls ? undefined : { kind: 'message', id },
     hitBox: falls ? undefined : boxAround(shapes, place, scale * canvas.layout.unit),
-    content: `${kind} ${text} ${epoch?.text} ${hasText} ${Boolean(detour)} ${shapes[0][1].height}`,
+    content: `${kind} ${text} ${epoch?.text} ${hasText} ${Boolean(detour)} ${outline.height}`,
     draw: () => shapes,
   });
 }

@@ -7,7 +7,12 @@ import { drawStore, drawStrip, pairText, storeOf } from './store-shapes.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 
-/** @param {Canvas} canvas */
+/**
+ * Paints each node's store below its log. It highlights the keys that have just changed, and outlines a store that has
+ * answered a read.
+ *
+ * @param {Canvas} canvas
+ */
 export function paintStores(canvas) {
   const { animation, time, layout, pen } = canvas;
   const { y, height, lines } = layout.footer.store;
@@ -30,6 +35,7 @@ export function paintStores(canvas) {
 
     const changed = changedKeys(animation.nodes.get(id) ?? [], time);
     const recentChanges = recent.filter((key) => changed.includes(key));
+    // If not all pairs fit, these keys are shown first, in this order.
     const important = [...reads.map(({ key }) => key), ...recentChanges, ...changed, ...recent];
     canvas.add({
       key: `store ${id}`,
@@ -50,7 +56,11 @@ export function paintStores(canvas) {
  */
 const cache = new WeakMap();
 
-/** @param {Canvas} canvas */
+/**
+ * `recentKeys` with a cache.
+ *
+ * @param {Canvas} canvas
+ */
 function recentKeysNow({ animation, time }) {
   const written = animation.entries.filter(({ appearsAt }) => appearsAt <= time).length;
   const cached = cache.get(animation);
@@ -61,7 +71,8 @@ function recentKeysNow({ animation, time }) {
 }
 
 /**
- * A read stays marked for as long as its client shows the request or the answer.
+ * The reads to mark, each with its client, node and key. A read stays marked for as long as its client shows the
+ * request or the answer.
  *
  * @param {Canvas} canvas
  */

@@ -1,13 +1,14 @@
-// The messages of a paused stage. Each names its sender and its receiver, and has a spot where it covers no other.
+// Arranges the messages while the user has paused. Each gets a spot, a position where it covers no other message, and a
+// label with its sender and its receiver. Spots are preferably in the sky, the area above the nodes' heads.
 //
 // The routes lie too close together for that, so a spot can be off its route, and the path bends to reach it. Unlike
-// the rest of the picture, this has a memory: a message keeps its spot while the reader drops or delivers the others.
+// the rest of the picture, this keeps state: a message keeps its spot while the user drops or delivers the others.
 
 import { toAnimationTime } from './animation.js';
 import { courseOf, isLostAtBarrier, sideOf } from './barriers.js';
 import { boxAround, overlap } from './boxes.js';
 import { Canvas } from './canvas.js';
-import { bendThrough, lerpPoint, overpass, pointAt, easedProgress } from './curves.js';
+import { bendThrough, easedProgress, endOf, lerpPoint, overpass, pointAt, startOf } from './curves.js';
 import { isInFlight, progressOf } from './flight-progress.js';
 import { rowY } from './layout.js';
 import { paintClients } from './paint-clients.js';
@@ -15,7 +16,7 @@ import { legendBoxes } from './paint-footer.js';
 import { tagSize } from './pointer-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
 import { shapesOf } from './sky-shapes.js';
-import { BASELINE, round, localize, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, localize, round, smallFontSize, textAt, textWidth } from './text.js';
 import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -38,7 +39,9 @@ const ROLE_PADDING = 3.2;
 const END_SHARE = 0.3;
 /** More messages than this would bury the cluster, so the others stay small. */
 const MAX_SPOTS = 32;
-/** Up to this many messages that can arrive may cover logs in a small figure, so that a reader can choose among them. */
+/**
+ * Up to this many messages that can arrive may cover logs in a small figure, so that the user can choose among them.
+ */
 const MAX_OVER_LOGS = 8;
 /** The text of a count can be wider than its column: this many times its size. */
 const COUNT_WIDTH = 10;
@@ -46,7 +49,7 @@ const COUNT_WIDTH = 10;
 const ADDRESS_HEIGHT = 1.2;
 
 /**
- * A message with `n1→n2` below it.
+ * The shapes of a message with its address, such as `n1→n2`, below it.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
@@ -81,7 +84,8 @@ function drawWithAddress(canvas, { message }) {
 const translateBox = ({ x, y, halfWidth, halfHeight }, by) => ({ x: x + by.x, y: y + by.y, halfWidth, halfHeight });
 
 /**
- * The free spot that is nearest to a point. It lies below the heads only if the sky is full.
+ * Searches a grid for the free spot that is nearest to `wanted`. A spot below the heads has a penalty, so that it wins
+ * only if the sky is full.
  *
  * @param {Canvas} canvas
  * @param {SpotRequest} item
@@ -122,7 +126,7 @@ function findSpot({ animation, layout: { unit, width, top, logBottom, headY } },
 const findObstacle = (box, taken) => taken.find((other) => overlap(other, box));
 
 /**
- * What no message may cover: clients, cuts, heads, and the counts that delivering it would change.
+ * The boxes that no message may cover: clients, cuts, heads, and the vote or copy counts that a delivery would change.
  *
  * @param {Canvas} canvas
  */
@@ -137,7 +141,7 @@ function obstaclesOf(canvas) {
 }
 
 /**
- * The room that the logs and the words above them take.
+ * Two boxes for each node: one around its role or its count, and one around its log.
  *
  * @param {Canvas} canvas
  * @returns {Box[]}
@@ -152,13 +156,15 @@ function columnBoxes({ layout, pen, heads, nodes }) {
     const status = counts.length > 0 ? count : role;
     return [
       { x, y: y + radius + status.halfHeight, ...status },
+      // This box is centered on the lower edge of the log, so its upper half covers the entries.
       { x, y: logBottom, halfWidth: columnWidth / 2, halfHeight: logBottom - rowY(layout, last) },
     ];
   });
 }
 
 /**
- * The room that the words around the logs take: the key, the numbers of the rows, and the tag of a pointer.
+ * The boxes of the texts around the logs: the legend, the numbers of the rows, and the tag that counts an entry's
+ * copies. No spot lies below the logs or right of the stage, so a box may be centered on one of those edges.
  *
  * @param {Canvas} canvas
  * @returns {Box[]}
@@ -187,6 +193,9 @@ function boxesAroundLogs(canvas) {
  */
 
 /**
+ * What the search needs to know to find a spot for a message: its size, its preferred position, and its side of the
+ * walls.
+ *
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @returns {SpotRequest | undefined} undefined if its route is not in sight
@@ -200,11 +209,12 @@ function spotRequestOf(canvas, flight) {
   // A client's message waits on the side of its node, where it cannot seem to be stopped by a wall.
   const nodes = [from, to].filter((id) => canvas.heads.has(id));
   const side = nodes.length === 1 && !isBlocked ? sideOf(canvas, canvas.network.now.groups, nodes[0]) : course;
+  // The spot should be near the place where the message is frozen, or where it will come to rest.
   const rest = canvas.options.isFreezeFrame ? undefined : restingPlaces(canvas).atEnd.get(flight);
   const { share } = rest ?? progressOf(canvas, flight);
   const wanted = pointAt(route, Math.max(END_SHARE, Math.min(share, 1 - END_SHARE)));
   const { box } = drawWithAddress(canvas, flight);
-  return { id: flight.message.id, box, wanted, span: Math.abs(route[3].x - route[0].x), side, isBlocked };
+  return { id: flight.message.id, box, wanted, span: Math.abs(endOf(route).x - startOf(route).x), side, isBlocked };
 }
 
 /**
@@ -218,14 +228,15 @@ function spotRequestOf(canvas, flight) {
 function detourOf({ heads, network }, { message }, route, place) {
   const isBetweenNodes = heads.has(message.from) && heads.has(message.to);
   if (isBetweenNodes || network.now.groups.length === 1) return bendThrough(route, place);
-  return [overpass(route[0], place), overpass(place, route[3])];
+  return [overpass(startOf(route), place), overpass(place, endOf(route))];
 }
 
 /** @type {(item: SpotRequest, spot: Point) => boolean} */
 const isOnItsSide = ({ box, side }, { x }) => side.left + box.halfWidth <= x && x + box.halfWidth <= side.right;
 
 /**
- * The picture in which a motion comes to rest. Spots that are chosen for it need not change on the way there.
+ * The canvas for the end of the current motion, or the same canvas if it is frozen. Spots that are chosen for it need
+ * not change on the way there.
  *
  * @param {Canvas} canvas
  */
@@ -251,6 +262,7 @@ export class PausedMessages {
   arrange(shown) {
     const canvas = canvasAtRest(shown);
     const { animation, layout, heads, options } = canvas;
+    // The spots are no longer valid once the picture is resized or a column has moved.
     const arrangement = `${layout.width} ${layout.height} ${layout.top} ${[...heads.values()].map(({ x }) => x)}`;
     if (arrangement !== this.#arrangement) this.#spots.clear();
     this.#arrangement = arrangement;
@@ -264,7 +276,7 @@ export class PausedMessages {
     const fitsInSky = this.#place(canvas, items);
     if (fitsInSky) return;
 
-    // More fit without the gaps between them, packed from left to right. Those that can arrive come first.
+    // The sky overflows, so start over and pack the messages from its upper left corner. Blocked ones come last.
     for (const { id } of items) this.#spots.delete(id);
     const packed = [...items].sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.wanted.x - b.wanted.x);
     this.#place(canvas, packed, { x: 0, y: layout.top });
@@ -278,7 +290,7 @@ export class PausedMessages {
    *
    * @param {Canvas} canvas
    * @param {SpotRequest[]} items
-   * @param {Point} [corner] to stay near, in place of their routes
+   * @param {Point} [corner] the point to pack them around, instead of keeping each near its route
    * @returns {boolean} whether all new spots are in the sky
    */
   #place(canvas, items, corner) {
@@ -293,6 +305,7 @@ export class PausedMessages {
 
     let fitsInSky = true;
     const columns = [...columnBoxes(canvas), ...boxesAroundLogs(canvas)];
+    // If only a few messages can still arrive, they may cover the columns rather than go without a spot.
     const areFew = items.filter(({ isBlocked }) => !isBlocked).length <= MAX_OVER_LOGS;
     // A search that fails is the slowest, so it is not repeated on a side that is full.
     const fullSides = new Set();
@@ -302,6 +315,7 @@ export class PausedMessages {
       let spot = fullSides.has(side) ? undefined : findSpot(canvas, item, wanted, [...taken, ...columns]);
       if (!spot && areFew && !item.isBlocked) spot = findSpot(canvas, item, wanted, taken);
       const isInSky = spot !== undefined && spot.y <= canvas.layout.headY;
+      // A message that already lacked a spot is no reason to rearrange the others.
       if (!isInSky && !this.lacksSpot(item.id)) fitsInSky = false;
       this.#spots.set(item.id, spot);
       if (spot) taken.push(translateBox(item.box, spot));
@@ -333,7 +347,8 @@ export class PausedMessages {
   }
 
   /**
-   * How a message looks that uses its spot, and where it is.
+   * The shapes, the position and the bent path of a message that has a spot. While a step plays, a message that stays
+   * in flight moves from its route to its spot, and one that ends moves from its spot back to its route.
    *
    * @param {Canvas} canvas
    * @param {Flight} flight

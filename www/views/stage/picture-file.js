@@ -27,7 +27,7 @@ import { animationEvidence, hidesVerdicts } from './verdicts.js';
  *
  * @typedef {object} Clip
  * @property {number} duration
- * @property {(time: number, how?: { isStill?: boolean }) => Picture} draw
+ * @property {(time: number, options?: { isStill?: boolean }) => Picture} draw
  * @property {boolean} [isSteady] whether the next scene follows without a rest
  */
 
@@ -49,6 +49,8 @@ const REST_MS = 2000;
 const LAST_REST_MS = 3000;
 
 /**
+ * The text of an SVG file that shows one scene or a whole story, as a still or animated.
+ *
  * @param {Story} story
  * @param {number | undefined} number of the scene, from 1; without it, the file shows the whole story
  * @param {FileOptions} options
@@ -83,6 +85,8 @@ ${element('g', { class: 'stage', ...paint() }, sky + content)}`,
 }
 
 /**
+ * Schedules and lays out a scene at the size of the file, so that it can be drawn with its caption at any time.
+ *
  * @param {Scene} scene
  * @param {string} epochWord `term` in Raft
  * @param {Hidden} hidden
@@ -102,6 +106,8 @@ function clipOf({ sentence, frames, look }, epochWord, hidden) {
 }
 
 /**
+ * The caption of a scene as a mark of the picture.
+ *
  * @param {string} sentence
  * @returns {import('./picture.js').Mark}
  */
@@ -116,7 +122,7 @@ const captionMark = (sentence) => ({
 });
 
 /**
- * Scenes one after the other, again and again, as the content of an SVG element.
+ * Samples the scenes one after the other, and returns SVG markup that plays them in an endless loop.
  *
  * @param {Clip[]} clips
  */

@@ -64,6 +64,8 @@ export const LAYERS = /** @type {const} */ ([
 /** @typedef {Drawing & import('./animation.js').Look} PictureOptions */
 
 /**
+ * Paints all parts of the stage at one time, and returns their marks: the groups of SVG shapes to render.
+ *
  * @param {import('./animation.js').Animation} animation
  * @param {number} time milliseconds from the start of the scene
  * @param {import('./layout.js').Layout} layout

@@ -1,8 +1,8 @@
 // Works out what a style sheet gives to the elements of a picture, so that a file can have it in attributes. Most
 // programs that draw SVG, such as librsvg, know no variables and would paint everything black.
 
-/** @typedef {{ tag: string, classes: string[] }} Compound a part of a selector, or an element */
-/** @typedef {{ steps: Compound[], declarations: Record<string, string> }} Rule */
+/** @typedef {{ tag: string, classes: string[] }} Compound a compound selector such as `path.crown`, or an element */
+/** @typedef {{ compounds: Compound[], declarations: Record<string, string> }} Rule */
 
 /** A block such as `@media (…) { … }`. A file's attributes can have only the unconditional styles. */
 const AT_RULE = /@[^{}]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g;
@@ -23,10 +23,12 @@ function parseCompound(text) {
  *
  * @param {Rule} rule
  */
-const specificity = ({ steps }) =>
-  steps.reduce((sum, { tag, classes }) => sum + 100 * classes.length + (tag ? 1 : 0), 0);
+const specificity = ({ compounds }) =>
+  compounds.reduce((sum, { tag, classes }) => sum + 100 * classes.length + (tag ? 1 : 0), 0);
 
 /**
+ * Parses a style sheet into one rule for each selector, and drops its at-rules.
+ *
  * @param {string} css without nesting
  * @returns {Rule[]} those that win come last
  */
@@ -40,7 +42,7 @@ function parseRules(css) {
     const declarations = {};
     for (const [, name, value] of body.matchAll(/([\w-]+):([^;]*)/g)) declarations[name] = value.trim();
     for (const selector of selectors.split(',')) {
-      rules.push({ steps: selector.trim().split(' ').map(parseCompound), declarations });
+      rules.push({ compounds: selector.trim().split(' ').map(parseCompound), declarations });
     }
   }
   // The sort is stable, so the later of two equally specific rules wins.
@@ -48,7 +50,7 @@ function parseRules(css) {
 }
 
 /**
- * @param {Compound} step of a selector
+ * @param {Compound} compound of a selector
  * @param {Compound} element
  */
 const matchesElement = ({ tag, classes }, element) =>
@@ -57,15 +59,15 @@ const matchesElement = ({ tag, classes }, element) =>
 /**
  * Whether a selector with descendant combinators selects the last element of a path.
  *
- * @param {Compound[]} steps of a selector
+ * @param {Compound[]} compounds of a selector
  * @param {Compound[]} path from the root to an element
  */
-function matches(steps, path) {
-  // The last step must match the element itself, and the others any of its ancestors, in order.
-  if (!matchesElement(steps[steps.length - 1], path[path.length - 1])) return false;
-  let next = steps.length - 2;
+function matches(compounds, path) {
+  // The last compound must match the element itself, and the others any of its ancestors, in order.
+  if (!matchesElement(compounds[compounds.length - 1], path[path.length - 1])) return false;
+  let next = compounds.length - 2;
   for (let i = path.length - 2; i >= 0 && next >= 0; i--) {
-    if (matchesElement(steps[next], path[i])) next -= 1;
+    if (matchesElement(compounds[next], path[i])) next -= 1;
   }
   return next < 0;
 }
@@ -85,6 +87,8 @@ function resolve(value, variables) {
 }
 
 /**
+ * Applies the cascade along a path of elements, and resolves the variables in the properties of the last one.
+ *
  * @param {Rule[]} rules
  * @param {Compound[]} elements from the root
  * @returns {Record<string, string>} the attributes of the last element
@@ -97,7 +101,7 @@ function findAttributes(rules, elements) {
   // Variables are inherited from all ancestors. Of the other properties only the element's own are kept, since SVG
   // inherits attributes by itself.
   for (let depth = 1; depth <= elements.length; depth += 1) {
-    const matching = rules.filter(({ steps }) => matches(steps, elements.slice(0, depth)));
+    const matching = rules.filter(({ compounds }) => matches(compounds, elements.slice(0, depth)));
     /** @type {Record<string, string>} */
     const declared = Object.assign({}, ...matching.map(({ declarations }) => declarations));
     attributes = {};
@@ -117,6 +121,8 @@ function findAttributes(rules, elements) {
 const knownSheets = new Map();
 
 /**
+ * Parses a style sheet once, and returns a function that looks up an element's styles as attributes, with a cache.
+ *
  * @param {string} css the text of core/styles/picture-file.css, as the build writes it
  * @returns {(path: string[]) => Readonly<Record<string, string>>} the attributes of the last element in a path such as
  *   `['svg playground', 'g stage', 'rect sky']`

@@ -1,4 +1,4 @@
-// The marks with which a scene points: an ink frame, and a tag with a few words.
+// The SVG shapes with which a scene highlights something: an outline, and a tag with a few words.
 
 import { BASELINE, round, textAt, textWidth } from './text.js';
 

@@ -1,4 +1,5 @@
-// What the pointers of a scene mean at one moment, for the picture and for the table. See `Pointer` in frame.js.
+// Interprets the pointers of a scene, which highlight what its caption is about, for the picture and for the table. See
+// `Pointer` in frame.js.
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -6,7 +7,7 @@
 /** @typedef {import('./frame.js').Entry} Entry */
 
 /**
- * Whether two frames have the same pointer. Its indexes may have changed between them.
+ * Whether two pointers highlight the same thing. Their indexes may differ, since those change from frame to frame.
  *
  * @param {FramePointer} a
  * @param {FramePointer} b
@@ -24,7 +25,8 @@ export const hasPointer = ({ pointers = [] }, pointer) => pointers.some((each) =
  * The nodes that hold a copy of an entry, and their number in English: `on 3 of 5 servers`.
  *
  * @param {FramePointer} pointer of the kind `copies`
- * @param {Frame} origin the first frame with this pointer. It says which entry is meant, even if that is replaced later.
+ * @param {Frame} origin the first frame with this pointer. It says which entry is meant, even if that is replaced
+ *   later.
  * @param {FrameNode[]} nodes as they are now
  */
 export function findCopies({ nodes: [owner], first: index = 0 }, origin, nodes) {

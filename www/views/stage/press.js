@@ -18,11 +18,11 @@ const CLICK_WAIT_MS = 350;
 const RIGHT_BUTTON = 2;
 
 /**
- * The small thing that a pointer has missed most narrowly.
+ * The mark whose hit box is nearest to a point, among those within reach. This makes small things easier to press.
  *
  * @param {Mark[]} marks
  * @param {Point} point
- * @param {number} reach
+ * @param {number} reach in pixels from the center of a hit box
  */
 export function nearestMark(marks, { x, y }, reach) {
   let nearest;
@@ -51,6 +51,8 @@ export function nearestMark(marks, { x, y }, reach) {
  */
 
 /**
+ * Turns the pointer events on a figure into clicks and menu requests for the mark on which the pointer went down.
+ *
  * @param {HTMLElement} host
  * @param {PressHandlers} handlers
  * @param {AbortSignal} signal
@@ -91,7 +93,7 @@ export function listenToPresses(host, { markAt, markNear, onPress, onClick, onMe
   });
   host.addEventListener('click', (event) => {
     endLongPress();
-    // A click of a script or a screen reader may have no press, and then counts no clicks.
+    // A click from a script or a screen reader may have no press. Its `detail`, the click count, is then 0.
     const isSkipped = skipsClick && event.detail > 0;
     if (press) click();
     else if (!isSkipped) onClick(markAt(event.target));
@@ -109,8 +111,8 @@ export function listenToPresses(host, { markAt, markNear, onPress, onClick, onMe
     if (hasMoved) end();
     else press.timer = window.setTimeout(down.button === 0 ? click : end, CLICK_WAIT_MS);
   };
-  // A page may keep a click from the figure, as the front page does with the one that it invites. The press then ends
-  // without a click of its own.
+  // A page may stop a click before it reaches the figure, as the front page does. The press must then end without
+  // the fallback click that `handleUp` has scheduled.
   const expectHandledClick = () => {
     if (!press) return;
     clearTimeout(press.timer);

@@ -1,13 +1,16 @@
-// A message that is still on its way when a scene ends rests in the air until the next scene. This file finds it a
-// place on its route where it covers nothing.
+// A message that is still in flight when a scene ends rests in midair until the next scene. This file finds it a place
+// on its route where it covers nothing. A place is a `share` of the route, from 0 to 1. A message that has no room for
+// its text is drawn small, as a chip (`isSmall`).
 
 import { toAnimationTime } from './animation.js';
 import { courseOf } from './barriers.js';
 import { boxAround, touches } from './boxes.js';
 import { Canvas } from './canvas.js';
+import { endOf, startOf } from './curves.js';
 import { paintClients } from './paint-clients.js';
+import { ROLE_MARK } from './role-marks.js';
 import { CANDIDATE_CROWN, LEADER_CROWN, hasSeveralEpochs } from './routes.js';
-import { staticTextBoxes, messageCenterAt } from './sky-obstacles.js';
+import { messageCenterAt, staticTextBoxes } from './sky-obstacles.js';
 import { shapesOf } from './sky-shapes.js';
 import { cutBoxes } from './wires.js';
 
@@ -15,7 +18,7 @@ import { cutBoxes } from './wires.js';
 /** @typedef {import('./boxes.js').Box} Box */
 
 /**
- * `share` is that of the route. A message that `isSmall` has found no room for its words.
+ * `share` is that of the route. A message that `isSmall` has found no room for its text.
  *
  * @typedef {{ share: number, isSmall: boolean }} Place
  */
@@ -34,7 +37,7 @@ const REST_SHARES = [DEFAULT_REST, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2, 0.9]
 const MAX_REARRANGED = 8;
 /** Only this many messages look for a free place, because a search for hundreds would stall a busy run. */
 const MAX_PLACED = 32;
-/** The scale of a message without words. */
+/** The scale of a message without text. */
 export const CHIP_SCALE = 0.6;
 
 /** In units. */
@@ -48,6 +51,9 @@ const HALF_CROWN_WIDTH = 5;
 const cache = new WeakMap();
 
 /**
+ * Where the messages rest that are in flight at the start of a scene, and those that are at its end. The result is
+ * cached.
+ *
  * @param {Canvas} canvas at any time of the scene
  * @returns {RestingPlaces}
  */
@@ -73,10 +79,10 @@ export function restingPlaces({ animation, sceneLayout, options }) {
 }
 
 /**
- * The room that heads and crowns take.
+ * The boxes of the nodes' heads, and of the crowns on leaders and candidates.
  *
  * @param {Canvas} canvas
- * @param {{ isWhole?: boolean }} [how] whether nothing may touch a head
+ * @param {{ isWhole?: boolean }} [options] whether a head's box is its whole bounding square
  */
 export function headBoxes({ heads, nodes, layout: { unit, radius } }, { isWhole = false } = {}) {
   /** @type {Box[]} */
@@ -85,15 +91,15 @@ export function headBoxes({ heads, nodes, layout: { unit, radius } }, { isWhole 
     // A head is round, so a message may come closer than the square around it.
     boxes.push({ x, y, halfWidth: (isWhole ? 1 : 0.8) * radius, halfHeight: (isWhole ? 1 : 0.85) * radius });
     const { isUp, mark } = nodes.get(id) ?? {};
-    if (isUp && (mark === 'crown' || mark === 'seeking')) {
-      const height = mark === 'crown' ? LEADER_CROWN : CANDIDATE_CROWN;
+    if (isUp && (mark === ROLE_MARK.leader || mark === ROLE_MARK.candidate)) {
+      const height = mark === ROLE_MARK.leader ? LEADER_CROWN : CANDIDATE_CROWN;
       boxes.push({ x, y: y - radius, halfWidth: HALF_CROWN_WIDTH * unit, halfHeight: height * unit });
     }
   }
   return boxes;
 }
 
-/** The room in the sky that is taken so far, and the messages that have a place in it. */
+/** Places messages one by one, and keeps track of the room that they take. */
 class MessagePlacer {
   #canvas;
   #obstacles;
@@ -112,11 +118,12 @@ class MessagePlacer {
   }
 
   /**
-   * Gives a message that has no place yet the first of some that is inside the sky and free, if any.
+   * Places a message at the first of these shares of its route where it is inside the picture and covers nothing. Does
+   * nothing if there is none, or if the message has a place already.
    *
    * @param {Flight} flight
    * @param {number[]} shares
-   * @param {{ isSmall: boolean }} how
+   * @param {{ isSmall: boolean }} options
    */
   place(flight, shares, { isSmall }) {
     const { width, top } = this.#canvas.layout;
@@ -127,7 +134,8 @@ class MessagePlacer {
   }
 
   /**
-   * The same for a chip that has found no free place. It can still be clicked if no other message covers its middle.
+   * Places a chip that has found no free place. It may overlap, as long as no other message covers its center, so that
+   * it can still be clicked.
    *
    * @param {Flight} flight
    * @param {number[]} shares
@@ -138,9 +146,12 @@ class MessagePlacer {
   }
 
   /**
+   * Places a message that has no place yet at the first of these shares where its box is suitable, and reserves the
+   * room.
+   *
    * @param {Flight} flight
    * @param {number[]} shares
-   * @param {{ isSmall: boolean }} how
+   * @param {{ isSmall: boolean }} options
    * @param {(box: Box) => boolean} isSuitable
    */
   #takeFirst(flight, shares, { isSmall }, isSuitable) {
@@ -148,7 +159,7 @@ class MessagePlacer {
     const course = courseOf(this.#canvas, flight);
     if (!course || this.places.has(flight)) return;
     const shapes = shapesOf(this.#canvas, flight.message, { isChip: isSmall });
-    const { halfWidth, halfHeight } = boxAround(shapes, course.route[0], isSmall ? unit * CHIP_SCALE : unit);
+    const { halfWidth, halfHeight } = boxAround(shapes, startOf(course.route), isSmall ? unit * CHIP_SCALE : unit);
     for (const share of shares) {
       const { x, y } = messageCenterAt(this.#canvas, course, share, { halfWidth, halfHeight });
       if (!isSuitable({ x, y, halfWidth, halfHeight })) continue;
@@ -169,8 +180,8 @@ const sharesNear = (share) =>
   share ? [...REST_SHARES].sort((a, b) => Math.abs(a - share) - Math.abs(b - share)) : REST_SHARES;
 
 /**
- * Gives each message a place. Those that are in a free place stay there, and of the others, older ones choose first.
- * Only if that costs a message its words or its place do all of them move.
+ * Gives each message a place on its route. Those that are in a free place stay there, and of the others, older ones
+ * choose first. If that leaves a message without its text or without a place, it tries to rearrange them all.
  *
  * @param {Canvas} canvas
  * @param {Flight[]} flights
@@ -179,60 +190,63 @@ const sharesNear = (share) =>
 export function placeMessages(canvas, flights, shareOf) {
   canvas.clientBoxes = paintClients(canvas);
   const obstacles = [...staticTextBoxes(canvas), ...headBoxes(canvas), ...cutBoxes(canvas)];
-  const sky = new MessagePlacer(canvas, obstacles);
+  const placer = new MessagePlacer(canvas, obstacles);
   const oldest = flights.slice(0, MAX_PLACED);
-  // In a crowd no message has words, so looking for room for them would be wasted time.
+  // First with text, and then as chips. In a crowded scene, no message has text anyway.
   for (const isSmall of canvas.animation.isCrowded ? [true] : [false, true]) {
     for (const flight of oldest) {
       const share = shareOf(flight);
-      if (share) sky.place(flight, [share], { isSmall });
+      if (share) placer.place(flight, [share], { isSmall });
     }
-    for (const flight of oldest) sky.place(flight, sharesNear(shareOf(flight)), { isSmall });
+    for (const flight of oldest) placer.place(flight, sharesNear(shareOf(flight)), { isSmall });
   }
 
-  const { places } = sky;
+  const { places } = placer;
   const smallCount = [...places.values()].filter(({ isSmall }) => isSmall).length;
-  // There is little room in front of a barrier, and a pile there is better than a sky without words.
+  // Blocked messages may pile up at their barrier. There is little room, and making more would cost others their text.
   const needsPlace = flights.some((flight) => !places.has(flight) && !courseOf(canvas, flight)?.blocked);
+  // A batch with entries of several epochs needs its text most; see `rearrange`.
   const hasSmallBatch = flights.some((flight) => hasSeveralEpochs(flight.message) && places.get(flight)?.isSmall);
+  // Unless it solves one of these two problems, another arrangement is better only if it has fewer chips.
   const maxSmall = needsPlace || hasSmallBatch ? flights.length : smallCount - 1;
   const areFew = flights.length <= MAX_REARRANGED;
   const better = areFew && rearrange(canvas, obstacles, flights, maxSmall);
   if (better) return better;
 
+  // The remaining messages become chips, even where they overlap.
   for (const flight of flights.filter((each) => !places.has(each))) {
     const share = shareOf(flight) || DEFAULT_REST;
-    if (areFew) sky.squeezeIn(flight, [share, ...sharesNear(share)]);
+    if (areFew) placer.squeezeIn(flight, [share, ...sharesNear(share)]);
     if (!places.has(flight)) places.set(flight, { share, isSmall: true });
   }
   return places;
 }
 
 /**
- * Looks for free places for all messages, wherever they are now. A short route has the fewest places to offer, so its
- * message chooses first, and is the first to give up its words. A batch of several epochs comes before them all,
- * because without its words only colors would tell those apart.
+ * Tries to place all messages from scratch, with as few chips as possible. Undefined if that fails. A short route has
+ * the fewest places to offer, so its message chooses first, and is the first to become a chip. A batch with entries of
+ * several epochs comes before them all, because without its text only colors would tell those apart.
  *
  * @param {Canvas} canvas
  * @param {Box[]} obstacles
  * @param {Flight[]} flights
- * @param {number} maxSmall how many may lose their words, besides the batches that have no room
+ * @param {number} maxSmall how many may become chips, besides the batches that have no room
  */
 function rearrange(canvas, obstacles, flights, maxSmall) {
   const spanOf = (/** @type {Flight} */ flight) => {
     const route = courseOf(canvas, flight)?.route;
-    return route ? Math.abs(route[3].x - route[0].x) : 0;
+    return route ? Math.abs(endOf(route).x - startOf(route).x) : 0;
   };
   const shortFirst = [...flights].sort((a, b) => spanOf(a) - spanOf(b));
   const batches = shortFirst.filter(({ message }) => hasSeveralEpochs(message));
 
   for (let smallCount = 0; smallCount <= maxSmall; smallCount++) {
-    const sky = new MessagePlacer(canvas, obstacles);
+    const placer = new MessagePlacer(canvas, obstacles);
     for (const isSmall of [false, true]) {
-      for (const flight of batches) sky.place(flight, REST_SHARES, { isSmall });
+      for (const flight of batches) placer.place(flight, REST_SHARES, { isSmall });
     }
-    for (const [i, flight] of shortFirst.entries()) sky.place(flight, REST_SHARES, { isSmall: i < smallCount });
-    if (sky.places.size === flights.length) return sky.places;
+    for (const [i, flight] of shortFirst.entries()) placer.place(flight, REST_SHARES, { isSmall: i < smallCount });
+    if (placer.places.size === flights.length) return placer.places;
   }
   return undefined;
 }

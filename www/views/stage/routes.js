@@ -1,6 +1,7 @@
-// Places in the sky: where clients stand, and which way a message takes.
+// Geometry of the sky, the area above the nodes' heads: where the clients stand, and the Bézier curve (route) along
+// which a message flies.
 
-import { lerpPoint, lerp, overpass } from './curves.js';
+import { lerp, lerpPoint, overpass } from './curves.js';
 import { twoLineHeight } from './log-shapes.js';
 import { smallFontSize } from './text.js';
 
@@ -21,9 +22,11 @@ export const HALF_PERSON = 4.4;
 const HEAD_GAP = 2;
 const WIDE_HEAD_GAP = 4;
 const CLIENT_HEAD_GAP = 2.4;
-/** The height of an arc between two heads begins with one of these. A wide question must clear the crown. */
+/**
+ * The height of an arc between two heads begins with one of these. A vote request is wide, and must clear the crown.
+ */
 const BASE_ARC = 6;
-const BASE_ARC_OF_QUESTION = 11;
+const VOTE_REQUEST_BASE_ARC = 11;
 /** With the distance between the heads, the arc grows by up to this much. */
 const ARC_GROWTH = 12;
 /** Between the top of the sky and the highest arc. */
@@ -44,7 +47,7 @@ const MAX_NOTE_WIDTH = 15;
 const LOWER_LANE = 0.72;
 /** A wall leaves this share of the height between the clients' routes and the heads open, for their messages. */
 const ABOVE_WALL = 0.3;
-/** Arcs are this much higher on a tall stage. */
+/** Arcs are this much higher on a portrait stage. */
 const PORTRAIT_ARC_FACTOR = 1.4;
 /** A cubic Bézier curve rises only this share of the way to its two control points. */
 const BEZIER_RISE = 0.75;
@@ -107,7 +110,7 @@ const clientLane = (canvas) =>
 export const wallTop = (canvas) => lerp(clientLane(canvas), canvas.layout.headY - canvas.layout.radius, ABOVE_WALL);
 
 /**
- * The way of a message that nothing stops: from head to head through the sky, or to or from a client.
+ * The route of a message if no barrier stops it: an arc between two nodes, or a curve to or from a client.
  *
  * @param {Canvas} canvas
  * @param {Message} message
@@ -131,7 +134,8 @@ export function routeOf(canvas, message) {
 const directionOf = (from, to) => (to.x < from.x ? -1 : 1);
 
 /**
- * Leaves a client horizontally, and comes down on the near shoulder of a head.
+ * The route from a client to a node. It leaves the client horizontally, and comes down on the side of the node's head
+ * that faces the client.
  *
  * @param {Canvas} canvas
  * @param {string} client
@@ -148,9 +152,10 @@ function routeFromClient(canvas, client, head) {
   const reach = radius + CLIENT_HEAD_GAP * unit;
   // The sine and the cosine of 48°, measured from the top of the head.
   const end = { x: head.x + towardClient * 0.74 * reach, y: head.y - 0.67 * reach };
+  // The two control points.
   const halfway = { x: (start.x + end.x) / 2, y: start.y };
   const aboveEnd = { x: end.x + towardClient * 2 * unit, y: start.y + 0.2 * (end.y - start.y) };
-  // While there are walls, it stays high for longer.
+  // While there are walls between partitions, both control points move to the upper corner, to pass above them.
   const [, corner] = overpass(start, end);
   const lift = canvas.wallOpacity;
   return [start, lerpPoint(halfway, corner, lift), lerpPoint(aboveEnd, corner, lift), end];
@@ -166,7 +171,8 @@ function routeFromClient(canvas, client, head) {
  */
 function arcHeight(canvas, columns, direction, kind) {
   const { unit, radius, headY, top, isPortrait } = canvas.layout;
-  const base = kind === 'ask' ? BASE_ARC_OF_QUESTION : BASE_ARC;
+  const base = kind === 'ask' ? VOTE_REQUEST_BASE_ARC : BASE_ARC;
+  // The growth levels off with the distance.
   const preferred = (base + ARC_GROWTH * (1 - Math.exp(-columns / 2))) * unit * (isPortrait ? PORTRAIT_ARC_FACTOR : 1);
   const available = Math.max(unit, headY - radius - top - CEILING_GAP * unit - clientClearance(canvas));
   // The two directions of a link have different lanes. Heartbeats always take the lower one.
@@ -206,6 +212,7 @@ function arcBetween(canvas, sender, receiver, message) {
   const dx = direction * Math.sin(angle);
   const dy = Math.cos(angle);
   const isWide = kind === 'entry' || kind === 'ask' || kind === 'snapshot';
+  // The ends lie on circles around the two heads. A wide message stops farther out.
   const startReach = radius + HEAD_GAP * unit;
   const endReach = radius + (isWide ? WIDE_HEAD_GAP : HEAD_GAP) * unit;
   const start = { x: sender.x + dx * startReach, y: sender.y - dy * startReach };

@@ -8,6 +8,7 @@ import { animate } from './animation.js';
 import { withCountKinds } from './counts.js';
 import { commitIndexOf, shownVote } from './knowledge.js';
 import { findCopies, hasPointer } from './pointers.js';
+import { ROLE_MARK } from './role-marks.js';
 import { newPairs } from './store-changes.js';
 import { pairText } from './store-shapes.js';
 import { tableTexts } from './texts.js';
@@ -44,7 +45,7 @@ class Describer {
   }
 
   /**
-   * `leader, term 2`
+   * A node's state in words, such as `leader, term 2`.
    *
    * @param {FrameNode} node
    */
@@ -65,19 +66,20 @@ class Describer {
   }
 
   /**
-   * What a leader counts is left out as long as the verdicts of its entries say more.
+   * A node's tally of votes or copies in words. A leader's is left out, because its entries say whether they are
+   * committed, unless a question hides that and the threshold `needed`.
    *
    * @param {import('./frame.js').Count} count
    * @param {FrameNode['mark']} mark of the node that counts
    */
   #describeCount({ voters, granted, needed, isCopies }, mark) {
     const { words } = this;
-    if (needed !== undefined) return mark === 'seeking' ? words.votes(granted.length, needed) : '';
+    if (needed !== undefined) return mark === ROLE_MARK.candidate ? words.votes(granted.length, needed) : '';
     return (isCopies ? words.copiesOf : words.votesOf)(granted.length, voters.length);
   }
 
   /**
-   * `1: x=7, term 1, committed`
+   * A log entry in words, such as `1: x=7, term 1, committed`.
    *
    * @param {Entry} entry
    */
@@ -106,7 +108,7 @@ class Describer {
   }
 
   /**
-   * `3`, or `0, although its log is committed up to entry 3`
+   * A node's commitIndex in words: `3`, or `0, although its log is committed up to entry 3`.
    *
    * @param {FrameNode} node
    */
@@ -120,7 +122,7 @@ class Describer {
   }
 
   /**
-   * What the scene points at when it ends, with one sentence for each pointer.
+   * One sentence for each pointer (highlight) that the scene has when it ends.
    *
    * @param {Frame} end
    * @param {Frame[]} frames of the scene
@@ -147,7 +149,7 @@ class Describer {
         case 'commitIndex':
           return pointing.commitIndex(this.commitHeading, names);
         default:
-          // A leader can lose its office after the scene has pointed at it.
+          // nextIndex or matchIndex. There are none if the node has stopped leading since the scene pointed at it.
           return Object.keys(indexes).length > 0 ? pointing.indexes(kind, names, Object.entries(indexes)) : [];
       }
     });
@@ -179,7 +181,8 @@ class Describer {
   }
 
   /**
-   * `x=1, y=4`. Like the picture, it prefers the keys of the newest entries if the store is long.
+   * A node's store in words, such as `x=1, y=4`. Like the picture, it prefers the keys of the newest entries if the
+   * store is long.
    *
    * @param {FrameNode} node
    */
@@ -192,6 +195,8 @@ class Describer {
   }
 
   /**
+   * Lists up to `MAX_PAIRS` pairs, and says how many more there are.
+   *
    * @param {Pair[]} pairs
    * @param {number} [omitted] how many more there are
    */
@@ -329,6 +334,8 @@ class Describer {
   }
 
   /**
+   * The pairs that were applied to a store or deleted from it, in words.
+   *
    * @param {Pair[]} before
    * @param {Pair[]} after
    */
@@ -344,8 +351,9 @@ class Describer {
 }
 
 /**
- * The last frame, with the votes that the picture shows. If anything is hidden, it has the picture's counts too,
- * because a frame drops the votes of a winner, and they may be all that shows who has won.
+ * The state to describe after these frames: the last frame without what a question hides, and with the votes that the
+ * picture shows. If anything is hidden, it also has the picture's counts, because a frame drops the tally of an
+ * election's winner, which may be all that shows who has won.
  *
  * @param {Frame[]} frames
  * @param {Hidden} hidden
@@ -353,24 +361,25 @@ class Describer {
  */
 function shownAfter(frames, hidden) {
   const last = frames[frames.length - 1];
-  const hasCounts = hidden !== 'nothing';
+  const hidesAnything = hidden !== 'nothing';
   // Animating a busy scene is slow, and only an election leaves votes behind.
-  const hasElection = frames.some(({ nodes }) => nodes.some(({ mark }) => mark === 'seeking'));
-  const shown =
-    hasCounts || hasElection
+  const hasElection = frames.some(({ nodes }) => nodes.some(({ mark }) => mark === ROLE_MARK.candidate));
+  const drawnNodes =
+    hidesAnything || hasElection
       ? [...animate(frames).nodes.values()].map((track) => track[track.length - 1].value)
       : last.nodes.map(withCountKinds);
-  const nodes = (hasCounts ? shown : last.nodes).map((node) => ({ ...node, vote: shownVote(node, shown) }));
+  const source = hidesAnything ? drawnNodes : last.nodes;
+  const nodes = source.map((node) => ({ ...node, vote: shownVote(node, drawnNodes) }));
   return frameEvidence({ ...last, nodes }, hidden);
 }
 
 /**
- * A scene in words.
+ * A scene in words: the headings of a table, a row for each node, and the sentences below the table.
  *
  * @param {Frame[]} frames
  * @param {string} epochWord `term` in Raft
  * @param {Language} language
- * @param {{ hidden?: Hidden, keptAnswers?: string[] }} [how]
+ * @param {{ hidden?: Hidden, keptAnswers?: string[] }} [options]
  */
 export function describeScene(frames, epochWord, language, { hidden = 'nothing', keptAnswers = [] } = {}) {
   const describer = new Describer(epochWord, frames[frames.length - 1].commitWords, language);
@@ -403,8 +412,8 @@ export function describeScene(frames, epochWord, language, { hidden = 'nothing',
  * @param {{ frames: Frame[], epochWord: string, hidden: Hidden, keptAnswers?: string[] }} scene
  * @param {Language} language
  */
-export function showSceneTable(host, { frames, epochWord, ...how }, language) {
-  const { words, headings, rows, sentences } = describeScene(frames, epochWord, language, how);
+export function showSceneTable(host, { frames, epochWord, ...options }, language) {
+  const { words, headings, rows, sentences } = describeScene(frames, epochWord, language, options);
   const rowOf = (/** @type {string[]} */ [name, ...cells]) =>
     html`<tr>
       <th scope="row">${name}</th>

@@ -1,4 +1,4 @@
-// The sentence of a scene as SVG text, which does not break lines by itself.
+// The caption of a scene as SVG text, which does not break lines by itself.
 
 import { oneLine } from '../../core/model/control-characters.js';
 import { fitSize, round, textWidth } from './text.js';
@@ -31,7 +31,7 @@ function halve(text) {
 }
 
 /**
- * One or two lines in the middle of the room above the stage.
+ * The text shapes of a caption: one or two lines, centered in the room above the stage.
  *
  * @param {string} text
  * @param {Pick<import('./layout.js').Viewport, 'width' | 'height' | 'top'>} room

@@ -1,4 +1,6 @@
-// The marks of nodes and clients: heads, crowns, timers and counts, as SVG elements around their own origin.
+// The SVG shapes of nodes and clients, each around its own origin: heads (the disc of a node), crowns, timers and
+// counts (tallies of votes or copies). A list of texts holds alternative wordings from long to short, of which the
+// first that fits is drawn.
 //
 // One rule holds for every mark: solid is settled by a majority, dashed or hollow is only claimed so far. While
 // verdicts are hidden, a thin gray outline says neither. Lengths are in units (see layout.js); the group of a mark
@@ -6,7 +8,8 @@
 
 import { shortName } from '../../core/model/names.js';
 import { isFull } from './counts.js';
-import { BASELINE, epochTexts, label, round, localize, smallFontSize } from './text.js';
+import { ROLE_MARK } from './role-marks.js';
+import { BASELINE, epochTexts, label, localize, round, smallFontSize } from './text.js';
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Count} Count */
@@ -72,9 +75,9 @@ export function headClass({ isUp, isDeposed, mark }) {
 export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroken }, r, pen) {
   /** @type {Shape[]} */
   const shapes = [];
-  if (isUp && mark === 'crown') shapes.push(drawCrown(isDeposed ? 'deposed' : 'leader', r));
+  if (isUp && mark === ROLE_MARK.leader) shapes.push(drawCrown(isDeposed ? 'deposed' : 'leader', r));
   // A candidate has a timer, and its crown floats above that.
-  if (isUp && mark === 'seeking') shapes.push(drawCrown('seeking', r + 2 * TIMER_GAP));
+  if (isUp && mark === ROLE_MARK.candidate) shapes.push(drawCrown('seeking', r + 2 * TIMER_GAP));
   shapes.push(['circle', { class: 'disc', r: isUp ? r : round(r * 0.95) }]);
   shapes.push(...drawNameAndEpoch(name, epoch, r, pen));
   if (isPaused && isUp) {
@@ -102,11 +105,12 @@ export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroke
 function drawNameAndEpoch(name, epoch, r, pen) {
   const small = smallFontSize(pen);
   const epochY = 0.9 + 0.58 * small;
-  // The disc is narrowest at the foot of the letters. The chord there is twice `halfChord`, but the epoch may take a
+  // The disc is narrowest at the bottom of the letters. The chord there is twice `halfChord`, but the epoch may take a
   // little more, because its letters are not bold and so narrower than estimated.
-  const footY = epochY + 0.3 * small;
-  const halfChord = Math.sqrt(Math.max(0, r ** 2 - footY ** 2));
+  const textBottom = epochY + 0.3 * small;
+  const halfChord = Math.sqrt(Math.max(0, r ** 2 - textBottom ** 2));
   const epochShapes = label('epoch', [...epochTexts(epoch, pen), ''], { y: epochY, width: 2.12 * halfChord }, pen);
+  // The name moves up to make room for the epoch.
   const nameY = epochShapes.length > 0 ? -0.3 - BASELINE * small : 0;
   return [
     ...label('name', [name, shortName(name)], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen),
@@ -143,7 +147,7 @@ export function drawTimer(radius, left) {
 export function drawClient(names, width, pen) {
   const small = smallFontSize(pen);
   return [
-    // Paths pass behind the name.
+    // A rectangle in the background color, so that paths pass behind the name.
     ['rect', { class: 'sky', x: round(-width / 2), y: 3.4, width: round(width), height: round(small + 1) }],
     ['circle', { class: 'person', cy: -1.7, r: 1.55 }],
     ['path', { class: 'person', d: 'M-2.8 3.2a2.8 2.9 0 0 1 5.6 0z' }],
@@ -159,7 +163,7 @@ export function drawClient(names, width, pen) {
  */
 
 /**
- * A box to tick on a node, for a question.
+ * The checkbox on a node that a question offers as a choice.
  *
  * @param {Tick} tick
  * @returns {Shape[]}
@@ -177,9 +181,10 @@ export function drawTick(tick) {
 /** @typedef {{ name: string, index: number }} PeerIndex a leader's nextIndex or matchIndex for a node */
 
 /**
- * What says more about a follower than its role does, from long to short. None if there is no such news.
+ * The wordings to show in place of a follower's role: the leader's nextIndex or matchIndex for it, or else its vote.
+ * Empty if there is neither.
  *
- * @param {{ vote?: string, peerIndex?: PeerIndex }} news
+ * @param {{ vote?: string, peerIndex?: PeerIndex }} status
  * @param {Pen} pen
  */
 function followerStatusTexts({ vote, peerIndex }, pen) {
@@ -191,7 +196,7 @@ function followerStatusTexts({ vote, peerIndex }, pen) {
 }
 
 /**
- * The role of a node, from the rim of its head downwards.
+ * The text below a node's head: its role, or `crashed` or `paused`. A follower's vote or index takes precedence.
  *
  * @param {FrameNode & { peerIndex?: PeerIndex }} node with a vote only if that is to be shown
  * @param {number} width of the column
@@ -199,19 +204,19 @@ function followerStatusTexts({ vote, peerIndex }, pen) {
  */
 export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, peerIndex }, width, pen) {
   const place = { y: 2 + smallFontSize(pen) / 2, width };
-  const isUsual = isUp && !isPaused && mark === 'plain';
-  const news = isUsual ? followerStatusTexts({ vote, peerIndex }, pen) : [];
-  if (news.length > 0) return label('role news', [...news, ''], place, pen);
+  const isRunningFollower = isUp && !isPaused && mark === ROLE_MARK.follower;
+  const statusTexts = isRunningFollower ? followerStatusTexts({ vote, peerIndex }, pen) : [];
+  if (statusTexts.length > 0) return label('role news', [...statusTexts, ''], place, pen);
 
   let state = role;
   if (!isUp) state = 'crashed';
   else if (isPaused) state = 'paused';
   const word = localize(pen, state);
-  // The usual role, such as follower, is left out where it does not fit. Any other state is worth an abbreviation.
+  // A follower's role is left out where it does not fit. Any other state is worth an abbreviation.
   const shortWord = SHORT_STATES.get(state);
   const shortWords = shortWord === undefined ? abbreviations(word) : [localize(pen, shortWord)];
-  const texts = [word, ...(isUsual ? [] : shortWords), ''];
-  const leadsOrCampaigns = isUp && (mark === 'crown' || mark === 'seeking') && !isDeposed;
+  const texts = [word, ...(isRunningFollower ? [] : shortWords), ''];
+  const leadsOrCampaigns = isUp && (mark === ROLE_MARK.leader || mark === ROLE_MARK.candidate) && !isDeposed;
   return label(leadsOrCampaigns ? 'role strong' : 'role', texts, place, pen);
 }
 
@@ -224,10 +229,10 @@ const abbreviations = (word) =>
   [8, 4].filter((length) => length + 1 < word.length).map((length) => `${word.slice(0, length).trim()}.`);
 
 /**
- * The middle of a row of discs or of a band, below the rim of a head.
+ * The y of the center of a count's row of discs, or of its band, measured from the lower rim of the head.
  *
  * @param {number} row from 0
- * @param {number} rows
+ * @param {number} rows 2 during a membership change, and otherwise 1
  * @param {Pen} pen
  */
 export function countY(row, rows, pen) {
@@ -311,7 +316,8 @@ function tallyTexts(count, pen) {
 }
 
 /**
- * What a count needs, or what it has once that is enough, from long to short.
+ * The wordings below a count, from long to short: `needs 3 votes` until it has its majority, and then `3 votes ✓`.
+ * While a question hides the threshold, they only give the tally.
  *
  * @param {Count} count
  * @param {Pen} pen
@@ -363,8 +369,8 @@ export function drawCounts(counts, width, pen, textWidth = width) {
 }
 
 /**
- * The centers of the columns that a band crosses: from its first voter to its last one, but at least three, because its
- * two texts need two gaps between columns.
+ * The centers of the columns that a band (the bar for a group of voters) crosses: from its first voter to its last one.
+ * It crosses at least three, because its name and its tally each need a gap between two columns.
  *
  * @param {string[]} voters
  * @param {{ id: string, x: number }[]} columns of all nodes, from left to right

@@ -1,6 +1,7 @@
-// The words that stand in the way of messages: the clients above them, and the names on the heads below them.
+// Steers messages around the static texts in their way: the clients above them, and the names on the nodes' heads below
+// them.
 //
-// A route is a thin line that begins and ends beside those words, so a message rides a little above or below it there.
+// A route is a thin line that begins and ends beside those texts, so a message is shifted a little up or down there.
 
 import { pointOnCourse } from './barriers.js';
 import { clamp01 } from './curves.js';
@@ -11,7 +12,7 @@ import { smallFontSize } from './text.js';
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 
 // Lengths in units.
-/** Between a message and the words that it steers around. */
+/** Between a message and the text that it steers around. */
 const GAP = 0.25;
 /** It begins to steer this far from them. */
 const APPROACH = 6;
@@ -38,7 +39,7 @@ export function heightBelowClients(canvas) {
 }
 
 /**
- * The room that the clients take, and the name and the epoch on each head.
+ * The boxes of the texts that don't move: the clients, and the name and the epoch on each head.
  *
  * @param {Canvas} canvas with its `clientBoxes`
  * @returns {Box[]}
@@ -72,6 +73,7 @@ export function steerAround(canvas, { x, y, halfWidth, halfHeight }) {
   const maxShift = MAX_SHIFT * smallFontSize(canvas.pen) * unit;
   const reach = halfHeight + GAP * unit;
 
+  // Each nearby client pushes the message down, and then each nearby name pushes it up. The strongest push counts.
   let down = 0;
   for (const client of canvas.clientBoxes) {
     const wanted = Math.min(maxShift, client.y + client.halfHeight + reach - y);

@@ -1,4 +1,4 @@
-// The shapes of a message in this sky. They are kept, because every picture of its flight measures them.
+// Caches the shapes of each message, because every picture of its flight measures them.
 
 import { drawMessage, flyingRowHeight } from './message-shapes.js';
 import { heightBelowClients } from './sky-obstacles.js';
@@ -20,14 +20,16 @@ import { heightBelowClients } from './sky-obstacles.js';
 const cache = new WeakMap();
 
 /**
+ * The shapes of a message, with its text or as a chip (without). They are drawn again only if the text style changes.
+ *
  * @param {Canvas} canvas
  * @param {FrameMessage} message
- * @param {{ isChip: boolean }} how
+ * @param {{ isChip: boolean }} options
  */
 export function shapesOf(canvas, message, { isChip }) {
   const { animation, style, pen } = canvas;
   const { translate } = pen;
-  // An entry that cannot pass between a client and a name would lose its words, so it puts them on one line.
+  // If two lines cannot pass between the clients and the nodes' names, an entry uses one rather than hide its text.
   const isFlat = animation.clients.size > 0 && heightBelowClients(canvas) < flyingRowHeight(pen);
   let drawings = cache.get(message);
   if (drawings?.style !== style || drawings.translate !== translate || drawings.isFlat !== isFlat) {

@@ -1,5 +1,5 @@
-// Writes a piece with its keyframes as SVG elements that move by themselves (SMIL animations). All browsers play them,
-// also in an image. Safari cannot change the shape of a path with CSS.
+// Writes a piece (a group of SVG shapes with keyframes; see keyframes.js) as elements that move by themselves: SMIL
+// animations. All browsers play them, even in an image. Safari cannot change the shape of a path with CSS.
 
 import { element, escapeXml } from './to-svg.js';
 

@@ -37,7 +37,7 @@ import { animationEvidence, evidenceLabel, frameEvidence, hidesVerdicts } from '
 
 /**
  * @typedef {object} StageHandlers
- * @property {(thing: Thing | undefined, how: { opensMenu: boolean }) => void} onSelect
+ * @property {(thing: Thing | undefined, options: { opensMenu: boolean }) => void} onSelect
  * @property {(thing: Thing, at: { x: number, y: number }) => void} onMenu
  * @property {(thing: Thing) => string} [labelOf] the accessible name of a thing. Without it, the figure is a picture: a
  *   click opens no menu, and screen readers read only the table of the scene.
@@ -99,7 +99,9 @@ export class Stage {
   translate = (/** @type {string} */ text) => text;
 
   /**
-   * @param {HTMLElement} host its padding is the room for the sentence and the buttons
+   * Adds the SVG element to the host, and redraws it whenever the host's size changes.
+   *
+   * @param {HTMLElement} host its padding is the room for the caption and the buttons
    * @param {StageHandlers} handlers
    * @param {AbortSignal} signal
    */
@@ -167,17 +169,17 @@ export class Stage {
   }
 
   /**
-   * Takes a scene, or a part of one, for `draw`.
+   * Loads a scene, or a part of one, and resets the time to its start. It appears with the next `draw`.
    *
    * @param {Frame[]} frames
    * @param {string} epochWord `term` in Raft
-   * @param {Parameters<typeof animate>[2]} [how]
+   * @param {Parameters<typeof animate>[2]} [options]
    */
-  show(frames, epochWord, how) {
+  show(frames, epochWord, options) {
     if (frames !== this.#frames) this.#hasQuestion = hidesVerdicts(this.#hidden);
     this.#frames = frames;
     this.#epochWord = epochWord;
-    this.#animation = animate(frames, this.look, how);
+    this.#animation = animate(frames, this.look, options);
     this.#drawnAnimation = animationEvidence(this.#animation, this.#hidden);
     this.#layout = undefined;
     this.#time = 0;
@@ -191,6 +193,7 @@ export class Stage {
     return this.#hidden;
   }
 
+  /** Redraws the scene at once, without what is now hidden. */
   set hidden(hidden) {
     this.#hidden = hidden;
     this.#hasQuestion ||= hidesVerdicts(hidden);
@@ -210,22 +213,24 @@ export class Stage {
     return label && this.translate(label);
   }
 
-  /** A name can change while the mark looks as before. */
+  /** Refreshes the accessible names of all marks. A name can change while its mark looks as before. */
   updateNames() {
     this.#areNamesStale = false;
     for (const { element, mark } of this.#renderer.drawn.values()) this.#setName(element, mark);
   }
 
   /**
+   * Renders the scene at a time, and keeps the accessible names, the Tab stops and the focus up to date.
+   *
    * @param {number} time milliseconds from the start of the scene
-   * @param {object} [how]
-   * @param {boolean} [how.isStill] whether the paths of all messages are visible
-   * @param {boolean} [how.isFrozen] whether the picture stays, so that each message must be within reach
-   * @param {boolean} [how.isStepping] whether a frozen picture is on its way to the next place where it stays
+   * @param {object} [options]
+   * @param {boolean} [options.isStill] whether the paths of all messages are visible
+   * @param {boolean} [options.isFrozen] whether playback has stopped, so that each message must be clickable
+   * @param {boolean} [options.isStepping] whether a frozen picture is moving on by one step
    */
-  draw(time, how = {}) {
+  draw(time, options = {}) {
     this.#time = time;
-    this.#drawOptions = how;
+    this.#drawOptions = options;
     const layout = this.#usableLayout();
     const animation = this.#drawnAnimation;
     if (!animation || !layout) return;
@@ -233,7 +238,7 @@ export class Stage {
     if (isFreezeFrame) {
       this.#frozenAt = toAnimationTime(animation, time);
       this.pins = pinMessages(this.#measuringCanvas(animation, layout));
-      // Only a run that stands at the step on screen can say what a message carries.
+      // A message's name can say what it carries only now that the simulation stands at the step on screen.
       this.#areNamesStale = true;
     }
     const picture = drawPicture(animation, time, layout, this.#pictureOptions());
@@ -253,7 +258,11 @@ export class Stage {
     return this.#drawOptions.isFrozen && !this.#drawOptions.isStepping;
   }
 
-  /** @returns {import('./picture.js').PictureOptions} */
+  /**
+   * The options for `drawPicture`, from the current state.
+   *
+   * @returns {import('./picture.js').PictureOptions}
+   */
   #pictureOptions() {
     const { look, translate, ticks, pins, pausedMessages } = this;
     const { isStill } = this.#drawOptions;
@@ -278,7 +287,9 @@ export class Stage {
     return new Canvas(animation, toAnimationTime(animation, this.#time), layout, this.#pictureOptions());
   }
 
-  /** Undefined while there is no room for a picture. */
+  /**
+   * The layout for the current scene and size, computed on first use. Undefined while there is no room for a picture.
+   */
   #usableLayout() {
     const { width, height } = this.#size;
     if (!this.#animation || width === 0 || height === 0) return undefined;
@@ -291,7 +302,11 @@ export class Stage {
     return hasRoom ? this.#layout : undefined;
   }
 
-  /** @param {import('./layout.js').Viewport} room */
+  /**
+   * Lays out the current scene for a viewport.
+   *
+   * @param {import('./layout.js').Viewport} room
+   */
   #layoutFor(room) {
     return layoutScene(this.#frames, /** @type {Animation} */ (this.#animation), {
       ...room,
@@ -309,8 +324,8 @@ export class Stage {
   }
 
   /**
-   * Tab reaches messages only while they stand still. Otherwise new ones could keep it from leaving the figure. It
-   * passes over idle clients.
+   * Updates which marks the Tab key reaches. It skips idle clients, and reaches messages only while they stand still,
+   * since new ones could otherwise keep it from leaving the figure.
    */
   #updateTabStops() {
     for (const { element, mark } of this.#renderer.drawn.values()) {
@@ -346,7 +361,7 @@ export class Stage {
   }
 
   /**
-   * Prepares the element of a new mark.
+   * Makes the element of a new mark a button if it can be selected, and hides any other from screen readers.
    *
    * @param {SVGElement} element
    * @param {Mark} mark
@@ -362,6 +377,8 @@ export class Stage {
   }
 
   /**
+   * Sets the accessible name of a selectable mark. It includes the mark's first visible text, other than an address.
+   *
    * @param {SVGElement} element
    * @param {Mark} mark
    */
@@ -376,7 +393,11 @@ export class Stage {
     updateAttribute(element, 'aria-label', includeVisibleText(title?.textContent ?? '', name));
   }
 
-  /** @param {AbortSignal} signal */
+  /**
+   * Attaches the handlers for presses, keys, focus and drags.
+   *
+   * @param {AbortSignal} signal
+   */
   #listen(signal) {
     /** @type {import('./press.js').PressHandlers} */
     const pressHandlers = {
@@ -414,6 +435,8 @@ export class Stage {
   }
 
   /**
+   * Reports the new partitions if dropping a node's head has changed them.
+   *
    * @param {SVGElement} head
    * @param {{ x: number, y: number }} place where it was dropped
    */
@@ -426,7 +449,8 @@ export class Stage {
   }
 
   /**
-   * Up and down move between things. Left and right belong to the scenes.
+   * Enter and Space open the menu of the focused mark, and Up and Down move the focus. Left and Right are left to the
+   * player, which uses them to change scenes.
    *
    * @param {KeyboardEvent} event
    */
@@ -462,13 +486,16 @@ export class Stage {
 
   /**
    * @param {Mark | undefined} mark
-   * @param {{ opensMenu: boolean }} [how]
+   * @param {{ opensMenu: boolean }} [options]
    */
-  #select(mark, how = { opensMenu: false }) {
-    this.#handlers.onSelect(mark?.thing, how);
+  #select(mark, options = { opensMenu: false }) {
+    this.#handlers.onSelect(mark?.thing, options);
   }
 
   /**
+   * Selects a mark and requests its menu. The anchor has the boxes that the menu should not cover: that of the mark
+   * (`subject`), and that of the nodes' heads (`context`).
+   *
    * @param {Mark} mark
    * @param {{ x: number, y: number }} [at] by default, the upper right corner of the mark
    */

@@ -18,7 +18,7 @@ export function newPairs(before, after) {
 }
 
 /**
- * The keys that a node has set in the last change of its store. None if that was before the scene.
+ * The keys that a node set in the last change of its store up to this time. None if that was before the scene.
  *
  * @param {import('./animation.js').Track<FrameNode>} track
  * @param {number} time

@@ -1,8 +1,8 @@
-// The mark of a key-value store: a strip whose pairs wrap before any is left out. Its origin is the middle of its
-// upper edge.
+// The SVG shapes of a key-value store: a box (the strip) whose pairs wrap onto more lines before any is left out. Its
+// origin is the middle of its upper edge.
 
 import { ENTRY_CORNER } from './log-shapes.js';
-import { BASELINE, fit, label, round, localize, localizeWord, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, label, localize, localizeWord, round, smallFontSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').Pair} Pair */
 /** @typedef {import('./text.js').Shape} Shape */
@@ -51,7 +51,8 @@ export const drawStrip = (className, { width, height }) => [
 const lineWidth = (words, size) => words.reduce((sum, { text }) => sum + textWidth(text, size) + WORD_GAP * size, 0);
 
 /**
- * The key gives way first, because it is the values that tell two stores apart.
+ * Shortens `key=value` to fit a width. The key is cut first, down to a third of the width, because it is the values
+ * that tell two stores apart.
  *
  * @param {Pair} pair
  * @param {number} width
@@ -159,6 +160,8 @@ function chooseLines(store, importantKeys, strip, pen) {
 }
 
 /**
+ * One centered line of a store, with a highlight behind each pair that has changed.
+ *
  * @param {Word[]} words
  * @param {{ y: number, size: number }} line its middle, and the size of its text
  * @param {string[]} changedKeys
@@ -190,6 +193,8 @@ function drawLine(words, { y, size }, changedKeys) {
 }
 
 /**
+ * A store's box with as many pairs as fit. If it is empty or no pair fits, a note says how many keys it has.
+ *
  * @param {Store} store
  * @param {{ important: string[], changed: string[] }} keys those to show first, and those to highlight
  * @param {Strip} strip

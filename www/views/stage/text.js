@@ -3,7 +3,7 @@
 /** @typedef {[tag: string, attributes: Record<string, string | number>, text?: string]} Shape */
 
 /**
- * How the words of a mark are written.
+ * The text settings that all drawing functions share.
  *
  * @typedef {object} Pen
  * @property {string} epochWord `term` in Raft
@@ -160,7 +160,8 @@ export const smallFontSize = ({ minFontSize = 0 }) => Math.max(SMALL_TEXT, minFo
 export const localize = ({ translate }, text) => translate?.(text) ?? text;
 
 /**
- * The same for an everyday word. Its phrase has a prefix, or a user's caption such as "read" would be translated too.
+ * Translates an everyday word. Its translation key has a prefix, or a user's caption such as "read" would be translated
+ * too.
  *
  * @param {Pen} pen
  * @param {string} word

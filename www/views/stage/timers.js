@@ -30,6 +30,8 @@ export function shareLeft(timer, { time }) {
 }
 
 /**
+ * The keyframes of a node's timer ring. It drains between steps, and refills in `REFILL_MS` when the timer restarts.
+ *
  * @param {string} id of a node
  * @param {TimedStep[]} steps the first is the start of the scene
  * @param {number} end of the scene

@@ -36,14 +36,14 @@ export const APPEND_MS = 430;
 export const COMMIT_MS = 700;
 /** From striking out an overwritten entry until its replacement appears. */
 export const OVERWRITE_MS = 750;
-/** The frame of a pointer fades in. A scene rests at least this long after its last step. */
+/** The outline of a pointer fades in. A scene rests at least this long after its last step. */
 export const POINTER_MS = PAUSE_MS;
-/** Entries fuse into a snapshot. */
+/** Entries merge into a snapshot. */
 export const MERGE_MS = 700;
 
 /** Columns slide to their new places, when the partitions change or a node is added. */
 export const SLIDE_MS = 900;
-/** A wall appears in the canyon between partitions, after the columns have slid apart. */
+/** A wall appears in the gap between partitions, after the columns have slid apart. */
 export const WALL_FADE_IN_MS = 800;
 /** A wall fades, before the columns slide together. */
 export const WALL_FADE_OUT_MS = 700;

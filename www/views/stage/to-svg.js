@@ -30,6 +30,8 @@ export function element(tag, attributes, content) {
  */
 
 /**
+ * A mark as the markup of an SVG group with its shapes.
+ *
  * @param {import('./picture.js').Mark} mark
  * @param {Paint} paint
  */

@@ -9,6 +9,7 @@
 // A hidden verdict is a missing field, so whatever draws or words a scene cannot give it away by accident.
 
 import { isFull } from './counts.js';
+import { ROLE_MARK } from './role-marks.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./frame.js').Entry} Entry */
@@ -27,23 +28,24 @@ import { isFull } from './counts.js';
 export const hidesVerdicts = (hidden) => hidden.startsWith('verdicts');
 
 /**
- * What a scene must hide.
+ * What a scene must hide, so that it gives away no answer to a question that is still open.
  *
  * @param {{ hides_roles?: boolean, is_now?: boolean }[]} questions those that follow it and are yet to be answered
- * @param {object} [how]
- * @param {boolean} [how.showsAnswer] whether the scene is playing as the answer to the question before it. Its verdicts
- *   explain that answer, so they show unless they would also answer a question about the present.
- * @param {boolean} [how.asksLater] whether a later scene has a question
+ * @param {object} [options]
+ * @param {boolean} [options.showsAnswer] whether the scene is playing as the answer to the question before it. Its
+ *   verdicts explain that answer, so they show unless they would also answer a question about the present.
+ * @param {boolean} [options.asksLater] whether a later scene has a question
  * @returns {Hidden}
  */
 export function hiddenFor(questions, { showsAnswer, asksLater } = {}) {
+  // The questions that this scene's verdicts would give away.
   const atRisk = showsAnswer ? questions.filter(({ is_now: isNow }) => isNow !== false) : questions;
   if (atRisk.length === 0) return asksLater || questions.length > 0 ? 'thresholds' : 'nothing';
   return atRisk.some((question) => question.hides_roles) ? 'verdicts and roles' : 'verdicts';
 }
 
 /**
- * The store refuses or skips a command only once it is committed, so those marks go, too.
+ * An entry without its verdicts. The store refuses or skips a command only once it is committed, so those flags go too.
  *
  * @param {Entry} entry
  * @returns {Entry}
@@ -56,6 +58,8 @@ const entryEvidence = (entry) => ({
 });
 
 /**
+ * A node without what `hidden` hides. Each level removes more: the thresholds, then the verdicts, then the role.
+ *
  * @param {FrameNode} node
  * @param {Hidden} hidden
  * @param {{ hasLogs: boolean }} cluster without logs, the stores are all the evidence there is
@@ -83,13 +87,17 @@ function nodeEvidence(node, hidden, { hasLogs }) {
     repair: undefined,
     entries: node.entries.map(entryEvidence),
   };
-  const takesPartInElections = ['plain', 'seeking', 'crown'].includes(node.mark);
+  const takesPartInElections =
+    node.mark === ROLE_MARK.follower || node.mark === ROLE_MARK.candidate || node.mark === ROLE_MARK.leader;
   if (hidden === 'verdicts' || !takesPartInElections) return evidence;
-  // Only a leader counts copies.
-  return { ...evidence, role: '', mark: 'plain', counts: evidence.counts.filter(({ isCopies }) => !isCopies) };
+  // Every node looks like a follower. A count of copies would give the leader away.
+  const voteCounts = evidence.counts.filter(({ isCopies }) => !isCopies);
+  return { ...evidence, role: '', mark: ROLE_MARK.follower, counts: voteCounts };
 }
 
 /**
+ * A frame without what `hidden` hides.
+ *
  * @param {Frame} frame
  * @param {Hidden} hidden
  * @returns {Frame}
@@ -104,7 +112,8 @@ export function frameEvidence(frame, hidden) {
 }
 
 /**
- * Keeps all times and all that the layout depends on, so verdicts can go and return without moving anything else.
+ * An animation without what `hidden` hides. It keeps all times and all that the layout depends on, so verdicts can go
+ * and return without moving anything else.
  *
  * @param {Animation} animation
  * @param {Hidden} hidden

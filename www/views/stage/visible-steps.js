@@ -7,12 +7,15 @@ import { frameEvidence } from './verdicts.js';
 const UNSEEN = new Set(['step', 'time', 'timers', 'matched', 'rules', 'vote', 'to']);
 
 /**
+ * The steps at which the frozen picture differs from the one before, ignoring hidden verdicts and hidden messages.
+ *
  * @param {import('./animation.js').Animation} animation of the whole scene
  * @param {import('./verdicts.js').Hidden} hidden
  * @returns {number[]} indexes of frames, in ascending order
  */
 export function findVisibleSteps({ frames, flights, events }, hidden) {
-  // Some replies from the scene before appear only to land, so no picture at rest has them.
+  // A reply from the previous scene that was hidden at first (`sentAt` is not 0) appears only to land, so no frozen
+  // picture has it.
   const resting = flights.filter(({ isInFlightAtStart, sentAt }) => !isInFlightAtStart || sentAt === 0);
   // A disconnected client retries forever, so its requests count only if they arrive.
   const { clients } = frames[frames.length - 1].value;

@@ -29,7 +29,8 @@ const MAX_SPACED_LANE = 3;
 const cache = new WeakMap();
 
 /**
- * Longer wires pass over shorter ones.
+ * The wires of a network, each with its lane: a longer wire passes over the shorter ones that it overlaps. The result
+ * is cached.
  *
  * @param {Network} network
  */
@@ -70,7 +71,7 @@ export const skyForLane = (lane, pen) =>
   LOWEST_LANE + Math.min(lane, MAX_SPACED_LANE) * LANE_HEIGHT + HALF_CUT_HEIGHT + CLIENT_HEIGHT + smallFontSize(pen);
 
 /**
- * Where the wire between two nodes is broken.
+ * The box around the break in the wire between two nodes: halfway between them, at the height of the wire's lane.
  *
  * @param {Canvas} canvas
  * @param {Network} network
@@ -83,8 +84,9 @@ export function cutBox({ layout, heads, pen }, network, { from, to }) {
   const ends = [from, to];
   const lane = wires.find((wire) => ends.includes(wire.from) && ends.includes(wire.to))?.lane ?? 0;
 
-  const sky = (headY - radius - top) / unit;
-  const roomForLanes = Math.max(LANE_HEIGHT, sky - skyForLane(0, pen));
+  // The lanes move closer together if the room above the heads is too low for all of them.
+  const skyHeight = (headY - radius - top) / unit;
+  const roomForLanes = Math.max(LANE_HEIGHT, skyHeight - skyForLane(0, pen));
   const laneHeight = Math.min(LANE_HEIGHT, roomForLanes / Math.max(1, topLane(wires)));
 
   const [fromX, toX] = ends.map((id) => heads.get(id)?.x ?? 0);
