@@ -1,4 +1,5 @@
-// Input that follows Back while its scene is still loading. www/test/filming.test.js covers the queue without a DOM.
+// Input that follows Back while its scene is still loading. www/test/lazy-frames.test.js covers the queue without
+// a DOM.
 
 import { expect, test } from './fixtures.js';
 import { barButton, openPage, openTab } from './page.js';
@@ -7,12 +8,12 @@ import { barButton, openPage, openTab } from './page.js';
 async function goBackSlowly(page) {
   await page.evaluate(() => {
     const { scenes } = window.raftPlayground.stage;
-    const film = scenes.film.bind(scenes);
-    const released = new Promise((resolve) => (window.releaseFilming = resolve));
-    scenes.film = () => released.then(film);
+    const prepareFrames = scenes.prepareFrames.bind(scenes);
+    const released = new Promise((resolve) => (window.releaseFrames = resolve));
+    scenes.prepareFrames = () => released.then(prepareFrames);
   });
   await barButton(page, 'back').click();
-  return () => page.evaluate(() => window.releaseFilming());
+  return () => page.evaluate(() => window.releaseFrames());
 }
 
 const readSceneEnd = (page, number) => page.evaluate((at) => window.raftPlayground.stage.scenes.all[at].to, number - 1);

@@ -138,19 +138,19 @@ async function record(wasm, text, languages) {
   };
   check(await session.open(text));
   const story = new Scenes(session);
-  /** @type {import('../../www/views/story/camera.js').StoryScene[]} */
+  /** @type {import('../../www/views/story/frame-cache.js').StoryScene[]} */
   const scenes = [];
   while (scenes.length < (story.total ?? 0)) {
     check(await story.next());
     await story.question();
-    scenes.push(/** @type {import('../../www/views/story/camera.js').StoryScene} */ (story.current));
+    scenes.push(/** @type {import('../../www/views/story/frame-cache.js').StoryScene} */ (story.current));
   }
 
   const shownSteps = scenes.flatMap(({ frames }) => frames.slice(1).map(({ step }) => step));
   /** @type {RecordedSteps} */
   const steps = {};
   for (const language of languages) {
-    steps[language.tag] = Object.fromEntries(shownSteps.map((step) => [step, story.wordStep(step, language)]));
+    steps[language.tag] = Object.fromEntries(shownSteps.map((step) => [step, story.stepCaptions(step, language)]));
   }
 
   const { epoch } = session.vocabulary;

@@ -42,7 +42,9 @@ async function recordTutorial() {
     if (error !== undefined) throw new Error(`cannot play the tutorial: ${error}`);
   };
   const capture = (/** @type {string} */ name) => {
-    const { sentence, frames } = /** @type {import('../../www/views/story/camera.js').StoryScene} */ (live.current);
+    const { sentence, frames } = /** @type {import('../../www/views/story/frame-cache.js').StoryScene} */ (
+      live.current
+    );
     return { name, sentence, frames };
   };
   check(await session.open(RUN));

@@ -35,7 +35,7 @@ async function tell(text) {
   const scenes = new Scenes(session);
   await (session.view.steps === 0 ? scenes.next() : scenes.catchUp());
   const findVerdict = verdictFinder(session);
-  if (findVerdict) assert.equal(await scenes.tellUpTo(findVerdict), undefined);
+  if (findVerdict) assert.equal(await scenes.buildScenesUpToVerdict(findVerdict), undefined);
   return { session, scenes };
 }
 

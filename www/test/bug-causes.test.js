@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { wordCaption } from '../views/story/words.js';
+import { englishCaption } from '../views/story/words.js';
 import { narration } from '../core/texts/en/narration.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -47,7 +47,7 @@ test('each wrong act that a protocol reports has words in both languages', () =>
   const worded = Object.keys(narration).filter((kind) => kind.startsWith('bug-'));
   assert.deepEqual(worded.sort(), [...reported].sort());
   const values = { other: 'n2', term: 2, index: 3, verb: 'put', key: 'x', value: '1' };
-  for (const kind of worded) assertWorded(wordCaption({ kind, who: 'n1', values, text: '' }, { nodes: [] }));
+  for (const kind of worded) assertWorded(englishCaption({ kind, who: 'n1', values, text: '' }, { nodes: [] }));
 });
 
 test('by hand, a wrong vote is told once, and then the write that it loses', async () => {

@@ -59,7 +59,7 @@ test('the live run keeps up with a recording that goes on during the takeover', 
   recorded.next();
   const player = await openPlayer(t, recorded);
   const live = await openRound();
-  t.mock.method(live, 'film', () => player.navigation.nextScene(), { times: 1 });
+  t.mock.method(live, 'prepareFrames', () => player.navigation.nextScene(), { times: 1 });
 
   await player.continueWith(live, (number) => playUpTo(live, 'split', number));
 

@@ -15,7 +15,7 @@ const HARMLESS = 'drift n1 +1%';
 async function actAt({ app, scenes, source }, step, ...actions) {
   scenes.moveTo(step);
   scenes.markSeen(step);
-  scenes.setClock();
+  scenes.syncLabClock();
   const isAccepted = scenes.interrupt(() => app.apply('caption', ...actions));
   await source.whenReady();
   return isAccepted;

@@ -182,7 +182,7 @@ test('a scene that an event tells, and a refusal, are translated whatever their 
   assert.equal(translate('', session.refusalOf(session.apply('restart n1'))), 'n1 läuft schon');
   assert.equal(session.refusalOf('another error'), undefined);
   await session.start({ protocol: 'multi_paxos' });
-  scenes.sync();
+  scenes.resetIfOutdated();
   assert.equal(await tell('cut n1->n2'), 'Die Verbindung von Acceptor 1 nach Acceptor 2 ist getrennt.');
   assert.equal(translate('acceptor, ballot 1.2'), 'Acceptor, Ballot 1.2');
   session.close();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RUN } from '../shell/front-page/run.js';
 import { viewAt } from '../views/story/seek.js';
-import { wordCaption } from '../views/story/words.js';
+import { englishCaption } from '../views/story/words.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { NODES, Oracle } from './outcome-oracle.js';
 import { openText } from './packages.js';
@@ -96,7 +96,7 @@ function checkRun(seed) {
     view = seen.view;
     const { kind, who, values } = scene.narration.saying;
     const named = `${kind} ${who ?? values.term}`;
-    const words = wordCaption(scene.narration.saying, view);
+    const words = englishCaption(scene.narration.saying, view);
     const where = `seed ${seed}, step ${scene.to}: ${words.sentence}`;
 
     if (KINDS.includes(kind)) {

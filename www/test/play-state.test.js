@@ -103,9 +103,10 @@ test('the members that `raftPlayground.stage` had in releases keep their meaning
   const stage = await openLive(t, textOf('election'));
   addOldStageMembers(stage);
   const methods = `next nextScene back previousScene step goTo showScene goToStep stepEvent askAfter
-    play pause freeze resume togglePlay skipReading`;
+    play pause freeze resume togglePlay skipReading tellUpTo`;
   for (const name of methods.split(/\s+/)) assert.equal(typeof stage[name], 'function', name);
-  for (const name of ['isRunning', 'isOver', 'keepsRunning', 'sessionFollows']) assert.equal(stage[name], false, name);
+  for (const name of ['isRunning', 'isOver', 'keepsRunning', 'sessionFollows', 'tellsEvent'])
+    assert.equal(stage[name], false, name);
 
   await stage.goTo(2);
   assert.deepEqual([stage.scenes.number, stage.frameForActions], [2, stage.frame]);

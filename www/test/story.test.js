@@ -120,7 +120,7 @@ test('changes of a recording wait for the live run, and each becomes a scene', a
   source.open(recorded('election'));
   source.scenes.goTo(6);
   for (const { change } of suggestChanges(source.scenes.current.frames.at(-1), ENGLISH)) source.whenLive(change, true);
-  await source.step(() => {});
+  await source.queueCommand(() => {});
   assert.equal(scenes.number, 6 + 4);
   assert.match(scenes.app.session.script(), /crash n1\n.*put c1 .*\n.*get c\d .*\n.*partition n1 n2 \| n3 n4 n5/);
 });
@@ -135,7 +135,7 @@ test('a story that opens while another run is still being filmed has all its sce
   context.mock.method(performance, 'now', () => (now += 30));
   await session.open(textOf('partition'));
   source.whenReady();
-  while (!source.filming) await new Promise(setImmediate);
+  while (!source.pendingMove) await new Promise(setImmediate);
   await session.open(textOf('one_server'));
   await source.move(() => undefined);
   await source.move(() => scenes.goTo(2));
@@ -151,7 +151,7 @@ test('a step waits for a scene that is on its way, and a key that is held down d
   source.move(() => new Promise(setImmediate).then(() => source.scenes.goTo(3)));
   const numbers = [];
   const press = () =>
-    source.step(() => source.move(() => source.scenes.next()).then(() => numbers.push(source.scenes.number)));
+    source.queueCommand(() => source.move(() => source.scenes.next()).then(() => numbers.push(source.scenes.number)));
   await Promise.all(Array.from({ length: 10 }, press));
   assert.deepEqual(numbers, [4, 5]);
   assert.equal(source.isBusy, false);

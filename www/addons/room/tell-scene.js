@@ -1,12 +1,12 @@
 // What a page says about a scene of a room.
 
-import { wordScene } from '../../views/story/words.js';
+import { sceneCaption } from '../../views/story/words.js';
 
 /**
  * The sentence of the script, or else the words for what the room server has chosen to say.
  *
  * @param {Pick<import('./protocol.js').RoomScene, 'sentence' | 'narration' | 'views'>} scene
- * @returns {ReturnType<typeof wordScene>}
+ * @returns {ReturnType<typeof sceneCaption>}
  */
 export const tellScene = ({ sentence = '', narration, views }) =>
-  narration ? wordScene(narration, views[views.length - 1], views[0].steps) : { sentence };
+  narration ? sceneCaption(narration, views[views.length - 1], views[0].steps) : { sentence };

@@ -194,7 +194,7 @@ extend(
   },
 );
 
-/** For each old member of `raftPlayground.stage`, the part that has it today, and its name there. */
+/** For each old member of `raftPlayground.stage`, the path to it today. */
 const MOVED_STAGE_MEMBERS = {
   next: 'navigation.next',
   nextScene: 'navigation.nextScene',
@@ -219,6 +219,9 @@ const MOVED_STAGE_MEMBERS = {
   frameForActions: 'playhead.frame',
   sessionFollows: 'playhead.sessionFollows',
   isOver: 'scenes.isOver',
+  halt: 'haltReason',
+  tellsEvent: 'showsEventCaption',
+  tellUpTo: 'buildScenesUpToVerdict',
 };
 
 /**
@@ -228,14 +231,15 @@ const MOVED_STAGE_MEMBERS = {
  */
 export function addOldStageMembers(stage) {
   for (const [old, path] of Object.entries(MOVED_STAGE_MEMBERS)) {
-    const [part, name] = path.split('.');
+    const [name, part] = path.split('.').reverse();
+    const owner = () => (part ? stage[part] : stage);
     Object.defineProperty(stage, old, {
       get() {
-        const member = stage[part][name];
-        return typeof member === 'function' ? member.bind(stage[part]) : member;
+        const member = owner()[name];
+        return typeof member === 'function' ? member.bind(owner()) : member;
       },
       set(value) {
-        stage[part][name] = value;
+        owner()[name] = value;
       },
     });
   }

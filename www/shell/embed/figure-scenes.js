@@ -52,7 +52,7 @@ export class FigureScenes extends LiveScenes {
       // This is part of the move, so that the page gets no event for the first scene.
       const hasReopened = await this.#run.reopen();
       if (!hasReopened) return undefined;
-      this.sync();
+      this.resetIfOutdated();
       // A saved run opens at its moment.
       await this.catchUp();
     }

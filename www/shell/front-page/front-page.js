@@ -319,7 +319,7 @@ export class FrontPage {
       this.#look = look;
       stage.look = look;
     }
-    this.#isStepping = stage.playState.isPaused && (this.#isStepping || stage.tellsEvent);
+    this.#isStepping = stage.playState.isPaused && (this.#isStepping || stage.showsEventCaption);
     root.dataset.frontPage = stage.scenes.number > 1 || this.#isStepping ? 'told' : 'running';
     if (!this.#live) return;
     if (!stage.isVisible) this.#wasInterrupted ||= !isPaused();

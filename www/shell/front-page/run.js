@@ -50,7 +50,7 @@ export async function playActionScene(live, action) {
   const frame = live.current?.frames.at(-1);
   const change = frame && suggestChanges(frame, ENGLISH).find(({ name }) => name === action)?.change;
   if (change) {
-    live.setClock();
+    live.syncLabClock();
     live.interrupt(() => change(live));
   }
   return live.isBehind ? live.catchUp() : `“${action}” has not changed the run`;

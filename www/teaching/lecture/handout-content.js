@@ -67,7 +67,7 @@ export async function* playStories(parts, wasm, language, awaitTurn = () => {}) 
 async function playStory(part, { session, scenes, language, awaitTurn }) {
   let error = part.error ?? (await session.open(part.text));
   if (error !== undefined) return { scenes: [], error };
-  scenes.sync();
+  scenes.resetIfOutdated();
 
   const yieldIfDue = startSlicing();
   const isTold = scenes.total !== undefined;
@@ -100,7 +100,7 @@ async function playStory(part, { session, scenes, language, awaitTurn }) {
  */
 async function describeCurrentScene(part, scenes, epochWord, language) {
   const ofStory = await scenes.question();
-  await scenes.film();
+  await scenes.prepareFrames();
   const { number, earlier } = scenes;
   const scene = /** @type {NonNullable<Scenes['current']>} */ (scenes.current);
   const own = (part.questions ?? []).filter(({ after }) => after === number);

@@ -7,7 +7,7 @@ import { WITHOUT_MOMENT, editScenario } from '../../core/session/edit-scenario.j
 import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
 import { viewAt } from '../../views/story/seek.js';
-import { wordCaption } from '../../views/story/words.js';
+import { englishCaption } from '../../views/story/words.js';
 import { texts as words } from './texts/en/editor.js';
 
 /** What comes after so many scenes is one more. */
@@ -103,7 +103,7 @@ function tellLines(core, lines, start) {
   for (let count = 0; count < MAX_SCENES; count += 1) {
     const scene = core.cut_past(end, memory);
     const view = core.view(undefined);
-    const say = `say "${cleanText(wordCaption(scene.narration.saying, view).sentence)}"`;
+    const say = `say "${cleanText(englishCaption(scene.narration.saying, view).sentence)}"`;
     if (scene.to >= end) return [...told, say, ...textsOf(lines.slice(next))];
     ({ memory } = scene);
     const position = Math.max(next, core.script_position().next);

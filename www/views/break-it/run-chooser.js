@@ -191,7 +191,7 @@ export class RunChooser {
     if (!findVerdict) return;
     this.#cuttingCount += 1;
     this.#onChange();
-    await this.#stage.tellUpTo(findVerdict, how);
+    await this.#stage.buildScenesUpToVerdict(findVerdict, how);
     this.#cuttingCount -= 1;
     this.#onChange();
   }

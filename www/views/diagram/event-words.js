@@ -3,7 +3,7 @@
 // What a sentence claims, such as "a majority votes", depends on the cluster just after the event. So the simulation
 // replays that step on a copy, and since that takes time, its answers are kept.
 
-import { wordCaption } from '../story/words.js';
+import { englishCaption } from '../story/words.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
@@ -77,7 +77,7 @@ function readStep(session, event) {
  */
 export function wordEvent(session, event, language = ENGLISH) {
   const caption = readStep(session, event)?.events.find(({ number }) => number === event.number)?.saying;
-  const words = wordCaption(caption ?? event, session.view);
+  const words = englishCaption(caption ?? event, session.view);
   return language.translate(words.sentence, words.event);
 }
 
@@ -91,7 +91,7 @@ export function wordViolation(session, { invariant, at, text }) {
   const sameTime = session.events.filter((event) => event.kind === 'violation' && event.at === at);
   const event = sameTime.find(({ values }) => values.invariant === invariant);
   if (event) return wordEvent(session, event);
-  return wordCaption({ kind: 'broken', values: { text }, text }, session.view).sentence;
+  return englishCaption({ kind: 'broken', values: { text }, text }, session.view).sentence;
 }
 
 /**

@@ -2,21 +2,21 @@
 
 import { prefersStillness } from '../../core/widgets/motion.js';
 
-/** @typedef {import('./recording.js').RecordedScene & Partial<import('./camera.js').StoryScene>} ShownScene */
+/** @typedef {import('./recording.js').RecordedScene & Partial<import('./frame-cache.js').StoryScene>} ShownScene */
 /** @typedef {Pick<ShownScene, 'sentence' | 'event'>} Words */
 
-/** A sentence that nobody has asked for stays at least this long for each of its letters, in milliseconds. */
-const READING = 42;
-/** Even the shortest one stays this long, because the reader's eyes are on the picture when it appears. */
-const MIN_READING = 2000;
+/** A caption that nobody has asked for stays at least this long for each of its letters, in milliseconds. */
+const READING_MS_PER_LETTER = 42;
+/** Even the shortest one stays this long, because the user's eyes are on the picture when it appears. */
+const MIN_READING_MS = 2000;
 
 export class Autoplay {
   #playState;
   /** Whether a calm cluster goes on with heartbeats. */
   keepsRunning = false;
-  /** The scene at which the reader has pressed Play: that leads beyond any end. @type {ShownScene | undefined} */
-  #start;
-  #readAt = 0;
+  /** The scene at which the user has pressed Play: that leads beyond any end. @type {ShownScene | undefined} */
+  #startScene;
+  #readUntil = 0;
 
   /** @param {Pick<import('./play-state.js').PlayState, 'mode'>} playState */
   constructor(playState) {
@@ -25,48 +25,51 @@ export class Autoplay {
 
   /** @param {ShownScene | undefined} scene at whose end the user has pressed Play, if any */
   startAt(scene) {
-    this.#start = scene;
-    if (scene) this.skip();
+    this.#startScene = scene;
+    if (scene) this.skipReading();
   }
 
-  /** The reader asks for more, and so has read enough. */
-  skip() {
-    this.#readAt = 0;
+  /** The user asks for more, and so has read enough. */
+  skipReading() {
+    this.#readUntil = 0;
   }
 
-  /** For how many milliseconds the sentence on screen must stay. */
-  get unread() {
-    return this.#playState.mode ? Math.max(0, this.#readAt - performance.now()) : 0;
+  /** For how many milliseconds the caption on screen must stay. */
+  get readingTimeLeft() {
+    return this.#playState.mode ? Math.max(0, this.#readUntil - performance.now()) : 0;
   }
 
   /**
    * @param {string} sentence which is new on screen
    * @param {number} speed
    */
-  show(sentence, speed) {
-    this.#readAt = performance.now() + Math.max(MIN_READING, READING * sentence.length) / speed;
+  startReading(sentence, speed) {
+    this.#readUntil = performance.now() + Math.max(MIN_READING_MS, READING_MS_PER_LETTER * sentence.length) / speed;
   }
 
   /**
-   * What to do once a scene has rested.
+   * What to do after a scene has ended.
    *
    * @param {import('./source.js').SceneSource} source
-   * @returns {'next' | 'consequence' | 'idle' | 'wait' | 'stop'}
+   * @returns {'next' | 'consequence' | 'idle' | 'wait' | 'stop'} `idle` is a round of heartbeats
    */
   decide({ scenes, live }) {
     /** @type {ShownScene | undefined} */
     const scene = scenes.current;
     const { mode } = this.#playState;
-    const isStart = scene === this.#start;
     // An action that has just happened gets its own scene first.
     if (live?.isBehind) return 'wait';
     if (this.keepsRunning && scenes.canIdle) return 'idle';
-    if (mode === 'consequences' && !isStart && scenes.isSettled) return 'stop';
+
+    const endsConsequences = mode === 'consequences' && scenes.isSettled;
     const endsScript = scene?.hasLines && scenes.isOver;
-    const isEnd = scene?.ending === 'solved' || scene?.ending === 'broken' || endsScript;
-    if (isEnd && !isStart) return 'stop';
-    // A consequence can begin to move under the sentence before it.
-    const isBeingRead = scene?.event !== undefined && this.unread > 0;
+    const hasResult = scene?.ending === 'solved' || scene?.ending === 'broken';
+    const wasPlayPressedHere = scene === this.#startScene;
+    if ((endsConsequences || endsScript || hasResult) && !wasPlayPressedHere) return 'stop';
+
+    const hasGeneratedCaption = scene?.event !== undefined;
+    const isBeingRead = hasGeneratedCaption && this.readingTimeLeft > 0;
+    // An animated consequence need not wait, because this caption stays on screen while it begins.
     if (isBeingRead && (mode === 'all' || prefersStillness())) return 'wait';
     return mode === 'all' ? 'next' : 'consequence';
   }

@@ -15,7 +15,7 @@ import { suggestChanges } from './suggestions.js';
 /**
  * What a view puts into the bar, in place of the usual.
  *
- * @typedef {{ tools?: () => BarButton[], track?: () => unknown, openMenu?: BarButton['run'] }} OwnParts
+ * @typedef {{ tools?: () => BarButton[], track?: () => unknown, openMenu?: BarButton['run'] }} CustomParts
  */
 
 /**
@@ -24,7 +24,7 @@ import { suggestChanges } from './suggestions.js';
  * @property {import('./source.js').SceneSource} source
  * @property {import('./surroundings.js').Host} host
  * @property {string} controls `none`, `playback`, `step` or `full`
- * @property {OwnParts} own
+ * @property {CustomParts} customParts
  * @property {import('./task.js').Task} [task]
  */
 
@@ -37,58 +37,62 @@ import { suggestChanges } from './suggestions.js';
 export const speedChoices = (tag) => SPEEDS.map((speed) => [speed, `${speed.toLocaleString(tag)}×`]);
 
 /**
- * Nobody knows how many scenes follow an action, or the end of a story.
+ * How many scenes the story has. Undefined after an action and after the story's end, when any number can follow.
  *
  * @param {{ number: number, total?: number, isScripted?: boolean, names?: string[], current?: { event?: unknown } }}
  *   scenes
  */
 export function knownTotal({ number, total = 0, isScripted, names = [], current }) {
-  // A story that was saved after an action opens with scenes that the stage has worded, not with its own.
-  const isRetold = names.length > 0 && current?.event !== undefined;
-  return isScripted === false || isRetold || number > total ? undefined : total;
+  // A story that was saved after an action opens with generated captions, not with its own scenes.
+  const hasGeneratedCaption = names.length > 0 && current?.event !== undefined;
+  return isScripted === false || hasGeneratedCaption || number > total ? undefined : total;
 }
 
 /** @param {Bar} bar */
 export function storyButtons(bar) {
-  const { player, source, host, controls, own, task } = bar;
+  const { player, source, host, controls, customParts, task } = bar;
   const { texts } = player.language;
-  const start = () => player.whenLive(() => {});
   if (controls === 'none') return nothing;
-  if (source.recorded?.task)
-    return html`<div class="stage-task is-waiting">${button(texts.task.start, start, texts.tryHint, 'start')}</div>`;
-  const hasPosition = !player.playback.keepsRunning && !task?.hasBegun;
-  const total = hasPosition ? knownTotal(player.scenes) : undefined;
-  const tryIt = controls === 'full' ? [{ name: 'try', label: texts.tryIt, hint: texts.tryHint, run: start }] : [];
+  const goLive = () => player.whenLive(() => {});
+  // Only a live run can solve a task.
+  if (source.recorded?.task) {
+    return html`<div class="stage-task is-waiting">${button(texts.task.start, goLive, texts.tryHint, 'start')}</div>`;
+  }
+
+  const showsSceneNumber = !player.playback.keepsRunning && !task?.hasBegun;
+  const total = showsSceneNumber ? knownTotal(player.scenes) : undefined;
   const { label, count } = shownPosition(player.scenes.names, player.scenes.number, total);
-  const openMenu = own.openMenu ?? host.openMenu;
-  return html`${task?.buttons}${actionBar(
-    {
-      track: own.track?.() ?? (total ? sceneTrack(player, total) : undefined),
-      actions: host.isInteractive ? changes(bar) : tryIt,
-      time: timeButtons(player, hasPosition ? texts.sceneOf(label, count) : ''),
-      // A story that still counts its scenes is unchanged, and needs the place for that count.
-      undo: total ? undefined : undoButton(bar),
-      tools: (own.tools ?? host.tools)?.() ?? [],
-      openMenu: openMenu && ((more) => player.playhead.holdFor(openMenu(more))),
-    },
-    texts,
-  )}`;
+  const tryIt = controls === 'full' ? [{ name: 'try', label: texts.tryIt, hint: texts.tryHint, run: goLive }] : [];
+  const openMenu = customParts.openMenu ?? host.openMenu;
+  const tools = customParts.tools ?? host.tools;
+  /** @type {import('../../core/widgets/action-bar.js').Bar} */
+  const content = {
+    track: customParts.track?.() ?? (total ? sceneTrack(player, total) : undefined),
+    actions: host.isInteractive ? actionButtons(bar) : tryIt,
+    time: timeButtons(player, showsSceneNumber ? texts.sceneOf(label, count) : ''),
+    // A story that still counts its scenes is unchanged, and needs the place for that count.
+    undo: total ? undefined : undoButton(bar),
+    tools: tools?.() ?? [],
+    openMenu: openMenu && ((moreButton) => player.playhead.holdFor(openMenu(moreButton))),
+  };
+  return html`${task?.buttons}${actionBar(content, texts)}`;
 }
 
 /**
- * Undo appears with the reader's first action. It stays after the last one is undone, so that it keeps the focus.
+ * Undo appears with the user's first action. It stays after the last one is undone, so that it keeps the focus.
  *
  * @param {Bar} bar
  * @returns {BarButton | undefined}
  */
-function undoButton({ player, source, host, own, task }) {
-  const hasOwnUndo = task?.hasBegun || own.tools?.().some(({ name }) => name === 'undo');
+function undoButton({ player, source, host, customParts, task }) {
+  const hasOwnUndo = task?.hasBegun || customParts.tools?.().some(({ name }) => name === 'undo');
   if (!host.isInteractive || hasOwnUndo) return undefined;
 
   const app = source.live?.app;
   // The front page plays the visitor's first action from a recording.
   const canUndo = app ? app.canUndo : player.playback.keepsRunning && player.scenes.number > 1;
-  if (!canUndo && !app?.session.view.timeline.redo) return undefined;
+  const canRedo = app?.session.view.timeline.redo;
+  if (!canUndo && !canRedo) return undefined;
   const run = () => player.whenLive((live) => live.app.run('undo'), true, 'undo');
   return { name: 'undo', label: player.language.texts.task.undo, isDisabled: !canUndo, run };
 }
@@ -103,7 +107,7 @@ function timeButtons(player, position) {
   return {
     position,
     isPlaying: player.playback.isRunning,
-    invitation: player.halt || awaitsRetry(player) ? texts.time.run : undefined,
+    invitation: player.haltReason || awaitsRetry(player) ? texts.time.run : undefined,
     back: player.scenes.number > 1 || player.sequence ? () => player.navigation.back() : undefined,
     togglePlay: () => player.playback.toggle(),
     next: () => player.navigation.next({ skipsMotion: true }),
@@ -137,7 +141,7 @@ function offersEvents({ playback, playState, answer }) {
 }
 
 /**
- * A short cut for the pointer: Back and Next reach the same scenes.
+ * A progress bar with one segment for each scene. Screen readers skip it, since Back and Next reach the same scenes.
  *
  * @param {Bar['player']} player
  * @param {number} total
@@ -147,29 +151,42 @@ function sceneTrack(player, total) {
   const showsVerdict = current !== undefined && 'verdict' in current && !player.isMoving;
   const hasOffender = player.frame?.nodes.some((node) => node.isBroken);
   const isBroken = !player.hidesVerdicts && (showsVerdict || hasOffender);
-  const stateOf = (/** @type {number} */ scene) =>
-    scene < number ? 'past' : scene > number ? '' : isBroken ? 'now broken' : 'now';
-  // The other window of a lecture would not follow.
-  const goTo = (/** @type {number} */ scene) =>
-    player.sequence || (player.playback.stopAfterScene(), player.navigation.goTo(scene));
+  const classOf = (/** @type {number} */ scene) => {
+    if (scene < number) return 'past';
+    if (scene > number) return '';
+    return isBroken ? 'now broken' : 'now';
+  };
+  const goTo = (/** @type {number} */ scene) => {
+    // The other window of a lecture would not follow.
+    if (player.sequence) return;
+    player.playback.stopAfterScene();
+    player.navigation.goTo(scene);
+  };
+  const segment = (/** @type {number} */ scene) =>
+    html`<span class=${classOf(scene)} @click=${() => goTo(scene)}></span>`;
   return html`<div class="scene-track" aria-hidden="true">
-    ${Array.from({ length: total }, (_, at) => html`<span class=${stateOf(at + 1)} @click=${() => goTo(at + 1)}></span>`)}
+    ${Array.from({ length: total }, (_, index) => segment(index + 1))}
   </div>`;
 }
 
 /**
+ * The buttons that change the cluster, such as "Crash the leader".
+ *
  * @param {Bar} bar
  * @returns {BarButton[]}
  */
-function changes({ player, host, task }) {
+function actionButtons({ player, host, task }) {
   const { playhead, hidden } = player;
-  // Whether "Crash the leader" is enabled would tell whether anyone leads.
+  // During a question, whether "Crash the leader" is enabled must not reveal whether anyone leads.
   const frame = playhead.frame && frameEvidence(playhead.frame, hidden);
   const state = { allows: task?.allows, isSettled: player.isSettled && !player.isMoving };
-  const buttons = (frame ? suggestChanges(frame, player.language, state) : []).map(({ change, ...words }) => ({
-    ...words,
+  const suggestions = frame ? suggestChanges(frame, player.language, state) : [];
+  const buttons = suggestions.map(({ change, name, label, short }) => ({
+    name,
+    label,
+    short,
     isDisabled: !change,
-    run: () => change && player.whenLive(change, true, words.name),
+    run: () => change && player.whenLive(change, true, name),
   }));
   return host.keyChooser ? withKeyChooser(buttons, host.keyChooser) : buttons;
 }
@@ -187,7 +204,7 @@ export function withKeyChooser(buttons, { label, run }) {
 }
 
 /**
- * Renders buttons. If the one with the focus goes, the nearest in meaning takes it.
+ * Renders buttons. If that removes the focused one, the focus moves to the one that continues the story.
  *
  * @param {unknown} buttons
  * @param {HTMLElement} bar

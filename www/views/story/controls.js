@@ -1,4 +1,4 @@
-// What stands above and below the figure: the sentence, whose terms explain themselves, and plain buttons.
+// What stands above and below the figure: the caption, whose terms explain themselves, and plain buttons.
 
 import { html, nothing } from 'lit-html';
 import { ENGLISH, plainText } from '../../core/texts/languages.js';
@@ -40,60 +40,68 @@ export const taskTitle = (state, text, isSolved, counts) =>
   html`<strong class=${isSolved ? 'task solved' : 'task'}><span>${state}</span> ${text} ${counts}</strong>`;
 
 /**
- * Makes room for an answer, or takes the room back.
+ * Sets the attributes by which the styles make room for an answer.
  *
  * @param {HTMLElement} root
  * @param {StageAnswer | undefined} answer
  * @param {Language} language
+ * @returns the content that replaces the caption, if there is an answer
  */
 export function layOutAnswer(root, answer, { texts, translate }) {
   root.toggleAttribute('data-answer', answer !== undefined);
   root.toggleAttribute('data-covered', Boolean(answer?.coversFigure));
   root.dataset.question = answer?.question ?? '';
   if (!answer) return undefined;
+
   const { title, lines } = answer;
-  const rows = lines.reduce(
-    (sum, line) => sum + (typeof line === 'string' ? Math.ceil(line.length / ANSWER_WIDTH) : 1),
-    1,
-  );
+  const titleRows = 1;
+  const rows = lines.reduce((sum, line) => sum + countRows(line), titleRows);
   root.style.setProperty('--answer-rows', String(rows));
-  return html`<strong>${typeof title === 'string' ? translate(title) : title}</strong>${lines.map(
-      (line) =>
-        html`<span class="answer-line" lang=${answer.isIntroduction ? 'en' : nothing}
-          >${typeof line === 'string' ? plainText(translate(line), texts.quotes) : line}</span
-        >`,
-    )}`;
+
+  const heading = typeof title === 'string' ? translate(title) : title;
+  const spans = lines.map((line) => {
+    const content = typeof line === 'string' ? plainText(translate(line), texts.quotes) : line;
+    return html`<span class="answer-line" lang=${answer.isIntroduction ? 'en' : nothing}>${content}</span>`;
+  });
+  return html`<strong>${heading}</strong>${spans}`;
 }
 
+/** @param {StageAnswer['lines'][number]} line */
+const countRows = (line) => (typeof line === 'string' ? Math.ceil(line.length / ANSWER_WIDTH) : 1);
+
 /**
- * A sentence whose terms can be tapped for their meaning. Each term can be tapped once.
+ * Turns the first use of each glossary term in a caption into a button that shows its meaning.
  *
  * @param {string} sentence
- * @param {string} open the word whose meaning is visible
+ * @param {string} explainedWord the word whose meaning is visible
  * @param {(word: string) => void} onTap
  * @param {Language} [language]
  */
-export function annotate(sentence, open, onTap, { glossary } = ENGLISH) {
-  const known = new Set();
-  return sentence.split(/(\p{L}+\p{P}*)/u).map((part) => {
+export function withGlossaryButtons(sentence, explainedWord, onTap, { glossary } = ENGLISH) {
+  const usedEntries = new Set();
+  // Each word keeps the punctuation after it, so that no line begins with a full stop.
+  const parts = sentence.split(/(\p{L}+\p{P}*)/u);
+  return parts.map((part) => {
     const [word = ''] = /^\p{L}+/u.exec(part) ?? [];
-    const entry = glossary.find(([pattern]) => new RegExp(`^(?:${pattern.source})$`, pattern.flags).test(word));
-    if (!entry || known.has(entry)) return part;
-    known.add(entry);
+    const matchesWholeWord = (/** @type {RegExp} */ { source, flags }) =>
+      new RegExp(`^(?:${source})$`, flags).test(word);
+    const entry = glossary.find(([pattern]) => matchesWholeWord(pattern));
+    if (!entry || usedEntries.has(entry)) return part;
+    usedEntries.add(entry);
     const term = html`<button
       type="button"
       class="term"
-      aria-expanded=${word === open}
+      aria-expanded=${word === explainedWord}
       .textContent=${word}
       @click=${() => onTap(word)}
     ></button>`;
-    // Otherwise a line could begin with the full stop.
-    return html`<span class="unbroken">${term}${part.slice(word.length)}</span>`;
+    const punctuation = part.slice(word.length);
+    return html`<span class="unbroken">${term}${punctuation}</span>`;
   });
 }
 
 /**
- * What a word of a sentence means.
+ * What a word of a caption means.
  *
  * @param {string} word
  * @param {Language} [language]
@@ -101,20 +109,23 @@ export function annotate(sentence, open, onTap, { glossary } = ENGLISH) {
 export const meaningOf = (word, { glossary } = ENGLISH) =>
   glossary.find(([pattern]) => word !== '' && pattern.test(word))?.[1];
 
-/** No sentence gets smaller letters, in pixels. */
-const SMALLEST = 11;
+/** No caption gets smaller letters, in pixels. */
+const MIN_FONT_SIZE = 11;
 
 /**
- * Makes the letters of a sentence smaller until it fits into its room above the figure.
+ * Makes the letters of a caption smaller until it fits into its room above the figure.
  *
  * @param {HTMLElement} sentence
  */
 export function fitSentence(sentence) {
   sentence.style.removeProperty('font-size');
   const { fontSize, minHeight } = getComputedStyle(sentence);
-  const isTooHigh = () => parseFloat(minHeight) > 0 && sentence.offsetHeight > parseFloat(minHeight) + 1;
-  for (let size = parseFloat(fontSize); size > SMALLEST && isTooHigh();) {
-    size = Math.max(SMALLEST, size * 0.93);
+  // The styles reserve that room with `min-height`. `offsetHeight` is rounded, so it may be a pixel more.
+  const room = parseFloat(minHeight);
+  const isTooHigh = () => room > 0 && sentence.offsetHeight > room + 1;
+  let size = parseFloat(fontSize);
+  while (size > MIN_FONT_SIZE && isTooHigh()) {
+    size = Math.max(MIN_FONT_SIZE, size * 0.93);
     sentence.style.fontSize = `${size}px`;
   }
 }

@@ -11,7 +11,7 @@ import { hidesVerdicts } from '../stage/verdicts.js';
 /**
  * @typedef {object} DisplayListener
  * @property {import('../stage/scene-player.js').Pacing} playState
- * @property {() => void} onCue when the sentence of a scene has taken the place of the words before it
+ * @property {() => void} onCue when the caption of a scene has taken the place of the words before it
  * @property {(frame: Frame) => void} onFrame when another step is on screen
  * @property {() => void} onMotionEnd
  * @property {() => void} onRest see `ScenePlayer`
@@ -20,7 +20,7 @@ import { hidesVerdicts } from '../stage/verdicts.js';
  */
 
 /**
- * What stands above a scene until its cue. An event that has been told stays true, but a state may not.
+ * The caption before a scene's cue. The previous one stays if it is about an event, but a state may have ended.
  *
  * @param {ShownScene} scene
  * @param {ShownScene | undefined} previous
@@ -45,11 +45,11 @@ export class SceneDisplay {
   motion;
   /** @type {ShownScene | undefined} */
   scene;
-  /** Whether the picture has yet to reach the step that the scene's sentence tells. */
+  /** Whether the picture has yet to reach the step that the scene's caption is about. */
   isBeforeCue = false;
-  /** Whether the reader has come to this picture by single events, so that the caption tells the last of them. */
-  tellsEvent = false;
-  /** In the reader's language; see event-steps.js. @type {import('./words.js').StepSentences | undefined} */
+  /** Whether the user has come to this picture by single events, so that the caption describes the last one. */
+  showsEventCaption = false;
+  /** In the user's language; see event-steps.js. @type {import('./words.js').StepSentences | undefined} */
   eventSentences;
 
   /**
@@ -89,10 +89,12 @@ export class SceneDisplay {
     const continuesPicture = !isFinished && this.motion.frame?.step === scene.frames[0].step;
     this.scene = scene;
     this.#number = number;
-    this.tellsEvent = false;
+    this.showsEventCaption = false;
     this.updateHidden();
     this.#wordsBeforeCue = wordsBefore(scene, earlier.at(-1));
     this.#keptAnswers = keptAnswers(scene.frames, earlier);
+
+    // The caption waits until the animation reaches the frame that it is about.
     const cue = isFinished ? undefined : this.#cue;
     this.isBeforeCue = cue !== undefined;
     this.motion.show(scene.frames, epoch, { isFinished, look: this.#sceneLook, continuesPicture });
@@ -110,9 +112,11 @@ export class SceneDisplay {
     if (this.scene) this.motion.setHidden(this.#listener.hiddenIn(this.scene, this.#number));
   }
 
-  /** The index of the frame with which the sentence becomes true. A round of heartbeats only keeps its sentence. */
+  /** The index of the frame with which the caption becomes true. A round of heartbeats only keeps its caption. */
   get #cue() {
-    return this.scene?.isIdle ? undefined : this.scene?.cue || undefined;
+    if (this.scene?.isIdle) return undefined;
+    // A cue at the first frame leaves nothing to wait for.
+    return this.scene?.cue || undefined;
   }
 
   get #cueStep() {
@@ -125,8 +129,8 @@ export class SceneDisplay {
     this.#listener.onCue();
   }
 
-  /** In a motion the sentence comes a moment early, but a picture that stands still must not contradict it. */
-  matchWordsToPicture() {
+  /** In a motion the caption comes a moment early, but a picture that stands still must not contradict it. */
+  matchCaptionToPicture() {
     const { frame } = this.motion;
     if (frame && this.#cue) this.isBeforeCue = frame.step < this.#cueStep;
   }
@@ -136,9 +140,9 @@ export class SceneDisplay {
     return this.isBeforeCue ? this.#wordsBeforeCue : this.scene;
   }
 
-  /** What stands in place of those words while the reader steps by events. */
+  /** What stands in place of those words while the user steps by events. */
   get eventSentence() {
-    if (!this.tellsEvent) return undefined;
+    if (!this.showsEventCaption) return undefined;
     return hidesVerdicts(this.motion.hidden) ? this.eventSentences?.trigger : this.eventSentences?.main;
   }
 

@@ -1,11 +1,13 @@
 // The events of the scene on screen: where "One event forward" and "One event back" stop, and what the caption says
 // there. navigation.js leads from one scene into the next.
 
+import { isActionScene } from './consequences.js';
+
 export class EventSteps {
   #source;
   #display;
   #language;
-  /** The last event that was told, with its caption before a number was added. */
+  /** The last event that got a caption, with its captions before a number was added. */
   #last = { step: 0, main: '', trigger: '' };
 
   /**
@@ -40,47 +42,55 @@ export class EventSteps {
     return this.#events.shown.at(-2);
   }
 
-  /** The frame that shows the next event. The last one takes the unseen steps after it along, and so ends the scene. */
+  /** The frame that shows the next event. The last event includes the invisible steps up to the scene's end. */
   get next() {
     const { ahead } = this.#events;
     return ahead.length === 1 ? this.#frames.length - 1 : ahead.at(0);
   }
 
-  /** Puts the caption of the event on screen in place of the scene's sentence. */
-  tell() {
+  /** Replaces the scene's caption with that of the event on screen. */
+  showCaption() {
     const index = this.current;
     const display = this.#display;
-    display.tellsEvent = true;
+    display.showsEventCaption = true;
     display.eventSentences = undefined;
     if (index === undefined || !display.scene) return;
     const { step } = this.#frames[index];
-    const own = this.#source.scenes.wordStep(step, this.#language);
-    if (!own) return;
+    const captions = this.#source.scenes.stepCaptions(step, this.#language);
+    if (!captions) return;
 
     const { sentence, event } = display.scene;
-    const main = this.#isToldByScene(index) ? this.#language.translate(sentence, event) : own.main;
-    const { trigger } = own;
+    const main = this.#isSceneCaptionAbout(index) ? this.#language.translate(sentence, event) : captions.main;
+    const { trigger } = captions;
     const last = this.#last;
     this.#last = { step, main, trigger };
 
     // Two events in a row can read the same, as when a message and its duplicate arrive.
     /** @type {(text: string, lastText: string) => string} */
-    const tellApart = (text, lastText) =>
+    const numberIfRepeated = (text, lastText) =>
       text === lastText && step !== last.step ? `${text} (${this.#language.texts.event} ${step})` : text;
-    display.eventSentences = { main: tellApart(main, last.main), trigger: tellApart(trigger, last.trigger) };
+    display.eventSentences = {
+      main: numberIfRepeated(main, last.main),
+      trigger: numberIfRepeated(trigger, last.trigger),
+    };
   }
 
   /**
-   * Whether the scene's sentence is about this very event. An author's sentence never is: it covers the whole scene.
+   * Whether the scene's caption is about this very event. An author's caption never is: it covers the whole scene.
    *
    * @param {number} index of the frame of the event on screen
    */
-  #isToldByScene(index) {
+  #isSceneCaptionAbout(index) {
     const { scene, isBeforeCue } = this.#display;
     if (!scene || scene.isIdle) return false;
-    if (scene.verdict) return !isBeforeCue && (this.previous ?? 0) < (scene.cue ?? 0);
-    if (scene.place === 0) return this.next === undefined;
-    // A state that has held all along has a cue, too, but no step has brought it about.
-    return index === scene.cue && scene.sentence !== scene.meanwhile?.sentence;
+    if (scene.verdict) {
+      const isFirstEventSinceViolation = !isBeforeCue && (this.previous ?? 0) < (scene.cue ?? 0);
+      return isFirstEventSinceViolation;
+    }
+    const isLastEvent = this.next === undefined;
+    if (isActionScene(scene)) return isLastEvent;
+    // A caption about a state that has held all along has a cue, too, but no event has brought that state about.
+    const wasTrueAllAlong = scene.sentence === scene.meanwhile?.sentence;
+    return index === scene.cue && !wasTrueAllAlong;
   }
 }

@@ -6,32 +6,33 @@
 /**
  * @param {import('./player.js').StoryPlayer} player
  * @param {object} actions
- * @param {() => ((id: string) => void) | undefined} actions.chooser takes a choice, while there is a question
- * @param {(facts: string) => void} actions.tell
+ * @param {() => boolean} actions.hasQuiz
+ * @param {(id: string) => void} actions.chooseAnswer of that quiz
+ * @param {(text: string) => void} actions.showInfo
  * @param {(thing: Thing) => string | undefined} actions.evidenceLabel replaces facts that would answer a question
  * @returns {import('../stage/stage.js').StageHandlers}
  */
-export function figureHandlers(player, { chooser, tell, evidenceLabel }) {
+export function figureHandlers(player, { hasQuiz, chooseAnswer, showInfo, evidenceLabel }) {
   const { isInteractive } = player;
   /** @type {(() => void) | undefined} */
-  let endPress;
+  let releaseHold;
   /**
-   * For what is of no use once the reader has gone on.
+   * Waits for the live run, but drops the action if the user has left the scene by then.
    *
    * @param {(live: LiveScenes) => unknown} action
    */
-  const whileInScene = (action) => {
+  const whenLiveInThisScene = (action) => {
     const { number } = player.scenes;
     player.whenLive((live) => live.number === number && action(live), false);
   };
   /**
-   * Makes a handler wait for the reader's earlier input.
+   * Makes a handler wait for the user's earlier input.
    *
    * @template {unknown[]} Args
    * @param {(...args: Args) => void} handler
    * @returns {(...args: Args) => void}
    */
-  function inTurn(handler) {
+  function queued(handler) {
     return (...args) => {
       if ('app' in player.scenes) player.scenes.app.inputs.add(() => handler(...args));
       else handler(...args);
@@ -39,31 +40,34 @@ export function figureHandlers(player, { chooser, tell, evidenceLabel }) {
   }
   return {
     // Shows what a thing is, or chooses it as an answer.
-    onSelect: inTurn((thing, { opensMenu }) => {
-      const choose = chooser();
-      if (choose && thing && 'id' in thing) return choose(thing.kind === 'entry' ? String(thing.index) : thing.id);
+    onSelect: queued((thing, { opensMenu }) => {
+      if (hasQuiz() && thing && 'id' in thing) {
+        return chooseAnswer(thing.kind === 'entry' ? String(thing.index) : thing.id);
+      }
       player.entry = thing?.kind === 'entry' ? { node: thing.id, index: thing.index } : undefined;
-      if (!('app' in player.scenes) && !(thing && isInteractive)) return;
-      whileInScene((live) => {
+      const isLive = 'app' in player.scenes;
+      const isWorthGoingLive = thing && isInteractive;
+      if (!isLive && !isWorthGoingLive) return;
+      whenLiveInThisScene((live) => {
         const facts = player.language.translate(live.select(thing));
         const evidence = thing && evidenceLabel(thing);
         // A menu begins with the same facts.
-        tell(opensMenu ? '' : (evidence ?? facts));
+        showInfo(opensMenu ? '' : (evidence ?? facts));
       });
     }),
-    onMenu: inTurn((thing, at) => {
-      if (!isInteractive || thing.kind === 'entry' || chooser()) return;
+    onMenu: queued((thing, at) => {
+      if (!isInteractive || thing.kind === 'entry' || hasQuiz()) return;
       const request = { thing, at, heading: evidenceLabel(thing), hidesFacts: player.hidesVerdicts };
       // Once the Lab of a page has loaded, `menu` is its own.
-      whileInScene(({ app }) => app.show('stage-menu', request) || app.show('menu', request));
+      whenLiveInThisScene(({ app }) => app.show('stage-menu', request) || app.show('menu', request));
     }),
     ...(isInteractive && {
       // Otherwise a message would fly away between the press and the click, and a drag would end at another moment.
       onPress(isDown) {
-        endPress?.();
-        endPress = isDown ? player.playhead.hold() : undefined;
+        releaseHold?.();
+        releaseHold = isDown ? player.playhead.hold() : undefined;
       },
-      onPartition: inTurn((groups) => player.whenLive((live) => live.partition(groups))),
+      onPartition: queued((groups) => player.whenLive((live) => live.partition(groups))),
       labelOf: (thing) => player.language.translate(player.scenes.labelOf(thing)),
     }),
   };
@@ -76,8 +80,10 @@ export const SPEEDS = [0.5, 1, 2, 4];
  * @param {import('./player.js').StoryPlayer} player
  * @param {1 | -1} direction
  */
-const changeSpeed = (player, direction) =>
-  void (player.speed = SPEEDS[SPEEDS.indexOf(player.speed) + direction] ?? player.speed);
+function changeSpeed(player, direction) {
+  const index = SPEEDS.indexOf(player.speed) + direction;
+  player.speed = SPEEDS[index] ?? player.speed;
+}
 
 /**
  * The keys of a remote control, and others that step in the Lab, go from scene to scene.
@@ -91,8 +97,9 @@ export const keyCommands = (player) => ({
   'event-back': () => player.navigation.stepEvent(-1),
   slower: () => changeSpeed(player, -1),
   faster: () => changeSpeed(player, 1),
-  ...Object.fromEntries(
-    ['next-event', 'next-key-event', 'skip-details'].map((name) => [name, () => player.navigation.next()]),
-  ),
-  ...Object.fromEntries(['previous-event', 'previous-key-event'].map((name) => [name, () => player.navigation.back()])),
+  'next-event': () => player.navigation.next(),
+  'next-key-event': () => player.navigation.next(),
+  'skip-details': () => player.navigation.next(),
+  'previous-event': () => player.navigation.back(),
+  'previous-key-event': () => player.navigation.back(),
 });

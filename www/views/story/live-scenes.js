@@ -1,4 +1,4 @@
-// The scenes of the run of an app, which the reader can change. Whatever changes the run, such as a menu, a key or a
+// The scenes of the run of an app, which the user can change. Whatever changes the run, such as a menu, a key or a
 // script, becomes a scene, too.
 
 import { startSlicing } from '../../core/session/long-run.js';
@@ -21,11 +21,11 @@ export class LiveScenes extends Scenes {
   }
 
   /**
-   * Why the consequences of an action have stopped, unless the sentence says so.
+   * Why the consequences of an action have stopped, unless the caption says so.
    *
    * @param {typeof import('../../core/texts/en/stage.js').texts.time} texts
    */
-  haltText({ held, busy, slow }) {
+  describeHalt({ held, busy, slow }) {
     const { ending = '', bound = 0 } = this.current ?? {};
     /** @type {Record<string, string>} */
     const reasons = { held, busy: busy(bound), slow: slow(bound) };
@@ -38,19 +38,20 @@ export class LiveScenes extends Scenes {
   }
 
   /** Why an action was refused may no longer be true after the next consequence. */
-  forgetRefusal() {
+  clearActionError() {
     if (!this.isScripted && this.app.feedback('caption')) this.app.setFeedback('caption');
   }
 
   /** Sets the clock of the Lab to the moment of the stage. The next action happens at its time. */
-  setClock() {
+  syncLabClock() {
     const { player, session } = this.app;
+    // After any travel, even an empty one, the player takes the session's time.
     if (player.now !== session.view.now) player.travel(() => undefined);
   }
 
   /**
    * Replays the earlier scenes in slices, the latest one first, and yields the rules of each scene's steps. It uses a
-   * copy of the run, so that it doesn't get in the camera's way.
+   * copy of the run, so that it disturbs neither the session nor the frame cache.
    *
    * @param {() => boolean} isWanted
    */
@@ -61,9 +62,13 @@ export class LiveScenes extends Scenes {
       for (const { first, to } of this.earlier.reverse()) {
         /** @type {{ step: number, rules?: number[] }[]} */
         const steps = [];
-        while (first + steps.length <= to) {
-          const step = first + steps.length;
-          if (run.approach(step)) steps.push({ step, rules: run.view.rules });
+        let step = first;
+        while (step <= to) {
+          const hasArrived = run.approach(step);
+          if (hasArrived) {
+            steps.push({ step, rules: run.view.rules });
+            step += 1;
+          }
           await yieldIfDue();
           if (!isWanted()) return;
         }

@@ -2,6 +2,9 @@
 
 import { findScene } from '../../core/model/scene-ids.js';
 
+/** A cluster that has come to rest this often with no event to show may never show one again. */
+const MAX_QUIET_SCENES = 2;
+
 export class Navigation {
   #player;
   #source;
@@ -10,8 +13,8 @@ export class Navigation {
   #playback;
   #questions;
   #events;
-  /** Whether the next scene opens frozen. Reduced motion would otherwise show its end, which can solve a task. */
-  #entersByEvent = false;
+  /** Set while stepping by events. Reduced motion would otherwise show the scene's end, which can solve a task. */
+  #opensNextSceneFrozen = false;
 
   /**
    * @param {import('./player.js').Parts} parts
@@ -32,22 +35,27 @@ export class Navigation {
    * Plays the next scene. While a scene moves, goes only to its end, as a slide does. An answer disappears first.
    *
    * @param {object} [how]
-   * @param {boolean} [how.skipsMotion] whether to go on from that end: a click that leaves the sentence and the number
-   *   of the scene as they are seems to be lost
+   * @param {boolean} [how.skipsMotion] whether to go on from that end, since a click that changes neither the caption
+   *   nor the scene number seems to be lost
    * @param {boolean} [how.passesEnd] whether the cluster goes on after the last scene of a story
-   * @param {boolean} [how.isAutomatic] whether Play or a script takes this step
+   * @param {boolean} [how.isAutomatic] whether Play or a script has asked for it
    */
   next({ skipsMotion = false, passesEnd = false, isAutomatic = false } = {}) {
-    const step = async () => {
-      // After single events, the scene's sentence comes back first, because the reader may never have seen it.
-      const { sentence, scene, sequence, answer } = this.#player;
-      const hidesSentence = this.#display.tellsEvent && sentence !== scene.sentence;
-      const isByAuthor = !this.#display.scene?.event;
-      if (hidesSentence && isByAuthor && !sequence && !answer) return this.#player.finishMotion();
+    const command = async () => {
+      // After single events, the author's caption comes back first, because the user may never have seen it.
+      if (this.#hidesAuthorsCaption) return this.#player.finishMotion();
       if (skipsMotion && this.#canSkipMotion) this.#player.finishMotion();
       if (passesEnd || !this.#player.isAtEnd) await this.#next();
     };
-    return this.#source.step(step, { isAutomatic });
+    return this.#source.queueCommand(command, { isAutomatic });
+  }
+
+  /** Whether the caption of a single event has replaced the one from the script. This is false in a lecture. */
+  get #hidesAuthorsCaption() {
+    const { sentence, scene, sequence, answer } = this.#player;
+    const isReplaced = this.#display.showsEventCaption && sentence !== scene.sentence;
+    const isByAuthor = !this.#display.scene?.event;
+    return isReplaced && isByAuthor && !sequence && !answer;
   }
 
   /**
@@ -84,8 +92,8 @@ export class Navigation {
     if (player.isMoving) return player.finishMotion();
 
     // The next scene could give the answer away, so the scene's question comes first.
-    const awaitsReader = quiz && !quiz.isChecked;
-    if (awaitsReader) return this.#playback.stopAfterScene();
+    const awaitsUser = quiz && !quiz.isChecked;
+    if (awaitsUser) return this.#playback.stopAfterScene();
     const hasOpenedQuiz = hasQuestions && (await this.#questions.ask());
     if (!hasOpenedQuiz) await this.nextScene();
   }
@@ -94,21 +102,22 @@ export class Navigation {
   async nextScene() {
     const player = this.#player;
     if (player.hasNothingToPlay) return this.#playback.stopAfterScene();
-    // After the story, the cluster goes on.
+    // After the story, the cluster goes on, which only a live run can do.
     if (this.#source.recorded?.isOver) return player.whenLive(() => this.nextScene());
     const before = this.#display.scene;
-    if (!this.#entersByEvent) this.#playback.unfreeze();
+    if (!this.#opensNextSceneFrozen) this.#playback.unfreeze();
     await this.#source.move(() => player.scenes.next());
-    if (this.#display.scene === before) this.#playback.stopAfterScene();
+    const hasAdvanced = this.#display.scene !== before;
+    if (!hasAdvanced) this.#playback.stopAfterScene();
   }
 
   back() {
-    return this.#source.step(() => this.#back());
+    return this.#source.queueCommand(() => this.#back());
   }
 
   async #back() {
     const player = this.#player;
-    this.#display.tellsEvent = false;
+    this.#display.showsEventCaption = false;
     this.#playback.stopAfterScene();
     if (player.sequence) await player.sequence.back();
     else if (player.answer) player.showAnswer();
@@ -153,14 +162,16 @@ export class Navigation {
   async showScene(scene) {
     const { scenes } = this.#player;
     const number = scene === undefined ? 1 : findScene(scenes.names, scene);
-    if (!(number > 0)) return false;
+    const exists = number > 0;
+    if (!exists) return false;
     const move = () => {
-      // The current scene shows anew, too.
+      // Otherwise nothing would happen if it is the current scene.
       this.#display.scene = undefined;
       return this.#player.scenes.goTo(number);
     };
     this.#playback.unfreeze();
-    await this.#source.move(move, { isFinished: number !== scenes.number + 1 });
+    const isNextScene = number === scenes.number + 1;
+    await this.#source.move(move, { isFinished: !isNextScene });
     return true;
   }
 
@@ -192,38 +203,50 @@ export class Navigation {
    * @param {1 | -1} direction
    */
   stepEvent(direction) {
-    return this.#source.step(async () => {
+    return this.#source.queueCommand(async () => {
       const player = this.#player;
       player.closeIntroduction();
       this.#playback.pauseNow();
       await this.#source.recorded?.loadSteps();
       const showsEvent = await (direction > 0 ? this.#nextEvent() : this.#previousEvent());
-      if (showsEvent) this.#events.tell();
+      if (showsEvent) this.#events.showCaption();
+      // Entering another scene can have unfrozen the picture.
       this.#playback.pauseNow();
       await player.sequence?.shareFreeze();
     });
   }
 
-  /** @returns {Promise<boolean>} false if something else has come first, such as a question or the end of the story */
+  /**
+   * Shows the next event, and passes scenes that have none.
+   *
+   * @returns {Promise<boolean>} false if something else has come first, such as a question or the end of the story
+   */
   async #nextEvent() {
     let index = this.#events.next;
-    let emptyEndings = 0;
+    let quietScenes = 0;
     while (index === undefined) {
       this.#player.finishMotion();
-      // A cluster that has come to rest twice with nothing to show may never show anything again.
-      if (emptyEndings === 2 || !(await this.#enterNextScene())) return false;
+      if (quietScenes === MAX_QUIET_SCENES) return false;
+      const hasEntered = await this.#enterNextScene();
+      if (!hasEntered) return false;
+
       index = this.#events.next;
       if (index === undefined && this.#mustShowScene) {
         this.#player.finishMotion();
         return false;
       }
-      if (this.#display.scene?.ending || this.#display.scene?.isIdle) emptyEndings += 1;
+      const { scene } = this.#display;
+      if (scene?.ending || scene?.isIdle) quietScenes += 1;
     }
     this.#playhead.showFrame(index, { isAnimated: true });
     return true;
   }
 
-  /** @returns {Promise<boolean>} whether there is one */
+  /**
+   * Shows the previous event, which may be the last one of an earlier scene.
+   *
+   * @returns {Promise<boolean>} whether there is one
+   */
   async #previousEvent() {
     const index = this.#events.previous;
     if (index !== undefined) {
@@ -231,23 +254,25 @@ export class Navigation {
       return true;
     }
 
-    // The start of a scene is the end of the one before.
     while (this.#player.scenes.number > 1) {
       const before = this.#display.scene;
       await this.#back();
       if (this.#display.scene === before) return false;
-      if (this.#events.current !== undefined) return true;
+      // Back shows the end of a scene, and thereby its last event.
+      const hasEvent = this.#events.current !== undefined;
+      if (hasEvent) return true;
       if (this.#mustShowScene) return false;
     }
     this.#playhead.showFrame(0);
     return false;
   }
 
-  /** Whether the scene gets a press even without an event: it has a result, or is a part of a lecturer's talk. */
+  /** Whether stepping by events stops at this scene even if it has no event. */
   get #mustShowScene() {
     const { ending = '', startsTask, event } = this.#display.scene ?? {};
-    const isInTalk = this.#player.sequence !== undefined && !event;
-    return isInTalk || startsTask || ['broken', 'solved', 'held'].includes(ending);
+    const hasLecturersCaption = this.#player.sequence !== undefined && !event;
+    const hasResult = ['broken', 'solved', 'held'].includes(ending);
+    return hasLecturersCaption || startsTask || hasResult;
   }
 
   /**
@@ -258,11 +283,12 @@ export class Navigation {
   async #enterNextScene() {
     const player = this.#player;
     const before = this.#display.scene;
-    // The recording of the front page would go on with an action, which only the visitor may cause.
-    if (this.#playback.keepsRunning && player.scenes.canIdle) await this.#source.move(() => player.scenes.idle());
-    else if (!player.isAtEnd) {
-      this.#entersByEvent = true;
-      await this.#next().finally(() => (this.#entersByEvent = false));
+    // On the front page, the next recorded scene is an action that only the user may cause, so heartbeats follow.
+    if (this.#playback.keepsRunning && player.scenes.canIdle) {
+      await this.#source.move(() => player.scenes.idle());
+    } else if (!player.isAtEnd) {
+      this.#opensNextSceneFrozen = true;
+      await this.#next().finally(() => (this.#opensNextSceneFrozen = false));
     }
     if (this.#display.scene === before) return false;
     this.#playback.pauseNow();

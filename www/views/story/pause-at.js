@@ -10,7 +10,7 @@
 const wantedSteps = new WeakMap();
 
 /**
- * Steps that the stage has not told yet become new scenes, the last of which would play from its start.
+ * Pauses the stage at the session's step. Otherwise the scene for new steps would play from its start.
  *
  * @param {StoryPlayer} stage
  * @param {number} step at which the session is
@@ -21,11 +21,13 @@ export async function pauseStageAt(stage, step) {
   await stage.whenReady();
   if (!stage.isVisible || wantedSteps.get(stage) !== step) return;
 
-  // The reader may have acted meanwhile. The stage then pauses after the effect of that action.
+  // The user may have acted meanwhile. The stage must then show that action, instead of going back to the step.
   const { scenes, frame } = stage;
   const isActionComing = 'app' in scenes && scenes.isBehind;
   const isActionShown = scenes.actionCount > actionCount && scenes.current?.to !== step;
-  if (frame?.step === step || isActionComing || isActionShown) stage.playback.pauseNow();
+  const isAtStep = frame?.step === step;
+  if (isAtStep || isActionComing || isActionShown) stage.playback.pauseNow();
   else await stage.navigation.goToStep(step);
+  // The action's own scene moves even during a pause.
   if (isActionShown) stage.playback.unfreeze();
 }

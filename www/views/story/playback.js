@@ -3,6 +3,7 @@
 
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { Autoplay } from './autoplay.js';
+import { isActionScene } from './consequences.js';
 
 export class Playback {
   #player;
@@ -32,9 +33,9 @@ export class Playback {
   get isRunning() {
     const { scene, motion } = this.#display;
     const { isPlaying, isPaused, isFrozen } = this.#state;
-    const isActionScene = scene?.place === 0;
-    if (isFrozen || (isPaused && isActionScene) || this.#player.answer?.isIntroduction) return false;
-    const isAboutToMove = this.#source.filming?.isAhead ?? false;
+    const showsActionInPause = isPaused && isActionScene(scene);
+    if (isFrozen || showsActionInPause || this.#player.answer?.isIntroduction) return false;
+    const isAboutToMove = this.#source.pendingMove?.isAhead ?? false;
     return isPlaying || motion.isMoving || isAboutToMove;
   }
 
@@ -61,8 +62,10 @@ export class Playback {
     player.closeIntroduction();
     const { scene, motion } = this.#display;
     const { scenes, live, isBusy } = this.#source;
+    // A script may have sought just before, and the stage must not pause once it shows that seek.
     const mayHavePendingSeek = live !== undefined && (isBusy || live.isBehind);
-    if (player.hasNothingToPlay && !motion.isMoving) this.#source.move(() => scenes.goTo(1));
+    const startsOver = player.hasNothingToPlay && !motion.isMoving;
+    if (startsOver) this.#source.move(() => scenes.goTo(1));
     const mode = onlyConsequences ? 'consequences' : this.#defaultMode;
     this.unpause();
     this.#state.play(mode, { survivesSeek: mayHavePendingSeek });
@@ -73,7 +76,7 @@ export class Playback {
   /** @returns {import('./play-state.js').PlayMode} */
   get #defaultMode() {
     // The button then says "Let time run".
-    if (this.#player.halt && !this.#player.sequence) return 'consequences';
+    if (this.#player.haltReason && !this.#player.sequence) return 'consequences';
     // Every scene of a stuck cluster is a last one, so Play would stop again after one round of heartbeats.
     const isStuck = this.#display.scene?.ending === 'stuck';
     return this.keepsRunning && !isStuck ? 'consequences' : 'all';
@@ -119,7 +122,7 @@ export class Playback {
 
   /** The user asks for more, so the next scene need not wait until the caption has been read. */
   skipReading() {
-    this.autoplay.skip();
+    this.autoplay.skipReading();
   }
 
   /** Whether an idle cluster goes on with heartbeats. */
@@ -207,7 +210,7 @@ export class Playback {
     if (decision === 'next' || opensNextStory) {
       navigation.next({ passesEnd: true, isAutomatic: true });
     } else if (decision === 'consequence') {
-      source.step(() => (sequence ? sequence.playOn() : navigation.nextScene()), { isAutomatic: true });
+      source.queueCommand(() => (sequence ? sequence.playOn() : navigation.nextScene()), { isAutomatic: true });
     } else if (decision === 'idle') {
       source.move(() => source.scenes.idle());
     } else if (decision === 'stop') {

@@ -1,4 +1,4 @@
-// Tells a story: one figure, one sentence, the buttons back, play and next, and the questions between the scenes.
+// Plays a story: one figure, one caption, the buttons back, play and next, and the questions between the scenes.
 //
 // The page, the element and the lecture all use this class, with a recording or with a live run. It connects these
 // parts:
@@ -7,7 +7,7 @@
 // - playhead.js keeps the session at the step on screen, so that actions apply there.
 // - playback.js is Play and Pause, whose states are in play-state.js.
 // - navigation.js is Back and Next. event-steps.js finds single events and their captions.
-// - surroundings.js draws the sentence and the buttons.
+// - surroundings.js draws the caption and the buttons.
 //
 // Callers use `playback`, `playState`, `navigation` and `playhead` directly.
 
@@ -38,15 +38,15 @@ import { Transitions } from './transitions.js';
  */
 
 /**
- * Takes the reader's steps in place of the story, because a lecture has more than one story, and more than one window.
+ * Takes the user's steps in place of the story, because a lecture has more than one story, and more than one window.
  *
  * @typedef {object} Sequence
  * @property {() => Promise<unknown>} next
  * @property {() => Promise<unknown>} playOn goes to the next consequence of an action
  * @property {() => Promise<unknown>} back
- * @property {() => boolean} close returns whether the reader had left it
- * @property {() => unknown} shareFreeze after the reader has paused, or has gone to another event
- * @property {() => unknown} shareResume after the reader has pressed Play
+ * @property {() => boolean} close returns whether the user had left it
+ * @property {() => unknown} shareFreeze after the user has paused, or has gone to another event
+ * @property {() => unknown} shareResume after the user has pressed Play
  * @property {import('./display.js').DisplayListener['hiddenIn']} [hiddenIn] what the scene at a position must hide
  */
 
@@ -58,18 +58,18 @@ export class StoryPlayer {
   #events;
   #transitions;
   #questions;
-  #around;
+  #surroundings;
   /** @type {StageAnswer | undefined} */
   #answer;
-  /** Ends the hold of an introduction. @type {(() => void) | undefined} */
-  #endIntroduction;
+  /** @type {(() => void) | undefined} */
+  #releaseIntroductionHold;
   /** @type {import('./task.js').Task | undefined} */
   #task;
   /** @type {Set<(shown: Shown) => void>} */
   #watchers = new Set();
   /** @type {Set<() => void>} */
   #listeners = new Set();
-  /** Called when the reader has solved the task of a run. @type {((task: string) => void) | undefined} */
+  /** Called when the user has solved the task of a run. @type {((task: string) => void) | undefined} */
   onSolved;
   /** @type {Sequence | undefined} */
   sequence;
@@ -113,10 +113,10 @@ export class StoryPlayer {
     this.playback = new Playback(parts, playState, render);
     this.navigation = new Navigation(parts, this.#questions, this.#events);
     this.#transitions = new Transitions(parts, {
-      beforeNews: () => this.#clearScene(),
-      afterNews: () => host.send?.('scene', this.scene),
+      beforeNewCaption: () => this.#clearScene(),
+      afterNewCaption: () => host.send?.('scene', this.scene),
     });
-    this.#around = new Surroundings(
+    this.#surroundings = new Surroundings(
       root,
       { player: this, source: this.#source, host },
       {
@@ -128,9 +128,11 @@ export class StoryPlayer {
   }
 
   #createSource() {
-    const endWait = () => this.#around.facts === this.language.texts.wait && this.#tell('');
+    const hideWaitNotice = () => {
+      if (this.#surroundings.info === this.language.texts.wait) this.#showInfo('');
+    };
     return new SceneSource({
-      goLive: (action) => this.#host.goLive(action).finally(endWait),
+      goLive: (action) => this.#host.goLive(action).finally(hideWaitNotice),
       onRun: (live) => this.#beginRun(live),
       onSessionAhead: () => {
         // Panels that show the session must not give away the end of the scene.
@@ -148,16 +150,17 @@ export class StoryPlayer {
   #createDisplay() {
     const questions = this.#questions;
     const handlers = figureHandlers(this, {
-      chooser: () => questions.quiz && questions.choose.bind(questions, questions.quiz),
-      tell: (facts) => this.#tell(facts),
+      hasQuiz: () => questions.quiz !== undefined,
+      chooseAnswer: (id) => questions.quiz && questions.choose(questions.quiz, id),
+      showInfo: (text) => this.#showInfo(text),
       evidenceLabel: (thing) => this.#display.motion.evidenceLabel(thing),
     });
     const figure = /** @type {HTMLElement} */ (this.#root.querySelector('.stage'));
     return new SceneDisplay(figure, handlers, this.#host, {
       playState: this.playState,
       onCue: () => {
-        this.playback.autoplay.show(this.sentence, this.speed);
-        this.#source.live?.forgetRefusal();
+        this.playback.autoplay.startReading(this.sentence, this.speed);
+        this.#source.live?.clearActionError();
         this.#render();
       },
       onFrame: (frame) => this.#followFrame(frame),
@@ -205,20 +208,23 @@ export class StoryPlayer {
    * @param {(number: number) => Promise<unknown>} [goTo] brings it to a scene of the recording
    */
   async continueWith(live, goTo = (number) => live.goTo(number)) {
-    // The reader can step on while the run catches up.
+    // The user can go to another scene of the recording while the live run catches up.
     let number;
     while (number !== this.scenes.number) {
       number = this.scenes.number;
       await goTo(number);
-      await live.film();
+      await live.prepareFrames();
     }
+    // If the display takes the live scene for the one it shows, `open` does not restart the animation.
     if (live.number === number) this.#display.scene = live.current;
     await this.open(live);
     this.#display.motion.updateNames();
-    // The recording of the front page has no captions for single events.
-    if (!this.#display.tellsEvent) return;
-    this.#events.tell();
-    this.#render();
+
+    // The recording of the front page has no captions for single events, but the live run does.
+    if (this.#display.showsEventCaption) {
+      this.#events.showCaption();
+      this.#render();
+    }
   }
 
   /**
@@ -231,14 +237,14 @@ export class StoryPlayer {
   whenLive(action, isChange = true, name = undefined) {
     if (this.#source.recorded) {
       // An earlier error would hide that the action waits.
-      this.#around.error = '';
-      this.#tell(this.language.texts.wait);
+      this.#surroundings.error = '';
+      this.#showInfo(this.language.texts.wait);
     }
-    const atMoment = (/** @type {LiveScenes} */ live) => {
+    const actAtShownStep = (/** @type {LiveScenes} */ live) => {
       this.playhead.alignSession();
       return action(live);
     };
-    const waiting = this.#source.whenLive(atMoment, isChange, name);
+    const waiting = this.#source.whenLive(actAtShownStep, isChange, name);
     if (waiting) this.playhead.holdFor(waiting);
   }
 
@@ -257,7 +263,7 @@ export class StoryPlayer {
   }
 
   /**
-   * Nothing moves while the stage is hidden, and the clock of the Lab rests while it is not.
+   * A visible stage takes over the app's keys, and stops the Lab's clock. A hidden one does not move.
    *
    * @param {boolean} isVisible
    */
@@ -266,12 +272,17 @@ export class StoryPlayer {
     this.#display.motion.isVisible = isVisible;
     const app = this.#source.live?.app;
     if (!app) return;
+
     app.viewCommands = isVisible ? this.commands : undefined;
     app.onClose = isVisible ? () => this.#close() : undefined;
     app.playhead = isVisible ? this.playhead : undefined;
-    if (isVisible) app.player.pause();
-    // A figure that is only scrolled away goes on when it is back.
-    else if (this.playState.mode === 'all' || this.#root.offsetWidth === 0) this.playback.stopAfterScene();
+    if (isVisible) {
+      app.player.pause();
+    } else {
+      // A figure that is only scrolled out of view goes on with an action's consequences when it is back.
+      const isScrolledAway = this.#root.offsetWidth !== 0;
+      if (this.playState.mode === 'all' || !isScrolledAway) this.playback.stopAfterScene();
+    }
     this.whenReady();
   }
 
@@ -287,7 +298,7 @@ export class StoryPlayer {
     if (live.app.session.outline.task === undefined) return;
     const { Task } = await import('./task.js');
     this.#task = new Task(live, this, {
-      tell: (text) => this.#tell(text),
+      showHint: (text) => this.#showInfo(text),
       onSolved: (question) => {
         this.#host.send?.('answered', { question, isRight: true });
         this.onSolved?.(question);
@@ -303,7 +314,7 @@ export class StoryPlayer {
 
   /** Call this before a scene with new words shows. */
   #clearScene() {
-    this.#around.clear();
+    this.#surroundings.clear();
     this.#setAnswer(undefined);
     this.#questions.quiz = undefined;
     this.entry = undefined;
@@ -314,7 +325,7 @@ export class StoryPlayer {
     this.#source.live?.markSeen(frame.step);
     this.playhead.followPicture();
     for (const listener of this.#watchers) listener({ frame, scene: this.scene });
-    if (this.#around.hasOutdatedButtons) this.#render();
+    if (this.#surroundings.hasOutdatedButtons) this.#render();
   }
 
   /** The step on screen. */
@@ -322,13 +333,13 @@ export class StoryPlayer {
     return this.#display.motion.frame;
   }
 
-  /** The scene on screen. `scenes.current` is ahead of it while the next one is being filmed. */
+  /** The scene on screen. `scenes.current` is ahead of it while the next one is being prepared. */
   get shownScene() {
     return this.#display.scene;
   }
 
   /**
-   * Tells the step on screen, now and whenever it changes.
+   * Reports the step on screen, now and whenever it changes.
    *
    * @param {(shown: Shown) => void} listener
    * @returns {() => void} ends that
@@ -359,13 +370,13 @@ export class StoryPlayer {
     };
   }
 
-  /** The sentence on screen. */
+  /** The caption on screen. */
   get sentence() {
     return this.#display.eventSentence ?? this.#translate(this.#display.words);
   }
 
-  /** Whether that sentence is about a single event, to which the reader has stepped. */
-  get tellsEvent() {
+  /** Whether that caption is about a single event, to which the user has stepped. */
+  get showsEventCaption() {
     return this.#display.eventSentence !== undefined;
   }
 
@@ -379,7 +390,7 @@ export class StoryPlayer {
     this.#display.look = look;
   }
 
-  /** A figure that the reader can't change ends with its story, unless a script has changed the cluster. */
+  /** A figure that the user can't change ends with its story, unless a script has changed the cluster. */
   get hasNothingToPlay() {
     return !this.isInteractive && this.scenes.isOver && this.#source.live?.isScripted !== false;
   }
@@ -408,8 +419,8 @@ export class StoryPlayer {
   }
 
   /** Why time stands still although the cluster is not calm, unless the scene says so. */
-  get halt() {
-    return this.#source.live?.haltText(this.language.texts.time);
+  get haltReason() {
+    return this.#source.live?.describeHalt(this.language.texts.time);
   }
 
   /** Whether no consequence of an action is left to play. */
@@ -419,7 +430,7 @@ export class StoryPlayer {
 
   /** Shows the end of the current scene at once. */
   finishMotion() {
-    this.#display.tellsEvent = false;
+    this.#display.showsEventCaption = false;
     this.#display.motion.finish();
     this.#render();
   }
@@ -427,11 +438,11 @@ export class StoryPlayer {
   /**
    * Makes a live run end with a verdict.
    *
-   * @param {Parameters<LiveScenes['tellUpTo']>[0]} findVerdict
+   * @param {Parameters<LiveScenes['buildScenesUpToVerdict']>[0]} findVerdict
    * @param {{ isFinished: boolean }} how
    */
-  tellUpTo(findVerdict, how) {
-    return this.#source.move(() => this.#source.live?.tellUpTo(findVerdict), how);
+  buildScenesUpToVerdict(findVerdict, how) {
+    return this.#source.move(() => this.#source.live?.buildScenesUpToVerdict(findVerdict), how);
   }
 
   /** A factor for all that moves or waits. */
@@ -446,8 +457,8 @@ export class StoryPlayer {
 
   /** Where the picture is in its scene. */
   get position() {
-    const { motion, tellsEvent } = this.#display;
-    return tellsEvent ? { ...motion.position, tellsEvent } : motion.position;
+    const { motion, showsEventCaption } = this.#display;
+    return showsEventCaption ? { ...motion.position, tellsEvent: true } : motion.position;
   }
 
   // ------------------------------------------------------------------------------------------------ questions
@@ -456,7 +467,11 @@ export class StoryPlayer {
   async question() {
     /** @type {import('../../core/model/types.js').GradedQuestion | undefined} */
     let question;
-    await this.#source.move(async () => void (question = await this.scenes.question()));
+    // Finding the answer can visit the next scene, so it must wait for its turn like any move.
+    await this.#source.move(async () => {
+      question = await this.scenes.question();
+      return undefined;
+    });
     return question;
   }
 
@@ -479,7 +494,7 @@ export class StoryPlayer {
   }
 
   /**
-   * Shows an answer in place of the sentence, or the sentence again.
+   * Shows a text, such as an answer to the audience, in place of the caption. Without one, the caption returns.
    *
    * @param {StageAnswer} [answer]
    */
@@ -493,12 +508,12 @@ export class StoryPlayer {
     if (this.#answer?.isIntroduction) this.showAnswer();
   }
 
-  /** @param {StageAnswer | undefined} answer */
+  /** @param {StageAnswer | undefined} answer an introduction holds the scene at its first frame until it is replaced */
   #setAnswer(answer) {
     this.#answer = answer;
-    this.#endIntroduction?.();
+    this.#releaseIntroductionHold?.();
     if (!answer?.isIntroduction) return;
-    this.#endIntroduction = this.playhead.hold();
+    this.#releaseIntroductionHold = this.playhead.hold();
     this.playhead.showFrame(0);
   }
 
@@ -506,17 +521,17 @@ export class StoryPlayer {
 
   /**
    * @param {string} controls
-   * @param {boolean} hasQuestions whether the reader gets the questions of the story
+   * @param {boolean} hasQuestions whether the user gets the questions of the story
    */
   setControls(controls, hasQuestions) {
-    this.#around.controls = controls;
+    this.#surroundings.controls = controls;
     this.#questions.isOn = hasQuestions;
     this.#render();
   }
 
-  /** @param {import('./buttons.js').OwnParts} parts `{}` restores the usual ones */
+  /** @param {import('./buttons.js').CustomParts} parts `{}` restores the usual ones */
   setBar(parts) {
-    this.#around.own = parts;
+    this.#surroundings.customParts = parts;
     this.#render();
   }
 
@@ -526,34 +541,39 @@ export class StoryPlayer {
    * @param {string} error
    */
   setError(error) {
-    this.#around.error = error;
+    this.#surroundings.error = error;
     this.#render();
   }
 
-  /** @param {string} facts */
-  #tell(facts) {
-    this.#around.facts = facts;
+  /** @param {string} text appears below the figure */
+  #showInfo(text) {
+    this.#surroundings.info = text;
     this.#render();
   }
 
-  /** @returns {boolean} whether anything was open */
+  /**
+   * Handles Esc: closes the message below the figure, and the answer above it.
+   *
+   * @returns {boolean} whether anything was open
+   */
   #close() {
     if (this.sequence) return this.sequence.close();
-    const isOpen = this.#around.clear() || this.#answer !== undefined;
+    const hadMessage = this.#surroundings.clear();
+    const hadAnswer = this.#answer !== undefined;
     this.#setAnswer(undefined);
     this.#render();
-    return isOpen;
+    return hadMessage || hadAnswer;
   }
 
   #render() {
-    // During the filming, buttons and listeners would get a scene that is not on screen yet.
-    if (!this.#display.scene || this.#source.filming) return;
-    // The end of a scene can solve the task or show the answer, but the reader must see it first.
+    // While a move is pending, buttons and listeners would get a scene that is not on screen yet.
+    if (!this.#display.scene || this.#source.pendingMove) return;
+    // The end of a scene can solve the task or show the answer, but the user must see it first.
     if (!this.isMoving) this.#task?.update();
     const quiz = this.isMoving ? undefined : this.#questions.quiz;
     this.#display.updateHidden();
     this.#display.motion.setTicks((this.#answer ?? quiz)?.ticks);
-    this.#around.render(quiz, this.#task);
+    this.#surroundings.render(quiz, this.#task);
     for (const listener of this.#listeners) listener();
   }
 }

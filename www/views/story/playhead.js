@@ -1,10 +1,11 @@
-// The moment on screen: it freezes the picture, and makes the reader's actions apply at the step that it shows.
+// The moment on screen: it freezes the picture, and makes the user's actions apply at the step that it shows.
 //
 // A scene is simulated before it plays, so the session is usually ahead of the picture, at the scene's end. Scripts
-// rely on that. Once the reader stops the picture or is about to act, the session goes back to the step on screen, and
+// rely on that. Once the user stops the picture or is about to act, the session goes back to the step on screen, and
 // follows the picture for the rest of the scene. So menus, "Why?" and Share just read the session.
 
 import { PausedMessages } from '../stage/paused-messages.js';
+import { isActionScene } from './consequences.js';
 
 /** @typedef {import('../stage/scene-player.js').ScenePlayer['position']} Position */
 
@@ -25,8 +26,8 @@ export class Playhead {
   #listener;
   /** One token for each thing that holds the picture, such as an open menu. @type {Set<object>} */
   #holds = new Set();
-  /** Whether the reader has chosen the frame on screen, which may then lie before their last action. */
-  #isChosen = false;
+  /** Whether the user has chosen the frame on screen, which may then lie before their last action. */
+  #isFrameChosen = false;
   /** Where the messages stand during this pause. @type {PausedMessages | undefined} */
   #pausedMessages;
   #sessionFollows = false;
@@ -71,30 +72,29 @@ export class Playhead {
   }
 
   /**
-   * The frame that an action applies to. It is the one on screen, except in the scene of an earlier action, which must
-   * count even if its motion has only begun, and in the scene that prepares a task.
+   * The frame that an action applies to, which is usually the one on screen. But a new action must not discard an
+   * earlier one whose animation has only begun, nor the steps that prepare a task, so such scenes count as finished.
    */
   get frame() {
     const { scene, motion } = this.#display;
-    const isAction = scene?.place === 0;
-    const countsAsOver = scene !== undefined && (isAction || scene.startsTask);
-    return countsAsOver && !this.#isChosen ? scene.frames.at(-1) : motion.frame;
+    const countsAsFinished = scene !== undefined && (isActionScene(scene) || scene.startsTask);
+    return countsAsFinished && !this.#isFrameChosen ? scene.frames.at(-1) : motion.frame;
   }
 
   /** Call this before another scene shows. */
   enterScene() {
-    this.#isChosen = false;
-    this.#display.motion.isFrozen = this.#isStill;
+    this.#isFrameChosen = false;
+    this.#display.motion.isFrozen = this.#isPictureStopped;
   }
 
-  get #isStill() {
+  get #isPictureStopped() {
     return this.#playState.isFrozen || this.isHeld;
   }
 
   /** For `Playback`, after it has frozen the state. */
   stopPicture() {
     this.#pausedMessages ??= new PausedMessages();
-    this.#display.matchWordsToPicture();
+    this.#display.matchCaptionToPicture();
     this.#update();
   }
 
@@ -102,7 +102,7 @@ export class Playhead {
   releasePicture() {
     if (!this.#playState.isPaused) this.#pausedMessages = undefined;
     this.#holds.clear();
-    this.#display.tellsEvent = false;
+    this.#display.showsEventCaption = false;
     this.#update();
   }
 
@@ -143,10 +143,10 @@ export class Playhead {
    * @param {{ isAnimated?: boolean }} [how]
    */
   showFrame(index, { isAnimated = false } = {}) {
-    this.#isChosen = true;
-    this.#display.tellsEvent = false;
+    this.#isFrameChosen = true;
+    this.#display.showsEventCaption = false;
     this.#display.motion.showFrame(index, { isAnimated });
-    this.#display.matchWordsToPicture();
+    this.#display.matchCaptionToPicture();
     this.#update();
   }
 
@@ -167,65 +167,67 @@ export class Playhead {
    * @param {Position} position
    */
   showPosition(position) {
-    this.#isChosen = true;
+    this.#isFrameChosen = true;
     this.#display.motion.showPosition(position);
-    this.#display.matchWordsToPicture();
-    this.#display.tellsEvent = false;
-    if (position.tellsEvent) this.#events.tell();
+    this.#display.matchCaptionToPicture();
+    this.#display.showsEventCaption = false;
+    if (position.tellsEvent) this.#events.showCaption();
     this.#update();
   }
 
   #update() {
-    this.#display.motion.setPause({ isFrozen: this.#isStill, messages: this.#pausedMessages });
+    this.#display.motion.setPause({ isFrozen: this.#isPictureStopped, messages: this.#pausedMessages });
     this.followPicture();
     this.#listener.onChange();
   }
 
   /** Call this whenever another step is on screen. */
   followPicture() {
-    if (this.#isStill || this.sessionFollows || this.isInsideScene) this.#moveSession();
+    if (this.#isPictureStopped || this.sessionFollows || this.isInsideScene) this.#moveSession();
   }
 
-  /** The live run, if the session is in its current scene. It is not between an action and the scene of that. */
-  get #followedRun() {
+  /** The live run, unless its session has left the current scene, as after an action that has no scene yet. */
+  get #runInSync() {
     const { live, isVisible } = this.#source;
-    if (!live?.current || !isVisible || live.isOutdated || live.app.session.isTravelling) return undefined;
-    return live.isBehind ? undefined : live;
+    if (!live?.current || !isVisible) return undefined;
+    const hasSessionLeft = live.isOutdated || live.app.session.isTravelling || live.isBehind;
+    return hasSessionLeft ? undefined : live;
   }
 
   /** That run, if the picture shows its current scene. */
-  get #shownRun() {
-    const live = this.#followedRun;
+  get #runOnScreen() {
+    const live = this.#runInSync;
     return live?.current === this.#display.scene ? live : undefined;
   }
 
   /**
-   * Brings the session to the step on screen, for a reader who is about to use it. While a scene is being filmed, that
+   * Brings the session to the step on screen, for a user who is about to use it. While a scene is being prepared, that
    * is the step with which it will appear.
    */
   alignSession() {
-    const { filming } = this.#source;
-    if (!filming) return this.#moveSession();
+    const { pendingMove } = this.#source;
+    if (!pendingMove) return this.#moveSession();
 
-    // If the reader has chosen the session's moment, the scene must not go back from there to play.
-    filming.isFinished = !filming.isAhead;
-    if (filming.isAhead) this.waitAtSceneStart();
+    // A scene with unseen steps will play from its start. Any other must not rewind from the session's step to play.
+    const playsFromStart = pendingMove.isAhead;
+    pendingMove.isFinished = !playsFromStart;
+    if (playsFromStart) this.waitAtSceneStart();
   }
 
-  /** Brings the session to the start of the scene that is being filmed. */
+  /** Brings the session to the start of the scene that is being prepared. */
   waitAtSceneStart() {
-    const live = this.#followedRun;
+    const live = this.#runInSync;
     if (!live?.current || live.current.startsTask) return;
     live.moveTo(live.current.first);
-    live.setClock();
+    live.syncLabClock();
   }
 
   #moveSession() {
-    const live = this.#shownRun;
+    const live = this.#runOnScreen;
     const { frame } = this;
     if (!live || !frame) return;
     live.moveTo(frame.step);
-    live.setClock();
+    live.syncLabClock();
   }
 
   /**
@@ -238,16 +240,19 @@ export class Playhead {
   act(change) {
     this.#listener.onUserAction();
     this.alignSession();
-    const { filming } = this.#source;
-    if (filming) filming.hasReaderActed = true;
-    const live = filming ? this.#followedRun : this.#shownRun;
+    const { pendingMove } = this.#source;
+    if (pendingMove) pendingMove.hasUserActed = true;
+    // While a move is pending, the session is already in the scene that is about to appear.
+    const live = pendingMove ? this.#runInSync : this.#runOnScreen;
     if (!live) return change();
+
     const result = live.interrupt(() => {
-      live.setClock();
+      live.syncLabClock();
       return change();
     });
-    // Until the scene of the action comes, the picture must not go on with what that has discarded.
-    if (live.isBehind) this.#display.motion.isFrozen = true;
+    // The action has discarded the rest of this scene, so the picture must wait for the action's own scene.
+    const hasChangedRun = live.isBehind;
+    if (hasChangedRun) this.#display.motion.isFrozen = true;
     return result;
   }
 }

@@ -1,4 +1,4 @@
-// The questions between the scenes of a story: when one is asked, and what happens when the reader answers it.
+// The questions between the scenes of a story: when one is asked, and what happens when the user answers it.
 
 import { hiddenFor } from '../stage/verdicts.js';
 import { Quiz } from './quiz.js';
@@ -16,11 +16,11 @@ export class StoryQuestions {
   #player;
   #host;
   #render;
-  /** The keys of the questions that the reader has answered. @type {Set<string>} */
+  /** The keys of the questions that the user has answered. @type {Set<string>} */
   #answered = new Set();
   /** Whether the scene that answers a question is on its way. `quiz` is not set again until it has come. */
   #isFetchingAnswer = false;
-  /** Whether the reader gets them. */
+  /** Whether the user gets them. */
   isOn = false;
   /** The question after the current scene, or before it while the scene shows the answer. @type {Quiz | undefined} */
   quiz;
@@ -42,7 +42,8 @@ export class StoryQuestions {
   }
 
   /**
-   * A scene hides its verdicts from its start until its question has been answered, and while that is asked again.
+   * What the figure must leave out so as not to give an answer away. That lasts from the start of a scene until its
+   * question has been answered, and while the question is asked again.
    *
    * @param {ShownScene} scene on screen
    * @param {number} number its position, from 1
@@ -51,15 +52,15 @@ export class StoryQuestions {
     const { question } = scene;
     const { quiz } = this;
     if (quiz && !quiz.isChecked) return hiddenFor([quiz.question]);
-    // Somebody has put the question to an audience.
-    if (question && this.#player.answer?.question === 'open') return hiddenFor([question]);
+    const awaitsAudience = this.#player.answer?.question === 'open';
+    if (question && awaitsAudience) return hiddenFor([question]);
     const isPending = this.isOn && question && !this.#answered.has(keyOf(scene));
     const showsAnswer = this.#isFetchingAnswer || quiz !== undefined;
     const asksLater = this.isOn && this.#player.scenes.asksAfter(number);
     return hiddenFor(isPending ? [question] : [], { showsAnswer, asksLater });
   }
 
-  /** @returns {Promise<boolean>} whether the scene has a question that the reader has not answered */
+  /** @returns {Promise<boolean>} whether the scene has a question that the user has not answered */
   async ask() {
     const question = await this.#player.question();
     if (!question || question === this.quiz?.question) return false;
@@ -70,7 +71,7 @@ export class StoryQuestions {
 
   /**
    * @param {Quiz} quiz
-   * @param {string} id what the reader chooses as an answer
+   * @param {string} id what the user chooses as an answer
    */
   choose(quiz, id) {
     quiz.toggle(id);
@@ -78,7 +79,7 @@ export class StoryQuestions {
   }
 
   /**
-   * If the next scene shows the answer, that one plays first.
+   * Grades the user's answer. For a question about the future, the scene that answers it plays before the feedback.
    *
    * @param {Quiz} quiz
    */
@@ -88,7 +89,8 @@ export class StoryQuestions {
     const { current } = this.#player.scenes;
     if (current) this.#answered.add(keyOf(current));
     this.#host.send?.('answered', { question: quiz.question.text, isRight: quiz.isRight });
-    if (!quiz.question.is_now) {
+    const isAboutNextScene = !quiz.question.is_now;
+    if (isAboutNextScene) {
       this.#isFetchingAnswer = true;
       try {
         await this.#player.navigation.nextScene();
@@ -96,6 +98,7 @@ export class StoryQuestions {
         this.#isFetchingAnswer = false;
       }
     }
+    // A new scene removes the quiz, but its feedback must still appear.
     this.quiz = quiz;
     this.#render();
   }

@@ -1,4 +1,4 @@
-// A question between two scenes: what the reader has chosen, and what is right.
+// A question between two scenes: what the user has chosen, and what is right.
 
 import { html, nothing } from 'lit-html';
 import { ENGLISH } from '../../core/texts/languages.js';
@@ -41,7 +41,8 @@ export function reasonFor(question, at, translate) {
   const { kind, because, choices, claims } = question;
   const choice = choices[at];
   if (!choice) return '';
-  if (choice.label) return choice.reason;
+  const isLecturersChoice = Boolean(choice.label);
+  if (isLecturersChoice) return choice.reason;
   if (because && kind === 'yes-no') return translate(because);
   return pageNames(translate(choice.reason, claims?.[at]), { ...ENGLISH, translate });
 }
@@ -80,13 +81,15 @@ export class Quiz {
     if (!choices.some((choice) => choice.id === id)) return;
     if (this.isChecked) this.#explained = id;
     else if (kind === 'yes-no') this.#chosen = new Set([id]);
-    else if (!this.#chosen.delete(id)) this.#chosen.add(id);
+    else if (this.#chosen.has(id)) this.#chosen.delete(id);
+    else this.#chosen.add(id);
   }
 
+  /** Reveals the right answer, and selects the choice whose reason helps most. */
   check() {
     this.isChecked = true;
     const { choices } = this.question;
-    // The reason for a choice that the reader has picked says more about the mistake than that for one left out.
+    // The reason for a choice that the user has picked says more about the mistake than that for one left out.
     const picked = choices.find((choice) => this.tickOf(choice) === 'wrong');
     const missed = this.hasChosen ? choices.find((choice) => this.tickOf(choice) === 'missed') : undefined;
     // Someone without a mistake needs no more than the author's reason, if there is one.
@@ -110,7 +113,8 @@ export class Quiz {
   tickOf({ id, is_right: isRight }) {
     const isChosen = this.#chosen.has(id);
     if (!this.isChecked) return isChosen ? 'chosen' : 'open';
-    return isChosen ? (isRight ? 'right' : 'wrong') : isRight ? 'missed' : 'open';
+    if (isChosen) return isRight ? 'right' : 'wrong';
+    return isRight ? 'missed' : 'open';
   }
 
   /**

@@ -4,6 +4,7 @@
 import { routeLabel } from '../../core/model/names.js';
 import { sceneIds } from '../../core/model/scene-ids.js';
 import { recordings } from '../../pkg/recordings/index.js';
+import { hasMoreConsequences, isActionScene } from './consequences.js';
 import { unpackRecording } from './recording.js';
 
 /**
@@ -68,12 +69,12 @@ export class RecordedScenes {
 
   /** How many scenes up to the current one are actions of the user. */
   get actionCount() {
-    return this.#scenes.slice(0, this.number).filter(({ place }) => place === 0).length;
+    return this.#scenes.slice(0, this.number).filter(isActionScene).length;
   }
 
   /** Whether no consequence of an action is left to play. */
   get isSettled() {
-    return this.current.place === undefined || this.current.ending !== undefined;
+    return !hasMoreConsequences(this.current);
   }
 
   /** Whether the scene is a round of heartbeats. */
@@ -102,7 +103,7 @@ export class RecordedScenes {
     return this.goTo(this.number - 1);
   }
 
-  /** Few readers step by events, so these captions load late. If that fails, the scenes keep their sentences. */
+  /** Few users step by events, so these captions load late. If that fails, the scenes keep their captions. */
   async loadSteps() {
     const file = await this.#importSteps?.().catch(() => undefined);
     this.#steps = file?.default;
@@ -112,7 +113,7 @@ export class RecordedScenes {
    * @param {number} step
    * @param {{ tag: string }} language
    */
-  wordStep(step, { tag }) {
+  stepCaptions(step, { tag }) {
     return this.#steps?.[tag]?.[step];
   }
 
@@ -142,7 +143,7 @@ export class RecordedScenes {
   }
 
   /**
-   * Ends a scene after an event.
+   * Goes to the scene that has a step, and leaves out its frames after that step. A recording knows no other moments.
    *
    * @param {import('../../core/model/moment.js').Moment} moment
    * @returns {boolean} whether the recording has it

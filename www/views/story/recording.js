@@ -6,7 +6,7 @@
 /**
  * `question` comes after the scene. The front page records more of a live scene than a story does.
  *
- * @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./camera.js').StoryScene>}
+ * @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./frame-cache.js').StoryScene>}
  *   RecordedScene
  */
 
@@ -37,17 +37,27 @@ export const FIRST_STORY = 'election';
 function applyChange(old, change) {
   if (typeof old !== 'object' || typeof change !== 'object') return change;
   if (Array.isArray(old)) {
-    if (typeof old[0] !== 'object') return change;
-    return change.map((/** @type {any} */ item) =>
-      item >= 0 ? old[item] : item[1] ? applyChange(old[item[0]], item[1]) : item,
-    );
+    const hasObjects = typeof old[0] === 'object';
+    return hasObjects ? change.map((/** @type {any} */ item) => unpackItem(old, item)) : change;
   }
-  const now = { ...old };
+  const result = { ...old };
   for (const name in change) {
-    if (change[name] === null) delete now[name];
-    else now[name] = applyChange(old[name], change[name]);
+    if (change[name] === null) delete result[name];
+    else result[name] = applyChange(old[name], change[name]);
   }
-  return now;
+  return result;
+}
+
+/**
+ * @param {any[]} oldItems
+ * @param {any} item an index into them, such an index with a change, or a new object
+ * @returns {any}
+ */
+function unpackItem(oldItems, item) {
+  if (typeof item === 'number') return oldItems[item];
+  if (!Array.isArray(item)) return item;
+  const [index, change] = item;
+  return applyChange(oldItems[index], change);
 }
 
 /**
@@ -57,8 +67,11 @@ function applyChange(old, change) {
 export function unpackRecording({ scenes, ...texts }) {
   /** @type {Frame} */
   let last;
-  // Nearly every frame comes one step after the last.
-  const unpack = (/** @type {object} */ change) =>
-    (last = applyChange(last && { ...last, step: last.step + 1 }, change));
+  const unpack = (/** @type {object} */ change) => {
+    // Nearly every frame comes one step after the last.
+    const expected = last && { ...last, step: last.step + 1 };
+    last = applyChange(expected, change);
+    return last;
+  };
   return { ...texts, scenes: scenes.map((scene) => ({ ...scene, frames: scene.frames.map(unpack) })) };
 }

@@ -1,15 +1,15 @@
-// Keeps the scenes in step with the branches of a run: after an action in mid-scene, Undo, Redo or a switch of branches.
+// Keeps the scenes in step with the branches of a run: after an action in mid-scene, Undo, Redo or a branch switch.
 
 import { seekTo } from './seek.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
-/** @typedef {import('./camera.js').StoryScene} StoryScene */
+/** @typedef {import('./frame-cache.js').StoryScene} StoryScene */
 
 /**
  * What an action has discarded, and Undo brings back.
  *
  * @typedef {object} Interruption
- * @property {number} step after which the reader acted
+ * @property {number} step after which the user acted
  * @property {number} endSteps how far the run had been simulated
  * @property {number} seenUpTo
  * @property {readonly StoryScene[]} scenes all that there were
@@ -20,13 +20,13 @@ import { seekTo } from './seek.js';
 export class SceneBranches {
   #session;
   #list;
-  /** The branch whose steps the scenes tell. */
+  /** The branch whose steps the scenes show. */
   #branch = 0;
   /** How many steps the run had when it came to that branch. */
   #branchEnteredAt = 0;
   /** @type {Interruption[]} */
   #interruptions = [];
-  /** The last step of this branch that the reader has seen. */
+  /** The last step of this branch that the user has seen. */
   seenUpTo = 0;
 
   /**
@@ -43,13 +43,13 @@ export class SceneBranches {
     return this.#list.current !== undefined && this.#session.view.timeline.branch !== this.#branch;
   }
 
-  /** Records that the scenes tell the session's branch. */
-  adopt() {
+  /** Records that the scenes show the session's branch. */
+  adoptSessionBranch() {
     this.#branch = this.#session.view.timeline.branch;
   }
 
   /**
-   * Lets the reader change the run at the step at which the session is. The current scene then ends there, and all that
+   * Lets the user change the run at the step at which the session is. The current scene then ends there, and all that
    * came later is discarded. If the change is refused, everything stays as it was.
    *
    * @template T
@@ -63,22 +63,26 @@ export class SceneBranches {
     if (list.current?.startsTask) list.returnToEnd();
     const { steps: step, timeline } = session.view;
     const endSteps = timeline.end_steps;
-    const interruption = { step, endSteps, seenUpTo: this.seenUpTo, scenes: list.all, number: list.number };
-    const kept = list.upToSession();
+    const stateForUndo = { step, endSteps, seenUpTo: this.seenUpTo, scenes: list.all, number: list.number };
+    const keptScenes = list.upToSession();
     const { innerStep } = list;
 
     list.innerStep = undefined;
-    session.query((core) => core.set_interruption(this.seenUpTo > step));
+    // The timeline keeps the discarded steps as a branch only if the user has seen some of them.
+    const hasSeenLaterSteps = this.seenUpTo > step;
+    session.query((core) => core.set_interruption(hasSeenLaterSteps));
     const result = change();
     session.query((core) => core.set_interruption(undefined));
-    if (session.view.steps === step) {
+    const wasRejected = session.view.steps === step;
+    if (wasRejected) {
       list.innerStep = innerStep;
       return result;
     }
 
-    if (endSteps > step) this.#interruptions.push(interruption);
-    list.replaceAll(kept);
-    this.adopt();
+    const hasDiscardedSteps = endSteps > step;
+    if (hasDiscardedSteps) this.#interruptions.push(stateForUndo);
+    list.replaceAll(keptScenes);
+    this.adoptSessionBranch();
     this.#branchEnteredAt = step;
     this.seenUpTo = step;
     // A link to this moment must not go on with the rest of the story. A task keeps its solution.
@@ -93,11 +97,7 @@ export class SceneBranches {
     this.#branchEnteredAt = steps;
 
     // Undo returns to the run as it was before an action, so the scenes that the action discarded fit again.
-    // Undo always makes a new branch, whereas Redo leads to an older one, whose length may match by chance.
-    const isNewBranch = timeline.branch > this.#branch;
-    const matchesRun = (/** @type {Interruption} */ { step, endSteps, restoredBranch }) =>
-      step === steps && endSteps === timeline.end_steps && (isNewBranch || restoredBranch === timeline.branch);
-    const undone = timeline.redo ? this.#interruptions.filter(matchesRun).at(-1) : undefined;
+    const undone = this.#findUndoneInterruption();
     if (undone) {
       undone.restoredBranch = timeline.branch;
       this.#list.replaceAll(undone.scenes, undone.number);
@@ -107,6 +107,17 @@ export class SceneBranches {
 
     this.seenUpTo = timeline.end_steps;
     this.#cutScenesAt(this.#countCommonSteps(oldBranchEnteredAt));
+  }
+
+  /** The action that Undo has just taken back, if it had discarded steps. */
+  #findUndoneInterruption() {
+    const { steps, timeline } = this.#session.view;
+    if (!timeline.redo) return undefined;
+    // Undo always makes a new branch, whereas Redo leads to an older one, whose length may match by chance.
+    const isNewBranch = timeline.branch > this.#branch;
+    const matchesRun = (/** @type {Interruption} */ { step, endSteps, restoredBranch }) =>
+      step === steps && endSteps === timeline.end_steps && (isNewBranch || restoredBranch === timeline.branch);
+    return this.#interruptions.filter(matchesRun).at(-1);
   }
 
   /**
@@ -136,9 +147,10 @@ export class SceneBranches {
   #countCommonSteps(enteredAt) {
     const session = this.#session;
     const { branch } = session.view.timeline;
-    const difference = session.compareBranches(this.#branch, branch);
-    if (difference) return difference.number - 1;
-    // A branch that Undo has made is gone after Redo, which leads to an older branch, and after a fork from its past.
+    const firstDifference = session.compareBranches(this.#branch, branch);
+    if (firstDifference) return firstDifference.number - 1;
+
+    // The scenes' branch no longer exists. Undo had made it, and either Redo or a fork from its past has removed it.
     const isRedo = branch < this.#branch;
     if (isRedo) return enteredAt;
     const forkedAt = session.branches().find(({ current }) => current)?.fork_steps ?? 0;

@@ -1,22 +1,22 @@
-// All that is known about one scene without filming it: its steps, its words, and what the script adds.
+// All that is known about one scene without building its frames: its steps, its words, and what the script adds.
 
 import { seekTo } from './seek.js';
-import { wordScene } from './words.js';
+import { sceneCaption } from './words.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
 /** @typedef {import('../../core/session/run-copy.js').RunCopy} RunCopy */
-/** @typedef {import('../../core/model/types.js').Scene} Cut */
+/** @typedef {import('../../core/model/types.js').Scene} Cut where src/story/ has cut a scene, and what it says */
 /** @typedef {import('../../core/model/types.js').View} View */
 /** @typedef {import('../../core/model/types.js').GradedQuestion} GradedQuestion */
 
 /**
  * @typedef {object} SceneFacts
  * @property {string} sentence
- * @property {import('../../core/texts/phrases.js').Source} [event] which the sentence tells, for translations
- * @property {boolean} [isState] whether the sentence tells how things stand, and not what has happened
- * @property {number} [cue] the frame with which a sentence that the stage has found becomes true
+ * @property {import('../../core/texts/phrases.js').Source} [event] which the caption describes, for translations
+ * @property {boolean} [isState] whether the caption describes how things stand, and not what has happened
+ * @property {number} [cue] the frame with which a caption that the stage has found becomes true
  * @property {import('./autoplay.js').Words} [meanwhile] what is true until then
- * @property {import('../../core/model/types.js').TimedPointer[]} [pointers] what the sentence names in the picture
+ * @property {import('../../core/model/types.js').TimedPointer[]} [pointers] what the caption names in the picture
  * @property {string} name of the scene, for links; may be empty
  * @property {string[]} notes for the presenter
  * @property {GradedQuestion} [question] comes after the scene; `Scenes.question` has its right answer
@@ -27,14 +27,14 @@ import { wordScene } from './words.js';
  * @property {number} first how many steps there were at its first frame. It skips the steps before that.
  * @property {number} to how many steps there were after it
  * @property {number} now the time at its end
- * @property {number} lastEvent the number of the last event that it tells
+ * @property {number} lastEvent the number of the last event that it covers
  * @property {boolean} isScripted false if the user has changed the run: from then on the script no longer fits
  * @property {Cut['memory']} [memory] what the next scene starts with
  * @property {number} [place] among the consequences of an action, which itself has 0
  * @property {Cut['ending']} [ending] why no further consequence follows by itself
  * @property {number} [bound] which that ending has reached
  * @property {boolean} [isIdle] whether its frames are a later round of heartbeats
- * @property {boolean} [startsTask] whether the reader's task begins at its end
+ * @property {boolean} [startsTask] whether the user's task begins at its end
  * @property {import('./verdict.js').Verdict} [verdict] with which a counterexample ends
  */
 
@@ -62,7 +62,7 @@ function plainScene(from, view) {
  * @returns {SceneFacts}
  */
 function sceneOfCut({ narration, ...cut }, from, view) {
-  return { ...plainScene(from, view), ...cut, ...wordScene(narration, view, cut.first) };
+  return { ...plainScene(from, view), ...cut, ...sceneCaption(narration, view, cut.first) };
 }
 
 /**
@@ -84,9 +84,10 @@ const cutAction = (session, from, previous) =>
  */
 export function actionScene(session, previous) {
   const cut = cutAction(session, previous.to, previous);
+  if (!cut) return undefined;
   // An interruption ends the script, which the session learns only with its next seek.
-  if (!cut || seekTo(session, endOf(session.view), Infinity) !== undefined) return undefined;
-  return sceneOfCut(cut, previous.to, session.view);
+  const error = seekTo(session, endOf(session.view), Infinity);
+  return error === undefined ? sceneOfCut(cut, previous.to, session.view) : undefined;
 }
 
 /**
@@ -99,17 +100,16 @@ export function actionScene(session, previous) {
  */
 export function scriptedScene(session, previous, { from, line }) {
   const { view, outline, scriptPosition } = session;
-  const said = outline.scenes.filter((scene) => scene.line >= line && scene.line < scriptPosition.next).at(-1);
-  // What prepares a task has no sentence.
-  const cut = said ? undefined : cutAction(session, from, previous);
-  const told = cut
-    ? { ...wordScene(cut.narration, view, from), memory: cut.memory }
-    : { sentence: said?.sentence ?? '', name: said?.name ?? '', ...(said && pointersSince(session, said.line)) };
+  const sayLine = outline.scenes.filter((scene) => scene.line >= line && scene.line < scriptPosition.next).at(-1);
+  // The lines that prepare a task have no `say`.
+  const caption = sayLine
+    ? { sentence: sayLine.sentence ?? '', name: sayLine.name ?? '', ...pointersSince(session, sayLine.line) }
+    : generatedCaption(session, from, previous);
   return {
     ...plainScene(from, view),
-    ...told,
+    ...caption,
     ...questionSince(session, line),
-    notes: playedSince(session, said?.line ?? line, 'note').map(({ sentence = '' }) => sentence),
+    notes: linesPlayedSince(session, sayLine?.line ?? line, 'note').map(({ sentence = '' }) => sentence),
     first: Math.max(from, view.steps - MAX_FRAMES),
     hasLines: true,
     isScripted: true,
@@ -118,18 +118,33 @@ export function scriptedScene(session, previous, { from, line }) {
 }
 
 /**
+ * A caption for the steps from `from` up to the moment of the session.
+ *
+ * @param {Session} session
+ * @param {number} from
+ * @param {SceneFacts | undefined} previous
+ */
+function generatedCaption(session, from, previous) {
+  const { view } = session;
+  const cut = cutAction(session, from, previous);
+  return cut && { ...sceneCaption(cut.narration, view, from), memory: cut.memory };
+}
+
+/**
  * Lets the cluster go on for a scene.
  *
  * @param {Session} session
  * @param {SceneFacts | undefined} previous
- * @param {'news' | 'opening' | 'round'} extent
+ * @param {'news' | 'opening' | 'round'} extent up to the next notable event, the first election, or one round of
+ *   heartbeats
  */
 export function futureScene(session, previous, extent) {
   const { steps: from, now } = session.view;
   /** @type {Cut | undefined} */
   const cut = session.query((core) => core.cut_future(extent, previous?.memory));
-  if (!cut || seekTo(session, { to: cut.to, now }, Infinity) !== undefined) return undefined;
-  return sceneOfCut(cut, from, session.view);
+  if (!cut) return undefined;
+  const error = seekTo(session, { to: cut.to, now }, Infinity);
+  return error === undefined ? sceneOfCut(cut, from, session.view) : undefined;
 }
 
 /**
@@ -148,8 +163,10 @@ export function pastScene(run, previous, { end, isScripted, line = run.scriptPos
   /** @type {Cut | undefined} */
   const cut = run.query((core) => core.cut_past(end.to, previous?.memory));
   if (!cut) return undefined;
+  // Cutting has moved the run, so its view is stale.
   run.refresh();
-  if (cut.to === end.to) run.waitUntil(end.now);
+  const isLastScene = cut.to === end.to;
+  if (isLastScene) run.waitUntil(end.now);
   return {
     ...sceneOfCut(cut, from, run.view),
     ...questionSince(run, line),
@@ -160,7 +177,7 @@ export function pastScene(run, previous, { end, isScripted, line = run.scriptPos
 }
 
 /**
- * What is left of a scene when the reader acts in the middle of it. It has no question, ending or verdict, because
+ * What is left of a scene when the user acts in the middle of it. It has no question, ending or verdict, because
  * those belong to the old end, and it is no longer the script's scene, so no link or lecture names it.
  *
  * @param {Session} session at a step inside the scene
@@ -172,12 +189,12 @@ export function shortenedScene(session, previous, scene) {
   const { view } = session;
   const { sentence, event, isState, cue, meanwhile, pointers, from, first, place, isIdle } = scene;
   const shortened = { ...plainScene(from, view), first, place, isIdle };
-  // The sentence of a script has no cue, since it describes its whole scene.
+  // The caption of a script has no cue, since it describes its whole scene.
   const hasComeTrue = isIdle || (cue !== undefined && first + cue <= view.steps);
   if (hasComeTrue) return { ...shortened, sentence, event, isState, cue, meanwhile, pointers };
 
   const cut = cutAction(session, from, previous);
-  return cut ? { ...shortened, ...wordScene(cut.narration, view, first), cue: undefined } : shortened;
+  return cut ? { ...shortened, ...sceneCaption(cut.narration, view, first), cue: undefined } : shortened;
 }
 
 /**
@@ -187,7 +204,7 @@ export function shortenedScene(session, previous, scene) {
  * @param {number} line
  * @param {'note' | 'ask'} wanted
  */
-function playedSince({ outline, scriptPosition }, line, wanted) {
+function linesPlayedSince({ outline, scriptPosition }, line, wanted) {
   return outline.lines.slice(line, scriptPosition.next).filter(({ kind, wait }) => kind === wanted && !wait);
 }
 
@@ -201,11 +218,14 @@ function playedSince({ outline, scriptPosition }, line, wanted) {
 const pointersSince = (session, line) => session.query((core) => core.pointers_since(line));
 
 /**
+ * The first question that the script has asked from a line on. One about the future can't be graded yet.
+ *
  * @param {Session | RunCopy} run
  * @param {number} line of the script
  */
 function questionSince(run, line) {
-  const asked = playedSince(run, line, 'ask').at(0)?.text;
+  const asked = linesPlayedSince(run, line, 'ask').at(0)?.text;
   const question = asked && run.grade(asked);
-  return question ? { question, ungraded: question.is_now ? undefined : asked } : {};
+  if (!question) return {};
+  return { question, ungraded: question.is_now ? undefined : asked };
 }

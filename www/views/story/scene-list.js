@@ -3,23 +3,23 @@
 // The session is at the end of the current scene, unless `moveTo` or a seek from outside has put it at a step inside.
 
 import { Session } from '../../core/session/session.js';
-import { Camera } from './camera.js';
+import { FrameCache } from './frame-cache.js';
 import { shortenedScene } from './scene-facts.js';
 import { seekTo } from './seek.js';
 
 /** @typedef {import('../../core/session/result.js').ErrorText} ErrorText */
-/** @typedef {import('./camera.js').StoryScene} StoryScene */
+/** @typedef {import('./frame-cache.js').StoryScene} StoryScene */
 /** @typedef {import('./scene-facts.js').SceneFacts} SceneFacts */
 
 export class SceneList {
   #session;
   #runId;
-  #camera = new Camera();
+  #frameCache = new FrameCache();
   /** @type {StoryScene[]} */
   #scenes = [];
-  #current = -1;
+  #currentIndex = -1;
   /** What the session said at the end of the current scene, before it went inside. */
-  #end = { hash: '', nextLine: 0 };
+  #stateAtEnd = { hash: '', nextLine: 0 };
   /** The step inside the current scene at which the session is; undefined at its end. @type {number | undefined} */
   innerStep;
   /** How often something else has moved the session to a step of a known scene. */
@@ -35,17 +35,17 @@ export class SceneList {
 
   /** @returns {StoryScene | undefined} */
   get current() {
-    return this.#scenes[this.#current];
+    return this.#scenes[this.#currentIndex];
   }
 
   /** The number of the current scene, from 1. */
   get number() {
-    return this.#current + 1;
+    return this.#currentIndex + 1;
   }
 
   /** The scenes before the current one. */
   get earlier() {
-    return this.#scenes.slice(0, this.#current);
+    return this.#scenes.slice(0, this.#currentIndex);
   }
 
   /** @returns {StoryScene | undefined} the scene after the current one, if that is known */
@@ -64,10 +64,11 @@ export class SceneList {
    * @param {number} step
    */
   numberAt(step) {
-    return this.#scenes.findIndex(({ to }) => to >= step) + 1 || this.#scenes.length;
+    const index = this.#scenes.findIndex(({ to }) => to >= step);
+    return index < 0 ? this.#scenes.length : index + 1;
   }
 
-  /** Whether another run has opened since `sync`. */
+  /** Whether another run has opened since `resetIfOutdated`. */
   get isOutdated() {
     return this.#runId !== this.#session.runId;
   }
@@ -77,7 +78,7 @@ export class SceneList {
    *
    * @returns {boolean} whether another run has opened
    */
-  sync() {
+  resetIfOutdated() {
     if (!this.isOutdated) return false;
     this.#runId = this.#session.runId;
     this.replaceAll([]);
@@ -85,19 +86,19 @@ export class SceneList {
     return true;
   }
 
-  /** Whether the current scene has changed since `film`. */
-  get needsFilming() {
-    return this.current !== undefined && this.current !== this.#camera.shown;
+  /** Whether the current scene has changed since `prepareFrames`. */
+  get needsFrames() {
+    return this.current !== undefined && this.current !== this.#frameCache.shown;
   }
 
-  /** Films the current scene without blocking the page. Call this before showing it. */
-  async film() {
+  /** Builds the frames of the current scene without blocking the page. Call this before showing it. */
+  async prepareFrames() {
     const { current } = this;
     if (!current) return;
     // A scene without steps keeps the clients' answers from the last motion; see kept-answers.js.
     const hasSteps = (/** @type {StoryScene} */ { first, to }) => first < to;
     const lastMotion = hasSteps(current) ? [] : this.earlier.filter(hasSteps).slice(-1);
-    await this.#camera.film([...lastMotion, current]);
+    await this.#frameCache.prepare([...lastMotion, current]);
   }
 
   // ------------------------------------------------------------------------------------------------ the session
@@ -119,13 +120,13 @@ export class SceneList {
 
   /** The hash of the run, which stays the same while the session only follows the picture. */
   get hash() {
-    return this.isInsideScene && !this.isBehind ? this.#end.hash : this.#session.view.hash;
+    return this.isInsideScene && !this.isBehind ? this.#stateAtEnd.hash : this.#session.view.hash;
   }
 
   /** The index of the script's line that follows the current scene, wherever in that scene the session is. */
   get nextLine() {
     const isInside = this.isInsideScene && !this.isBehind;
-    return isInside ? this.#end.nextLine : this.#session.scriptPosition.next;
+    return isInside ? this.#stateAtEnd.nextLine : this.#session.scriptPosition.next;
   }
 
   /**
@@ -137,14 +138,19 @@ export class SceneList {
     const { current } = this;
     if (!current || step === this.step) return;
     this.isAtSoughtStep = false;
-    const isEnd = step >= current.to;
     const { view, scriptPosition } = this.#session;
-    if (!this.isInsideScene) this.#end = { hash: view.hash, nextLine: scriptPosition.next };
-    // The session tells its listeners during the seek, and they must not take it for a change of the run.
-    this.innerStep = isEnd ? undefined : step;
+    if (!this.isInsideScene) this.#stateAtEnd = { hash: view.hash, nextLine: scriptPosition.next };
+
+    // `innerStep` changes before the seek, so that the session's listeners don't take that for a change of the run.
+    if (step >= current.to) {
+      this.innerStep = undefined;
+      seekTo(this.#session, current, Infinity);
+      return;
+    }
+    this.innerStep = step;
     // Time can have passed between the previous scene's last step and the start of this one.
-    const now = step === current.from ? (this.#scenes[this.#current - 1]?.now ?? 0) : 0;
-    seekTo(this.#session, isEnd ? current : { to: step, now }, Infinity);
+    const startTime = this.#scenes[this.#currentIndex - 1]?.now ?? 0;
+    seekTo(this.#session, { to: step, now: step === current.from ? startTime : 0 }, Infinity);
   }
 
   /** Brings the session back to the end of the current scene, unless something else has moved it. */
@@ -161,7 +167,7 @@ export class SceneList {
   async enter(number) {
     this.returnToEnd();
     const error = await seekTo(this.#session, this.#scenes[number - 1]);
-    if (error === undefined) this.#current = number - 1;
+    if (error === undefined) this.#currentIndex = number - 1;
     return error;
   }
 
@@ -177,9 +183,9 @@ export class SceneList {
     let index = this.#scenes.findIndex(shows);
     if (index < 0) return false;
 
-    // Scenes without steps share their moment with the one before, and the reader has passed them.
-    while (index < this.#current && this.#scenes[index + 1].to === steps) index += 1;
-    this.#current = index;
+    // Scenes without steps share their moment with the one before, and the user has passed them.
+    while (index < this.#currentIndex && this.#scenes[index + 1].to === steps) index += 1;
+    this.#currentIndex = index;
     this.seekCount += 1;
     const scene = this.#scenes[index];
     if (steps === scene.to) {
@@ -187,7 +193,7 @@ export class SceneList {
       return true;
     }
 
-    // `hash` and `isOver` need to know the end of the scene.
+    // The session visits the end of the scene, so that `moveTo` can record the state there, and then returns.
     seekTo(session, scene, Infinity);
     this.moveTo(steps);
     seekTo(session, { to: steps, now }, Infinity);
@@ -203,15 +209,15 @@ export class SceneList {
    * @param {import('../../core/session/run-copy.js').RunCopy} [run] which has their steps
    */
   append(scenes, run = Session.copyRun(this.#session)) {
-    this.#camera.load(run);
+    this.#frameCache.setRun(run);
     this.forgetNext();
-    for (const facts of scenes) this.#scenes.push(this.#camera.sceneOf(facts));
-    this.#current = this.#scenes.length - 1;
+    for (const facts of scenes) this.#scenes.push(this.#frameCache.sceneOf(facts));
+    this.#currentIndex = this.#scenes.length - 1;
   }
 
   /** @param {SceneFacts} scene takes the place of the current scene and all later ones */
   replaceCurrent(scene) {
-    this.#current -= 1;
+    this.#currentIndex -= 1;
     this.append([scene]);
   }
 
@@ -220,9 +226,9 @@ export class SceneList {
    * @param {number} [number] of the current one
    */
   replaceAll(scenes, number = scenes.length) {
-    this.#camera.load(Session.copyRun(this.#session));
+    this.#frameCache.setRun(Session.copyRun(this.#session));
     this.#scenes = [...scenes];
-    this.#current = number - 1;
+    this.#currentIndex = number - 1;
   }
 
   /** Forgets the scenes after the current one: the run goes on in another way. */
@@ -250,12 +256,14 @@ export class SceneList {
     const scene = this.#scenes[number - 1];
     if (!scene) return [];
     const earlier = this.#scenes.slice(0, number - 1);
-    if (view.steps === scene.to) return [...earlier, scene];
+    const isAtSceneEnd = view.steps === scene.to;
+    if (isAtSceneEnd) return [...earlier, scene];
     const previous = earlier.at(-1);
-    if (previous?.to === view.steps) {
+    const isAtSceneStart = previous?.to === view.steps;
+    if (isAtSceneStart) {
       previous.now = view.now;
       return earlier;
     }
-    return [...earlier, this.#camera.sceneOf(shortenedScene(this.#session, previous, scene))];
+    return [...earlier, this.#frameCache.sceneOf(shortenedScene(this.#session, previous, scene))];
   }
 }

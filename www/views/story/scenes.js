@@ -1,31 +1,35 @@
-// Tells a run in scenes: one idea at a time.
+// Divides a run into scenes: one idea at a time.
 //
-// A script starts scenes with `say "..."`. In every other run, and after the reader has acted, src/story/ cuts the
-// scenes and chooses their sentences. This file decides which scene comes next, with these parts:
+// A script starts scenes with `say "..."`. In every other run, and after the user has acted, src/story/ cuts the
+// scenes and chooses their captions. This file decides which scene comes next, with these parts:
 //
-// - scene-facts.js reads one scene from the run, and camera.js films it when it is shown.
+// - scene-facts.js reads one scene from the run, and frame-cache.js builds its frames when it is shown.
 // - scene-list.js has the known scenes, and moves the session among them.
 // - scene-branches.js keeps them in step with actions, Undo and Redo.
 
 import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
+import { hasMoreConsequences } from './consequences.js';
 import { SceneBranches } from './scene-branches.js';
 import { actionScene, endOf, futureScene, pastScene, scriptedScene } from './scene-facts.js';
 import { SceneList } from './scene-list.js';
 import { seekTo } from './seek.js';
-import { tellsCause, withVerdict } from './verdict.js';
-import { wordStep } from './words.js';
+import { showsInjectedBug, withVerdict } from './verdict.js';
+import { stepCaptions } from './words.js';
 
 /** @typedef {import('../../core/session/result.js').ErrorText} ErrorText */
 /** @typedef {import('./scene-facts.js').SceneFacts} SceneFacts */
 /** @typedef {import('./verdict.js').Verdict} Verdict */
 
-/** Of steps that happened unseen, this many of the last are told. */
-const MAX_RETOLD = 400;
-/** Of a counterexample, at most this many steps before its moment are told, and as many after it. */
-const MAX_TOLD = 10_000;
+/** Of the steps that were taken outside the stage, as in the Lab, only this many of the last get scenes. */
+const MAX_CATCH_UP_STEPS = 400;
+/** A counterexample gets scenes for at most this many steps before the session's step, and as many after it. */
+const MAX_VERDICT_STEPS = 10_000;
 /** While the session passes many scenes, the page gets a turn after this many milliseconds. Each turn redraws it. */
-const PASSING_SLICE = 100;
+const SKIPPING_SLICE_MS = 100;
+
+/** The error of a move that was cancelled or overtaken, about which the user needs no message. */
+const SILENT_ERROR = '';
 
 export class Scenes extends SceneList {
   #session;
@@ -41,9 +45,9 @@ export class Scenes extends SceneList {
   }
 
   /** @override */
-  sync() {
+  resetIfOutdated() {
     if (this.isOutdated) this.#branches = new SceneBranches(this.#session, this);
-    return super.sync();
+    return super.resetIfOutdated();
   }
 
   get names() {
@@ -62,14 +66,16 @@ export class Scenes extends SceneList {
     return this.#session.outline.scenes[this.number - 1]?.id ?? String(this.number);
   }
 
-  /** The number of the last scene up to the current one that the script tells. */
+  /** The number of the last scene up to the current one that comes from the script. */
   get scriptedNumber() {
     return this.all.slice(0, this.number).filter(({ isScripted }) => isScripted).length;
   }
 
   /** How many scenes the script has; undefined if the run has neither a script with scenes nor a verdict. */
   get total() {
-    return this.names.length || this.all.findIndex(({ verdict }) => verdict) + 1 || undefined;
+    if (this.names.length > 0) return this.names.length;
+    const verdictIndex = this.all.findIndex(({ verdict }) => verdict);
+    return verdictIndex < 0 ? undefined : verdictIndex + 1;
   }
 
   /** Whether the script of the run goes on from here: the user has changed nothing. */
@@ -78,20 +84,20 @@ export class Scenes extends SceneList {
   }
 
   /** Whether the script has lines left, and the user has not interfered. */
-  get #hasScript() {
+  get #hasScriptLeft() {
     const { scriptPosition, scenario, view } = this.#session;
     return scriptPosition.next < scenario.lines.length && !scriptPosition.failed && view.timeline.undo === undefined;
   }
 
   /** Whether no consequence of an action is left to play. */
   get isSettled() {
-    return this.current?.place === undefined || this.current.ending !== undefined;
+    return !hasMoreConsequences(this.current);
   }
 
-  /** Whether nothing is left to tell, but the cluster can go on with heartbeats. */
+  /** Whether nothing is left to show, but the cluster can go on with heartbeats. */
   get canIdle() {
     const { ending = 'calm' } = this.current ?? {};
-    return this.isSettled && ending === 'calm' && !this.#hasScript && !this.upcoming;
+    return this.isSettled && ending === 'calm' && !this.#hasScriptLeft && !this.upcoming;
   }
 
   /** What the presenter says next, if the script says it. */
@@ -101,7 +107,7 @@ export class Scenes extends SceneList {
     return this.isScripted ? next?.sentence : undefined;
   }
 
-  /** The event that the next sentence tells, if the script does not. */
+  /** The event that the next caption describes, unless the script has that caption. */
   get nextEvent() {
     return this.upcoming?.event;
   }
@@ -110,8 +116,8 @@ export class Scenes extends SceneList {
    * @param {number} step
    * @param {import('../../core/texts/languages.js').Language} language
    */
-  wordStep(step, language) {
-    return wordStep(this.#session, step, language);
+  stepCaptions(step, language) {
+    return stepCaptions(this.#session, step, language);
   }
 
   /** @param {number} step which is on screen */
@@ -120,7 +126,7 @@ export class Scenes extends SceneList {
   }
 
   /**
-   * Lets the reader change the run; see `SceneBranches`.
+   * Lets the user change the run; see `SceneBranches`.
    *
    * @template T
    * @param {() => T} change
@@ -129,7 +135,7 @@ export class Scenes extends SceneList {
     return this.#branches.interrupt(change);
   }
 
-  // ------------------------------------------------------------------------------------------------ from scene to scene
+  // ----------------------------------------------------------------------------------------------- from scene to scene
 
   /**
    * Goes to the next scene.
@@ -137,30 +143,38 @@ export class Scenes extends SceneList {
    * @returns {Promise<ErrorText>}
    */
   async next() {
-    this.sync();
+    this.resetIfOutdated();
     const session = this.#session;
     if (this.isBehind) return this.catchUp();
     this.returnToEnd();
+
+    // After Back, the next scene is known already.
     const { upcoming } = this;
     if (upcoming?.from === session.view.steps) return (await this.enter(this.number + 1)) ?? upcoming.failure;
 
-    // What prepares a task is no story.
-    const isTold = this.names.length > 0 || session.outline.task !== undefined;
-    if (this.#hasScript && this.isScripted && isTold) return this.#playScene();
-    if (this.#hasScript && session.view.timeline.live) {
+    // `say` lines divide a script into scenes, and all that prepares a task is one scene.
+    const scriptDefinesScenes = this.names.length > 0 || session.outline.task !== undefined;
+    if (this.#hasScriptLeft && this.isScripted && scriptDefinesScenes) return this.#addScriptedScene();
+
+    // Any other script runs ahead first, so that its steps can be divided into scenes like past ones.
+    const isAtEndOfRun = session.view.timeline.live;
+    if (this.#hasScriptLeft && isAtEndOfRun) {
       const start = endOf(session.view);
-      const { next } = session.scriptPosition;
+      const line = session.scriptPosition.next;
       const error = (await session.travel('scene')) ?? (await seekTo(session, start));
-      return error ?? this.#addPast(next);
+      return error ?? this.#addPastScene(line);
     }
-    if (session.view.steps < session.view.timeline.end_steps || this.#hasScript) return this.#addPast();
-    return this.current?.ending === 'calm' ? this.idle() : this.#addFuture(this.current ? 'news' : 'opening');
+    const hasLaterSteps = session.view.steps < session.view.timeline.end_steps;
+    if (hasLaterSteps || this.#hasScriptLeft) return this.#addPastScene();
+
+    if (this.current?.ending === 'calm') return this.idle();
+    return this.#addFutureScene(this.current ? 'news' : 'opening');
   }
 
-  /** Lets one round of heartbeats pass under the current sentence. If something happens in it, that is a new scene. */
+  /** Lets one round of heartbeats pass under the current caption. If something happens in it, that is a new scene. */
   idle() {
     this.returnToEnd();
-    return this.#addFuture('round');
+    return this.#addFutureScene('round');
   }
 
   /**
@@ -169,7 +183,7 @@ export class Scenes extends SceneList {
    * @returns {Promise<ErrorText>}
    */
   async back() {
-    this.sync();
+    this.resetIfOutdated();
     return this.number > 1 ? this.enter(this.number - 1) : 'This is the first scene.';
   }
 
@@ -182,15 +196,15 @@ export class Scenes extends SceneList {
   async goTo(number) {
     this.returnToEnd();
     const wanted = Math.max(1, Math.floor(number));
-    if (wanted < this.number) return this.isOutdated ? '' : this.enter(wanted);
+    if (wanted < this.number) return this.isOutdated ? SILENT_ERROR : this.enter(wanted);
     const hasMore = () => this.upcoming !== undefined || (!this.isOver && this.current?.ending !== 'calm');
-    const yieldIfDue = startSlicing(PASSING_SLICE);
+    const yieldIfDue = startSlicing(SKIPPING_SLICE_MS);
     while (this.number < number && hasMore()) {
       const error = await this.next();
       if (error !== undefined) return error;
       if (this.number < number) await yieldIfDue();
       const hasRunChanged = this.isOutdated || this.isBehind;
-      if (hasRunChanged) return '';
+      if (hasRunChanged) return SILENT_ERROR;
     }
     return undefined;
   }
@@ -212,8 +226,13 @@ export class Scenes extends SceneList {
     if (!scene?.ungraded) return scene?.question;
     this.returnToEnd();
     if (this.isOver) return scene.question;
-    if (this.upcoming?.isScripted !== false) await this.next();
-    if (this.current === scene || this.isOutdated) return undefined;
+
+    // If the user has changed what follows, the next scene is not the one that the question asks about.
+    const isNextSceneChanged = this.upcoming?.isScripted === false;
+    if (!isNextSceneChanged) await this.next();
+    const hasAdvanced = this.current !== scene && !this.isOutdated;
+    if (!hasAdvanced) return undefined;
+
     scene.question = this.#session.grade(scene.ungraded);
     scene.ungraded = undefined;
     await this.back();
@@ -221,144 +240,175 @@ export class Scenes extends SceneList {
   }
 
   /**
-   * Cuts all scenes of the script up to the one that has a verdict, and returns to the current moment.
+   * Divides a counterexample into scenes, up to the one in which a guarantee breaks. The session then returns to the
+   * step at which it was.
    *
-   * @param {() => Verdict | undefined} findVerdict at the moment of the session
+   * @param {() => Verdict | undefined} findVerdict at the session's step
    * @returns {Promise<ErrorText>}
    */
-  async tellUpTo(findVerdict) {
+  async buildScenesUpToVerdict(findVerdict) {
     this.returnToEnd();
     const session = this.#session;
-    const { steps: moment } = session.view;
+    const originalStep = session.view.steps;
     let error;
-    if (moment <= MAX_TOLD) {
+    if (originalStep <= MAX_VERDICT_STEPS) {
       this.replaceAll([]);
       error = await seekTo(session, { to: 0, now: 0 });
     }
-    const isWanted = () =>
-      !this.isOutdated && (!this.current || !this.isOver) && session.view.steps < moment + MAX_TOLD;
-    const yieldIfDue = startSlicing(PASSING_SLICE);
+
+    const canContinue = () => {
+      const hasScriptEnded = this.current !== undefined && this.isOver;
+      return !this.isOutdated && !hasScriptEnded && session.view.steps < originalStep + MAX_VERDICT_STEPS;
+    };
+    const yieldIfDue = startSlicing(SKIPPING_SLICE_MS);
     let verdict;
-    while (error === undefined && !verdict && isWanted()) {
+    while (error === undefined && !verdict && canContinue()) {
       error = await this.next();
       verdict = findVerdict();
       await yieldIfDue();
     }
-    const { current } = this;
-    if (this.isOutdated || !current) return error;
-    if (verdict) this.#addVerdict(current, verdict);
-    if (moment < current.to) return this.goTo(this.numberAt(moment));
-    if (moment === current.to) return undefined;
-    return (await session.seekStep(moment)) ?? this.catchUp();
+    const lastScene = this.current;
+    if (this.isOutdated || !lastScene) return error;
+    if (verdict) this.#addVerdict(lastScene, verdict);
+
+    if (originalStep < lastScene.to) return this.goTo(this.numberAt(originalStep));
+    if (originalStep === lastScene.to) return undefined;
+    return (await session.seekStep(originalStep)) ?? this.catchUp();
   }
 
   // ------------------------------------------------------------------------------------------------ following the run
 
   /**
-   * Adds scenes for what has happened to the run since the current one.
+   * Follows a session that something else has moved or changed. If a known scene shows its step, that becomes the
+   * current one. Otherwise the new steps get scenes.
    *
    * @returns {Promise<ErrorText>}
    */
   async catchUp() {
-    const session = this.#session;
-    const { view, outline, scriptPosition } = session;
+    const { view, scriptPosition } = this.#session;
     const { steps, now, timeline } = view;
     const hadScene = this.current !== undefined;
-    const { hasSwitched } = this.#branches;
-    if (!hasSwitched && this.isInsideScene && !this.isBehind) return undefined;
+    const hasSwitchedBranch = this.#branches.hasSwitched;
+    const hasMoved = hasSwitchedBranch || this.isBehind;
+    // The session only follows the picture.
+    if (this.isInsideScene && !hasMoved) return undefined;
 
-    const hasMoved = hasSwitched || this.isBehind;
     this.innerStep = undefined;
-    if (hasSwitched) this.#branches.followSwitch();
-    this.#branches.adopt();
-    if (hasMoved && this.enterSceneAtSession()) {
-      const hasUntoldSteps = this.all.every(({ to }) => to < timeline.end_steps);
-      if (hasUntoldSteps) this.#branches.seenUpTo = timeline.end_steps;
+    if (hasSwitchedBranch) this.#branches.followSwitch();
+    this.#branches.adoptSessionBranch();
+    const isInKnownScene = hasMoved && this.enterSceneAtSession();
+    if (isInKnownScene) {
+      // Steps beyond the last scene were taken elsewhere, where the user may have seen them.
+      const hasStepsBeyondScenes = this.all.every(({ to }) => to < timeline.end_steps);
+      if (hasStepsBeyondScenes) this.#branches.seenUpTo = timeline.end_steps;
       return undefined;
     }
 
     // The user went back in the Lab, to a step that no scene shows.
     if (steps < (this.current?.to ?? 0)) this.forgetAfter(steps);
     const { current } = this;
-    if (current && steps === current.to) {
+    const hasOnlyTimePassed = current !== undefined && steps === current.to;
+    if (hasOnlyTimePassed) {
       current.now = now;
       return undefined;
     }
     if (steps === 0 && !hadScene) return undefined;
 
-    // These steps come from elsewhere, where the user may have seen all of them.
     this.#branches.seenUpTo = timeline.end_steps;
-    const isByHand = timeline.undo !== undefined;
-    // Redo can also bring back an action from before the run was saved.
-    const isAction = isByHand || (hasSwitched && session.query((core) => core.can_undo_action()));
-    if (current?.now === now && isAction && timeline.live) return this.#addAction(current);
+    return this.#addScenesForNewSteps({ view, nextLine: scriptPosition.next, hasSwitchedBranch });
+  }
 
-    const lastLine = outline.lines[scriptPosition.next - 1];
+  /**
+   * The steps since the current scene are an action of the user, the part of a story that a link has skipped, or
+   * anything else, such as time that has passed in the Lab.
+   *
+   * @param {object} state of the session before `catchUp`
+   * @param {Session['view']} state.view
+   * @param {number} state.nextLine of the script
+   * @param {boolean} state.hasSwitchedBranch
+   * @returns {ErrorText | Promise<ErrorText>}
+   */
+  #addScenesForNewSteps({ view, nextLine, hasSwitchedBranch }) {
+    const session = this.#session;
+    const { current } = this;
+    const hasUserActed = view.timeline.undo !== undefined;
+    // Redo can also bring back an action from before the run was saved.
+    const hasAction = hasUserActed || (hasSwitchedBranch && session.query((core) => core.can_undo_action()));
+    const isAtEndOfRun = view.timeline.live;
+    // An action takes no time.
+    if (hasAction && isAtEndOfRun && current?.now === view.now) return this.#addActionScene(current);
+
+    const { lines, scenes } = session.outline;
+    const lastLine = lines[nextLine - 1];
     // A saved run has the steps of the user in this form.
     const endsWithSavedStep = lastLine?.wait === 'at' && lastLine.kind === 'step';
-    const isStory = outline.scenes[0]?.line < scriptPosition.next && !endsWithSavedStep;
-    if (isStory && !current && !isByHand) return this.#add(scriptedScene(session, current, { from: 0, line: 0 }));
-    return this.#retell({ isScripted: !current && !isByHand });
+    const hasStoryBegun = scenes[0]?.line < nextLine && !endsWithSavedStep;
+    const isScripted = !current && !hasUserActed;
+    if (isScripted && hasStoryBegun) return this.#add(scriptedScene(session, undefined, { from: 0, line: 0 }));
+    return this.#addScenesUpToSession({ isScripted });
   }
 
   /**
    * Adds scenes for the last steps before the moment of the session. They are cut in slices from a copy of the run, so
-   * the session can change meanwhile, and the next `catchUp` tells that.
+   * the session can change meanwhile, and the next `catchUp` handles that.
    *
    * @param {{ isScripted: boolean }} how
    * @returns {Promise<ErrorText>}
    */
-  async #retell({ isScripted }) {
+  async #addScenesUpToSession({ isScripted }) {
     const run = Session.copyRun(this.#session);
     const { current } = this;
     const { runId } = this.#session;
     const end = endOf(run.view);
-    const start = Math.max(current?.to ?? 0, end.to - MAX_RETOLD);
+    const start = Math.max(current?.to ?? 0, end.to - MAX_CATCH_UP_STEPS);
     const yieldIfDue = startSlicing();
     while (!run.approach(start)) await yieldIfDue();
 
     /** @type {SceneFacts[]} */
-    const retold = [];
+    const added = [];
     do {
       await yieldIfDue();
-      const scene = pastScene(run, retold.at(-1) ?? current, { end, isScripted });
+      const scene = pastScene(run, added.at(-1) ?? current, { end, isScripted });
       if (!scene) {
         run.free();
-        return '';
+        return SILENT_ERROR;
       }
-      retold.push(scene);
+      added.push(scene);
     } while (run.view.steps < end.to);
 
     const stillFits = this.#session.runId === runId && this.current === current;
-    if (!stillFits) return void run.free();
-    this.append(retold, run);
+    if (!stillFits) {
+      run.free();
+      return undefined;
+    }
+    this.append(added, run);
     return this.current?.failure;
   }
 
   // ------------------------------------------------------------------------------------------------ adding a scene
 
   /**
-   * Plays the lines up to the next `say`.
+   * Runs the script up to its next `say` line, and adds those steps as one scene.
    *
    * @returns {Promise<ErrorText>}
    */
-  async #playScene() {
+  async #addScriptedScene() {
     const session = this.#session;
-    const { steps } = session.view;
-    const { next } = session.scriptPosition;
+    const start = { from: session.view.steps, line: session.scriptPosition.next };
     const error = await session.travel('scene');
     if (error !== undefined) return error;
     // The lines before the first scene only prepare it.
-    if (steps === 0 && next === 0 && session.outline.scenes[0]?.line > 0) return this.next();
-    if (this.isOutdated) return '';
-    const scene = scriptedScene(session, this.current, { from: steps, line: next });
+    const wasPreparation = start.from === 0 && start.line === 0 && session.outline.scenes[0]?.line > 0;
+    if (wasPreparation) return this.next();
+    if (this.isOutdated) return SILENT_ERROR;
+    const scene = scriptedScene(session, this.current, start);
     return this.#add({ ...scene, failure: session.scriptPosition.failed ?? scene.failure });
   }
 
   /** @param {SceneFacts} last */
-  #addAction(last) {
+  #addActionScene(last) {
     const scene = actionScene(this.#session, last);
-    if (!scene) return '';
+    if (!scene) return SILENT_ERROR;
     this.actionCount += 1;
     return this.#add(scene);
   }
@@ -369,28 +419,32 @@ export class Scenes extends SceneList {
    * @param {number} [line] of the script, at which it begins
    * @returns {ErrorText}
    */
-  #addPast(line) {
+  #addPastScene(line) {
     const session = this.#session;
     const { end_steps: to, end: now } = session.view.timeline;
     const run = Session.copyRun(session);
     const scene = pastScene(run, this.current, { end: { to, now }, isScripted: this.isScripted, line });
     run.free();
-    if (!scene || seekTo(session, scene, Infinity) !== undefined) return '';
-    return this.#add(scene);
+    if (!scene) return SILENT_ERROR;
+    const error = seekTo(session, scene, Infinity);
+    return error === undefined ? this.#add(scene) : SILENT_ERROR;
   }
 
   /**
+   * Simulates new steps, and adds them as a scene.
+   *
    * @param {Parameters<typeof futureScene>[2]} extent
    * @returns {ErrorText}
    */
-  #addFuture(extent) {
+  #addFutureScene(extent) {
     const { current, isScripted } = this;
     const scene = futureScene(this.#session, current, extent);
-    if (!scene) return '';
+    if (!scene) return SILENT_ERROR;
     const isIdle = extent === 'round' && scene.ending === 'calm';
     if (!isIdle || !current) return this.#add({ ...scene, isScripted, isIdle });
 
-    this.#branches.adopt();
+    // An uneventful round of heartbeats extends the current scene, so that the caption and the number stay.
+    this.#branches.adoptSessionBranch();
     this.replaceCurrent({ ...current, ...endOf(this.#session.view), first: scene.first, isIdle });
     return undefined;
   }
@@ -400,8 +454,9 @@ export class Scenes extends SceneList {
    * @param {Verdict} verdict
    */
   #addVerdict(last, verdict) {
-    // The wrong act of a bug can itself break the guarantee. Its sentence must stay, so the verdict gets a still.
-    if (tellsCause(last)) this.#add(withVerdict({ ...last, from: last.to, first: last.to }, verdict));
+    // The wrong act of a bug can itself break the guarantee. Its caption must stay, so the verdict
+    // gets a scene of its own, without steps.
+    if (showsInjectedBug(last)) this.#add(withVerdict({ ...last, from: last.to, first: last.to }, verdict));
     else this.replaceCurrent(withVerdict(last, verdict));
   }
 
@@ -410,7 +465,7 @@ export class Scenes extends SceneList {
    * @returns {ErrorText} why the script stops in it
    */
   #add(scene) {
-    this.#branches.adopt();
+    this.#branches.adoptSessionBranch();
     this.append([scene]);
     return scene.failure;
   }

@@ -17,18 +17,22 @@ export function viewAt(core, step) {
 }
 
 /**
- * Goes to the moment after a step, such as the end of a scene.
+ * Goes to the moment after a step, such as the end of a scene. A short seek returns its result without a promise.
  *
  * @param {Session} session
- * @param {{ to: number, now: number }} moment `now` counts only if it is later than that step
+ * @param {{ to: number, now: number }} moment a step, and a time that counts only if it is later than that step
  * @param {number} [budget] see `Session.travel`
  */
 export function seekTo(session, { to, now }, budget) {
-  const go = (/** @type {'steps' | 'time'} */ goal, /** @type {number} */ value) =>
-    session.travel(goal, value, '', budget);
-  return whenReady(go('steps', to), (error) => {
-    if (error !== undefined || session.view.now >= now) return error;
-    // Time has passed after the last step, and more steps can follow at that very time.
-    return whenReady(go('time', now), (late) => late ?? (session.view.steps === to ? undefined : go('steps', to)));
+  const goToStep = () => session.travel('steps', to, '', budget);
+  const goToTime = () => session.travel('time', now, '', budget);
+  return whenReady(goToStep(), (stepError) => {
+    if (stepError !== undefined) return stepError;
+    if (session.view.now >= now) return undefined;
+    return whenReady(goToTime(), (timeError) => {
+      if (timeError !== undefined) return timeError;
+      // Further steps can happen at that very time, and must be taken back.
+      return session.view.steps === to ? undefined : goToStep();
+    });
   });
 }

@@ -1,5 +1,5 @@
 // Where the player gets its scenes: from a recording, or from a live run. Both have `current`, `number`, `next`,
-// `back`, `goTo`, `idle` and `question`. Only a live run can be changed, so what the reader does to a recording waits
+// `back`, `goTo`, `idle` and `question`. Only a live run can be changed, so what the user does to a recording waits
 // until there is one.
 
 import { errorMessage } from '../../core/model/errors.js';
@@ -13,8 +13,8 @@ import { errorMessage } from '../../core/model/errors.js';
  *
  * @typedef {object} Move
  * @property {boolean} isFinished whether to show the end of the scene, without a motion
- * @property {boolean} [isAhead] whether the session has taken steps that the reader has not seen
- * @property {boolean} [hasReaderActed] while the scene was being filmed
+ * @property {boolean} [isAhead] whether the session has taken steps that the user has not seen
+ * @property {boolean} [hasUserActed] while the scene was being prepared
  */
 
 /**
@@ -23,30 +23,30 @@ import { errorMessage } from '../../core/model/errors.js';
  *   recording at its current scene
  * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
  * @property {(move: Move) => void} onMove
- * @property {() => void} [onSessionAhead] when it is at the end of a scene that has yet to be filmed and played
+ * @property {() => void} [onSessionAhead] when it is at the end of a scene that has yet to be prepared and played
  * @property {(isSlow: boolean) => void} [onSlowMove] when a move turns out to take long, and after each move
  * @property {(error: string) => void} onError
  */
 
-/** After this many milliseconds, the reader would take the old picture for the result of a move. */
+/** After this many milliseconds, the user would take the old picture for the result of a move. */
 const SLOW_MOVE = 400;
 
 export class SceneSource {
   #listener;
   /** In a live run a move takes time, so each waits for the one before. @type {Promise<unknown>} */
-  #moves = Promise.resolve();
-  #moveCount = 0;
-  /** The steps of the reader, which can take several moves each. @type {Promise<unknown>} */
-  #steps = Promise.resolve();
-  #stepCount = 0;
-  /** What waits for the live run. @type {Promise<unknown> | undefined} */
+  #moveQueue = Promise.resolve();
+  #queuedMoves = 0;
+  /** Commands such as Next and Back, which can take several moves each. @type {Promise<unknown>} */
+  #commandQueue = Promise.resolve();
+  #queuedCommands = 0;
+  /** The last of the actions that wait for the live run. @type {Promise<unknown> | undefined} */
   #waiting;
-  /** The last of that which changes the cluster. Steps must wait for it. @type {Promise<unknown> | undefined} */
+  /** The last of them that changes the cluster. Commands must wait for it. @type {Promise<unknown> | undefined} */
   #waitingChange;
   /** @type {Set<string | undefined>} */
   #waitingNames = new Set();
   /** Set while the scenes have moved on, and the picture waits for their frames. @type {Move | undefined} */
-  filming;
+  pendingMove;
   /** @type {RecordedScenes | undefined} */
   recorded;
   /** @type {LiveScenes | undefined} */
@@ -64,7 +64,7 @@ export class SceneSource {
   }
 
   get isBusy() {
-    return this.#moveCount + this.#stepCount > 0;
+    return this.#queuedMoves + this.#queuedCommands > 0;
   }
 
   get hasWaitingChange() {
@@ -73,32 +73,43 @@ export class SceneSource {
 
   /** @param {RecordedScenes | LiveScenes} scenes */
   open(scenes) {
-    [this.live, this.recorded] = 'app' in scenes ? [scenes, undefined] : [undefined, scenes];
-    const { live } = this;
-    live?.app.subscribe(() => this.whenReady());
-    // A script changes the run where it has sought to, or else at the end of the scene, wherever the reader has paused.
-    live?.beforeChange(() => this.isVisible && !live.isAtSoughtStep && live.returnToEnd());
+    if (!('app' in scenes)) {
+      this.live = undefined;
+      this.recorded = scenes;
+      return;
+    }
+    this.live = scenes;
+    this.recorded = undefined;
+    scenes.app.subscribe(() => this.whenReady());
+    // A script's change applies where the script has sought to. Otherwise it applies at the end of the scene, wherever
+    // the user has paused.
+    scenes.beforeChange(() => {
+      if (this.isVisible && !scenes.isAtSoughtStep) scenes.returnToEnd();
+    });
   }
 
   /**
-   * @param {() => ErrorText | Promise<ErrorText>} move through the scenes
-   * @param {{ isFinished?: boolean }} [how]
+   * Queues a move to another scene, after which the listener shows that scene.
+   *
+   * @param {() => ErrorText | Promise<ErrorText>} changeScene
+   * @param {{ isFinished?: boolean }} [how] whether to show its end, without an animation
    */
-  move(move, { isFinished = false } = {}) {
+  move(changeScene, { isFinished = false } = {}) {
     const run = async () => {
       const stepBefore = this.#sessionStep;
-      let error = await move();
-      // Another run has opened meanwhile.
-      while (this.live?.isOutdated && this.#canFollow) error = await this.#follow(this.live);
-      if (this.#canFollow) this.live?.setClock();
-      // If the move has only caught up, the reader has already chosen the moment of the session.
+      let error = await changeScene();
+      // Another run may have opened meanwhile.
+      while (this.live?.isOutdated && this.#canCatchUp) error = await this.#catchUp(this.live);
+      if (this.#canCatchUp) this.live?.syncLabClock();
+      // A move that only catches up with the session takes no steps that the user has yet to see.
       const isAhead = !isFinished && this.#sessionStep !== stepBefore;
-      await this.#filmAndShow({ isFinished, isAhead });
+      await this.#prepareAndShow({ isFinished, isAhead });
       if (error) this.#listener.onError(error);
     };
-    this.#moveCount += 1;
-    this.#moves = this.#after(this.#moves, () => this.#reportIfSlow(run)).finally(() => (this.#moveCount -= 1));
-    return this.#moves;
+    this.#queuedMoves += 1;
+    const done = this.#runAfter(this.#moveQueue, () => this.#reportIfSlow(run));
+    this.#moveQueue = done.finally(() => (this.#queuedMoves -= 1));
+    return this.#moveQueue;
   }
 
   /** @param {() => Promise<void>} move */
@@ -115,49 +126,49 @@ export class SceneSource {
   }
 
   /** @param {Move} move */
-  async #filmAndShow(move) {
+  async #prepareAndShow(move) {
     const { live } = this;
-    if (!live?.needsFilming) return this.#listener.onMove(move);
+    if (!live?.needsFrames) return this.#listener.onMove(move);
 
-    this.filming = move;
+    this.pendingMove = move;
     try {
       if (move.isAhead) this.#listener.onSessionAhead?.();
       // An action can replace the scene meanwhile.
-      while (live.needsFilming) await live.film();
+      while (live.needsFrames) await live.prepareFrames();
     } finally {
-      this.filming = undefined;
+      this.pendingMove = undefined;
     }
     // If another run has opened meanwhile, the next move shows that.
     if (!live.isOutdated) this.#listener.onMove(move);
   }
 
   /**
-   * Takes a step after all that is under way. Only one step waits for another, so that a key that is held down does not
-   * run ahead of a slow scene.
+   * Runs a command, such as Next, after all that is under way. If one is waiting already, this one is dropped, so that
+   * a key that is held down does not run ahead of a slow scene.
    *
-   * @param {() => Promise<unknown>} step
-   * @param {{ isAutomatic?: boolean }} [how] input doesn't wait for automatic steps, of which there can be any number
+   * @param {() => Promise<unknown>} command
+   * @param {{ isAutomatic?: boolean }} [how] input doesn't wait for automatic commands, since they may never end
    */
-  step(step, { isAutomatic = false } = {}) {
-    if (this.#stepCount > 1) return this.#steps;
+  queueCommand(command, { isAutomatic = false } = {}) {
+    if (this.#queuedCommands > 1) return this.#commandQueue;
     const run = async () => {
       await this.#waitingChange;
-      while (this.#moveCount > 0) await this.#moves;
-      await step();
+      while (this.#queuedMoves > 0) await this.#moveQueue;
+      await command();
     };
-    this.#stepCount += 1;
-    this.#steps = this.#after(this.#steps, run).finally(() => (this.#stepCount -= 1));
-    if (!isAutomatic) this.live?.app.inputs.blockUntil(this.#steps);
-    return this.#steps;
+    this.#queuedCommands += 1;
+    this.#commandQueue = this.#runAfter(this.#commandQueue, run).finally(() => (this.#queuedCommands -= 1));
+    if (!isAutomatic) this.live?.app.inputs.blockUntil(this.#commandQueue);
+    return this.#commandQueue;
   }
 
   /**
-   * After a failure the next in line still has its turn.
+   * Appends a job to a queue. It reports a failure instead of rejecting, so that later jobs still run.
    *
    * @param {Promise<unknown> | undefined} last
    * @param {() => Promise<void>} run
    */
-  #after(last, run) {
+  #runAfter(last, run) {
     return Promise.resolve(last)
       .then(run)
       .catch((error) => this.#listener.onError(errorMessage(error)));
@@ -166,27 +177,30 @@ export class SceneSource {
   /** Resolves when the scenes contain everything that has happened. */
   whenReady() {
     const { live } = this;
-    return live && this.isVisible ? this.move(() => (this.#canFollow ? this.#follow(live) : undefined)) : this.#moves;
+    if (!live || !this.isVisible) return this.#moveQueue;
+    return this.move(() => (this.#canCatchUp ? this.#catchUp(live) : undefined));
   }
 
-  get #canFollow() {
+  get #canCatchUp() {
     return this.isVisible && !this.live?.app.session.isTravelling;
   }
 
   /**
-   * After another run has opened, or something else than a move has changed this one.
+   * Updates the scenes after another run has opened, or after something other than a move has changed this one.
    *
    * @param {LiveScenes} live
    */
-  async #follow(live) {
-    // The reader can act before the scenes have caught up, and means the moment of the session.
-    live.setClock();
-    if (!live.sync() && live.current) return live.catchUp();
+  async #catchUp(live) {
+    // The user can act before the scenes have caught up, and that action must happen at the session's time.
+    live.syncLabClock();
+    const isAnotherRun = live.resetIfOutdated();
+    if (!isAnotherRun && live.current) return live.catchUp();
+
     await this.#listener.onRun(live);
     if (live.app.session.view.steps === 0) return live.next();
-    // A run that is shared or restored opens at its moment, without a motion.
+    // A run that is shared or restored opens at its last step, without an animation.
     const error = await live.catchUp();
-    await this.#filmAndShow({ isFinished: true });
+    await this.#prepareAndShow({ isFinished: true });
     return error;
   }
 
@@ -194,23 +208,31 @@ export class SceneSource {
    * Does something with the live run as soon as there is one, in the order of the calls.
    *
    * @param {(live: LiveScenes) => unknown} action
-   * @param {boolean} isChange
-   * @param {string} [name] of the action. An impatient visitor clicks again while it waits, and means the same.
+   * @param {boolean} isChange whether it changes the cluster
+   * @param {string} [name] an action is dropped while another of this name waits, because impatient users click twice
    * @returns {Promise<unknown> | undefined} resolves after the action, if that has to wait
    */
   whenLive(action, isChange, name) {
-    // While a long scene is being simulated, the session would refuse the action.
-    const isReady = !this.#waiting && !this.live?.app.session.isTravelling;
-    if (this.live && isReady) return void action(this.live);
+    // While a long scene is being simulated, the session would reject the action.
+    const mustWait = this.#waiting || this.live?.app.session.isTravelling;
+    if (this.live && !mustWait) {
+      action(this.live);
+      return undefined;
+    }
     if (name && this.#waitingNames.has(name)) return undefined;
+
     this.#waitingNames.add(name);
-    const done = this.#after(this.#waiting, async () => {
+    const goLiveAndAct = async () => {
       const live = await this.#listener.goLive({ isChange }).finally(() => this.#waitingNames.delete(name));
-      await this.#moves;
+      await this.#moveQueue;
       if (live) await action(live);
       await this.whenReady();
-    }).then(() => {
-      if (this.#waiting === done) this.#waiting = this.#waitingChange = undefined;
+    };
+    const done = this.#runAfter(this.#waiting, goLiveAndAct).then(() => {
+      const isLastInQueue = this.#waiting === done;
+      if (!isLastInQueue) return;
+      this.#waiting = undefined;
+      this.#waitingChange = undefined;
     });
     this.#waiting = done;
     if (isChange) this.#waitingChange = done;

@@ -1,10 +1,10 @@
-// What stands around the figure of a story: the sentence or a question above it, and a message and the buttons below.
+// What stands around the figure of a story: the caption or a question above it, and a message and the buttons below.
 
 import { html, nothing, render } from 'lit-html';
 import { withCode } from '../../core/widgets/code.js';
 import { watchSize } from '../../core/widgets/resize.js';
 import { renderButtons, storyButtons } from './buttons.js';
-import { annotate, fitSentence, layOutAnswer, meaningOf, taskTitle } from './controls.js';
+import { fitSentence, layOutAnswer, meaningOf, taskTitle, withGlossaryButtons } from './controls.js';
 import { quizControls } from './quiz.js';
 
 /** @typedef {import('./quiz.js').Quiz} Quiz */
@@ -45,20 +45,20 @@ export class Surroundings {
   #parts;
   #actions;
   /** The word whose meaning is visible. */
-  #word = '';
-  /** What the sentence was when its size was chosen. */
-  #fitted = '';
-  /** Fitting it at once would make the browser lay out the new picture in the task of the reader's action. */
+  #explainedWord = '';
+  /** What the caption's font size was chosen for. */
+  #fittedLayout = '';
+  /** Fitting it at once would make the browser lay out the new picture in the task of the user's action. */
   #fitBeforePaint;
   /** What the buttons were chosen for; see `#clusterState`. */
   #renderedState = '';
   error = '';
   /** What the selected thing is and knows, or a hint. */
-  facts = '';
-  /** `none`: figure and sentence. `playback`, `step`: with buttons. `full`: a recording also offers to go live. */
+  info = '';
+  /** `none`: figure and caption. `playback`, `step`: with buttons. `full`: a recording also offers to go live. */
   controls = 'step';
-  /** @type {import('./buttons.js').OwnParts} */
-  own = {};
+  /** @type {import('./buttons.js').CustomParts} */
+  customParts = {};
 
   /**
    * @param {HTMLElement} root
@@ -91,14 +91,16 @@ export class Surroundings {
   }
 
   /**
-   * Forgets the message.
+   * Removes the message below the figure.
    *
    * @returns {boolean} whether there was one
    */
   clear() {
-    const hasAny = Boolean(this.#word || this.facts || this.error);
-    this.#word = this.facts = this.error = '';
-    return hasAny;
+    const hadMessage = Boolean(this.#explainedWord || this.info || this.error);
+    this.#explainedWord = '';
+    this.info = '';
+    this.error = '';
+    return hadMessage;
   }
 
   /**
@@ -107,46 +109,63 @@ export class Surroundings {
    */
   render(quiz, task) {
     const { player, source } = this.#parts;
-    const { language } = player;
     this.#renderedState = this.#clusterState;
     const hasTask = Boolean(source.recorded?.task ?? task?.hasBegun);
     this.#root.toggleAttribute('data-task', hasTask);
-    const sentence = this.#find('sentence');
-    render(layOutAnswer(this.#root, player.answer, language) ?? this.#heading(quiz, task), sentence);
-    const fitted = `${hasTask} ${this.#root.dataset.panel} ${sentence.textContent}`;
-    if (fitted !== this.#fitted) this.#fitBeforePaint();
-    this.#fitted = fitted;
-    const error = this.error || (source.live?.app.feedback('caption') ?? '');
-    const refusal = source.live?.app.session.refusalOf(error);
-    const message = language.translate(error, refusal) || meaningOf(this.#word, language) || this.facts;
-    renderButtons(
-      html`${message ? html`<p class="stage-message" role="status">${withCode(message)}</p>` : nothing}
-      ${quiz ? this.#quizButtons(quiz) : storyButtons({ ...this.#parts, controls: this.controls, own: this.own, task })}`,
-      this.#find('stage-controls'),
-    );
+
+    const caption = this.#find('sentence');
+    const answer = layOutAnswer(this.#root, player.answer, player.language);
+    render(answer ?? this.#heading(quiz, task), caption);
+    // The font size depends on the text, and on the room that a task or a side panel leaves.
+    const layout = `${hasTask} ${this.#root.dataset.panel} ${caption.textContent}`;
+    if (layout !== this.#fittedLayout) this.#fitBeforePaint();
+    this.#fittedLayout = layout;
+
+    const text = this.#message;
+    const message = text ? html`<p class="stage-message" role="status">${withCode(text)}</p>` : nothing;
+    const { controls, customParts } = this;
+    const buttons = quiz ? this.#quizButtons(quiz) : storyButtons({ ...this.#parts, controls, customParts, task });
+    renderButtons(html`${message} ${buttons}`, this.#find('stage-controls'));
+  }
+
+  /** The text below the figure: an error, or else the meaning of a word, or else `info`. */
+  get #message() {
+    const { language } = this.#parts.player;
+    const app = this.#parts.source.live?.app;
+    const error = this.error || (app?.feedback('caption') ?? '');
+    const translatedError = language.translate(error, app?.session.refusalOf(error));
+    return translatedError || meaningOf(this.#explainedWord, language) || this.info;
   }
 
   /**
+   * The text above the figure: an open question, a broken guarantee, or the caption.
+   *
    * @param {Quiz | undefined} quiz
    * @param {import('./task.js').Task | undefined} task
    */
   #heading(quiz, task) {
-    const { player } = this.#parts;
-    const { language, halt } = player;
+    const { player, source } = this.#parts;
+    const { language, haltReason } = player;
     if (quiz && !quiz.isChecked) return html`<strong>${language.translate(quiz.question.text)}</strong>`;
-    const explain = (/** @type {string} */ word) => {
-      this.#word = this.#word === word ? '' : word;
-      this.#actions.update();
-    };
-    const { verdict } = this.#parts.source.live?.current ?? {};
-    if (verdict?.sentence === player.sentence)
+
+    const verdict = source.live?.current?.verdict;
+    if (verdict?.sentence === player.sentence) {
       return html`<strong class="broken-guarantee" lang="en">${verdict.title}</strong>
         <span lang="en">${verdict.sentence}</span> <span class="guarantee-note" lang="en">${verdict.note}</span>`;
-    const waiting = this.#parts.source.recorded?.task;
-    const title = waiting ? taskTitle(language.texts.task.title, language.translate(waiting)) : task?.title;
-    const sentence = [player.sentence, player.sentence === player.scene.sentence && halt].filter(Boolean).join(' ');
+    }
+
+    const recordedTask = source.recorded?.task;
+    const title = recordedTask ? taskTitle(language.texts.task.title, language.translate(recordedTask)) : task?.title;
+    // Why time stands still belongs to the scene's own caption, and not to that of a single event.
+    const showsSceneCaption = player.sentence === player.scene.sentence;
+    const caption = [player.sentence, showsSceneCaption && haltReason].filter(Boolean).join(' ');
+    const toggleMeaning = (/** @type {string} */ word) => {
+      this.#explainedWord = this.#explainedWord === word ? '' : word;
+      this.#actions.update();
+    };
+    const words = withGlossaryButtons(caption, this.#explainedWord, toggleMeaning, language);
     const feedback = quiz && html`<span class="verdict">${quiz.feedback(language)}</span>`;
-    return html`${title}<span>${annotate(sentence, this.#word, explain, language)}</span>${feedback}`;
+    return html`${title}<span>${words}</span>${feedback}`;
   }
 
   /** @param {Quiz} quiz */

@@ -1,4 +1,4 @@
-// The task of a scenario on the stage: what to reach, how far the reader is, and help. docs/scenarios/reference.md
+// The task of a scenario on the stage: what to reach, how far the user is, and help. docs/scenarios/reference.md
 // explains tasks.
 
 import { html, nothing } from 'lit-html';
@@ -8,9 +8,12 @@ import { button, taskTitle } from './controls.js';
 
 /**
  * @typedef {object} TaskActions
- * @property {(text: string) => void} tell shows a hint
- * @property {(task: string) => void} onSolved called once, when the reader has solved it
+ * @property {(text: string) => void} showHint
+ * @property {(task: string) => void} onSolved called once, when the user has solved it
  */
+
+/** @param {GoalCard} goal */
+const isSolvedByUser = (goal) => goal.missing === undefined && !goal.shows_solution;
 
 export class Task {
   #scenes;
@@ -18,7 +21,7 @@ export class Task {
   #app;
   #language;
   #actions;
-  #hints = 0;
+  #hintsGiven = 0;
   #isSolved = false;
   /** @type {GoalCard | undefined} */
   #goal;
@@ -36,13 +39,12 @@ export class Task {
     this.#actions = actions;
   }
 
-  /** Reads how far the reader is. */
+  /** Reads the progress from the session, and reports the first time that the user has solved the task. */
   update() {
     this.#goal = this.#app.session.goal() ?? this.#goal;
-    const { text = '', missing, shows_solution: showsSolution } = this.#goal ?? {};
-    if (!this.#goal || missing !== undefined || showsSolution || this.#isSolved) return;
+    if (!this.#goal || !isSolvedByUser(this.#goal) || this.#isSolved) return;
     this.#isSolved = true;
-    this.#actions.onSolved(text);
+    this.#actions.onSolved(this.#goal.text);
   }
 
   /** Whether the story has come to the task. */
@@ -51,48 +53,62 @@ export class Task {
   }
 
   /**
-   * Whether the limits leave room for a step.
+   * Whether the task's limits leave room for another step of a kind.
    *
-   * @param {string} word its first one
+   * @param {string} verb the first word of the step, such as `crash`
    */
-  allows = (word) => !this.#goal?.limits.some(({ step, most, used }) => used >= most && [word, 'steps'].includes(step));
+  allows = (verb) => {
+    const limits = this.#goal?.limits ?? [];
+    // The limit `steps` counts steps of all kinds.
+    return limits.filter(({ step }) => step === verb || step === 'steps').every(({ most, used }) => used < most);
+  };
 
   /**
-   * What a limit counts. Of the admin commands, the stage offers those that the script uses.
+   * The label of a limit.
    *
-   * @param {string} step
+   * @param {string} verb of the steps that it counts
    */
-  #nameOf(step) {
-    const { steps } = this.#language.texts.task;
-    if (step !== 'tell') return steps[step] ?? step;
-    const { session } = this.#app;
-    // The saved run also has the solution. The reader's own steps are those with a time.
-    /** @type {import('../../core/model/types.js').Outline} */
-    const { lines } = session.wasm.read_outline(session.script());
-    const commands = lines.flatMap((line) => (line.wait ? [] : (line.step?.command ?? [])));
-    const isSnapshot = commands.length > 0 && commands.every((command) => command === 'compact');
-    return steps[isSnapshot ? 'compact' : step] ?? step;
+  #limitLabel(verb) {
+    const labels = this.#language.texts.task.steps;
+    // `tell` stands for all admin commands, but the stage offers only those that the script uses.
+    const countsSnapshots = verb === 'tell' && this.#usesOnlyCompactCommand();
+    return labels[countsSnapshots ? 'compact' : verb] ?? verb;
   }
 
-  /** The task, and whether it is solved. */
+  #usesOnlyCompactCommand() {
+    const { session } = this.#app;
+    // The saved script includes the solution. Lines that wait for a time are the user's own steps.
+    /** @type {import('../../core/model/types.js').Outline} */
+    const { lines } = session.wasm.read_outline(session.script());
+    const commands = lines.filter((line) => !line.wait).flatMap((line) => line.step?.command ?? []);
+    return commands.length > 0 && commands.every((command) => command === 'compact');
+  }
+
+  /** The task, whether it is solved, and how much of each limit is used. */
   get title() {
-    const { texts, translate } = this.#language;
-    const { task } = texts;
-    if (!this.#goal) return nothing;
-    const { text, missing, limits, shows_solution: showsSolution } = this.#goal;
-    const isSolved = missing === undefined && !showsSolution;
-    const counts = limits
+    const goal = this.#goal;
+    if (!goal) return nothing;
+    const { translate } = this.#language;
+    const texts = this.#language.texts.task;
+    const counts = goal.limits
       .filter(({ most, used }) => most > 0 || used > 0)
       .map(({ step, most, used }) => {
-        const count = task.used(this.#nameOf(step), used, most);
+        const count = texts.used(this.#limitLabel(step), used, most);
         return html`<small class=${used > most ? 'exceeded' : ''}>${count}</small>`;
       });
-    // A spent limit need not be the end: other steps may still reach the goal.
+
+    if (goal.shows_solution) return taskTitle(texts.shown, translate(goal.text), false, counts);
+    if (isSolvedByUser(goal)) return taskTitle(texts.solved, translate(goal.text), true, counts);
+    if (this.#isOutOfSteps(goal)) counts.push(html`<small>${texts.stuck}</small>`);
+    return taskTitle(texts.title, translate(goal.text), false, counts);
+  }
+
+  /** @param {GoalCard} goal */
+  #isOutOfSteps({ limits }) {
+    if (limits.some(({ most, used }) => used > most)) return true;
+    // The consequences of the last allowed step may still reach the goal.
     const hasPlayedOut = this.#player.isSettled && !this.#player.isMoving;
-    const isSpent = limits.some(({ most, used }) => used > most || (used > 0 && used === most && hasPlayedOut));
-    if (isSpent && !isSolved && !showsSolution) counts.push(html`<small>${task.stuck}</small>`);
-    const state = showsSolution ? task.shown : isSolved ? task.solved : task.title;
-    return taskTitle(state, translate(text), isSolved, counts);
+    return hasPlayedOut && limits.some(({ most, used }) => used > 0 && used === most);
   }
 
   get buttons() {
@@ -111,8 +127,8 @@ export class Task {
   /** Each hint helps more than the one before. After the last one, the first one comes again. */
   #giveHint() {
     const hints = this.#goal?.hints ?? [];
-    this.#actions.tell(this.#language.translate(hints[this.#hints % hints.length]));
-    this.#hints += 1;
+    this.#actions.showHint(this.#language.translate(hints[this.#hintsGiven % hints.length]));
+    this.#hintsGiven += 1;
   }
 
   /** @param {{ showsSolution: boolean }} how */
@@ -125,7 +141,7 @@ export class Task {
     player.playback.stopAfterScene();
     await player.whenReady();
     this.#scenes.forgetNext();
-    // A new try starts like the first one, whatever the reader has paused before.
+    // A new try starts like the first one, whatever the user has paused before.
     player.playback.unpause();
     if (showsSolution) player.playback.resume();
   }

@@ -3,9 +3,9 @@
 /** @typedef {import('./autoplay.js').ShownScene} ShownScene */
 
 /**
- * A round of heartbeats under the same sentence is a new scene, but no news.
+ * Called around each scene, except for a round of heartbeats that keeps the caption of the scene before it.
  *
- * @typedef {{ beforeNews: () => void, afterNews: () => void }} NewsListener
+ * @typedef {{ beforeNewCaption: () => void, afterNewCaption: () => void }} CaptionListener
  */
 
 export class Transitions {
@@ -20,7 +20,7 @@ export class Transitions {
 
   /**
    * @param {import('./player.js').Parts} parts
-   * @param {NewsListener} listener
+   * @param {CaptionListener} listener
    */
   constructor({ player, source, display, playhead }, listener) {
     this.#player = player;
@@ -31,22 +31,29 @@ export class Transitions {
     this.#listener = listener;
   }
 
-  /** @param {import('./source.js').Move} move */
-  follow({ isFinished, hasReaderActed }) {
+  /**
+   * Shows the result of a move: another scene, or after a seek a step inside one.
+   *
+   * @param {import('./source.js').Move} move
+   */
+  follow({ isFinished, hasUserActed }) {
     const { scenes, live } = this.#source;
     const { current, actionCount } = scenes;
     const seekCount = live?.seekCount ?? 0;
     const isAction = actionCount > this.#counts.actions;
     const isSeek = !isAction && seekCount > this.#counts.seeks;
     this.#counts = { actions: actionCount, seeks: seekCount };
+
     // Read this first, because showing a scene can make the session follow the picture, away from this step.
-    const step = live?.step ?? 0;
-    if (current && current !== this.#display.scene)
+    const seekTarget = live?.step ?? 0;
+    if (current && current !== this.#display.scene) {
       this.#showScene(current, { isFinished: isFinished || isSeek, isAction });
+    }
     if (live && isSeek) {
-      this.#showSoughtStep(step);
+      this.#showSoughtStep(seekTarget);
       live.isAtSoughtStep = true;
-      if (hasReaderActed) this.#playback.noteUserAction();
+      // That action came before the seek had paused the stage, so it has to be reported again.
+      if (hasUserActed) this.#playback.noteUserAction();
     }
     if (!live?.isBehind) this.#playback.noteCaughtUp();
     this.#playhead.followPicture();
@@ -61,17 +68,18 @@ export class Transitions {
     const display = this.#display;
     const { autoplay } = this.#playback;
     const { number, epoch, earlier } = this.#source.scenes;
-    const isNews = !scene.isIdle || scene.sentence !== display.scene?.sentence;
-    if (isNews) this.#listener.beforeNews();
+    const hasNewCaption = !scene.isIdle || scene.sentence !== display.scene?.sentence;
+    if (hasNewCaption) this.#listener.beforeNewCaption();
     if (isAction) this.#playback.followAction();
-    const readingTime = autoplay.unread * player.speed;
+    const readingTime = autoplay.readingTimeLeft * player.speed;
     this.#playhead.enterScene();
     display.show(scene, { number, earlier, epoch, isFinished, readingTime });
     // Even a paused stage shows the effect of an action.
     if (isAction) this.#playback.unfreeze();
-    if (!isNews) return;
-    if (!display.isBeforeCue) autoplay.show(player.sentence, player.speed);
-    this.#listener.afterNews();
+    if (!hasNewCaption) return;
+    // A caption that waits for its cue starts its reading time then.
+    if (!display.isBeforeCue) autoplay.startReading(player.sentence, player.speed);
+    this.#listener.afterNewCaption();
   }
 
   /**

@@ -14,11 +14,11 @@ import { isOffender } from '../stage/frame.js';
  */
 
 /**
- * Whether a scene tells what a server does wrong because of an injected bug.
+ * Whether a scene shows what a node does wrong because of an injected bug.
  *
  * @param {SceneFacts} scene
  */
-export const tellsCause = ({ event }) => event?.kind?.startsWith('bug-') ?? false;
+export const showsInjectedBug = ({ event }) => event?.kind?.startsWith('bug-') ?? false;
 
 /**
  * The step with which a verdict becomes true.
@@ -29,15 +29,15 @@ export const tellsCause = ({ event }) => event?.kind?.startsWith('bug-') ?? fals
 const stepOf = (scene, { violation }) => violation?.steps ?? scene.to;
 
 /**
- * The scene with the verdict as its sentence.
+ * The scene with the verdict as its caption.
  *
  * @param {SceneFacts} scene
  * @param {Verdict} verdict
  * @returns {SceneFacts}
  */
 export function withVerdict(scene, verdict) {
-  const isStill = scene.first === scene.to;
-  const cue = isStill ? undefined : Math.max(1, stepOf(scene, verdict) - scene.first);
+  const hasNoSteps = scene.first === scene.to;
+  const cue = hasNoSteps ? undefined : Math.max(1, stepOf(scene, verdict) - scene.first);
   const words = { sentence: verdict.sentence, cue, event: undefined, pointers: undefined };
   return { ...scene, ...words, verdict, ending: 'broken', failure: undefined };
 }

@@ -1,4 +1,5 @@
-// Puts into English what a scene says. src/story/ decides that, as a kind with values, and a master sends the same.
+// Puts into English what a scene says. src/story/ decides that, as a kind with values, and a room server sends the
+// same.
 
 import { eventSentence } from '../../core/model/captions.js';
 import { clientName } from '../../core/model/names.js';
@@ -34,22 +35,33 @@ const listItem = (item, nameOf) =>
     .replace('--', '–');
 
 /**
- * The sentence in English, and the event by which it is translated.
+ * The caption in English, and the event by which it is translated.
  *
  * @param {Caption} caption
  * @param {View} view which has the names of the nodes
  */
-export function wordCaption({ kind, who, values: own, text }, view) {
+export function englishCaption({ kind, who, values: rawValues, text }, view) {
   const nameOf = namesOf(view);
-  const values = { ...own };
-  for (const [name, value] of Object.entries(own))
+  const values = { ...rawValues };
+  for (const [name, value] of Object.entries(rawValues)) {
     if (Array.isArray(value)) values[name] = value.map((item) => listItem(item, nameOf));
+  }
+  if (typeof rawValues.text === 'string') values.text = wordViolationText(rawValues.text, view);
   const event = { kind, who, values, nameOf };
-  if (typeof own.text === 'string') values.text = wordViolationText(own.text, view);
+  // A kind without a template, as from a user's protocol, falls back to the event's own text.
   const words = translateKind(event, english, ' and ') ?? pageNames(eventSentence({ who, text }, nameOf), ENGLISH);
-  // The ID of a node keeps its small letter.
-  const start = /^[a-z]+\d/.test(words) ? words.charAt(0) : words.charAt(0).toUpperCase();
-  return { sentence: plainText(`${start}${words.slice(1)}`.replace(/\.?$/, '.')), event };
+  return { sentence: plainText(asSentence(words)), event };
+}
+
+/**
+ * Adds a capital letter and a full stop. The ID of a node keeps its small letter.
+ *
+ * @param {string} words
+ */
+function asSentence(words) {
+  const startsWithId = /^[a-z]+\d/.test(words);
+  const capitalized = startsWithId ? words : words.charAt(0).toUpperCase() + words.slice(1);
+  return capitalized.endsWith('.') ? capitalized : `${capitalized}.`;
 }
 
 /**
@@ -58,12 +70,12 @@ export function wordCaption({ kind, who, values: own, text }, view) {
  * @param {number} first how many steps the run has had at its first frame
  * @returns {Pick<SceneFacts, 'sentence' | 'event' | 'isState' | 'cue' | 'meanwhile' | 'pointers'>}
  */
-export const wordScene = ({ saying, is_state: isState, cue, meanwhile, pointer }, view, first) => ({
-  ...wordCaption(saying, view),
+export const sceneCaption = ({ saying, is_state: isState, cue, meanwhile, pointer }, view, first) => ({
+  ...englishCaption(saying, view),
   isState,
   // A room can show fewer steps than its scene has.
   cue: cue && Math.max(1, cue - first),
-  meanwhile: meanwhile && wordCaption(meanwhile, view),
+  meanwhile: meanwhile && englishCaption(meanwhile, view),
   pointers: pointer && [pointer],
 });
 
@@ -88,13 +100,13 @@ export const pointersIn = (pointers = [], { steps }) =>
  * @param {import('../../core/texts/languages.js').Language} language
  * @returns {StepSentences | undefined} undefined while the session travels
  */
-export function wordStep(session, step, language) {
+export function stepCaptions(session, step, language) {
   /** @type {{ main: Caption, trigger: Caption } | undefined} */
   const summary = session.query((core) => core.step_summary(step));
   if (!summary) return undefined;
-  const word = (/** @type {Caption} */ caption) => {
-    const { sentence, event } = wordCaption(caption, session.view);
+  const translated = (/** @type {Caption} */ caption) => {
+    const { sentence, event } = englishCaption(caption, session.view);
     return language.translate(sentence, event);
   };
-  return { main: word(summary.main), trigger: word(summary.trigger) };
+  return { main: translated(summary.main), trigger: translated(summary.trigger) };
 }

@@ -1,7 +1,7 @@
 // Words an answer to "Why?" in the reader's language and with the names of the page.
 
 import { mainEventOf, wordEvent } from '../diagram/event-words.js';
-import { wordStep } from '../story/words.js';
+import { stepCaptions } from '../story/words.js';
 import { formatMoment } from '../../core/model/format.js';
 import { bareClaim, violationTextOf, wordViolationText } from '../../core/texts/bare-claim.js';
 import { pageNamesWithCode } from '../../core/texts/names.js';
@@ -88,7 +88,7 @@ function wordCause(link, session, language) {
   const own = session.events.filter(({ number, kind }) => number >= first && number <= last && kind !== 'violation');
   if (own.length === 0) {
     // The session has forgotten the oldest events, but it can replay their step.
-    const text = wordStep(session, link.steps, language)?.main ?? pageNamesWithCode(link.text, language);
+    const text = stepCaptions(session, link.steps, language)?.main ?? pageNamesWithCode(link.text, language);
     return { link, section: link.section, text: wordStepsAndTimes(text, { values: {} }, session, language) };
   }
   const telling = own.find(({ weight }) => weight === 'key') ?? own.find(({ weight }) => weight === 'story');

@@ -83,7 +83,7 @@ export class Challenge {
     }
 
     this.preload();
-    const isAsking = stage.scenes.number === this.#questionScene && !stage.tellsEvent && !stage.answer;
+    const isAsking = stage.scenes.number === this.#questionScene && !stage.showsEventCaption && !stage.answer;
     this.#showCount(isAsking ? this.#words.question : undefined);
     const breakIt = offerButton(this.#words.breakIt, () => this.#app.load(() => this.#showLostWrite()));
     this.#showOffers(find('front'), breakIt);
@@ -110,7 +110,7 @@ export class Challenge {
         unsubscribe();
         return this.hide();
       }
-      const hasEnded = hasStoryEnded(stage) && !stage.tellsEvent && !stage.answer;
+      const hasEnded = hasStoryEnded(stage) && !stage.showsEventCaption && !stage.answer;
       this.#showCount(hasEnded ? this.#words.answer : undefined);
       return hasEnded ? this.#showOffers(find('stage-page'), share) : this.#hideOffers();
     });

@@ -1,4 +1,4 @@
-// Scenes are filmed only when they are shown, and the reader can act while that takes its time.
+// A scene gets its frames only when it is shown, and the reader can act while that takes its time.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,13 +25,13 @@ function slowDownViews(t) {
   return view;
 }
 
-async function untilFilming(player) {
+async function untilPreparing(player) {
   const before = player.scenes.current;
   while (player.scenes.current === before) await nextTask();
   assert.notEqual(player.shownScene, player.scenes.current);
 }
 
-test('catching up with a run films one scene, and leaves the session where it is', async (t) => {
+test('catching up with a run prepares one scene, and leaves the session where it is', async (t) => {
   const { session, scenes, source } = await openStage(TRAFFIC);
   const known = scenes.number;
   session.runUntil(5e6, Infinity);
@@ -67,7 +67,7 @@ test('the scene on screen keeps its frames, however many others are read', async
   assert.equal(scenes.current.frames, frames);
 });
 
-test('a hidden stage films its own branch, although the session has left it', async () => {
+test('a hidden stage prepares its own branch, although the session has left it', async () => {
   const { session, scenes, source } = await openStage(TRAFFIC);
   source.isVisible = false;
   await session.seekStep(1);
@@ -79,12 +79,12 @@ test('a hidden stage films its own branch, although the session has left it', as
   assert.ok(frames.at(-1).nodes[0].isUp);
 });
 
-test('an action during the filming of the next scene does not skip that scene', async (t) => {
+test('an action while the next scene is being prepared does not skip that scene', async (t) => {
   const player = await openLive(t, TRAFFIC);
   const { scenes } = player;
   slowDownViews(t);
   player.navigation.nextScene();
-  await untilFilming(player);
+  await untilPreparing(player);
   const { first } = scenes.current;
 
   assert.ok(scenes.app.apply('caption', 'crash n1'));
@@ -110,7 +110,7 @@ test('an action does not wait for the frames of a scene, and Undo brings back th
   const { app } = player.scenes;
   const view = slowDownViews(t);
   player.navigation.nextScene();
-  await untilFilming(player);
+  await untilPreparing(player);
 
   assert.ok(app.apply('caption', 'crash n1'));
   await player.whenReady();
@@ -129,7 +129,7 @@ test('an action right after a seek applies at its step, and leaves the stage pau
   player.playback.unpause();
   slowDownViews(t);
   app.seekStep(step);
-  await untilFilming(player);
+  await untilPreparing(player);
 
   assert.ok(app.apply('caption', 'crash n1'));
   await player.whenReady();
@@ -138,12 +138,12 @@ test('an action right after a seek applies at its step, and leaves the stage pau
   assert.ok(player.playState.isPaused);
 });
 
-/** A stage that is filming the scene after a press of Back or Next. */
+/** A stage that is preparing the scene after a press of Back or Next. */
 async function openAndPress(t, button) {
   const player = await openLive(t, TRAFFIC);
   slowDownViews(t);
   player.navigation[button]();
-  await untilFilming(player);
+  await untilPreparing(player);
   return player;
 }
 
@@ -155,7 +155,7 @@ async function enter(player, ...inputs) {
   await player.whenReady();
 }
 
-test('presses of Back and an action during the filming all count, in their order', async (t) => {
+test('presses of Back and an action while frames are being prepared all count, in their order', async (t) => {
   const player = await openAndPress(t, 'back');
   const { app, earlier } = player.scenes;
   const back = () => player.navigation.back();
@@ -202,7 +202,7 @@ test('input does not wait for a scene that Play is loading', async (t) => {
   slowDownViews(t);
   player.playback.resume();
   assert.ok(player.isBusy);
-  await untilFilming(player);
+  await untilPreparing(player);
   assert.equal(player.scenes.app.inputs.isBlocked, false);
   await player.whenReady();
 });
@@ -240,30 +240,30 @@ test('a click on a server during the seek of Back opens its menu after all earli
   while (!app.session.isTravelling) await nextTask();
   app.inputs.add(() => player.navigation.back());
 
-  figureHandlers(player, { chooser() {}, evidenceLabel() {} }).onMenu({ kind: 'node', id: 'n1' });
+  figureHandlers(player, { hasQuiz: () => false, evidenceLabel() {} }).onMenu({ kind: 'node', id: 'n1' });
   await enter(player);
 
   assert.deepEqual([...openedIn, player.scenes.number], [number - 2, number - 2]);
 });
 
-test('Space during the filming of the next scene pauses', async (t) => {
+test('Space while the next scene is being prepared pauses', async (t) => {
   const player = await openAndPress(t, 'next');
   player.playback.toggle();
   await player.whenReady();
   assert.deepEqual([player.playback.isRunning, player.frame.step], [false, player.shownScene.first]);
 });
 
-test('panels that show the session do not get the end of a scene while it is being filmed', async (t) => {
+test('panels that show the session do not get the end of a scene while it is being prepared', async (t) => {
   const player = await openLive(t, TRAFFIC);
   player.playhead.sessionFollows = true;
   slowDownViews(t);
   player.navigation.nextScene();
-  await untilFilming(player);
+  await untilPreparing(player);
   assert.equal(player.scenes.app.session.view.steps, player.scenes.current.first);
   await player.whenReady();
 });
 
-for (const [phase, wait] of Object.entries({ cut: () => nextTask(), filmed: untilFilming })) {
+for (const [phase, wait] of Object.entries({ cut: () => nextTask(), prepared: untilPreparing })) {
   test(`after the Lab, an action applies at its moment while the scenes are still being ${phase}`, async (t) => {
     const stage = await openLive(t, TRAFFIC);
     const { app } = stage.scenes;
@@ -311,7 +311,7 @@ test('only a move that takes long gets a notice, which ends with it', async (t) 
   assert.deepEqual(reports, [false, true, false]);
 });
 
-test('a panic during the filming is reported like any other', async (t) => {
+test('a panic while frames are being prepared is reported like any other', async (t) => {
   const { session, scenes } = await openStage(TRAFFIC);
   t.mock.method(wasm.Playground.prototype, 'view', () => {
     throw new WebAssembly.RuntimeError('unreachable');

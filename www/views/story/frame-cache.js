@@ -1,7 +1,7 @@
-// Films the scenes of a live run when they are needed, and keeps the frames of only a few.
+// Builds the frames of a live run's scenes when they are needed, and keeps those of only a few scenes.
 //
-// The run is deterministic, so any scene can be filmed again. The camera replays a copy of the run, which still fits the
-// scenes when the session has gone elsewhere.
+// The run is deterministic, so frames can always be built again. The cache replays a copy of the run, which still fits
+// the scenes when the session has gone elsewhere.
 
 import { startSlicing } from '../../core/session/long-run.js';
 import { frameOf } from '../stage/frame.js';
@@ -14,20 +14,20 @@ import { pointersIn } from './words.js';
 /** @typedef {import('./scene-facts.js').SceneFacts} SceneFacts */
 
 /**
- * A scene has a frame for each step from `first` to `to`. Reading `frames` films them at once unless the camera has
+ * A scene has a frame for each step from `first` to `to`. Reading `frames` builds them at once unless the cache has
  * them, so don't read those of many scenes. A copy that is made with `...` has only the facts.
  *
  * @typedef {SceneFacts & { readonly frames: Frame[] }} StoryScene
  */
 
 /** The scene on screen, and enough others for a few presses of Back and Next. */
-const MAX_FILMS = 4;
+const MAX_CACHED_SCENES = 4;
 
-export class Camera {
+export class FrameCache {
   /** Set before the first scene. @type {RunCopy | undefined} */
   #run;
   /** The frames so far of each scene, the least recently used scene first. @type {Map<SceneFacts, Frame[]>} */
-  #films = new Map();
+  #framesByScene = new Map();
   /** Its frames stay, because the stage compares them by identity. @type {SceneFacts | undefined} */
   #shown;
   /** Scenes inherit `frames`, which costs them no memory. */
@@ -43,7 +43,7 @@ export class Camera {
   }
 
   /** @param {RunCopy} run has the steps of all scenes from now on */
-  load(run) {
+  setRun(run) {
     this.#run?.free();
     this.#run = run;
   }
@@ -57,20 +57,20 @@ export class Camera {
   }
 
   /**
-   * Films scenes in slices, so that the page keeps responding. It gives up after `load`, because the new run may lack
-   * their steps.
+   * Builds the frames of scenes in slices, so that the page keeps responding. It gives up after `setRun`, because
+   * the new run may lack their steps.
    *
    * @param {SceneFacts[]} scenes the last one is about to be shown
    */
-  async film(scenes) {
+  async prepare(scenes) {
     const run = this.#run;
     const yieldIfDue = startSlicing();
-    const yieldAfterLongFilm = startSlicing();
+    const yieldAfterSlowScene = startSlicing();
     for (const scene of scenes) {
-      while (!this.#isFilmed(scene)) {
-        this.#filmNextFrame(scene);
-        // A scene that is slow to film is also slow to draw, so the drawing gets a task of its own.
-        if (this.#isFilmed(scene)) await yieldAfterLongFilm();
+      while (!this.#hasAllFrames(scene)) {
+        this.#buildNextFrame(scene);
+        // A scene that is slow to build is also slow to draw, so the drawing gets a task of its own.
+        if (this.#hasAllFrames(scene)) await yieldAfterSlowScene();
         else await yieldIfDue();
         if (this.#run !== run) return;
       }
@@ -78,30 +78,30 @@ export class Camera {
     this.#shown = scenes.at(-1);
   }
 
-  /** The scene that `film` has prepared last. */
+  /** The scene that `prepare` has prepared last. */
   get shown() {
     return this.#shown;
   }
 
   /** @param {SceneFacts} scene */
   #framesOf(scene) {
-    while (!this.#isFilmed(scene)) this.#filmNextFrame(scene);
-    return this.#filmOf(scene);
+    while (!this.#hasAllFrames(scene)) this.#buildNextFrame(scene);
+    return this.#cachedFrames(scene);
   }
 
   /** @param {SceneFacts} scene */
-  #isFilmed(scene) {
-    return scene.first + this.#filmOf(scene).length > scene.to;
+  #hasAllFrames(scene) {
+    return scene.first + this.#cachedFrames(scene).length > scene.to;
   }
 
   /**
-   * The way to the first frame can take several calls.
+   * Adds one frame, unless the replay needs more time to reach its step, as it may for a scene's first frame.
    *
    * @param {SceneFacts} scene
    */
-  #filmNextFrame(scene) {
+  #buildNextFrame(scene) {
     const run = /** @type {RunCopy} */ (this.#run);
-    const frames = this.#filmOf(scene);
+    const frames = this.#cachedFrames(scene);
     if (!run.approach(scene.first + frames.length)) return;
     const frame = frameOf(run.view, pointersIn(scene.pointers, run.view));
     markOffenders(frame, scene);
@@ -111,14 +111,18 @@ export class Camera {
     frames.push({ ...frame, nodes });
   }
 
-  /** @param {SceneFacts} scene which becomes the most recently used one */
-  #filmOf(scene) {
-    const films = this.#films;
-    const frames = films.get(scene) ?? [];
-    films.delete(scene);
-    films.set(scene, frames);
-    for (const old of films.keys()) {
-      if (films.size > MAX_FILMS && old !== this.#shown) films.delete(old);
+  /**
+   * The frames that a scene has so far. This makes it the most recently used scene, and evicts the oldest ones.
+   *
+   * @param {SceneFacts} scene
+   */
+  #cachedFrames(scene) {
+    const cache = this.#framesByScene;
+    const frames = cache.get(scene) ?? [];
+    cache.delete(scene);
+    cache.set(scene, frames);
+    for (const oldest of cache.keys()) {
+      if (cache.size > MAX_CACHED_SCENES && oldest !== this.#shown) cache.delete(oldest);
     }
     return frames;
   }
