@@ -1,4 +1,7 @@
 //! Reads a lecture file and its parts, and says what is wrong with them.
+//!
+//! `source` is the text of the file, and `place` is how a message refers to the table that is being read, such as
+//! `part 2`. A [`Remark`] is a message with the bytes of the file that it is about.
 
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
@@ -24,6 +27,7 @@ pub(crate) fn is_meant_as_lecture(source: &str) -> bool {
 }
 
 impl Lecture {
+    /// Reads a lecture file. What it ignores in the file becomes a warning of the lecture.
     pub(crate) fn parse(source: &str) -> Result<Lecture, LectureError> {
         let source = tidy_toml(source);
         let table = DeTable::parse(&source).map_err(|error| {
@@ -44,12 +48,10 @@ impl Lecture {
         if parts.is_empty() {
             let why = "This lecture has no parts. Add a [[part]] line, with scenario = \"election\" below it.";
             return Err((span, why.to_string()).into());
-        } else if parts.len() > MAX_PARTS {
-            return Err((
-                span,
-                format!("This lecture has too many parts ({}). The limit is {MAX_PARTS}.", parts.len()),
-            )
-                .into());
+        }
+        if parts.len() > MAX_PARTS {
+            let why = format!("This lecture has too many parts ({}). The limit is {MAX_PARTS}.", parts.len());
+            return Err((span, why).into());
         }
         let read = |(part, number)| LecturePart::parse(&source, part, &format!("part {number}"), &mut warnings);
         let mut lecture = Lecture {
@@ -60,6 +62,8 @@ impl Lecture {
             warnings,
         };
         lecture.warnings.extend(backslash_warnings(&source).into_iter().map(|(span, why)| (span, why + ".")));
+
+        // A lecture that names neither its format nor a scene such as `2a` may be from before scenes were split.
         if format.is_none() && !lecture.parts.iter().any(LecturePart::names_inserted_scene) {
             lecture.parts.iter_mut().for_each(|part| part.predates_inserted_scenes = true);
         }
@@ -67,7 +71,8 @@ impl Lecture {
     }
 }
 
-/// Stored lectures rely on other spellings of the number, such as `"1"`, `1.0` and `true`.
+/// Fails unless `format` is a version that this release reads. Stored lectures rely on other spellings of the number,
+/// such as `"1"`, `1.0` and `true`.
 fn check_format(value: &Value<'_>) -> Result<(), LectureError> {
     let text =
         if value.get_ref().as_bool() == Some(true) { "1".to_string() } else { scalar(value).unwrap_or_default() };
@@ -148,7 +153,7 @@ fn read_story(
 ) -> Result<Story, String> {
     let typed = scenario.and_then(|name| name.get_ref().as_str()).unwrap_or_default();
     let cleaned = plain_name(typed);
-    // Beside a text, only a name that needs no repair counts.
+    // A name such as `Leader-Crash.toml` is repaired, but only one that needs no repair wins over a `text`.
     let needs_repair = !typed.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     let may_use_name = text.is_none() || !needs_repair;
     if may_use_name && let Some(name) = fold_name(&cleaned) {
@@ -176,7 +181,7 @@ fn read_story(
     Err(format!("Missing scenario in {place} of this lecture{cause}. {advice}"))
 }
 
-/// The end of a sentence about a key that resembles one of those that give a part its content.
+/// If an unknown key of a part resembles `scenario`, `text` or `slide`: the end of a sentence that suggests that key.
 fn misspelled_story_key(part: &Value<'_>) -> Option<String> {
     entries(part).into_iter().find_map(|(key, _)| {
         let is_known = PART_KEYS.iter().any(|known| known.eq_ignore_ascii_case(&key));
@@ -186,16 +191,16 @@ fn misspelled_story_key(part: &Value<'_>) -> Option<String> {
 }
 
 /// The scenes in `skip` or `skip_questions`, which may be a list, a single scene, or a text such as `"2, 5"`.
-fn read_scenes(skip: Option<&Value<'_>>, key: &str, place: &str) -> Result<Vec<String>, Remark> {
-    let Some(skip) = skip else { return Ok(Vec::new()) };
-    let scenes: Vec<String> = match skip.get_ref().as_str() {
+fn read_scenes(value: Option<&Value<'_>>, key: &str, place: &str) -> Result<Vec<String>, Remark> {
+    let Some(value) = value else { return Ok(Vec::new()) };
+    let scenes: Vec<String> = match value.get_ref().as_str() {
         Some(list) => list.split(',').map(read_scene).collect(),
-        None => items(Some(skip)).iter().map(|scene| read_scene(&scalar(scene).unwrap_or_default())).collect(),
+        None => items(Some(value)).iter().map(|scene| read_scene(&scalar(scene).unwrap_or_default())).collect(),
     };
     // A negative number passes here, and later gets the warning for a scene that the story lacks.
     let are_all_ids = scenes.iter().all(|id| is_scene_id(id.strip_prefix('-').unwrap_or(id)));
     if !are_all_ids {
-        return Err((skip.span(), format!("`{key}` in {place} must be a list of scene numbers, such as [2, 5].")));
+        return Err((value.span(), format!("`{key}` in {place} must be a list of scene numbers, such as [2, 5].")));
     }
     Ok(scenes)
 }
@@ -222,7 +227,7 @@ pub(crate) fn fold_name(typed: &str) -> Option<String> {
     (!name.is_empty() && name.chars().all(is_allowed)).then_some(name)
 }
 
-/// The texts of `say` or `note`, each with its scene.
+/// Reads the table under `key`, which is `say` or `note`, as pairs of a scene ID and a text.
 fn read_texts(
     source: &str,
     texts: Option<&Value<'_>>,
@@ -235,9 +240,14 @@ fn read_texts(
     let name = format!("`{key}` in {place}");
     let expected = format!("must map scene numbers to strings, {TEXTS_EXAMPLE}.");
     if let Some((scene, text)) = entries.iter().find(|(scene, _)| !is_scene_id(&read_scene(scene))) {
-        let is_key = LECTURE_KEYS.iter().chain(&PART_KEYS).any(|known| known.eq_ignore_ascii_case(scene));
-        let misplaced = || format!("`{scene}` is inside {name}. Move it above [part.{key}].");
-        return Err((text.span(), if is_key { misplaced() } else { format!("{name} {expected}") }));
+        // In TOML, every key below the header `[part.say]` belongs to that table, even one that is meant for the part.
+        let is_misplaced_key = LECTURE_KEYS.iter().chain(&PART_KEYS).any(|known| known.eq_ignore_ascii_case(scene));
+        let why = if is_misplaced_key {
+            format!("`{scene}` is inside {name}. Move it above [part.{key}].")
+        } else {
+            format!("{name} {expected}")
+        };
+        return Err((text.span(), why));
     }
     let warning = match texts.get_ref() {
         DeValue::Table(_) => None,
@@ -245,7 +255,7 @@ fn read_texts(
         DeValue::Array(list) if list.iter().any(|item| item.get_ref().is_table()) => {
             return Err((texts.span(), format!("{name} is a list of tables. Write a single table, {TEXTS_EXAMPLE}.")));
         }
-        // Stored lectures rely on this way to count.
+        // Stored lectures rely on a list being counted from scene 0.
         DeValue::Array(_) => Some(format!(
             "{name} is a list, so its first item is ignored and its second applies to scene 1: use a table of scene \
              numbers and strings, {TEXTS_EXAMPLE}."

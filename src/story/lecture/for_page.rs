@@ -1,4 +1,4 @@
-//! A lecture as the page needs it: the file for its editor, and the stories for its projector.
+//! A lecture as the web app needs it: the file for its editor, and the stories for its projector.
 
 use serde::{Serialize, Serializer};
 
@@ -110,6 +110,7 @@ struct PreparedPart {
 }
 
 impl Lecture {
+    /// The lecture with the keys of its file, for the editor.
     pub(crate) fn to_file(&self) -> LectureFile {
         let file_part = |LecturePart { story, title, changes, questions, .. }: LecturePart| {
             let SceneChanges { skip, skip_questions, say, note, .. } = changes;
@@ -136,7 +137,8 @@ impl Lecture {
         LectureFile { title: self.title.clone(), subtitle: self.subtitle.clone(), end: self.end.clone(), part }
     }
 
-    /// `stories` has the scenario file of each part, and any text for a slide.
+    /// Applies each part to its story. `stories` has the scenario file of each part, and any text for a slide. A story
+    /// that cannot be read becomes an error of its part, so that the others can still be shown.
     pub(crate) fn prepare(mut self, stories: Vec<String>) -> PreparedLecture {
         let mut warnings: Vec<String> = self.warnings.drain(..).map(|(_, why)| why).collect();
         let mut parts = Vec::new();
@@ -152,6 +154,8 @@ impl Lecture {
 }
 
 impl LecturePart {
+    /// Applies the lecturer's changes to the scenario file `text`, or lays out a slide. It also updates the scene IDs
+    /// of this part to those of today's story, so that the editor saves them in the present format.
     fn prepare(&mut self, text: &str, place: &str, warnings: &mut Vec<String>) -> Result<PreparedPart, ScenarioError> {
         if let Story::Slide(slide) = &self.story {
             return Ok(PreparedPart {
@@ -162,22 +166,23 @@ impl LecturePart {
             });
         }
 
-        // To print an old saved run, its format must be known, and only playing it tells that. A text that stays as it
-        // is leaves this to the moment at which it opens.
+        // An edited scenario is printed again. For an old saved run that takes its format, which only playing it can
+        // tell. An unedited text is passed on as it is, so any candidate for its format will do.
         let SceneChanges { skip, skip_questions, .. } = &self.changes;
         let is_edited = self.has_own_texts() || !skip.is_empty() || !skip_questions.is_empty();
-        let (mut scenario, suspects) = if is_edited {
+        let (mut scenario, scenario_warnings) = if is_edited {
             Scenario::parse_with_warnings(text)?
         } else {
-            let (mut candidates, suspects) = Scenario::read_candidates(text)?;
-            (candidates.remove(0), suspects)
+            let (mut candidates, scenario_warnings) = Scenario::read_candidates(text)?;
+            (candidates.remove(0), scenario_warnings)
         };
-        for ScenarioError { line, why, .. } in suspects {
+        for ScenarioError { line, why, .. } in scenario_warnings {
             let period = if why.ends_with('?') { "" } else { "." };
             warnings.push(format!("In the text of {place}, line {line}: {why}{period}"));
         }
 
         let original_scenes = script_scenes(&scenario.script);
+        // The name of a built-in story is passed on only while its own sentences, and so its translations, still apply.
         let story = match &self.story {
             Story::Named(name) if !original_scenes.is_empty() && !self.has_own_sentences() => Some(name.clone()),
             _ => None,

@@ -11,8 +11,9 @@ const MAX_UNKNOWN_KEYS: usize = 5;
 pub(super) const LECTURE_KEYS: [&str; 5] = ["format", "title", "subtitle", "end", "part"];
 pub(super) const PART_KEYS: [&str; 9] =
     ["scenario", "text", "slide", "title", "skip", "skip_questions", "say", "note", "question"];
+pub(super) const QUESTION_KEYS: [&str; 5] = ["text", "choices", "right", "why", "scene"];
 
-/// The values of the known keys of a table, in any letter case.
+/// The value of each of the keys `names` in a table, in any letter case. Other keys get a warning, up to a limit.
 pub(super) fn read_keys<'v, 'a, const N: usize>(
     table: &'v Value<'a>,
     names: [&str; N],
@@ -37,11 +38,12 @@ pub(super) fn read_keys<'v, 'a, const N: usize>(
 /// What to do about a key that a table with these `names` does not have.
 fn advice(typed: &str, names: &[&str]) -> String {
     let key = typed.to_ascii_lowercase();
-    let belongs_to = |others: &[&str]| others.contains(&&*key) && !names.contains(&&*key);
-    let is_in_question = names.contains(&"right");
-    if is_in_question && belongs_to(&PART_KEYS) {
-        if key == "question" { "put the question's wording in `text`." } else { "move it above [[part.question]]." }
-            .to_string()
+    let belongs_to = |other_table: &[&str]| other_table.contains(&&*key) && !names.contains(&&*key);
+    let is_in_question = names == QUESTION_KEYS;
+    if is_in_question && belongs_to(&["question"]) {
+        "put the question's wording in `text`.".to_string()
+    } else if is_in_question && belongs_to(&PART_KEYS) {
+        "move it above [[part.question]].".to_string()
     } else if belongs_to(&LECTURE_KEYS) && key != "part" {
         "move it above the first [[part]].".to_string()
     } else if belongs_to(&["say", "note"]) {
@@ -57,7 +59,8 @@ fn advice(typed: &str, names: &[&str]) -> String {
     }
 }
 
-/// A number or a date is the text that was typed: the course `6.5840` is not `6.584`.
+/// Reads a value as a text, which is empty for a missing key. A number or a date is the text that was typed: the course
+/// `6.5840` is not `6.584`. `name` is how an error refers to the value.
 pub(super) fn read_text(source: &str, value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
     let Some(value) = value else { return Ok(String::new()) };
     match value.get_ref() {
@@ -69,7 +72,7 @@ pub(super) fn read_text(source: &str, value: Option<&Value<'_>>, name: &str) -> 
     }
 }
 
-/// ` 02A` as `2a`.
+/// Normalizes a scene ID by removing spaces and leading zeros: ` 02A` becomes `2a`.
 pub(super) fn read_scene(typed: &str) -> String {
     let mut scene = typed.trim();
     while let [b'0', b'0'..=b'9', ..] = scene.as_bytes() {

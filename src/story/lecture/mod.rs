@@ -1,4 +1,4 @@
-//! Lectures: several stories in order, with a title page and an end. The page and the room read them with this code.
+//! Lectures: several stories in order, with a title page and an end. The web app and the room server both use this.
 //!
 //! ```toml
 //! format = 1
@@ -29,14 +29,14 @@
 //! '''
 //! ```
 //!
-//! A lecture is read in two stages, because the page must fetch the stories that it names in between.
+//! A lecture is read in two stages, because the web app must fetch the stories that it names in between.
 //!
 //! 1. [`Lecture::parse`] reads the file (`file.rs`). Lecturers type it by hand, often just before they speak, so the
 //!    reader repairs what has only one meaning, and warns of what it ignores instead of refusing the file.
 //! 2. [`LecturePart::edit`] gives a story the lecturer's sentences and notes (`edit.rs`). It changes only `say`,
 //!    `note` and `ask` lines, so the run stays the same.
 //!
-//! `tests/lecture-files.json` has the cases that the page and the room must both pass.
+//! `tests/lecture-files.json` has the cases that the web app and the room server must both pass.
 
 mod edit;
 mod file;
@@ -119,7 +119,7 @@ pub(crate) enum Story {
     Slide(Slide),
 }
 
-/// Why a file is no lecture. The page and the room word the first two in their own ways.
+/// Why a file is no lecture. The web app and the room server word the first two in their own ways.
 #[derive(Debug)]
 pub(crate) enum LectureError {
     /// The message of the TOML parser.

@@ -3,11 +3,9 @@
 use serde::Serialize;
 
 use super::Remark;
-use super::keys::{read_keys, read_scene, read_text};
+use super::keys::{QUESTION_KEYS, read_keys, read_scene, read_text};
 use super::right_choices::{LETTERS, RightChoices};
 use super::values::{Value, items, scalar};
-
-const KEYS: [&str; 5] = ["text", "choices", "right", "why", "scene"];
 
 /// A question of a lecture. A room server stores this.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -72,7 +70,7 @@ fn read_question(
         return wrong("write [[part.question]], with `text`, `choices` and `right` below it.");
     }
 
-    let [text, choices, right, why, scene] = read_keys(table, KEYS, place, warnings);
+    let [text, choices, right, why, scene] = read_keys(table, QUESTION_KEYS, place, warnings);
     let texts = |list, name| -> Result<Vec<String>, Remark> {
         items(list).iter().map(|item| read_text(source, Some(item), name)).collect()
     };

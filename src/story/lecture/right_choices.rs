@@ -1,4 +1,7 @@
 //! Reads the key `right` of a question, which names choices by their letters or by their texts.
+//!
+//! Lecturers write it in many ways, such as `B`, `(b)`, `A and C` or `Yes`. Throughout, `labels` are the texts of the
+//! choices, and a choice is identified by its position among them, from 0.
 
 use crate::types::excerpt;
 
@@ -27,12 +30,15 @@ impl RightChoices {
             None => read_other_spellings(values, labels)?,
         };
         let warning = values.iter().find_map(|value| {
-            other_meaning(value, &positions, labels).or_else(|| doubtful_spelling(value, &positions, labels))
+            warn_of_other_meaning(value, &positions, labels)
+                .or_else(|| warn_of_doubtful_spelling(value, &positions, labels))
         });
         Ok(RightChoices { positions, warning })
     }
 }
 
+/// Reads values that [`read_plain`] does not understand: all as texts, or else each as letters or texts. It is an error
+/// if they can be read both as texts and as letters, with different results.
 fn read_other_spellings(values: &[String], labels: &[String]) -> Result<Vec<usize>, String> {
     let as_texts = read_all(values, |value| read_texts(value, labels));
     let as_letters = read_all(values, |value| read_letters(value, labels));
@@ -45,7 +51,7 @@ fn read_other_spellings(values: &[String], labels: &[String]) -> Result<Vec<usiz
     }
     // Among the choices B, C and D, ["B", "D"] can't be letters, so its "B" is a text, too.
     let as_mixture = || read_all(values, |value| read_letters(value, labels).or_else(|| read_texts(value, labels)));
-    as_texts.or_else(as_mixture).ok_or_else(|| advice(values, labels))
+    as_texts.or_else(as_mixture).ok_or_else(|| unreadable_error(values, labels))
 }
 
 /// The choices that all `values` name together. None if one of them can't be read, or if there are none.
@@ -57,7 +63,7 @@ fn read_all(values: &[String], read: impl Fn(&str) -> Option<Vec<usize>>) -> Opt
     (!positions.is_empty()).then_some(positions)
 }
 
-/// `B`, `A, C`, or the words of a choice. Stored lectures rely on this reading, so it outranks all others.
+/// Reads `B`, `A, C`, or the text of a choice. Stored lectures rely on this reading, so it outranks all others.
 fn read_plain(value: &str, labels: &[String]) -> Option<Vec<usize>> {
     let pieces = || value.split(',').map(str::trim);
     let is_words = value.contains(char::is_alphabetic) && pieces().any(|piece| piece.len() > 1);
@@ -68,8 +74,9 @@ fn read_plain(value: &str, labels: &[String]) -> Option<Vec<usize>> {
 }
 
 /// A warning if `value`, or a letter in it, is also the text of a choice that isn't among the `right` ones.
-fn other_meaning(value: &str, right: &[usize], labels: &[String]) -> Option<String> {
+fn warn_of_other_meaning(value: &str, right: &[usize], labels: &[String]) -> Option<String> {
     let is_letters = value.split(',').all(|piece| position_of_letter(piece.trim(), labels).is_some());
+    // The value as a whole, or any letter in it, may be the text of a choice.
     let mut readings = vec![value];
     if is_letters {
         readings.extend(value.split(','));
@@ -93,9 +100,10 @@ fn other_meaning(value: &str, right: &[usize], labels: &[String]) -> Option<Stri
     None
 }
 
-/// A warning if `value` was taken apart although it resembles another choice as a whole, or may list alternatives.
-fn doubtful_spelling(value: &str, right: &[usize], labels: &[String]) -> Option<String> {
-    let is_own_text = right.iter().any(|at| fold(&labels[*at]) == fold(value));
+/// A warning if `value` was read as the `right` choices, but may mean something else. `A, B` may mean a third choice
+/// with the text "A and B", and `A/B` may mean that either one is right.
+fn warn_of_doubtful_spelling(value: &str, right: &[usize], labels: &[String]) -> Option<String> {
+    let is_own_text = right.iter().any(|at| normalize(&labels[*at]) == normalize(value));
     let is_bare_letter = position_of_letter(value.trim(), labels).is_some();
     let has_marked_letters = value.contains(')') && read_letters(value, labels).is_some();
     if is_own_text || is_bare_letter || has_marked_letters {
@@ -106,10 +114,12 @@ fn doubtful_spelling(value: &str, right: &[usize], labels: &[String]) -> Option<
     let taken = letters.join(" and ");
     let explicit = letters.join("), ");
     let typed = excerpt(value);
+    let mut spellings = vec![words_of(value)];
     // `AC` and `Answer B` resemble the choices "A and C" and "B" only once they are read.
-    let own_words = words_of(if read_letters(value, labels).is_some() { &taken } else { value });
-    let is_similar =
-        |at: &usize| !right.contains(at) && [&own_words, &words_of(value)].contains(&&words_of(&labels[*at]));
+    if read_letters(value, labels).is_some() {
+        spellings.push(words_of(&taken));
+    }
+    let is_similar = |at: &usize| !right.contains(at) && spellings.contains(&words_of(&labels[*at]));
     if let Some(other) = (0..labels.len()).find(is_similar).map(|at| LETTERS[at]) {
         return Some(format!(
             "marks choice {taken} as right, but “{typed}” also resembles the text of choice {other}. To say which you \
@@ -124,9 +134,9 @@ fn doubtful_spelling(value: &str, right: &[usize], labels: &[String]) -> Option<
     })
 }
 
-/// The words of a list, whatever their order and whatever joins them.
+/// The sorted words of a text, without fillers such as "and". Two spellings of one list give the same result.
 fn words_of(text: &str) -> Vec<String> {
-    let text = fold(text);
+    let text = normalize(text);
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty() && !FILLERS.contains(word));
     let mut words: Vec<String> = words.map(String::from).collect();
     words.sort_unstable();
@@ -141,7 +151,7 @@ fn read_texts(value: &str, labels: &[String]) -> Option<Vec<usize>> {
     read_all(&split(value), |piece| Some(vec![position_of_text(piece, labels)?]))
 }
 
-/// `(b)`, `B: Yes`, `A and C`, `A C` or `AC`.
+/// Reads choices that are named by letter, as in `(b)`, `B: Yes`, `A and C`, `A C` or `AC`.
 fn read_letters(value: &str, labels: &[String]) -> Option<Vec<usize>> {
     if let Some(position) = read_letter(value, labels) {
         return Some(vec![position]);
@@ -159,16 +169,17 @@ fn read_letters(value: &str, labels: &[String]) -> Option<Vec<usize>> {
     read_all(&split(value), read_piece)
 }
 
-/// One letter with any punctuation around it. The text of that same choice may follow it or come before it.
+/// Reads one letter with any punctuation around it, as in `(b)`. The text of that same choice may follow it or come
+/// before it, as in `B: Yes` or `Yes (B)`.
 fn read_letter(value: &str, labels: &[String]) -> Option<usize> {
-    let value = fold(value);
+    let value = normalize(value);
     let value = INTRODUCTIONS.iter().find_map(|word| value.strip_prefix(word)).unwrap_or(&value);
     let letter_in = |text: &str| position_of_letter(text.trim_matches(is_decoration), labels);
     if let Some(position) = letter_in(value) {
         return Some(position);
     }
     (0..labels.len()).find(|at| {
-        let label = fold(&labels[*at]);
+        let label = normalize(&labels[*at]);
         let before_text = value.strip_suffix(&label).filter(|rest| rest.ends_with(is_decoration));
         let after_text = value.strip_prefix(&label).filter(|rest| rest.starts_with(" ("));
         before_text.or(after_text).and_then(letter_in) == Some(*at)
@@ -183,10 +194,10 @@ fn position_of_letter(letter: &str, labels: &[String]) -> Option<usize> {
     LETTERS[..labels.len()].iter().position(|known| known.eq_ignore_ascii_case(letter))
 }
 
-/// The only choice that has this text.
+/// The only choice that has this text. `None` for a number that could also be the position of a choice.
 fn position_of_text(text: &str, labels: &[String]) -> Option<usize> {
-    let text = fold(text);
-    let mut matches = (0..labels.len()).filter(|at| fold(&labels[*at]) == text);
+    let text = normalize(text);
+    let mut matches = (0..labels.len()).filter(|at| normalize(&labels[*at]) == text);
     let first = matches.next()?;
     let is_ambiguous = matches.next().is_some() || could_be_position(&text, labels);
     (!is_ambiguous).then_some(first)
@@ -198,16 +209,18 @@ fn could_be_position(text: &str, labels: &[String]) -> bool {
 }
 
 /// A text without what makes no difference to a reader: letter case, spacing and a final period.
-fn fold(text: &str) -> String {
+fn normalize(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ").trim_end_matches('.').to_lowercase()
 }
 
+/// Splits a list at commas, "and" and the other [`SEPARATORS`].
 fn split(value: &str) -> Vec<String> {
-    let listed = SEPARATORS.iter().fold(fold(value), |text, separator| text.replace(separator, ","));
+    let listed = SEPARATORS.iter().fold(normalize(value), |text, separator| text.replace(separator, ","));
     listed.split(',').map(str::trim).filter(|piece| !piece.is_empty()).map(String::from).collect()
 }
 
-fn advice(values: &[String], labels: &[String]) -> String {
+/// The error for values that cannot be read. It says what to write, and quotes the first value that is unclear.
+fn unreadable_error(values: &[String], labels: &[String]) -> String {
     let last = LETTERS[labels.len() - 1];
     let needed = format!("`right` needs the letter of each correct choice, from A to {last}, as in right = \"B\".");
     let is_unclear = |value: &&String| read_letters(value, labels).or_else(|| read_texts(value, labels)).is_none();

@@ -36,6 +36,7 @@ pub(crate) fn remove_questions(script: &mut Vec<Line>, removed: &[usize]) {
             line.action = None;
         }
     }
+    // A line that also waits keeps its wait.
     script.retain(|line| line.action.is_some() || line.wait.is_some());
 }
 
@@ -51,16 +52,21 @@ pub(super) struct Unasked {
 }
 
 impl Unasked {
+    /// Finds the questions that `skip_questions` removes, and those that are spoiled because `skip` hides a scene that
+    /// they need.
     pub(super) fn find(script: &[Line], scenes: &[ScriptScene], changes: &SceneChanges) -> Unasked {
         let mut unasked = Unasked::default();
         let questions = script.iter().filter_map(question_in).zip(scenes_before_questions(script, scenes));
-        for (number, (question, count)) in questions.enumerate() {
-            let Some(own) = scenes[..count].last() else { continue };
-            let mut needed = scenes[count - 1..].iter().take(if question.is_now { 2 } else { 3 });
-            if changes.skip_questions.contains(&own.id) {
+        for (number, (question, scenes_begun)) in questions.enumerate() {
+            let Some(own_index) = scenes_begun.checked_sub(1) else { continue };
+            // A question about the present needs its own scene and the next one. A prediction needs one more.
+            let needed_count = if question.is_now { 2 } else { 3 };
+            let mut needed = scenes[own_index..].iter().take(needed_count);
+            if changes.skip_questions.contains(&scenes[own_index].id) {
                 unasked.removed.push(number);
             } else if needed.any(|scene| changes.skip.contains(&scene.id)) {
-                unasked.spoiled.push(number - unasked.removed.len());
+                let number_after_removal = number - unasked.removed.len();
+                unasked.spoiled.push(number_after_removal);
             }
         }
         unasked

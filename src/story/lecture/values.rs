@@ -18,7 +18,7 @@ pub(super) fn entries<'v, 'a>(value: &'v Value<'a>) -> Vec<(String, &'v Value<'a
     entries
 }
 
-/// One value counts as a list of one.
+/// The items of a list. Any other value counts as a list of one, and a missing key as an empty list.
 pub(super) fn items<'v, 'a>(value: Option<&'v Value<'a>>) -> &'v [Value<'a>] {
     let Some(value) = value else { return &[] };
     match value.get_ref().as_array() {
@@ -27,7 +27,7 @@ pub(super) fn items<'v, 'a>(value: Option<&'v Value<'a>>) -> &'v [Value<'a>] {
     }
 }
 
-/// A number counts as its value in decimal.
+/// A value as a text, with a number in plain decimal form. `None` for a list or a table.
 pub(super) fn scalar(value: &Value<'_>) -> Option<String> {
     match value.get_ref() {
         DeValue::String(text) => Some(text.to_string()),
@@ -57,7 +57,8 @@ pub(super) fn plain_decimal(text: &str) -> Option<String> {
     // With so many zeros on both sides, the point stays inside the text.
     let zeros = "0".repeat(exponent.unsigned_abs().into());
     let padded = format!("{zeros}{digits}{zeros}");
-    let (whole, fraction) = padded.split_at((zeros.len() + whole.len()).checked_add_signed(exponent.into())?);
+    let point = (zeros.len() + whole.len()).checked_add_signed(exponent.into())?;
+    let (whole, fraction) = padded.split_at(point);
     Some(match (whole.trim_start_matches('0'), fraction.trim_end_matches('0')) {
         ("", "") => "0".to_string(),
         (whole, "") => format!("{sign}{whole}"),
