@@ -20,6 +20,7 @@ impl Budget {
         Budget { left: Cell::new(BUDGET), reserved: Cell::new(0), has_run_out: Cell::new(false) }
     }
 
+    /// Pays for one step. Fails if only reserved steps are left.
     pub(super) fn spend_step(&self) -> Result<(), OutOfSteps> {
         if self.left.get() <= self.reserved.get() {
             self.has_run_out.set(true);

@@ -1,4 +1,8 @@
 //! The sentences that name a cause or a remedy, and that count the schedules which agree.
+//!
+//! `claim!("kind"(values), "text", arguments)` makes a sentence with named values, which are part of the JSON output.
+//! `{why}` stands for a clause from `result_text.rs`, which says how the changed copy ended. Of all `schedules`,
+//! `failing` ones end badly without the change, and `agreed` ones of those end well with it.
 
 use super::advice::{Advice, Remedy};
 use super::faults::Fault;
@@ -24,6 +28,7 @@ pub(super) enum Place {
 }
 
 impl Place {
+    /// The place of the cause at `index`, among `count` causes.
     pub(super) fn of(index: usize, count: usize) -> Place {
         match index {
             0 if count == 1 => Place::Main,
@@ -65,39 +70,61 @@ pub(super) struct Naming {
 }
 
 impl Naming {
-    /// One sentence for each group of faults, that of the most useful cause first.
+    /// One sentence for the faults that began the problem and one for those that kept it going. The sentence with the
+    /// most useful cause comes first.
     fn text(&self, is_doubtful: bool) -> String {
-        let Naming { origins, sustaining, .. } = self;
         if self.delays_commit {
-            let verb = if is_doubtful { "may be" } else { "is" };
-            return match (self.origin_count, self.sustaining_count) {
-                (_, 0) => format!("The commit {verb} held up by {origins}."),
-                (0, _) => format!("The commit {verb} held up by {sustaining}."),
-                _ => format!("The commit {verb} held up by {origins}, and by {sustaining}."),
-            };
+            return self.delayed_commit_text(is_doubtful);
         }
-
-        let began = match (self.origin_count, self.starts_with_sustaining, is_doubtful) {
-            (0, ..) => None,
-            (_, true, _) => Some(format!("It began with {origins}.")),
-            (1, _, false) => Some(format!("The cause is {origins}.")),
-            (1, _, true) => Some(format!("A possible cause is {origins}.")),
-            (_, _, false) => Some(format!("The causes are {origins}.")),
-            (_, _, true) => Some(format!("Possible causes are {origins}.")),
-        };
-        let prolonged = match (self.sustaining_count, self.lasts, is_doubtful) {
-            (0, ..) => None,
-            (_, _, true) => Some(format!("It may have gone on because of {sustaining}.")),
-            (_, true, _) => Some(format!("It continues because of {sustaining}.")),
-            _ if self.recurs => Some(format!("It happened again because of {sustaining}.")),
-            (_, false, _) => Some(format!("It went on because of {sustaining}.")),
-        };
+        let began = (self.origin_count > 0).then(|| self.origins_text(is_doubtful));
+        let prolonged = (self.sustaining_count > 0).then(|| self.sustaining_text(is_doubtful));
         let sentences = if self.starts_with_sustaining { [prolonged, began] } else { [began, prolonged] };
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
+
+    /// Names all faults that hold up a commit: those that began the delay, and those that kept it going.
+    fn delayed_commit_text(&self, is_doubtful: bool) -> String {
+        let Naming { origins, sustaining, .. } = self;
+        let verb = if is_doubtful { "may be" } else { "is" };
+        if self.sustaining_count == 0 {
+            format!("The commit {verb} held up by {origins}.")
+        } else if self.origin_count == 0 {
+            format!("The commit {verb} held up by {sustaining}.")
+        } else {
+            format!("The commit {verb} held up by {origins}, and by {sustaining}.")
+        }
+    }
+
+    /// Names the faults that began the problem.
+    fn origins_text(&self, is_doubtful: bool) -> String {
+        let origins = &self.origins;
+        if self.starts_with_sustaining {
+            return format!("It began with {origins}.");
+        }
+        match self.origin_count {
+            1 if is_doubtful => format!("A possible cause is {origins}."),
+            1 => format!("The cause is {origins}."),
+            _ if is_doubtful => format!("Possible causes are {origins}."),
+            _ => format!("The causes are {origins}."),
+        }
+    }
+
+    /// Names the faults that only kept the problem going.
+    fn sustaining_text(&self, is_doubtful: bool) -> String {
+        let sustaining = &self.sustaining;
+        if is_doubtful {
+            format!("It may have gone on because of {sustaining}.")
+        } else if self.lasts {
+            format!("It continues because of {sustaining}.")
+        } else if self.recurs {
+            format!("It happened again because of {sustaining}.")
+        } else {
+            format!("It went on because of {sustaining}.")
+        }
+    }
 }
 
-/// Names all causes, and the repair of the `first` one if it has any.
+/// The main sentence, which names all causes. Unless a replay found the `first` one, it also gives that one's repair.
 pub(super) fn causes_sentence(first: &TestedCause, naming: &Naming, place: Place) -> Sentence {
     let Evidence { agreed, failing, is_replay, .. } = first.evidence;
     let schedules = SCHEDULES;
@@ -115,10 +142,12 @@ pub(super) fn causes_sentence(first: &TestedCause, naming: &Naming, place: Place
     let within = first.evidence.example.deadline.since(first.evidence.example.start);
     let repair = repair_steps(&first.faults);
     let steps = repair.join(", ");
-    let how = match (repair.len() <= MAX_LISTED, suffices) {
-        (true, true) => format!("It is enough to run {}: then", quoted(&repair)),
-        (true, false) => format!("After {},", quoted(&repair)),
-        (false, _) => "Once that is repaired,".to_string(),
+    let how = if repair.len() > MAX_LISTED {
+        "Once that is repaired,".to_string()
+    } else if suffices {
+        format!("It is enough to run {}: then", quoted(&repair))
+    } else {
+        format!("After {},", quoted(&repair))
     };
     claim!(
         "cause-undone"(
@@ -139,14 +168,17 @@ pub(super) fn causes_sentence(first: &TestedCause, naming: &Naming, place: Place
     )
 }
 
-/// Reports the experiment of a cause that an earlier sentence has named.
+/// Reports the experiment of a cause that an earlier sentence has named: "After `restart n2`, n1 becomes a stable
+/// leader." The two claims for a replay differ only in the value `undone`.
 pub(super) fn further_cause_sentence(cause: &TestedCause, place: Place) -> Sentence {
     let Evidence { agreed, failing, is_replay, .. } = cause.evidence;
+    // Whether the replay also leaves out the end of the script, from `cutoff_step` on.
     let frozen = cause.evidence.first_omitted.is_some();
     let (cutoff_step, cutoff) = cutoff_of(cause).unwrap_or_default();
     let schedules = SCHEDULES;
     let steps = changed_steps(cause).join(", ");
-    let (change, share) = describe_experiment(cause);
+    let change = change_phrase(cause);
+    let share = share_phrase(agreed);
     if !is_replay {
         return claim!(
             "cause-undone"(steps, agreed, failing, schedules, place = place.word()),
@@ -193,14 +225,16 @@ pub(super) fn further_cause_sentence(cause: &TestedCause, place: Place) -> Sente
     }
 }
 
-/// Reports the experiment of the first cause.
+/// Reports in how many schedules it helps to undo a cause. The two claims differ only in the value `undone`.
 pub(super) fn agreement_sentence(cause: &TestedCause) -> Sentence {
     let Evidence { agreed, failing, is_replay: omitted, .. } = cause.evidence;
+    // Whether the replay also leaves out the end of the script, from `cutoff_step` on.
     let frozen = cause.evidence.first_omitted.is_some();
     let (cutoff_step, cutoff) = cutoff_of(cause).unwrap_or_default();
     let schedules = SCHEDULES;
     let steps = changed_steps(cause).join(", ");
-    let (change, share) = describe_experiment(cause);
+    let change = change_phrase(cause);
+    let share = share_phrase(agreed);
     match repaired_at(cause) {
         Some(undone) => claim!(
             "schedules-agree"(steps, omitted, agreed, failing, schedules, frozen, cutoff_step, cutoff, undone),
@@ -219,24 +253,28 @@ pub(super) fn agreement_sentence(cause: &TestedCause) -> Sentence {
     }
 }
 
-/// What the experiment of a cause changes, and in how many schedules that helps, unless it does in all.
-fn describe_experiment(cause: &TestedCause) -> (String, String) {
-    let Evidence { agreed, is_replay, .. } = cause.evidence;
+/// What the experiment of a cause changes: "After `restart n2`", or "In a replay without `crash n2`".
+fn change_phrase(cause: &TestedCause) -> String {
     let steps = quoted(&changed_steps(cause));
+    if !cause.evidence.is_replay {
+        return format!("After {steps}");
+    }
     let later_steps = match cutoff_of(cause) {
         Some((step, at)) => format!(" (and without `{step}` at {at} or any later step)"),
         None => String::new(),
     };
-    let change = match repaired_at(cause) {
-        _ if !is_replay => format!("After {steps}"),
+    match repaired_at(cause) {
         Some(undone) => format!("In a replay without {steps} from {} on{later_steps}", rounded_time(undone)),
         None => format!("In a replay without {steps}{later_steps}"),
-    };
-    let share = match agreed {
+    }
+}
+
+/// In how many schedules a change helps. Empty if it does in all.
+fn share_phrase(agreed: u64) -> String {
+    match agreed {
         SCHEDULES => String::new(),
         _ => format!("; that makes the difference in {agreed} of {SCHEDULES} schedules"),
-    };
-    (change, share)
+    }
 }
 
 /// If a replay leaves out the end of the script: the first step of that end, and its time.
@@ -260,6 +298,7 @@ fn changed_steps(cause: &TestedCause) -> Vec<String> {
     }
 }
 
+/// Suggests a remedy. In the place `Further`, it follows a cause or another remedy, and so an option is told briefly.
 pub(super) fn advice_sentence(Advice { remedy, evidence }: &Advice, place: Place) -> Sentence {
     let Evidence { agreed, failing, is_replay: replayed, .. } = *evidence;
     let schedules = SCHEDULES;
@@ -285,7 +324,7 @@ pub(super) fn advice_sentence(Advice { remedy, evidence }: &Advice, place: Place
     }
 }
 
-/// What a replay leaves out of the script.
+/// What a replay leaves out of the script: the whole step, or only the read mode of a request, such as `by lease`.
 fn omitted_words(fault: &Fault) -> String {
     match &fault.step {
         Step::Request { read: Some(read), .. } => format!("by {read}"),
@@ -294,7 +333,7 @@ fn omitted_words(fault: &Fault) -> String {
 }
 
 fn repair_steps(faults: &[Fault]) -> Vec<String> {
-    faults.iter().flat_map(|fault| &fault.undo.steps).map(|(_, step)| Step::to_string(step)).collect()
+    faults.iter().flat_map(|fault| &fault.undo.steps).map(|added| added.step.to_string()).collect()
 }
 
 fn quoted(steps: &[String]) -> String {
@@ -304,7 +343,7 @@ fn quoted(steps: &[String]) -> String {
 /// In how many schedules a remedy helps.
 pub(super) fn remedy_agreement_sentence(Advice { remedy, evidence }: &Advice) -> Sentence {
     let Evidence { agreed, failing, .. } = *evidence;
-    let steps: Vec<String> = remedy.steps().iter().map(|(_, step)| step.to_string()).collect();
+    let steps: Vec<String> = remedy.steps().iter().map(|added| added.step.to_string()).collect();
     claim!(
         "schedules-agree"(steps = steps.join(", "), omitted = false, agreed, failing, schedules = SCHEDULES),
         "With {}, {why}; that makes the difference in {agreed} of {schedules} schedules.",

@@ -23,7 +23,7 @@ pub(crate) trait ExperimentCluster {
     fn take(&mut self, step: &Step) -> bool;
     /// Whether a guarantee has been broken since this copy was made from the run.
     fn is_broken(&self) -> bool;
-    fn count(&self) -> u8;
+    fn node_count(&self) -> u8;
     fn machine(&self, id: NodeId) -> Machine;
     /// A running node, without its log and its store. It takes several times as long as a step.
     fn view(&self, id: NodeId) -> Option<NodeView>;
@@ -48,7 +48,12 @@ pub(crate) trait ExperimentCluster {
 
 impl dyn ExperimentCluster + '_ {
     pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
-        NodeId::all(self.count())
+        NodeId::all(self.node_count())
+    }
+
+    /// A node of the run can be missing here, if a replay has skipped the step that starts it.
+    pub(super) fn has_node(&self, node: NodeId) -> bool {
+        node.0 <= self.node_count()
     }
 
     /// The leader of the latest epoch, even if it is paused.
@@ -66,7 +71,8 @@ impl dyn ExperimentCluster + '_ {
     pub(super) fn reaches_majority(&self, node: NodeId) -> bool {
         let is_open = |from: NodeId, to: NodeId| {
             let link = self.links().get(from.into(), to.into());
-            from == to || (!link.cut && link.rules.unwrap_or(self.links().ordinary).loss != TOTAL_LOSS)
+            let loses_everything = link.rules.unwrap_or(self.links().ordinary).loss == TOTAL_LOSS;
+            from == to || (!link.cut && !loses_everything)
         };
         let is_partner = |&other: &NodeId| {
             let machine = self.machine(other);
@@ -78,7 +84,7 @@ impl dyn ExperimentCluster + '_ {
 
     /// Whether a node leads without reaching a majority.
     pub(super) fn is_stranded_leader(&self, node: NodeId) -> bool {
-        node.0 <= self.count() && self.machine(node).leads.is_some() && !self.reaches_majority(node)
+        self.has_node(node) && self.machine(node).leads.is_some() && !self.reaches_majority(node)
     }
 
     pub(super) fn is_cut(&self, from: Process, to: Process) -> bool {
@@ -147,7 +153,7 @@ impl<P: Protocol> ExperimentCluster for CheckedCluster<P> {
         !self.violations.is_empty()
     }
 
-    fn count(&self) -> u8 {
+    fn node_count(&self) -> u8 {
         self.cluster.count()
     }
 

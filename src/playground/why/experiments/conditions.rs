@@ -1,4 +1,7 @@
-//! The state of machines, links and options, as the steps that would bring it about and those that make it normal.
+//! Lists the conditions of a cluster: the state of its machines, links and options.
+//!
+//! A condition has a step that would bring it about (`state`), a step that makes it normal (`repair`), and the step of
+//! the run that did bring it about (`origin`). `faults.rs` decides which conditions are faults.
 
 use super::cluster::ExperimentCluster;
 use crate::playground::timeline::RecordedStep;
@@ -58,6 +61,7 @@ impl<'a> Survey<'a, '_> {
         self.found.push(Condition { state, repair, origin });
     }
 
+    /// Adds each node's crash or pause, if any, and its clock drift.
     fn add_machines(&mut self) {
         for id in self.cluster.nodes() {
             let machine = self.cluster.machine(id);
@@ -65,6 +69,7 @@ impl<'a> Survey<'a, '_> {
                 let stops = [Step::Crash(id), Step::Tear(id)];
                 let starts = [Step::Restart(id), Step::ResumeAll];
                 let last = self.last_step(&|step| stops.contains(step) || starts.contains(step));
+                // If the script last started the node, it is down because it has panicked, and no step is to blame.
                 let origin = last.filter(|last| stops.contains(&last.step));
                 self.found.push(Condition { state: Step::Crash(id), repair: Step::Restart(id), origin });
             }
@@ -75,13 +80,16 @@ impl<'a> Survey<'a, '_> {
         }
     }
 
+    /// Adds the speed of the disks: as one condition if they were all set together, and otherwise as one per node.
     fn add_disks(&mut self) {
         let instant = Spread::exactly(Span::ZERO);
         let first = self.cluster.machine(NodeId(1)).disk;
         let are_equal = self.cluster.nodes().all(|id| self.cluster.machine(id).disk == first);
         let last_change = self.last_step(&|step| matches!(step, Step::Disk(..)));
-        if are_equal && last_change.is_none_or(|last| last.step == Step::Disk(None, first)) {
-            return self.add(Step::Disk(None, first), Step::Disk(None, instant));
+        let were_set_together = last_change.is_none_or(|last| last.step == Step::Disk(None, first));
+        if are_equal && were_set_together {
+            self.add(Step::Disk(None, first), Step::Disk(None, instant));
+            return;
         }
         for id in self.cluster.nodes() {
             let disk = self.cluster.machine(id).disk;
@@ -91,6 +99,7 @@ impl<'a> Survey<'a, '_> {
         }
     }
 
+    /// Adds the rules of the whole network, such as its latency, and then what differs on single links.
     fn add_links(&mut self) {
         let table = self.cluster.links();
         for (rule, normal) in rules(table.ordinary).into_iter().zip(rules(LinkRules::default())) {
@@ -105,22 +114,27 @@ impl<'a> Survey<'a, '_> {
         }
     }
 
-    /// Adds the conditions of both directions, as one where they are alike.
+    /// Adds the conditions of a link. One that holds in both directions is added once, as a step for both.
     fn add_link(&mut self, one: Process, other: Process) {
         let both = Links::Both(one, other);
+        // Written as steps for both directions, the conditions of the two directions can be compared.
         let mut shared = self.link_conditions(one, other, both);
         let back = self.link_conditions(other, one, both);
         shared.retain(|condition| back.contains(condition));
+
         for (from, to) in [(one, other), (other, one)] {
-            let own = self.link_conditions(from, to, Links::One(from, to));
-            let as_both = self.link_conditions(from, to, both);
-            let one_way = own.into_iter().zip(as_both).filter(|(_, as_both)| !shared.contains(as_both));
-            self.found.extend(one_way.map(|(own, _)| own));
+            let as_one_way = self.link_conditions(from, to, Links::One(from, to));
+            let as_two_way = self.link_conditions(from, to, both);
+            for (one_way, two_way) in as_one_way.into_iter().zip(as_two_way) {
+                if !shared.contains(&two_way) {
+                    self.found.push(one_way);
+                }
+            }
         }
         self.found.append(&mut shared);
     }
 
-    /// The conditions of one direction, as steps that name `links`.
+    /// The cut of one direction, if any, and its rules that differ from the network's. The steps name `links`.
     fn link_conditions(&self, from: Process, to: Process, links: Links) -> Vec<Condition<'a>> {
         let table = self.cluster.links();
         let link = table.get(from, to);
@@ -142,6 +156,7 @@ impl<'a> Survey<'a, '_> {
         found
     }
 
+    /// Adds the injected bug and each option, and also the option of each node that has its own value.
     fn add_options(&mut self, normal_options: &[OptionCard]) {
         if let Some(bug) = self.cluster.bug() {
             self.add_option(None, BUG, &bug, NO_BUG);
@@ -161,6 +176,7 @@ impl<'a> Survey<'a, '_> {
         }
     }
 
+    /// Adds that an option has `value` instead of `normal`: on one node, or on all if `node` is `None`.
     fn add_option(&mut self, node: Option<NodeId>, name: &str, value: &str, normal: &str) {
         let set = |value: &str| match node {
             Some(node) => Step::SetOn(node, name.into(), value.into(), FullBuild),
@@ -192,6 +208,7 @@ pub(super) fn is_partly_undone(step: &Step, cluster: &dyn ExperimentCluster) -> 
     }
 }
 
+/// Whether a step cuts the link from `from` to `to`.
 fn cuts(step: &Step, from: Process, to: Process) -> bool {
     match (step, from.node(), to.node()) {
         (Step::Cut(links), ..) => links.contains(from, to),

@@ -1,6 +1,8 @@
-//! Designs the experiments for the subject of an answer. Each goal is the absence of exactly that situation.
+//! Designs the experiments for the subject of an answer, which is the problem that it explains.
 //!
-//! A subject that is over only needs replays. For one that is present, copies first run on to see whether it lasts.
+//! A [`Design`] is a goal, a deadline, and the part of the run to replay, if any. Each goal is the absence of exactly
+//! that problem. A problem that is over only needs replays. For one that is present, copies first run forward from now
+//! to see whether it lasts. Throughout, `start` is the step number at which a replay begins.
 
 use super::Original;
 use super::goal::{Demand, Goal, GoodState, Leadership, MAX_LAG, RequestId, Success};
@@ -19,6 +21,8 @@ use crate::types::{ClientId, NodeId, Span, Time};
 /// A replay goes on for at least so long after the moment of a violation, so that one that only comes later is not
 /// missed.
 const AFTER_VIOLATION: Span = Span::secs(1);
+/// As the slot of [`Goal::CatchesUp`], this asks for whatever the copy itself commits, if that is anything at all.
+const FIRST_SLOT: u64 = 1;
 
 pub(super) struct Designer<'a> {
     pub run: &'a Run<'a>,
@@ -30,23 +34,28 @@ pub(super) struct Designer<'a> {
 impl<'a> Designer<'a> {
     /// The steps at which replays begin, in the order in which to try them.
     ///
-    /// The first is the election of the leader under which the trouble started. What was over by then is no suspect,
+    /// The first is the election of the leader under which the problem started. What was over by then is no suspect,
     /// and all replays have the same leader. The second goes back as far as the record.
     pub(super) fn starts(&self) -> Vec<u64> {
         let record = self.run.record;
         let earliest = self.earliest_start();
-        let won = self.onset().and_then(|onset| record.last_win_before(onset)).filter(|won| won.predecessor.is_some());
-        won.map(|won| record.steps[won.step].number).into_iter().chain([earliest]).collect()
+        let election = self.onset().and_then(|onset| record.last_win_before(onset));
+        // The election of the run's first leader does not count.
+        match election.filter(|won| won.predecessor.is_some()) {
+            Some(won) => vec![record.steps[won.step].number, earliest],
+            None => vec![earliest],
+        }
     }
 
+    /// The earliest step at which a replay may begin.
     pub(super) fn earliest_start(&self) -> u64 {
         let is_violation = matches!(self.situation, Situation::Violation);
         let end = if is_violation { self.began.steps } else { self.run.view.steps };
         end.saturating_sub(REPLAYED_STEPS)
     }
 
-    /// The first event that belongs to the trouble. `None` for a wrong result, whose cause can lie dormant through any
-    /// number of elections.
+    /// The index of the first step that belongs to the problem. `None` for a wrong result, whose cause can lie dormant
+    /// through any number of elections.
     fn onset(&self) -> Option<usize> {
         let record = self.run.record;
         match self.situation {
@@ -71,7 +80,8 @@ impl<'a> Designer<'a> {
         }
     }
 
-    /// For a present problem, the goal of its end: of copies that run on from now, or else of a replay from `start`.
+    /// The design whose goal is that a present problem ends: in a replay from `start`, or without one in a forward run.
+    /// `None` for a problem that is over.
     pub(super) fn recovery(&self, start: Option<u64>) -> Option<Design> {
         let now = self.now();
         let replay = start.map(|start| self.up_to_now(start));
@@ -88,7 +98,8 @@ impl<'a> Designer<'a> {
             Situation::Stalled { leader } => self.new_write(leader, replay, now + self.patience())?,
             Situation::Behind { node, slot, .. } => {
                 // A replay can commit fewer entries than the run did.
-                design(Goal::CatchesUp { node, slot: if replay.is_some() { 1 } else { slot }, since: now })
+                let slot = if replay.is_some() { FIRST_SLOT } else { slot };
+                design(Goal::CatchesUp { node, slot, since: now })
             }
             Situation::Uncommitted(entry) => design(Goal::Commits(entry)),
             Situation::Waiting(name) => {
@@ -103,29 +114,31 @@ impl<'a> Designer<'a> {
         })
     }
 
-    /// For a present problem that ends by itself, as in `ending`: the replays in which it is over sooner.
+    /// For a present problem that ends by itself: the replays whose goal is that it ends sooner. `ending` is how it
+    /// ends in an unchanged forward run. There are none if the problem has taken no longer than usual.
     pub(super) fn earlier_end(&self, ending: Option<&Success>, start: u64) -> Vec<Design> {
         let now = self.now();
         let timeout = self.run.longest_timeout();
         let replay = self.up_to_now(start);
-        let by = |deadline, goal| Design { goal, deadline, replay: Some(replay), requests: Vec::new() };
+        let design_with = |deadline, goal| Design::replaying(replay, goal, deadline);
         // An unusually long timeout is a suspect, and so must not be the measure.
         let ordinary_election = Span(2 * timeout.min(USUAL_TIMEOUT).0);
         let design = match (self.situation, ending) {
             // Whether an ordinary election is over at this very moment is chance.
             (Situation::NoLeader, _) if self.began.at + ordinary_election < now => {
-                Some(by(now, Goal::Leadership(Leadership::Exists)))
+                Some(design_with(now, Goal::Leadership(Leadership::Exists)))
             }
             (Situation::Campaigning { node }, _) => {
-                Some(by(now, Goal::Holds { state: GoodState::Follows(node), since: now }))
+                Some(design_with(now, Goal::Holds { state: GoodState::Follows(node), since: now }))
             }
             (Situation::Stalled { leader }, _) => self.new_write(leader, Some(replay), now + timeout),
             (Situation::Behind { node, missed, .. }, _) => {
                 let is_far_behind = missed.is_none_or(|index| self.run.record.steps[index].at + MAX_LAG < now);
-                is_far_behind.then(|| by(now, Goal::CatchesUp { node, slot: 1, since: now }))
+                is_far_behind.then(|| design_with(now, Goal::CatchesUp { node, slot: FIRST_SLOT, since: now }))
             }
             (Situation::Uncommitted(entry), Some(Success::Committed { at, .. })) => {
-                Some(by(now + Span(at.since(now).0 / 2), Goal::Commits(entry)))
+                let halfway_to_commit = now + Span(at.since(now).0 / 2);
+                Some(design_with(halfway_to_commit, Goal::Commits(entry)))
             }
             (Situation::Waiting(name), _) => return self.earlier_answer(name, ending, start).unwrap_or_default(),
             _ => None,
@@ -133,53 +146,66 @@ impl<'a> Designer<'a> {
         design.into_iter().collect()
     }
 
-    /// The replays in which the subject does not arise, in the order in which to try them.
+    /// The replays whose goal is that the problem never arises, in the order in which to try them.
     pub(super) fn prevention(&self, start: u64) -> Vec<Design> {
-        let frozen = |at: Stamp, goal: Goal, deadline: Time| {
-            let replay = Replay { start, decided: at.steps, is_frozen: true };
-            Design { goal, deadline, replay: Some(replay), requests: Vec::new() }
-        };
-        let decided = match self.situation {
-            Situation::Takeover { last, .. } => self.run.record.stamp(Some(last)),
-            _ => self.began,
-        };
-        let leading = |goal: Leadership| frozen(self.last_cause_before(decided), Goal::Leadership(goal), decided.at);
         match self.situation {
             Situation::NoLeader | Situation::Takeover { .. } | Situation::TwoLeaders | Situation::Stalled { .. } => {
-                self.steady_leadership().into_iter().map(leading).collect()
+                self.leadership_designs(self.steady_leadership(), start)
             }
             // If chance has split the votes, what matters is why there was an election at all.
             Situation::SplitVote { term } => {
-                [Leadership::Wins { epoch: term }].into_iter().chain(self.steady_leadership()).map(leading).collect()
+                let mut goals = vec![Leadership::Wins { epoch: term }];
+                goals.extend(self.steady_leadership());
+                self.leadership_designs(goals, start)
             }
             Situation::Behind { node, missed: Some(missed), .. }
             | Situation::CaughtUp { node, missed: Some(missed) } => {
                 let missed = self.run.record.stamp(Some(missed));
-                vec![frozen(missed, Goal::CatchesUp { node, slot: 1, since: missed.at }, missed.at)]
+                let goal = Goal::CatchesUp { node, slot: FIRST_SLOT, since: missed.at };
+                vec![Design::replaying(Replay::truncated(start, missed.steps), goal, missed.at)]
             }
             Situation::Campaigning { node } => {
                 let goal = Goal::Holds { state: GoodState::Follows(node), since: self.began.at };
-                vec![frozen(self.began, goal, self.began.at)]
+                vec![Design::replaying(Replay::truncated(start, self.began.steps), goal, self.began.at)]
             }
+            // The request is late already.
             Situation::Waiting(name) if self.began.at < self.now() => {
-                let design = self.request(name).map(|request| self.replay_for_prompt_answer(request, start));
-                let replay = Some(Replay { start, decided: self.began.steps, is_frozen: true });
-                design.map(|design| Design { replay, ..design }).into_iter().collect()
+                let Some(request) = self.request(name) else { return Vec::new() };
+                let replay = Some(Replay::truncated(start, self.began.steps));
+                vec![Design { replay, ..self.replay_for_prompt_answer(request, start) }]
             }
             Situation::Uncommitted(entry) | Situation::Overwritten(entry) => {
-                vec![frozen(self.began, Goal::Commits(entry), self.began.at + self.patience())]
+                let deadline = self.began.at + self.patience();
+                vec![Design::replaying(Replay::truncated(start, self.began.steps), Goal::Commits(entry), deadline)]
             }
-            Situation::Violation => {
-                let deadline = Time((self.began.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
-                let replay = Replay { start, decided: self.began.steps, is_frozen: false };
-                let whole = Design { goal: Goal::Safe, deadline, replay: Some(replay), requests: Vec::new() };
-                // A later wipe can break the guarantee again in every replay that includes it.
-                let without_later_steps =
-                    self.has_later_breach(deadline).then(|| frozen(self.began, Goal::Safe, deadline));
-                [whole].into_iter().chain(without_later_steps).collect()
-            }
+            Situation::Violation => self.safety_designs(start),
             _ => self.better_answer(start).unwrap_or_default(),
         }
+    }
+
+    /// One replay for each of these goals. Its deadline is the moment at which leadership went wrong in the run.
+    fn leadership_designs(&self, goals: Vec<Leadership>, start: u64) -> Vec<Design> {
+        let went_wrong = match self.situation {
+            Situation::Takeover { last, .. } => self.run.record.stamp(Some(last)),
+            _ => self.began,
+        };
+        let design = |goal| {
+            let replay = Replay::truncated(start, self.last_cause_before(went_wrong).steps);
+            Design::replaying(replay, Goal::Leadership(goal), went_wrong.at)
+        };
+        goals.into_iter().map(design).collect()
+    }
+
+    /// The replays whose goal is that no guarantee is broken, up to a round time after the run's violation.
+    fn safety_designs(&self, start: u64) -> Vec<Design> {
+        let deadline = Time((self.began.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
+        let whole_script = Replay { start, decided: self.began.steps, is_frozen: false };
+        let mut designs = vec![Design::replaying(whole_script, Goal::Safe, deadline)];
+        // A later wipe can break the guarantee again in every replay that includes it.
+        if self.has_later_breach(deadline) {
+            designs.push(Design::replaying(Replay::truncated(start, self.began.steps), Goal::Safe, deadline));
+        }
+        designs
     }
 
     /// Whether a disk is lost or a cluster is forced between the beginning of the subject and a deadline.
@@ -190,8 +216,9 @@ impl<'a> Designer<'a> {
         })
     }
 
-    /// Where the replay of a leader's loss at the moment `end` stops. What the user did after the leader's crash has
-    /// not removed it, but in a replay without the crash, a forced timeout or a healed link could.
+    /// Where to cut off the script in a replay about a leader that was lost by the moment `end`. That is `end` itself,
+    /// unless the leader crashed and the user then forced a timeout or healed a link. Those steps did not remove the
+    /// leader, but in a replay without the crash they could, so the script then ends at the crash.
     fn last_cause_before(&self, end: Stamp) -> Stamp {
         let record = self.run.record;
         let last = match self.situation {
@@ -207,14 +234,14 @@ impl<'a> Designer<'a> {
         };
 
         // A timeout that is forced together with the crash belongs to the same action, but a repair does not.
-        let action = record.stamp(Some(crash));
+        let crashed = record.stamp(Some(crash));
         if disturbance.is_timer_forced {
-            action
-        } else {
-            Stamp { steps: action.steps.min(disturbance.number - 1), ..action }
+            return crashed;
         }
+        Stamp { steps: crashed.steps.min(disturbance.number - 1), ..crashed }
     }
 
+    /// Whether the step at `index` crashes or pauses the winner of the latest election.
     fn is_crash_of_leader(&self, index: usize) -> bool {
         let record = self.run.record;
         let event = &record.steps[index];
@@ -238,11 +265,13 @@ impl<'a> Designer<'a> {
         Span((self.run.stable_period().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
     }
 
+    /// A replay of the whole script, in which any step up to the present can be a cause.
     fn up_to_now(&self, start: u64) -> Replay {
         Replay { start, decided: self.run.view.steps, is_frozen: false }
     }
 
-    /// The goals of replays in which the leader from before the trouble keeps its lead. There are none without one.
+    /// The goals that the leader from before the problem keeps its lead, in the order in which to try them. Empty if
+    /// there was no such leader.
     fn steady_leadership(&self) -> Vec<Leadership> {
         let record = self.run.record;
         let since = match self.onset().and_then(|onset| record.last_win_before(onset)) {
@@ -252,12 +281,12 @@ impl<'a> Designer<'a> {
             None => return Vec::new(),
         };
         let strict = Leadership::Steady { since, transfer_time: None };
-        let is_series = matches!(self.situation, Situation::Takeover { first, last, .. } if first != last);
-        if is_series || !self.has_transfer_since(since) {
+        let is_repeated_takeover = matches!(self.situation, Situation::Takeover { first, last, .. } if first != last);
+        if is_repeated_takeover || !self.has_transfer_since(since) {
             return vec![strict];
         }
 
-        // A transfer is a cause of a change, but whatever has spoiled it is the more interesting one.
+        // A transfer changes the leader on purpose, so first allow for it, to find whatever has spoiled it.
         let transfer_time = Some(Span(2 * self.run.longest_timeout().0));
         vec![Leadership::Steady { since, transfer_time }, strict]
     }
@@ -267,7 +296,8 @@ impl<'a> Designer<'a> {
         recent.any(|recorded| matches!(recorded.step, Step::AdminCommand(_, AdminCommand::Transfer(_))))
     }
 
-    /// Only a request can show whether a leader gets anything done.
+    /// The design whose goal is that a write, sent now, gets an answer. Only a request can show whether a leader gets
+    /// anything done. `None` if no client can reach all nodes.
     fn new_write(&self, leader: NodeId, replay: Option<Replay>, deadline: Time) -> Option<Design> {
         let present = self.original.present;
         let is_connected = |client: &&Client| {
@@ -275,8 +305,9 @@ impl<'a> Designer<'a> {
             let is_cut = present.nodes().any(|id| present.is_cut(me, id.into()) || present.is_cut(id.into(), me));
             !is_cut && !self.run.view.disconnected_clients.contains(&client.id)
         };
+        // An idle client is preferred, because it sends the request at once.
         let client = present.clients().iter().filter(is_connected).min_by_key(|client| client.pending.is_some())?.id;
-        // A read can do without the other nodes.
+        // It must be a write, because a read may succeed without the other nodes.
         let (request, probe) = self.probe(client, Command::Put { key: "why".into(), value: "1".into() });
         let goal = Goal::Request { request, demand: Demand::Service { leader } };
         Some(Design { goal, deadline, replay, requests: vec![probe] })
@@ -293,13 +324,14 @@ impl<'a> Designer<'a> {
         self.run.record.requests.find(name.client, name.seq)
     }
 
-    /// The replays for a request that still waits, and will get its answer as in `ending`.
+    /// The replays whose goal is an earlier answer to a request that still waits. `ending` is the answer that it gets
+    /// in an unchanged forward run.
     fn earlier_answer(&self, name: RequestName, ending: Option<&Success>, start: u64) -> Option<Vec<Design>> {
         let request = self.request(name)?;
         let is_overdue = self.now().since(request.sent.at) > self.run.longest_timeout();
         let mut designs = Vec::new();
-        // The replay shows whether a request that has only just been sent is going to be late. It would also count the
-        // time in the client's queue, which is the trouble of the request before.
+        // This replay shows whether a request that has only just been sent is going to be late. It counts the time in
+        // the client's queue, too, so it would blame a queued request for the delay of the one before it.
         if is_overdue || request.retries > 0 || !self.has_queued(request) {
             designs.push(self.replay_for_prompt_answer(request, start));
         }
@@ -307,8 +339,7 @@ impl<'a> Designer<'a> {
             designs.push(self.replay_request(request, self.demand_for_result(request), self.now(), start));
         } else if let Some(Success::Answered(answered)) = ending {
             // A dropped message can hold a request up for less than a timeout.
-            let sooner = Span(answered.duration()?.0 * 2 / 3);
-            designs.push(self.replay_request(request, Demand::Sooner(sooner), request.sent.at + sooner, start));
+            designs.push(self.replay_for_answer_within(two_thirds(answered.duration()?), request, start));
         }
         Some(designs)
     }
@@ -319,16 +350,17 @@ impl<'a> Designer<'a> {
         earlier.and_then(|earlier| earlier.answer.as_ref()).is_some_and(|(_, answered)| answered.at == request.sent.at)
     }
 
-    /// An error of the store is a result like any other, unless the request has caused it by running twice.
+    /// What a replay must give this request. An error of the store counts as a result, unless the request is a write
+    /// that succeeded when it first ran: then it can only fail by running twice.
     fn demand_for_result(&self, request: &LoggedRequest) -> Demand {
         let mut executions = self.run.record.executions().map(|execution| &execution.applied);
         let first = executions.find(|applied| applied.request.origin == Some((request.client, request.seq)));
         let has_succeeded = first.is_some_and(|applied| matches!(applied.outcome, Some(Ok(_))));
-        let can_fail_twice = !matches!(request.request.command, Command::Get { .. });
-        if has_succeeded && can_fail_twice { Demand::Success } else { Demand::Result }
+        let is_write = !matches!(request.request.command, Command::Get { .. });
+        if has_succeeded && is_write { Demand::Success } else { Demand::Result }
     }
 
-    /// The replays for a request that has had a wrong or a late answer.
+    /// For a request that got a wrong or a late answer: the replays whose goal is a correct or a timely one.
     fn better_answer(&self, start: u64) -> Option<Vec<Design>> {
         let design = match self.situation {
             Situation::Late(name) => return self.sooner_answer(self.request(name)?, start),
@@ -350,30 +382,39 @@ impl<'a> Designer<'a> {
         Some(vec![design])
     }
 
+    /// The replays whose goal is that an answered request takes clearly less time than it did. `None` if it was sent
+    /// before the replays begin.
     fn sooner_answer(&self, request: &LoggedRequest, start: u64) -> Option<Vec<Design>> {
         if request.sent.steps <= start {
             return None;
         }
-        if !request.is_late(self.run.longest_timeout()) {
-            let sooner = Span(request.duration()?.0 * 2 / 3);
-            return Some(vec![self.replay_request(request, Demand::Sooner(sooner), request.sent.at + sooner, start)]);
+        let took = request.duration()?;
+        let timeout = self.run.longest_timeout();
+        if !request.is_late(timeout) {
+            return Some(vec![self.replay_for_answer_within(two_thirds(took), request, start)]);
         }
         let mut designs = vec![self.replay_for_prompt_answer(request, start)];
         // A request can be late without any fault, as during the first election, and still be held up by one.
-        let half = Span(request.duration()?.0 / 2);
-        if half > self.run.longest_timeout() {
-            designs.push(self.replay_request(request, Demand::Sooner(half), request.sent.at + half, start));
+        let half = Span(took.0 / 2);
+        if half > timeout {
+            designs.push(self.replay_for_answer_within(half, request, start));
         }
         Some(designs)
     }
 
+    fn replay_for_answer_within(&self, limit: Span, request: &LoggedRequest, start: u64) -> Design {
+        self.replay_request(request, Demand::Sooner(limit), request.sent.at + limit, start)
+    }
+
+    /// The replay whose goal is an answer within one election timeout, and without a retry.
     fn replay_for_prompt_answer(&self, request: &LoggedRequest, start: u64) -> Design {
         let limit = self.run.longest_timeout();
         // In a replay, the request may first have to wait for the one before it.
         self.replay_request(request, Demand::Prompt(limit), request.sent.at + limit + limit, start)
     }
 
-    /// Reads the key of a write again, if that is the last write of the key and was acknowledged.
+    /// The replay whose goal is that a get, sent now, sees this write. `None` unless it is the last write of its key
+    /// and was acknowledged.
     fn replay_with_new_read(&self, write: &LoggedRequest, start: u64) -> Option<Design> {
         let key = write.request.command.key()?;
         let last_write = self.run.record.requests.writes_of(key).next_back()?;
@@ -387,37 +428,44 @@ impl<'a> Designer<'a> {
         Some(Design { goal, deadline: self.now() + self.patience(), replay: Some(self.up_to_now(start)), requests })
     }
 
+    /// The replay whose goal is that a request of the run meets this demand by the deadline.
     fn replay_request(&self, request: &LoggedRequest, demand: Demand, deadline: Time, start: u64) -> Design {
         let (id, step) = self.identify(request, start);
-        let mut window = self.up_to_now(start);
+        let mut replay = self.up_to_now(start);
+        // No step after the answer can have caused it.
         if let Some((_, answered)) = &request.answer {
-            window.decided = answered.steps;
+            replay.decided = answered.steps;
         }
         let goal = Goal::Request { request: id, demand };
-        Design { goal, deadline, replay: Some(window), requests: step.into_iter().collect() }
+        Design { goal, deadline, replay: Some(replay), requests: step.into_iter().collect() }
     }
 
-    /// How a replay recognizes a request. For a random one, also the step that the plan needs to repeat it.
+    /// How a replay recognizes a request: by its number if the client has it before the replay begins, and otherwise by
+    /// the step that makes it. A random request has no such step in the script, so this also returns one to add.
     fn identify(&self, request: &LoggedRequest, start: u64) -> (RequestId, Option<PlannedStep>) {
         let LoggedRequest { client, sent, .. } = *request;
-        let numbered = (numbered(request), None);
         if sent.steps <= start {
-            return numbered;
+            return (numbered(request), None);
         }
         let Some(earlier_requests) = request.user_requests_before else {
+            // No user gave it to the client, so it is a random request.
             let before = sent.steps - 1;
             let planned = PlannedStep::random_request(sent.at, before, client, request.request.command.clone());
             return (RequestId::Planned { client, before }, Some(planned));
         };
-        let is_request =
+        let is_request_of_client =
             |recorded: &&RecordedStep| matches!(recorded.step, Step::Request { client: to, .. } if to == client);
-        match self.original.script.iter().filter(is_request).nth(earlier_requests) {
+        match self.original.script.iter().filter(is_request_of_client).nth(earlier_requests) {
             Some(recorded) if recorded.before >= start => {
                 (RequestId::Planned { client, before: recorded.before }, None)
             }
-            _ => numbered,
+            _ => (numbered(request), None),
         }
     }
+}
+
+fn two_thirds(span: Span) -> Span {
+    Span(span.0 * 2 / 3)
 }
 
 fn numbered(request: &LoggedRequest) -> RequestId {

@@ -15,7 +15,8 @@ pub(super) struct FaultText<'a> {
 }
 
 impl FaultText<'_> {
-    /// An entry of [`Experiment::faults`](crate::playground::why::Experiment::faults).
+    /// Words a fault as a claim, with its step and its time among the values. That is an entry of
+    /// [`Experiment::faults`](crate::playground::why::Experiment::faults).
     pub(super) fn claim(&self, fault: &Fault) -> Claim {
         let section = match &fault.step {
             Step::Set(option, _) => self.section_of(option),
@@ -41,7 +42,8 @@ impl FaultText<'_> {
         claim
     }
 
-    /// `None` for a change of links, clocks or disks, which is quoted from the event list.
+    /// States a fault: "n2 crashes." `None` for a change of links, clocks or disks, whose text comes from the event
+    /// list.
     fn sentence(&self, fault: &Fault) -> Option<Sentence> {
         let step = fault.step.to_string();
         Some(match &fault.step {
@@ -98,11 +100,15 @@ impl FaultText<'_> {
         let groups: Vec<&[&Fault]> = faults.chunk_by(|one, other| are_alike(one, other)).collect();
         // A time that all faults share is told once, at the end.
         let is_simultaneous = groups.windows(2).all(|pair| time_phrase(pair[0]) == time_phrase(pair[1]));
-        let phrase = |(index, group): (usize, &&[&Fault])| {
-            let is_timed = !is_simultaneous || index + 1 == groups.len();
-            self.group_phrase(group) + &if is_timed { time_phrase(group) } else { String::new() }
-        };
-        let phrases: Vec<String> = groups.iter().enumerate().map(phrase).collect();
+        let mut phrases = Vec::new();
+        for (index, group) in groups.iter().enumerate() {
+            let mut phrase = self.group_phrase(group);
+            let is_last = index + 1 == groups.len();
+            if is_last || !is_simultaneous {
+                phrase += &time_phrase(group);
+            }
+            phrases.push(phrase);
+        }
         match &phrases[..] {
             // A comma keeps the two `and`s apart.
             [first, last] if first.contains(" and ") || last.contains(" and ") => format!("{first}, and {last}"),
@@ -110,7 +116,7 @@ impl FaultText<'_> {
         }
     }
 
-    /// Names faults that [are alike](are_alike), without their times.
+    /// Names faults that differ only in their targets, without their times: `the crashes of n2 and n4`.
     fn group_phrase(&self, faults: &[&Fault]) -> String {
         let first = faults[0];
         if faults.len() == 1 {
@@ -135,6 +141,7 @@ impl FaultText<'_> {
         process.node().map_or_else(|| process.to_string(), self.name)
     }
 
+    /// Names one fault, without its time: `n2's crash`.
     fn timeless_phrase(&self, fault: &Fault) -> String {
         let name = |node: &NodeId| (self.name)(*node);
         let place = |links: &Links| links_name(*links, self.name);
@@ -199,15 +206,19 @@ fn time_phrase(faults: &[&Fault]) -> String {
     let last = time_of(faults[faults.len() - 1]);
     let is_state =
         matches!(faults[0].step, Step::Rule(..) | Step::Disk(..) | Step::Drift(..) | Step::Set(..) | Step::SetOn(..));
-    match first {
-        _ if first != last => format!(" between {first} and {last}"),
-        Time::START => String::new(),
-        _ if is_state => format!(" from {first} on"),
-        _ => format!(" at {first}"),
+    if first != last {
+        format!(" between {first} and {last}")
+    } else if first == Time::START {
+        String::new()
+    } else if is_state {
+        format!(" from {first} on")
+    } else {
+        format!(" at {first}")
     }
 }
 
-/// Whether a finding only describes a fault like this one. One with a time of its own must be about the same moment.
+/// Whether a finding only states a fault of this kind, and so adds nothing once the fault is named as a cause. A
+/// finding with a time of its own must be about the same moment.
 pub(super) fn describes(finding: &Finding, fault: &Fault) -> bool {
     use Finding::*;
     match (&fault.step, finding) {

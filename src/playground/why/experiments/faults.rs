@@ -3,7 +3,7 @@
 use super::cluster::ExperimentCluster;
 use super::conditions::{BUG, Condition, conditions, is_partly_undone, rules};
 use super::goal::Goal;
-use super::plan::{Change, PlannedStep};
+use super::plan::{AddedStep, Change, PlannedStep};
 use crate::playground::timeline::RecordedStep;
 use crate::playground::view::OptionCard;
 use crate::playground::why::request_log::Stamp;
@@ -29,7 +29,7 @@ pub(super) struct Fault {
 }
 
 impl Fault {
-    /// For a step that is only named, and so needs no class of its own.
+    /// The fault of a recorded step that an answer names without testing it. Its class is therefore arbitrary.
     pub(super) fn of_step(recorded: &RecordedStep) -> Fault {
         Fault {
             step: recorded.step.clone(),
@@ -53,6 +53,10 @@ impl Fault {
 
     pub(super) fn is_same(&self, other: &Fault) -> bool {
         self.step == other.step && self.when == other.when
+    }
+
+    pub(super) fn is_among(&self, faults: &[Fault]) -> bool {
+        faults.iter().any(|other| other.is_same(self))
     }
 }
 
@@ -88,13 +92,14 @@ pub(super) enum Class {
 }
 
 impl Class {
-    /// Lower for a class that explains a missed goal better.
+    /// The position of this class in the order in which to suspect faults when `goal` is missed, from 0.
     pub(super) fn rank(self, goal: Goal) -> usize {
         use Class::{Background, BrokenAssumption, Failure, Message, Mode, NodeOption, Operator, Size, Timing};
         // A failure may stop a cluster, but is no excuse for a wrong result: it only exposes what is set up unsafely.
-        let order = match goal.is_about_correctness() {
-            true => [BrokenAssumption, NodeOption, Mode, Failure, Message, Timing, Operator, Size, Background],
-            false => [BrokenAssumption, Failure, Message, Operator, NodeOption, Timing, Mode, Size, Background],
+        let order = if goal.is_about_correctness() {
+            [BrokenAssumption, NodeOption, Mode, Failure, Message, Timing, Operator, Size, Background]
+        } else {
+            [BrokenAssumption, Failure, Message, Operator, NodeOption, Timing, Mode, Size, Background]
         };
         order.iter().take_while(|class| **class != self).count()
     }
@@ -121,19 +126,20 @@ impl Normal<'_> {
         for Condition { state, repair, origin } in conditions(cluster, script, self.options) {
             let Some(class) = self.class_of(&state) else { continue };
             let when = origin.map(|origin| Stamp { at: origin.when.at, steps: origin.before + 1 });
+            // If the same step has brought about an earlier condition, this one only adds to that fault's repair.
             if let Some(same) = faults.iter_mut().find(|fault| when.is_some() && fault.when == when) {
-                same.undo.steps.push((Span::ZERO, repair));
+                same.undo.steps.push(AddedStep::at_once(repair));
                 continue;
             }
             let step = origin.map_or(state, |origin| origin.step.clone());
             let is_partial = is_partly_undone(&step, cluster);
-            faults.push(Fault { step, when, message: None, is_partial, class, undo: Change::taking(None, &[repair]) });
+            faults.push(Fault { step, when, message: None, is_partial, class, undo: Change::taking(repair) });
         }
         shorten_healing(&mut faults);
         faults
     }
 
-    /// The faults among the steps of a plan.
+    /// The faults among the steps that a replay repeats. Each is undone by leaving out its step.
     pub(super) fn planned(&self, plan: &[PlannedStep], goal: Goal) -> Vec<Fault> {
         let fault = |planned: &PlannedStep| {
             // Many scripts begin with a timeout, only to choose their first leader.
@@ -154,7 +160,8 @@ impl Normal<'_> {
         plan.iter().filter_map(fault).collect()
     }
 
-    /// `None` if the step is no fault: an ordinary request, a repair, or a return to normal.
+    /// The kind of fault that a step is. `None` if it is no fault: an ordinary request, a repair, or a return to
+    /// normal.
     fn class_of(&self, step: &Step) -> Option<Class> {
         let usual = LinkRules::default();
         Some(match step {
@@ -196,6 +203,7 @@ impl Normal<'_> {
         })
     }
 
+    /// The kind of fault that this value of an option is. `None` if it is the normal value.
     fn class_of_option(&self, name: &str, value: &str) -> Option<Class> {
         Some(match self.option(name).filter(|normal| normal.value != value)? {
             OptionCard { safety: true, .. } => Class::BrokenAssumption,
@@ -212,15 +220,16 @@ impl Normal<'_> {
 fn is_staged_timeout(planned: &PlannedStep, goal: Goal) -> bool {
     let Step::Timeout(_, timer) = planned.step else { return false };
     let sets_scene = planned.when.at == Time::START || planned.leader.is_none();
-    timer == "heartbeat" || (sets_scene && !matches!(goal, Goal::Leadership(_) | Goal::Holds { .. }))
+    let is_about_leader = matches!(goal, Goal::Leadership(_) | Goal::Holds { .. });
+    timer == "heartbeat" || (sets_scene && !is_about_leader)
 }
 
-/// If one fault has cut all the links that are cut, a single step heals them.
+/// If only one fault has cut links, and it has cut several, replaces its repair with the single step `heal all`.
 fn shorten_healing(faults: &mut [Fault]) {
-    let mut cuts = faults.iter_mut().filter(|fault| matches!(fault.undo.steps[0], (_, Step::Heal(_))));
+    let mut cuts = faults.iter_mut().filter(|fault| matches!(fault.undo.steps[0].step, Step::Heal(_)));
     if let (Some(only), None) = (cuts.next(), cuts.next())
         && only.undo.steps.len() > 1
     {
-        only.undo = Change::taking(None, &[Step::Heal(Links::All)]);
+        only.undo = Change::taking(Step::Heal(Links::All));
     }
 }

@@ -1,4 +1,8 @@
-//! Decides which experiments a subject needs, and which of their results an answer names.
+//! Decides which experiments a problem needs, and which of their results an answer names.
+//!
+//! A *forward run* goes on from the present, and shows whether the problem lasts and which repair ends it. A *replay*
+//! repeats the past, and shows without which faults the problem would not have arisen. A cause is *doubtful* if undoing
+//! it may have helped only by shifting the timing.
 
 use std::cmp::Reverse;
 
@@ -8,7 +12,7 @@ use super::designer::Designer;
 use super::faults::{Class, Fault, Normal, undoing};
 use super::goal::{Goal, LastingProblem, TrialOutcome};
 use super::plan::Design;
-use super::runner::{Runner, SCHEDULES};
+use super::runner::{Runner, SCHEDULES, is_majority};
 use super::search::{Suspects, TestedCause, find_combination, find_suspects, worth_naming};
 use super::trial::TrialRun;
 use crate::playground::why::mechanisms::progress::not_member;
@@ -50,11 +54,19 @@ impl Conclusions {
         faults
     }
 
-    /// Whether a fault among the causes only keeps the subject going, which began at the moment `began`.
+    /// Whether a fault among the causes only keeps the problem going, which began at the moment `began`.
     pub(super) fn only_sustains(&self, fault: &Fault, began: Stamp) -> bool {
-        let is_no_origin = |origins: &Vec<Fault>| !origins.iter().any(|origin| origin.is_same(fault));
-        let is_leader_fault = self.leader_faults.iter().any(|own| own.is_same(fault));
-        fault.is_after(began) || (!is_leader_fault && self.origins.as_ref().is_some_and(is_no_origin))
+        if fault.is_after(began) {
+            return true;
+        }
+        if fault.is_among(&self.leader_faults) {
+            return false;
+        }
+        self.origins.as_ref().is_some_and(|origins| !fault.is_among(origins))
+    }
+
+    fn has_undoubted_cause(&self) -> bool {
+        self.causes.iter().any(|cause| !cause.is_doubtful())
     }
 }
 
@@ -80,47 +92,50 @@ struct BadReplay<'a> {
 }
 
 impl<'a> Inquiry<'a> {
-    /// Finds what keeps the subject going, if it is a present problem, and then what began it.
+    /// Finds what keeps the problem going, if it is still present, and then what began it.
     pub(super) fn investigate(&self) -> Conclusions {
         let mut conclusions = self.investigate_present().unwrap_or_default();
         let began = self.designer.began;
+        // If it takes a later fault to keep the problem going, the earlier ones need not be what began it.
         let has_later_fault = conclusions.named_faults().iter().any(|fault| fault.is_after(began));
-        if !has_later_fault && conclusions.causes.iter().any(|cause| !cause.is_doubtful()) {
+        if !has_later_fault && conclusions.has_undoubted_cause() {
             return conclusions;
         }
+        let Some(mut past) = self.investigate_past(&|start| self.designer.prevention(start)) else {
+            return conclusions;
+        };
 
-        // If it takes a later fault to keep the subject going, the earlier ones need not be what began it.
-        let origin = self.investigate_past(&|start| self.designer.prevention(start));
-        let mut origins = origin.as_ref().map(Conclusions::named_faults).unwrap_or_default();
-        origins.retain(|fault| !fault.is_after(began));
-        conclusions.origins = (has_later_fault && !origins.is_empty()).then(|| origins.into_iter().cloned().collect());
-        let Some(mut origin) = origin else { return conclusions };
+        if has_later_fault {
+            let origins: Vec<Fault> =
+                past.named_faults().into_iter().filter(|fault| !fault.is_after(began)).cloned().collect();
+            conclusions.origins = (!origins.is_empty()).then_some(origins);
+        }
 
         let is_known = |cause: &TestedCause| {
             conclusions.causes.iter().any(|known| !known.is_doubtful() && known.has_faults_of(cause))
         };
-        origin.causes.retain(|cause| !is_known(cause));
-        conclusions.causes.append(&mut origin.causes);
+        past.causes.retain(|cause| !is_known(cause));
+        conclusions.causes.append(&mut past.causes);
         conclusions.causes = worth_naming(conclusions.causes);
-        match conclusions.course {
-            // An option that would have prevented a problem need not end it.
-            Some(Course::Lasts(_)) => conclusions,
-            _ if conclusions.tried > 0 && !conclusions.advice.is_empty() => conclusions,
-            _ => Conclusions {
-                advice: origin.advice,
-                tried: origin.tried,
-                examined_since: origin.examined_since,
-                ..conclusions
-            },
+
+        // An option that would have prevented a lasting problem need not end it, so it is no advice for one.
+        let lasts = matches!(conclusions.course, Some(Course::Lasts(_)));
+        let has_own_advice = conclusions.tried > 0 && !conclusions.advice.is_empty();
+        if !lasts && !has_own_advice {
+            conclusions.advice = past.advice;
+            conclusions.tried = past.tried;
+            conclusions.examined_since = past.examined_since;
         }
+        conclusions
     }
 
-    /// `None` if the subject is over, or turns out to be no problem.
+    /// Runs unchanged copies forward to see whether the problem lasts, and then looks for what keeps it going. `None`
+    /// if it is over, or turns out to be no problem.
     fn investigate_present(&self) -> Option<Conclusions> {
         let original = self.designer.original;
         let mut ahead = Runner::new(original, &self.designer.recovery(None)?, original.present, self.budget)?;
         let failing = ahead.failing();
-        if 2 * failing > SCHEDULES {
+        if is_majority(failing) {
             return self.investigate_lasting(&mut ahead);
         }
 
@@ -131,8 +146,9 @@ impl<'a> Inquiry<'a> {
         Some(Conclusions { course, ..conclusions.unwrap_or_default() })
     }
 
-    /// Replays the run for one goal after another, until there is a cause beyond doubt. It goes further back only if it
-    /// finds none at all. `designs` gives those that begin at a step.
+    /// Replays the run for one design after another, until one shows a cause beyond doubt. Failing that, it returns the
+    /// first result with any cause, or else the last one. It goes back to an earlier start only if it has found no
+    /// cause. `designs` gives the designs for a start. `None` if the run meets all their goals.
     fn investigate_past(&self, designs: &dyn Fn(u64) -> Vec<Design>) -> Option<Conclusions> {
         let mut best: Option<Conclusions> = None;
         let has_cause = |best: &Option<Conclusions>| best.as_ref().is_some_and(|best| !best.causes.is_empty());
@@ -140,7 +156,7 @@ impl<'a> Inquiry<'a> {
             for design in designs(start) {
                 let Some(replay) = self.bad_replay(&design) else { continue };
                 let conclusions = self.investigate_replay(&design, replay);
-                if conclusions.causes.iter().any(|cause| !cause.is_doubtful()) {
+                if conclusions.has_undoubted_cause() {
                     return Some(conclusions);
                 }
                 if !has_cause(&best) {
@@ -148,13 +164,15 @@ impl<'a> Inquiry<'a> {
                 }
             }
             // If the run reaches these goals from here, it also does from an earlier start.
-            if best.is_none() || has_cause(&best) {
+            let meets_all_goals = best.is_none();
+            if meets_all_goals || has_cause(&best) {
                 break;
             }
         }
         best
     }
 
+    /// Finds the faults that make one replay miss its goal, and options with which it would not.
     fn investigate_replay(&self, design: &Design, BadReplay { mut runner, faults }: BadReplay<'_>) -> Conclusions {
         let singles = find_suspects(&mut runner, &faults).test(&mut runner);
         let mut causes = or_combination(singles, &mut runner, &faults);
@@ -174,7 +192,8 @@ impl<'a> Inquiry<'a> {
         Conclusions { causes, ..conclusions }
     }
 
-    /// Repairs what is in force. Since the real cause may lie further back, it also replays the run.
+    /// Finds the causes of a problem that lasts. It first repairs each fault that is in force, in a forward run. Since
+    /// the real cause may lie further back, it then replays the run. `None` if there turns out to be no problem.
     fn investigate_lasting(&self, ahead: &mut Runner<'_>) -> Option<Conclusions> {
         let original = self.designer.original;
         let in_force = most_suspect(self.normal.in_force(original.present, original.script), ahead.own_control().goal);
@@ -183,12 +202,14 @@ impl<'a> Inquiry<'a> {
 
         let course = Some(Course::Lasts(ahead.lasting_problem()));
         let mut conclusions = Conclusions { tried: in_force.len(), course, ..Conclusions::default() };
+        let has_sure_repair = |cause: &TestedCause| !cause.is_doubtful() && !cause.evidence.is_replay;
         for (round, start) in self.designer.starts().into_iter().enumerate() {
             let mut replay = self.designer.recovery(Some(start)).and_then(|design| self.bad_replay(&design));
             if let Some(replay) = &mut replay {
                 causes = check_by_replay(causes, replay);
             }
-            if round == 0 && causes.iter().all(|cause| cause.is_doubtful() || cause.evidence.is_replay) {
+            // Forward runs are the same in every round, so one search for a combined repair is enough.
+            if round == 0 && !causes.iter().any(has_sure_repair) {
                 causes = with_joint_repair(causes, ahead, &in_force);
             }
             if let Some(BadReplay { runner, faults }) = &mut replay {
@@ -200,6 +221,7 @@ impl<'a> Inquiry<'a> {
                 break;
             }
         }
+        // Background faults, such as a feature that is turned on, count only if nothing else does.
         if !causes.iter().all(TestedCause::is_background) {
             causes.retain(|cause| !cause.is_background());
         }
@@ -209,6 +231,8 @@ impl<'a> Inquiry<'a> {
         is_problem.then_some(Conclusions { causes, advice, ..conclusions })
     }
 
+    /// Finds what would end a lasting problem from now on: options and, for a node that lags or campaigns although no
+    /// fault is left to repair, a membership change.
     fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[TestedCause]) -> Vec<Advice> {
         let present = self.designer.original.present;
         let is_repair = |cause: &TestedCause| !cause.evidence.is_replay && !cause.is_background();
@@ -231,7 +255,8 @@ impl<'a> Inquiry<'a> {
         self.bad_replay(&design)?.runner.into_controls().pop()
     }
 
-    /// `None` if the run itself reaches the goal.
+    /// Replays the run unchanged, to confirm that it misses the goal, and lists the faults that may be to blame. `None`
+    /// if it reaches the goal.
     fn bad_replay(&self, design: &Design) -> Option<BadReplay<'a>> {
         let window = design.replay?;
         let original = self.designer.original;
@@ -246,6 +271,8 @@ impl<'a> Inquiry<'a> {
         if !is_bad {
             return None;
         }
+
+        // The suspects are the faults in force at the start, and those that come before the outcome is decided.
         let mut faults = self.normal.in_force(&*start, original.steps_before(&*start));
         let earlier_steps = runner.plan.partition_point(|planned| planned.before < window.decided);
         faults.append(&mut self.normal.planned(&runner.plan[..earlier_steps], design.goal));
@@ -254,13 +281,15 @@ impl<'a> Inquiry<'a> {
     }
 }
 
-/// Puts faults first that end the problem if they are repaired together, in place of the causes that they include.
+/// Looks for faults in force that end the problem only if they are repaired together. If there are any, they become the
+/// first cause, and replace both the doubtful causes and those that they include.
 fn with_joint_repair(mut causes: Vec<TestedCause>, ahead: &mut Runner<'_>, in_force: &[Fault]) -> Vec<TestedCause> {
     let Some(joint) = find_combination(ahead, in_force).filter(|cause| !cause.is_doubtful()) else { return causes };
-    let is_included = |fault: &Fault| joint.faults.iter().any(|other| other.is_same(fault));
+    let is_included = |fault: &Fault| fault.is_among(&joint.faults);
     // A cause that no repair can undo, such as a wiped disk, explains more than a repair that helps by accident.
-    let mut credible = causes.iter().filter(|cause| !cause.is_doubtful()).peekable();
-    if credible.peek().is_some() && !credible.any(|cause| cause.faults.iter().any(is_included)) {
+    let undoubted: Vec<&TestedCause> = causes.iter().filter(|cause| !cause.is_doubtful()).collect();
+    let shares_a_fault = undoubted.iter().any(|cause| cause.faults.iter().any(is_included));
+    if !undoubted.is_empty() && !shares_a_fault {
         return causes;
     }
     causes.retain(|cause| !cause.is_doubtful() && !cause.faults.iter().all(is_included));
@@ -277,8 +306,8 @@ fn or_combination(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, faults:
     worth_naming(causes)
 }
 
-/// If each of several breaches is enough for a wrong result, none is a cause alone, and the failure that exposed them
-/// would get all the blame. So this tries them together.
+/// Tries to undo all faults that break an assumption of the protocol together, such as two wiped disks. If each of them
+/// is enough for a wrong result, none is a cause alone, and the failure that exposed them would get all the blame.
 fn with_joint_breaches(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<TestedCause> {
     let is_breach = |fault: &&Fault| fault.class == Class::BrokenAssumption;
     if causes.iter().flat_map(|cause| &cause.faults).any(|fault| is_breach(&fault)) {
@@ -289,14 +318,15 @@ fn with_joint_breaches(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, fa
 
     // Without a crash there is no wipe either. If the wipes are a cause, such a crash is none of its own.
     if joint.as_ref().is_some_and(TestedCause::is_credible) {
+        // A cause's trial has `skipped` the steps that were no longer possible without that cause.
         let is_breach_step = |step: &u64| breaches.iter().any(|breach| breach.undo.from == Some(*step));
         causes.retain(|cause| !cause.evidence.example.skipped.iter().any(is_breach_step));
     }
     worth_naming(joint.into_iter().chain(causes).collect())
 }
 
-/// Adds the causes that only a replay shows to those whose repair helps. The first of the latter stays first, since
-/// it is the most useful one.
+/// Adds the causes that only a replay shows to the `repairable` ones, which are single faults whose repair helps. The
+/// first of those stays first, since it is the most useful one.
 ///
 /// A repair can also help by accident, for example because a restart leads to a new election. So if the replay shows a
 /// real cause, faults without which the run would have gone wrong all the same are dropped.
@@ -322,6 +352,7 @@ fn check_by_replay(
     worth_naming(causes)
 }
 
+/// Sorts faults by how likely their class is to spoil the goal, and then the latest first. Keeps [`MAX_FAULTS`].
 fn most_suspect(mut faults: Vec<Fault>, goal: Goal) -> Vec<Fault> {
     faults.sort_by_key(|fault| (fault.class.rank(goal), Reverse(fault.when.map(|when| when.at))));
     faults.truncate(MAX_FAULTS);

@@ -1,8 +1,9 @@
-//! Finds the causes of a subject by experiment: a cause is what changes the outcome.
+//! Finds the causes of an answer's subject, such as a missing leader, by experiment: a cause is a fault whose absence
+//! changes the outcome.
 //!
-//! Each fault and each unusual setting is undone in a copy of the cluster. If the outcome would last, the copies run on
-//! from the present with a repair. Other copies replay the run without the fault. Options and changes of members are
-//! tried in the same way before an answer suggests them.
+//! Each fault and each unusual setting is undone in a copy of the cluster. If the problem would last, *forward runs*
+//! go on from the present with a repair. *Replays* repeat the past without the fault. Options and membership changes
+//! are tried in the same way before an answer suggests them.
 //!
 //! One schedule can be luck. So each experiment has several, each with and without the change. Nothing here knows a
 //! protocol.
@@ -84,7 +85,7 @@ impl<'a> Original<'a> {
     }
 }
 
-/// What experiments show about the subject of an account.
+/// Runs the experiments about the subject of an account, and words their results. `None` if nothing has gone wrong.
 pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<'_>) -> Option<Results> {
     if matches!(account.situation, Situation::Ordinary(_)) {
         return None;
@@ -92,11 +93,14 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
     inquire(run, account.situation, account.began, original, |inquiry, mut report| {
         let mut conclusions = inquiry.investigate();
         if !conclusions.causes.is_empty() {
-            let fault_in = |event: &usize| original.fault_at(run.step(*event).number);
+            // The steps that removed a leader are named beside the causes, without an experiment of their own.
+            let fault_in = |index: &usize| original.fault_at(run.step(*index).number);
             conclusions.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
         }
+        // A request that is not late yet, and that gets its answer without help, needs no explanation.
         let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
-        if is_in_time && conclusions.causes.is_empty() && matches!(conclusions.course, Some(Course::Passes { .. })) {
+        let passes_by_itself = matches!(conclusions.course, Some(Course::Passes { .. }));
+        if is_in_time && passes_by_itself && conclusions.causes.is_empty() {
             return None;
         }
         report.add_conclusions(&conclusions);
@@ -133,17 +137,17 @@ fn inquire<T>(
     work(&inquiry, Report { run, original, text, situation, began, results: Results::default() })
 }
 
-/// See [`Normal::first_election`]. While no node has led, it is the first election that has begun.
+/// The step number of the forced timeout with which a script chose the run's first leader, if it did. While no node has
+/// led, that is the timeout of the only election so far.
 fn first_election(record: &Record) -> Option<u64> {
-    let event = match record.wins().next() {
-        Some(won) if won.predecessor.is_none() => {
-            record.last_step_of(won.node.into(), won.step + 1, |event| event.is_timer_forced)?
-        }
-        Some(_) => return None,
+    let index = match record.wins().next() {
+        // The run had a leader before the record begins.
+        Some(won) if won.predecessor.is_some() => return None,
+        Some(won) => record.last_step_of(won.node.into(), won.step + 1, |step| step.is_timer_forced)?,
         None => match record.election_events[..] {
             [only] if record.steps[only.step].is_timer_forced => only.step,
             _ => return None,
         },
     };
-    Some(record.steps[event].number)
+    Some(record.steps[index].number)
 }

@@ -1,4 +1,4 @@
-//! Finds the faults that a cluster had got over before a wrong result came about.
+//! Finds the faults that a cluster had recovered from before a wrong result came about.
 //!
 //! The cause of a wrong result can lie dormant through any number of elections, so the replays go far back. There, any
 //! earlier outage would pass for a cause, because it has decided which node leads.
@@ -14,22 +14,20 @@ use crate::sim::Step;
 const MAX_LOOKS: usize = 12;
 
 impl Designer<'_> {
-    /// Removes the outages and forced elections that were over at a moment when all nodes were in step.
-    pub(super) fn drop_overcome_faults(&self, faults: &mut Vec<Fault>, normal: &Normal<'_>) -> Option<()> {
-        let steps = self.last_moment_in_step()?;
-        let cluster = (self.original.after_steps)(steps)?;
+    /// Removes the outages and forced elections that were over at the last moment when all nodes were in sync.
+    pub(super) fn drop_overcome_faults(&self, faults: &mut Vec<Fault>, normal: &Normal<'_>) {
+        let Some(steps) = self.last_moment_in_step() else { return };
+        let Some(cluster) = (self.original.after_steps)(steps) else { return };
         let in_force = normal.in_force(&*cluster, self.original.steps_before(&*cluster));
-        let was_over = |fault: &Fault| {
-            fault.when.is_some_and(|when| when.steps <= steps) && !in_force.iter().any(|other| other.is_same(fault))
-        };
+        let was_over = |fault: &Fault| fault.when.is_some_and(|when| when.steps <= steps) && !fault.is_among(&in_force);
         faults.retain(|fault| !(leaves_no_trace(fault) && was_over(fault)));
-        Some(())
     }
 
-    /// The number of steps at such a moment after a takeover, and before the requests that went wrong.
+    /// The step number of the last moment at which all nodes were in sync, between the first change of leader and the
+    /// request or violation that went wrong. `None` if none is found, or if the problem is not a wrong result.
     fn last_moment_in_step(&self) -> Option<u64> {
         let record = self.run.record;
-        let end = match self.situation {
+        let end_steps = match self.situation {
             Situation::Violation => self.began.steps,
             Situation::Failed(request)
             | Situation::LostWrite(request)
@@ -38,14 +36,16 @@ impl Designer<'_> {
             }
             _ => return None,
         };
-        let end = record.index_of_step(end)?;
+        let end = record.index_of_step(end_steps)?;
         let takeover = record.election_events.iter().find(|attempt| attempt.predecessor.is_some())?.step;
 
         // A cluster is most likely to be at rest just before someone disturbs it again.
         let is_disturbance = |index: &usize| *index == end || record.steps[*index].is_intervention;
         let mut disturbances = (takeover + 1..=end).rev().filter(is_disturbance).take(MAX_LOOKS);
-        let found = disturbances.find(|index| self.run.view_before(*index, None).is_some_and(|view| is_in_step(&view)));
-        Some(record.steps[found?].number - 1)
+        let was_in_sync_before =
+            |index: &usize| self.run.view_before(*index, None).is_some_and(|view| is_in_step(&view));
+        let disturbance = disturbances.find(was_in_sync_before)?;
+        Some(record.steps[disturbance].number - 1)
     }
 }
 
@@ -62,11 +62,12 @@ fn leaves_no_trace(fault: &Fault) -> bool {
 fn is_in_step(view: &DetailedView) -> bool {
     let Some(leader) = view.nodes.iter().find(|card| card.is_leader()) else { return false };
     let last_epoch = |card: &NodeCard| card.node.slots.last().map(|entry| entry.epoch.number);
-    let is_level = |card: &NodeCard| {
+    let is_up_to_date = |card: &NodeCard| {
         let has_entry_of_leader = last_epoch(card) == Some(leader.epoch_number());
-        has_entry_of_leader || (card.node.last_slot, last_epoch(card)) == (leader.node.last_slot, last_epoch(leader))
+        let has_same_end = card.node.last_slot == leader.node.last_slot && last_epoch(card) == last_epoch(leader);
+        has_entry_of_leader || has_same_end
     };
     let follows = |card: &NodeCard| card.id == leader.id || card.node.leader == Some(leader.id);
     let is_retrying = view.clients.iter().any(|client| client.running.as_ref().is_some_and(|it| it.attempts > 1));
-    !is_retrying && view.nodes.iter().all(|card| card.up && !card.paused && follows(card) && is_level(card))
+    !is_retrying && view.nodes.iter().all(|card| card.up && !card.paused && follows(card) && is_up_to_date(card))
 }

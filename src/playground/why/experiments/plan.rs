@@ -1,4 +1,7 @@
 //! The steps that the copies of an experiment get from outside, and what an experiment changes about them.
+//!
+//! A *plan* is the part of the run's script that a copy repeats. Each of its steps is identified by `before`, the
+//! number of steps that the run had had before it.
 
 use super::Original;
 use super::awaited_event::{AwaitedEvent, LeaderAndAnswers};
@@ -22,6 +25,13 @@ pub(super) struct Design {
     pub requests: Vec<PlannedStep>,
 }
 
+impl Design {
+    /// A replay that needs no requests of its own.
+    pub(super) fn replaying(replay: Replay, goal: Goal, deadline: Time) -> Design {
+        Design { goal, deadline, replay: Some(replay), requests: Vec::new() }
+    }
+}
+
 /// The part of the run whose faults a replay can leave out, in steps.
 #[derive(Clone, Copy)]
 pub(super) struct Replay {
@@ -30,6 +40,13 @@ pub(super) struct Replay {
     pub decided: u64,
     /// Whether the script ends there. The replay then shows what began the outcome, whatever has happened since.
     pub is_frozen: bool,
+}
+
+impl Replay {
+    /// A replay whose script ends after the step number `end`.
+    pub(super) fn truncated(start: u64, end: u64) -> Replay {
+        Replay { start, decided: end, is_frozen: true }
+    }
 }
 
 #[derive(Clone)]
@@ -88,20 +105,25 @@ impl PlannedStep {
     /// The step that does the same in a changed copy, where roles and the numbers of messages may differ. `None` if no
     /// node has the role, or no such message is on its way.
     pub(super) fn adapted_to(&self, copy: &dyn ExperimentCluster) -> Option<Step> {
-        match (&self.step, &self.role_text) {
-            (Step::Wake(_), _) if self.same_request.is_some() => self.same_request.clone(),
-            (Step::Drop(id), _) if self.is_drop_on_cut_link() => {
+        match &self.step {
+            // The client must send the same request as in the run, not another random one.
+            Step::Wake(_) if self.same_request.is_some() => self.same_request.clone(),
+            Step::Drop(id) if self.is_drop_on_cut_link() => {
                 Some(if copy.is_cut(id.from, id.to) { Step::Drop(*id) } else { Step::Deliver(*id) })
             }
-            (Step::Drop(id), _) => self.like_message(*id, copy).map(Step::Drop),
-            (Step::Duplicate(id), _) => self.like_message(*id, copy).map(Step::Duplicate),
-            (Step::Delay(id, span), _) => Some(Step::Delay(self.like_message(*id, copy)?, *span)),
-            (Step::Deliver(_), _) | (_, None) => Some(self.step.clone()),
-            (_, Some(text)) => self.read(text, copy.roles()),
+            Step::Drop(id) => self.like_message(*id, copy).map(Step::Drop),
+            Step::Duplicate(id) => self.like_message(*id, copy).map(Step::Duplicate),
+            Step::Delay(id, span) => Some(Step::Delay(self.like_message(*id, copy)?, *span)),
+            Step::Deliver(_) => Some(self.step.clone()),
+            _ => match &self.role_text {
+                Some(text) => self.parse_with_roles(text, copy.roles()),
+                None => Some(self.step.clone()),
+            },
         }
     }
 
-    fn read(&self, text: &str, roles: Roles) -> Option<Step> {
+    /// Parses the step as it was written, such as `crash leader`, for the nodes that have these roles.
+    fn parse_with_roles(&self, text: &str, roles: Roles) -> Option<Step> {
         let timer = if let Step::Timeout(_, timer) = self.step { Some(timer) } else { None };
         Step::read(text, timer.as_slice(), roles).ok()
     }
@@ -109,6 +131,7 @@ impl PlannedStep {
     /// The message `id` if the copy has it, or else the oldest one of the same kind on its link.
     fn like_message(&self, id: MessageId, copy: &dyn ExperimentCluster) -> Option<MessageId> {
         let Some(MessageInRun { kind, .. }) = self.message else { return Some(id) };
+        // A link that was written with a role, such as `leader->n2`, can join other nodes in the copy.
         let link_by_role = self.role_text.as_ref().and_then(|text| text.split(' ').find(|word| Roles::named_in(word)));
         let links = match link_by_role {
             Some(word) => copy.roles().links(word).ok()?,
@@ -116,7 +139,10 @@ impl PlannedStep {
         };
         let mut alike = copy.messages();
         alike.retain(|(other, other_kind)| links.contains(other.from, other.to) && *other_kind == kind);
-        alike.into_iter().map(|(other, _)| other).min_by_key(|other| (*other != id, *other))
+        if alike.iter().any(|(other, _)| *other == id) {
+            return Some(id);
+        }
+        alike.into_iter().map(|(other, _)| other).min()
     }
 }
 
@@ -127,8 +153,8 @@ pub(super) fn make_plan(original: &Original<'_>, design: &Design, start: &dyn Ex
         let role_text = by_role.map(|index| original.role_steps[index].text.clone());
         PlannedStep { when: *when, role_text, ..PlannedStep::new(when.at, *before, step.clone()) }
     };
-    let mut plan: Vec<PlannedStep> =
-        original.script[original.steps_before(start).len()..].iter().map(planned).collect();
+    let already_taken = original.steps_before(start).len();
+    let mut plan: Vec<PlannedStep> = original.script[already_taken..].iter().map(planned).collect();
     // `until` does not count as a step, so it would share its `before` with the next one. Time passes without it.
     plan.retain(|planned| !matches!(planned.step, Step::Until(_)));
     if let Some(Replay { decided, is_frozen, .. }) = design.replay {
@@ -141,7 +167,7 @@ pub(super) fn make_plan(original: &Original<'_>, design: &Design, start: &dyn Ex
     }
     for request in &design.requests {
         match plan.binary_search_by_key(&request.before, |planned| planned.before) {
-            // The script has woken the client.
+            // The script has a step here already, which wakes the client. That step must make this request.
             Ok(index) => plan[index].same_request.clone_from(&request.same_request),
             Err(index) => plan.insert(index, request.clone()),
         }
@@ -158,6 +184,7 @@ fn note_circumstances(plan: &mut [PlannedStep], start: &dyn ExperimentCluster) {
         if copy.steps() < planned.before {
             let earlier = LeaderAndAnswers::of(&*copy);
             copy.step_until(planned.when.at);
+            // Only an event at the very same time can be what the planned step waited for.
             if copy.now() == planned.when.at {
                 planned.awaited = AwaitedEvent::since(&earlier, &*copy);
             }
@@ -174,13 +201,27 @@ fn note_circumstances(plan: &mut [PlannedStep], start: &dyn ExperimentCluster) {
     }
 }
 
+/// A step that an experiment takes although the run did not.
+#[derive(Clone)]
+pub(super) struct AddedStep {
+    /// How long the copy runs before it. Only copies without a plan can wait.
+    pub wait: Span,
+    pub step: Step,
+}
+
+impl AddedStep {
+    pub(super) fn at_once(step: Step) -> AddedStep {
+        AddedStep { wait: Span::ZERO, step }
+    }
+}
+
 /// What an experiment does differently. It refers to steps of the plan by [`PlannedStep::before`].
 #[derive(Clone, Default)]
 pub(super) struct Change {
     /// It begins just before this step of the plan; `None` if at the start.
     pub from: Option<u64>,
-    /// The steps that it takes there, each after a wait. Only copies without a plan can wait.
-    pub steps: Vec<(Span, Step)>,
+    /// The steps that it takes there.
+    pub steps: Vec<AddedStep>,
     /// The steps of the plan that it leaves out. A request is still sent, but without its `by`.
     pub omitted: Vec<u64>,
     /// If another node leads at this step than in the run, the two trade places in this step and the later ones.
@@ -188,15 +229,16 @@ pub(super) struct Change {
 }
 
 impl Change {
-    pub(super) fn taking(from: Option<u64>, steps: &[Step]) -> Change {
-        Change { from, steps: steps.iter().map(|step| (Span::ZERO, step.clone())).collect(), ..Change::default() }
+    /// The change that takes one more step at the start.
+    pub(super) fn taking(step: Step) -> Change {
+        Change { steps: vec![AddedStep::at_once(step)], ..Change::default() }
     }
 
     pub(super) fn omitting(before: u64) -> Change {
         Change { from: Some(before), omitted: vec![before], ..Change::default() }
     }
 
-    /// Both changes together.
+    /// Both changes together, beginning where the earlier one does.
     pub(super) fn and(mut self, other: &Change) -> Change {
         self.from = self.from.zip(other.from).map(|(own, other)| own.min(other));
         self.steps.extend_from_slice(&other.steps);

@@ -1,4 +1,7 @@
 //! Turns the conclusions of the experiments into claims, and says how important each one is.
+//!
+//! A claim is a sentence of an answer with its values. The main claims come right after the answer's opening, details
+//! come last, and the other agreements, which count the schedules that confirm a result, go only to programs.
 
 use super::Original;
 use super::advice::{Advice, Remedy};
@@ -45,7 +48,8 @@ impl Results {
         self.causes.iter().filter_map(|fault| Some(fault.when?.steps))
     }
 
-    /// Whether a finding only quotes such a step. A line with a reference tells how the protocol has reacted to it.
+    /// Whether a finding only quotes the step of a cause. A line with a reference does more: it tells how the
+    /// protocol has reacted.
     pub(crate) fn quotes_cause(&self, finding: &Finding) -> bool {
         let has_no_reference = matches!(finding, Finding::Quoted(quote) if quote.text.section.is_empty());
         has_no_reference && self.steps().any(|steps| finding.only_quotes(steps))
@@ -67,21 +71,25 @@ pub(super) struct Report<'a> {
 }
 
 impl Report<'_> {
+    /// Adds the causes, the advice, and whether the problem would pass by itself.
     pub(super) fn add_conclusions(&mut self, conclusions: &Conclusions) {
         let Conclusions { causes, advice, course, .. } = conclusions;
         self.add_causes(conclusions);
         for (index, advice) in advice.iter().enumerate() {
             let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.evidence);
             self.results.other_agreements.extend(agreement);
-            match index {
-                0 if causes.is_empty() => self.results.main_claims.extend(self.advice_claim(advice, Place::Main)),
-                // A change of members is the repair of what a replay has found.
-                0 if !matches!(advice.remedy, Remedy::Option { .. }) => {
-                    self.results.main_claims.extend(self.advice_claim(advice, Place::Further));
-                }
-                // Next to a repair, an option that would also help is a detail.
-                0 if advice.evidence.is_replay => self.results.advice = self.advice_claim(advice, Place::Further),
-                _ => self.results.details.extend(self.advice_claim(advice, Place::Further)),
+            let is_first = index == 0;
+            let is_option = matches!(advice.remedy, Remedy::Option { .. });
+            if is_first && causes.is_empty() {
+                self.results.main_claims.extend(self.advice_claim(advice, Place::Main));
+            } else if is_first && !is_option {
+                // A membership change is the repair of what a replay has found.
+                self.results.main_claims.extend(self.advice_claim(advice, Place::Further));
+            } else if is_first && advice.evidence.is_replay {
+                self.results.advice = self.advice_claim(advice, Place::Further);
+            } else {
+                // Next to a repair or to other advice, an option that would also help is a detail.
+                self.results.details.extend(self.advice_claim(advice, Place::Further));
             }
         }
         if causes.is_empty() {
@@ -94,38 +102,24 @@ impl Report<'_> {
         }
     }
 
-    /// One sentence names all causes, with the experiment of the first. The other experiments are details.
+    /// Adds the main claim, which names all causes and has the experiment of the first. The other experiments are
+    /// details.
     fn add_causes(&mut self, conclusions: &Conclusions) {
         let causes = &conclusions.causes[..];
         let [first, further @ ..] = causes else { return };
         let named = conclusions.named_faults();
         self.results.causes = named.iter().copied().cloned().collect();
 
-        let began = self.began;
-        let only_sustains = |fault: &Fault| conclusions.only_sustains(fault, began);
-        let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) = named.iter().partition(|fault| only_sustains(fault));
-        let lasts = matches!(conclusions.course, Some(Course::Lasts(_)));
-        let recurs = matches!(self.situation, Situation::Takeover { .. });
-        let naming = Naming {
-            origins: self.text.noun_phrase(&origins),
-            origin_count: origins.len(),
-            sustaining: self.text.noun_phrase(&sustaining),
-            sustaining_count: sustaining.len(),
-            starts_with_sustaining: first.faults.iter().all(only_sustains) && (lasts || !recurs),
-            lasts,
-            recurs,
-            delays_commit: matches!(self.situation, Situation::Uncommitted(_)),
-            has_alternative: !first.stand_ins.is_empty() || further.iter().any(|cause| !cause.evidence.is_replay),
-        };
-        let mut main =
-            self.cause_claim(conclusions, first, causes_sentence(first, &naming, Place::of(0, causes.len())));
+        let naming = self.name_faults(conclusions, first, further);
+        let sentence = causes_sentence(first, &naming, Place::of(0, causes.len()));
+        let mut main = self.cause_claim(conclusions, first, sentence);
         if let Some(experiment) = main.as_mut().and_then(|claim| claim.experiment.as_mut()) {
-            let others = named.iter().filter(|fault| !first.faults.iter().any(|own| own.is_same(fault)));
+            let others = named.iter().filter(|fault| !fault.is_among(&first.faults));
             experiment.other_faults = others.map(|fault| self.fault_claim(conclusions, fault)).collect();
         }
         self.results.main_claims.extend(main);
 
-        // A repair is told with its result, so only a replay or a doubt is left to tell.
+        // The main claim already tells the result of a repair, so readers need this only for a replay or a doubt.
         let agreement = self.agreement_claim(agreement_sentence(first), &first.evidence);
         if first.evidence.is_replay || first.evidence.agreed < SCHEDULES {
             self.results.details.extend(agreement);
@@ -139,17 +133,41 @@ impl Report<'_> {
         }
     }
 
+    /// Sorts the faults of all causes into those that began the problem and those that only kept it going, and words
+    /// both groups. `first` is the most useful cause.
+    fn name_faults(&self, conclusions: &Conclusions, first: &TestedCause, further: &[TestedCause]) -> Naming {
+        let only_sustains = |fault: &Fault| conclusions.only_sustains(fault, self.began);
+        let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) =
+            conclusions.named_faults().into_iter().partition(|fault| only_sustains(fault));
+        let lasts = matches!(conclusions.course, Some(Course::Lasts(_)));
+        let recurs = matches!(self.situation, Situation::Takeover { .. });
+        // "It happened again" cannot open an answer.
+        let may_start_with_sustaining = lasts || !recurs;
+        let has_further_repair = further.iter().any(|cause| !cause.evidence.is_replay);
+        Naming {
+            origins: self.text.noun_phrase(&origins),
+            origin_count: origins.len(),
+            sustaining: self.text.noun_phrase(&sustaining),
+            sustaining_count: sustaining.len(),
+            starts_with_sustaining: may_start_with_sustaining && first.faults.iter().all(only_sustains),
+            lasts,
+            recurs,
+            delays_commit: matches!(self.situation, Situation::Uncommitted(_)),
+            has_alternative: has_further_repair || !first.stand_ins.is_empty(),
+        }
+    }
+
     fn agreement_claim(&self, sentence: Sentence, evidence: &Evidence) -> Option<Claim> {
         let result = tell_success(&evidence.example, evidence.is_replay, self.run)?;
         Some(self.write(&sentence.because(result)))
     }
 
+    /// Says that some experiments were cut short: as a detail if one has succeeded, and else as the only main claim.
     pub(super) fn add_budget_spent(&mut self) {
         let claim = self.write(&claim!(
             "budget-spent"(steps = BUDGET),
             "Not all experiments fit into the budget of {steps} steps."
         ));
-        // Without a cause, the result is in doubt.
         let results = &mut self.results;
         if results.main_claims.iter().any(|claim| claim.experiment.is_some()) {
             results.details.push(claim);
@@ -162,7 +180,8 @@ impl Report<'_> {
         Claim::new("", sentence, self.text.name)
     }
 
-    /// A claim whose value `why` is how a trial has reached its goal, even if the sentence is too brief to say so.
+    /// Completes a sentence with how a trial has reached its goal, and attaches the trial's script. The claim gets the
+    /// values of that result even if the sentence is too brief to tell it. `None` if the trial has missed its goal.
     fn claim_with_result(&self, sentence: Sentence, trial: &TrialRun, is_replay: bool) -> Option<Claim> {
         let result = tell_success(trial, is_replay, self.run)?;
         let (kind, values, _) = result.write(self.text.name);
@@ -173,7 +192,8 @@ impl Report<'_> {
         Some(claim)
     }
 
-    /// The script of a trial that is the same as the run for `shared_steps`.
+    /// The script that repeats a trial: the run's script for the first `shared_steps`, then the trial's own steps, and
+    /// a last line that runs to its end.
     fn experiment(&self, trial: &TrialRun, shared_steps: u64) -> Experiment {
         let shared = self.original.script.iter().take_while(|recorded| recorded.before < shared_steps);
         let own = trial.script.iter().filter(|(when, _)| when.steps >= Some(shared_steps));
@@ -184,6 +204,7 @@ impl Report<'_> {
         Experiment { script, shared_steps, faults: Vec::new(), other_faults: Vec::new() }
     }
 
+    /// Words a fault, and adds whether it came after the problem began and whether it only kept it going.
     fn fault_claim(&self, conclusions: &Conclusions, fault: &Fault) -> Claim {
         let mut claim = self.text.claim(fault);
         claim.values.add("later", &fault.is_after(self.began));
@@ -191,12 +212,14 @@ impl Report<'_> {
         claim
     }
 
+    /// Makes a claim of the sentence about a cause. It lists the faults, and cites the first section that one cites.
     fn cause_claim(&self, conclusions: &Conclusions, cause: &TestedCause, sentence: Sentence) -> Option<Claim> {
         let TestedCause { faults, evidence, .. } = cause;
         let mut claim = self.claim_with_result(sentence, &evidence.example, evidence.is_replay)?;
-        let told: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(conclusions, fault)).collect();
-        claim.section = told.iter().map(|fault| fault.section).find(|section| !section.is_empty()).unwrap_or("");
-        claim.experiment.as_mut()?.faults = told;
+        let fault_claims: Vec<Claim> = faults.iter().map(|fault| self.fault_claim(conclusions, fault)).collect();
+        claim.section =
+            fault_claims.iter().map(|fault| fault.section).find(|section| !section.is_empty()).unwrap_or("");
+        claim.experiment.as_mut()?.faults = fault_claims;
         Some(claim)
     }
 
@@ -207,6 +230,7 @@ impl Report<'_> {
         Some(Claim { section, ..claim })
     }
 
+    /// Says that no cause was found: as a main claim if the problem lasts and nothing helps, and else as a detail.
     fn add_no_cause(&mut self, Conclusions { advice, tried, examined_since, course, .. }: &Conclusions) {
         let tried = *tried as u64;
         let is_lasting = matches!(course, Some(Course::Lasts(_)));
@@ -232,6 +256,7 @@ impl Report<'_> {
         }
     }
 
+    /// Says that the problem passes by itself in `agreed` schedules, as it does in `example`.
     fn add_passing(&mut self, agreed: u64, example: &TrialRun) {
         let schedules = SCHEDULES;
         let share = if agreed < schedules { format!(" (in {agreed} of {schedules} schedules)") } else { String::new() };
@@ -239,6 +264,7 @@ impl Report<'_> {
         self.results.details.extend(self.claim_with_result(sentence, example, false));
     }
 
+    /// Says that a get would miss an acknowledged write. `None` unless that is how the trial has ended.
     pub(super) fn lost_write_claim(&self, trial: &TrialRun) -> Option<Claim> {
         let Some(TrialOutcome::Missed { read, write }) = &trial.outcome else { return None };
         let LoggedRequest { client, seq, ref request, .. } = *write;

@@ -1,4 +1,7 @@
 //! Words how a copy has ended, as the clause for the `{why}` of a claim.
+//!
+//! `reason!("kind"(values), "text", arguments)` makes such a clause, with named values that are part of the JSON
+//! output.
 
 use super::goal::{Demand, Goal, GoodState, Leadership, Success};
 use super::trial::TrialRun;
@@ -51,7 +54,8 @@ pub(super) fn tell_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>) -> 
     })
 }
 
-/// In a replay, the state can have held long before the time `at` from which it is watched.
+/// Says that a copy is in a good state at the time `at`. For a replay it does not say "from then on", because the state
+/// can have held long before it was watched.
 fn tell_good_state(state: GoodState, leader: NodeId, at: Time, replayed: bool) -> Sentence {
     let when = if replayed { format!("at {}", rounded_time(at)) } else { format!("from {} on", rounded_time(at)) };
     match state {
@@ -69,6 +73,7 @@ fn how_soon(at: Time, now: Time) -> String {
     if at == now { "at once".to_string() } else { format!("{} later", rounded(at.since(now))) }
 }
 
+/// Says when `node` leads in a replay. `elected` is `None` if it already led where the replay starts.
 fn tell_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
     // A node can lead from the start of a run, but one that leads where a later replay starts was elected before.
     let since = elected.or((trial.start_steps == 0).then_some(Time::START));
@@ -85,6 +90,7 @@ fn tell_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId, el
     }
 }
 
+/// Says how a request was answered in a copy, with the detail that its demand is about. `None` if it has no result.
 fn tell_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now: Time) -> Option<Sentence> {
     let LoggedRequest { client, seq, .. } = *request;
     let command = &request.request.command;

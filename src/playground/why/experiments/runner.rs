@@ -1,5 +1,8 @@
 //! Runs copies with and without a change, in several schedules, and compares them.
 //!
+//! A *schedule* is one random order of events: the run's own, or one with another seed. A *control* is a trial without
+//! the change. A trial ends well if it reaches the goal of the design.
+//!
 //! A method returns `None` if the budget runs out before it has a result.
 
 use super::Original;
@@ -14,7 +17,12 @@ use crate::types::Time;
 /// How many schedules an experiment has. The first is that of the run, and the others go on with another seed.
 pub(crate) const SCHEDULES: u64 = 5;
 
-/// A change with which the run's own schedule ends well.
+/// Whether so many schedules are more than half of them.
+pub(super) fn is_majority(schedules: u64) -> bool {
+    2 * schedules > SCHEDULES
+}
+
+/// The counts for a change with which the run's own schedule ends well.
 pub(super) struct Evidence {
     /// How many schedules end badly without the change.
     pub failing: u64,
@@ -34,10 +42,11 @@ impl Evidence {
     ///
     /// Either all schedules end well with it and at least two end badly without it, or all but one do each.
     pub(super) fn is_clear(&self) -> bool {
-        match SCHEDULES - self.good {
+        let bad_with_change = SCHEDULES - self.good;
+        match bad_with_change {
             0 => self.failing > 1,
             // One bad schedule is bad luck only if nearly all are bad without the change.
-            1 => self.failing + 1 >= SCHEDULES,
+            1 => self.failing >= SCHEDULES - 1,
             _ => false,
         }
     }
@@ -66,6 +75,7 @@ pub(super) struct Runner<'a> {
 }
 
 impl<'a> Runner<'a> {
+    /// Makes the plan for copies that begin as `start`, and runs the controls.
     pub(super) fn new(
         original: &Original<'_>,
         design: &Design,
@@ -73,8 +83,9 @@ impl<'a> Runner<'a> {
         budget: &'a Budget,
     ) -> Option<Runner<'a>> {
         let is_replay = design.replay.is_some();
-        let end = design.replay.filter(|replay| replay.is_frozen).map(|replay| replay.decided);
-        let first_omitted = end.and_then(|end| original.script.iter().find(|recorded| recorded.before >= end)).cloned();
+        let script_end = design.replay.filter(|replay| replay.is_frozen).map(|replay| replay.decided);
+        let first_omitted =
+            script_end.and_then(|end| original.script.iter().find(|recorded| recorded.before >= end)).cloned();
         let mut runner = Runner {
             plan: make_plan(original, design, start),
             budget,
@@ -84,7 +95,9 @@ impl<'a> Runner<'a> {
             checkpoints: vec![Checkpoint { next_step: None, trial: TrialRun::new(design, start) }],
             controls: Vec::new(),
         };
-        for schedule in 0..if is_replay { 1 } else { SCHEDULES } {
+        // The other controls of a replay depend on the change, so `compare` runs them.
+        let control_count = if is_replay { 1 } else { SCHEDULES };
+        for schedule in 0..control_count {
             let control = runner.run(&Change::default(), runner.reseed(schedule, 0))?;
             runner.controls.push(control);
         }
@@ -106,11 +119,12 @@ impl<'a> Runner<'a> {
         self.controls.iter().filter(|control| control.success().is_none()).count() as u64
     }
 
+    /// The goal that most controls miss, if they do and an answer can name it.
     pub(super) fn lasting_problem(&self) -> Option<LastingProblem> {
         let unmet: Vec<UnmetGoal> = self.controls.iter().filter_map(TrialRun::unmet_goal).collect();
         let failing = unmet.len() as u64;
         let TrialRun { start, deadline, .. } = *self.own_control();
-        (2 * failing > SCHEDULES).then(|| LastingProblem { goal: unmet[0], failing, within: deadline.since(start) })
+        is_majority(failing).then(|| LastingProblem { goal: unmet[0], failing, within: deadline.since(start) })
     }
 
     /// The run's own schedule without a change.
@@ -123,7 +137,8 @@ impl<'a> Runner<'a> {
         self.run(change, None)
     }
 
-    /// Runs each schedule with and without a change. Most changes do nothing, and the first schedule shows that.
+    /// Runs each schedule with and without a change, and counts the outcomes. `None` if the change makes no difference.
+    /// Most changes do nothing, so it gives up at once unless the run's own schedule ends well.
     pub(super) fn compare(&mut self, change: &Change) -> Option<Evidence> {
         let own = self.try_once(change).filter(|own| own.success().is_some())?;
         let reseed_after = if self.is_replay { own.reseed_point(self.own_control()) } else { 0 };
@@ -156,6 +171,8 @@ impl<'a> Runner<'a> {
         })
     }
 
+    /// Whether a schedule ends badly without the change. Unless that control is stored, this runs it from the point at
+    /// which the change begins, so that it is reseeded at the same step as the changed trial.
     fn control_fails(&mut self, change: &Change, schedule: u64, reseed_after: usize) -> Option<bool> {
         if let Some(control) = usize::try_from(schedule).ok().and_then(|index| self.controls.get(index)) {
             return Some(control.success().is_none());
@@ -164,11 +181,18 @@ impl<'a> Runner<'a> {
         Some(self.run(&unchanged, self.reseed(schedule, reseed_after))?.success().is_none())
     }
 
+    /// The seed of a schedule, to be set `after` so many steps. Schedule 0 keeps the run's seed. The others have the
+    /// seeds 1, 2, 3 and so on, skipping the run's own.
     fn reseed(&self, schedule: u64, after: usize) -> Option<Reseed> {
+        if schedule == 0 {
+            return None;
+        }
         let has_passed_own_seed = (1..=schedule).contains(&self.seed);
-        (schedule > 0).then_some(Reseed { after, seed: schedule + u64::from(has_passed_own_seed) })
+        let seed = if has_passed_own_seed { schedule + 1 } else { schedule };
+        Some(Reseed { after, seed })
     }
 
+    /// Runs one trial to its outcome. It begins as a copy of the unchanged run, at the point where the change begins.
     fn run(&mut self, change: &Change, reseed: Option<Reseed>) -> Option<TrialRun> {
         let next_step = change.from.map(|from| self.plan.partition_point(|planned| planned.before < from));
         let mut trial = self.checkpoint(next_step)?.fork();
@@ -178,7 +202,8 @@ impl<'a> Runner<'a> {
         Some(trial)
     }
 
-    /// Finds a checkpoint, or makes it from the one before.
+    /// The unchanged trial just before the step at this index of the plan, or at the start for `None`. A missing one is
+    /// played from the nearest earlier checkpoint, and kept.
     fn checkpoint(&mut self, next_step: Option<usize>) -> Option<&TrialRun> {
         let place = self.checkpoints.partition_point(|checkpoint| checkpoint.next_step < next_step);
         let exists = self.checkpoints.get(place).is_some_and(|checkpoint| checkpoint.next_step == next_step);

@@ -1,9 +1,13 @@
 //! Looks for the faults whose undoing changes the outcome, and tells causes from lucky coincidences.
+//!
+//! The search first works in the run's own schedule, like delta debugging. A fault is *necessary* if the run ends well
+//! without it. A *minimal failing set* is a set of faults that makes the run go wrong without all the others, and from
+//! which none can be taken. The suspects that remain are then tested in the other schedules.
 
 use super::faults::{Class, Fault, undoing};
 use super::goal::Goal;
 use super::plan::Change;
-use super::runner::{Evidence, Runner, SCHEDULES};
+use super::runner::{Evidence, Runner, SCHEDULES, is_majority};
 
 /// The search ends after so many causes, each of which is enough to undo.
 const MAX_CAUSES: usize = 5;
@@ -15,7 +19,7 @@ pub(super) struct TestedCause {
     /// In the order in which the run got them.
     pub faults: Vec<Fault>,
     pub evidence: Evidence,
-    /// Whether it is among the fewest faults that make the run go wrong when all others are left out.
+    /// Whether it belongs to a minimal failing set.
     pub is_essential: bool,
     /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
     pub stand_ins: Vec<Fault>,
@@ -35,10 +39,11 @@ impl TestedCause {
         })
     }
 
-    /// Adds those of the `others` with which the run's own schedule also ends well, in place of its last fault.
+    /// Adds as alternatives those failures among the `others` that can be undone in place of its last fault, so that
+    /// the run's own schedule still ends well.
     pub(super) fn with_stand_ins(mut self, runner: &mut Runner<'_>, others: &[Fault]) -> TestedCause {
         let kept = &self.faults[..self.faults.len() - 1];
-        for other in others.iter().filter(|other| !self.faults.iter().any(|fault| fault.is_same(other))) {
+        for other in others.iter().filter(|other| !other.is_among(&self.faults)) {
             let faults: Vec<&Fault> = kept.iter().chain([other]).collect();
             if other.class == Class::Failure && ends_badly(runner, &undoing(&faults)) == Some(false) {
                 self.stand_ins.push(other.clone());
@@ -48,7 +53,7 @@ impl TestedCause {
     }
 
     pub(super) fn has_faults_of(&self, other: &TestedCause) -> bool {
-        other.faults.iter().all(|fault| self.faults.iter().any(|own| own.is_same(fault)))
+        other.faults.iter().all(|fault| fault.is_among(&self.faults))
     }
 
     pub(super) fn is_background(&self) -> bool {
@@ -64,7 +69,7 @@ impl TestedCause {
     /// wrong result it is enough if most of them end well.
     fn is_unrefuted(&self) -> bool {
         let Evidence { good, ref example, .. } = self.evidence;
-        if example.goal.is_about_correctness() { 2 * good > SCHEDULES } else { good == SCHEDULES }
+        if example.goal.is_about_correctness() { is_majority(good) } else { good == SCHEDULES }
     }
 
     /// Whether the change may have helped only by shifting the timing.
@@ -74,7 +79,7 @@ impl TestedCause {
         let is_breach = self.faults.iter().all(|fault| fault.class == Class::BrokenAssumption);
         let restores_guarantee = matches!(example.goal, Goal::Safe) && is_breach && good == SCHEDULES;
         // Other faults may spoil some schedules, but that does not clear one that is harmful by itself.
-        let mostly_helps = self.is_essential && 2 * agreed > SCHEDULES;
+        let mostly_helps = self.is_essential && is_majority(agreed);
         !self.evidence.is_clear() && !restores_guarantee && !mostly_helps
     }
 }
@@ -87,28 +92,34 @@ pub(super) struct Suspects<'f> {
 }
 
 impl Suspects<'_> {
-    /// Tests them one by one, until there are enough causes.
+    /// Undoes each suspect alone, in all schedules, until there are enough credible causes.
     pub(super) fn test(&self, runner: &mut Runner<'_>) -> Vec<TestedCause> {
         let mut causes: Vec<TestedCause> = Vec::new();
         for fault in &self.faults {
+            // Background faults come last, and count only if nothing else does.
             let wanted = if fault.class == Class::Background { 1 } else { MAX_CAUSES };
             if causes.iter().filter(|cause| cause.is_credible()).count() >= wanted {
                 break;
             }
-            causes.extend(
-                TestedCause::test(runner, &[fault])
-                    .map(|cause| TestedCause { is_essential: self.are_essential, ..cause }),
-            );
+            if let Some(cause) = TestedCause::test(runner, &[fault]) {
+                causes.push(TestedCause { is_essential: self.are_essential, ..cause });
+            }
         }
         worth_naming(causes)
     }
 }
 
-/// The best cause, even if it is in doubt, and then those that add to it.
+/// Chooses the causes that an answer names: the best one, even if it may be luck, and then those that are well
+/// supported.
 pub(super) fn worth_naming(mut causes: Vec<TestedCause>) -> Vec<TestedCause> {
+    // A mere guess stays only if all schedules end well without its faults.
     causes.retain(|cause| cause.is_credible() || cause.evidence.good == SCHEDULES);
+    // First those beyond doubt, then the other credible ones, and last the guesses.
     causes.sort_by_key(|cause| (cause.is_doubtful(), !cause.is_credible()));
-    let mut others = causes.split_off(causes.len().min(1));
+    if causes.is_empty() {
+        return causes;
+    }
+    let mut others = causes.split_off(1);
     others.retain(|cause| !cause.is_doubtful() || (cause.is_essential && cause.is_unrefuted()));
     causes.append(&mut others);
     causes.truncate(MAX_CAUSES);
@@ -144,9 +155,11 @@ fn find_necessary<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Vec<&'f F
         }
     }
 
-    // Without a crash there is no wipe either. If the wipe is a cause, the crash is none of its own.
-    let is_necessary = |before: &u64| necessary.iter().any(|(fault, _)| fault.undo.from == Some(*before));
-    necessary.iter().filter(|(_, skipped)| !skipped.iter().any(is_necessary)).map(|(fault, _)| *fault).collect()
+    // Undoing one fault can make a trial skip a later one: without a crash there is no wipe either. If the wipe is
+    // necessary, the crash is no cause of its own.
+    let is_necessary_step = |step: &u64| necessary.iter().any(|(fault, _)| fault.undo.from == Some(*step));
+    let direct = necessary.iter().filter(|(_, skipped_steps)| !skipped_steps.iter().any(is_necessary_step));
+    direct.map(|(fault, _)| *fault).collect()
 }
 
 /// Whether a fault matters only because it decided which node a later fault hit. After an earlier pause of n1, for
@@ -162,32 +175,36 @@ fn only_picks_victim(runner: &mut Runner<'_>, fault: &Fault, necessary: &[&Fault
     ends_badly(runner, &with_same_roles) == Some(true)
 }
 
-/// Any fault shifts the timing of a run, and so may decide by chance whether it goes wrong. This looks for the fewest
-/// suspects that make it go wrong without all other faults. `None` if even all suspects are not enough.
+/// Looks for the fewest suspects that make the run go wrong when all other faults are undone: every suspect that does
+/// so alone, or else a pair, or else a larger set. This rules out faults that matter only because they shift the
+/// timing.
+///
+/// `None` if the run goes wrong even without any suspect, or if it does not with all of them.
 fn find_essential<'f>(runner: &mut Runner<'_>, faults: &[Fault], suspects: &[&'f Fault]) -> Option<Vec<&'f Fault>> {
     let is_among = |fault: &Fault, some: &[&Fault]| some.iter().any(|other| other.is_same(fault));
     // Settings that are not suspected stay, since they make the cluster what it is.
     let mut removable: Vec<&Fault> = faults.iter().collect();
     removable.retain(|fault| fault.when.is_some() || is_among(fault, suspects));
-    let mut is_enough = |kept: &[&Fault]| {
+    let mut fails_with_only = |kept: &[&Fault]| {
         let mut removed = removable.clone();
         removed.retain(|fault| !is_among(fault, kept));
         ends_badly(runner, &undoing(&removed))
     };
-    if suspects.is_empty() || is_enough(&[])? {
+    if suspects.is_empty() || fails_with_only(&[])? {
         return None;
     }
 
-    let mut enough_alone = suspects.to_vec();
-    enough_alone.retain(|fault| is_enough(&[fault]) == Some(true));
-    if !enough_alone.is_empty() {
-        return Some(enough_alone);
+    let mut sufficient_alone = suspects.to_vec();
+    sufficient_alone.retain(|fault| fails_with_only(&[fault]) == Some(true));
+    if !sufficient_alone.is_empty() {
+        return Some(sufficient_alone);
     }
-    if let Some(pair) = pairs(suspects).into_iter().find(|pair| is_enough(pair) == Some(true)) {
+    if let Some(pair) = pairs(suspects).into_iter().find(|pair| fails_with_only(pair) == Some(true)) {
         return Some(pair.into());
     }
-    let are_all_enough = suspects.len() > 2 && is_enough(suspects)?;
-    are_all_enough.then(|| shrink(suspects.to_vec(), |fewer| is_enough(fewer) == Some(true)))
+    // Sets of one and two have just been tried.
+    let fails_with_all = suspects.len() > 2 && fails_with_only(suspects)?;
+    fails_with_all.then(|| shrink(suspects.to_vec(), |fewer| fails_with_only(fewer) == Some(true)))
 }
 
 /// Takes away one fault after another, the least suspect first, as long as the rest still meets the condition.
@@ -202,13 +219,13 @@ fn shrink(mut faults: Vec<&Fault>, mut holds: impl FnMut(&[&Fault]) -> bool) -> 
     faults
 }
 
-/// Looks for faults that are a cause only together, because each of them is enough to spoil the outcome.
+/// Looks for faults that must be undone together, because each of them is enough to spoil the outcome. It tries pairs
+/// first.
 pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Option<TestedCause> {
     let all: Vec<&Fault> = faults.iter().collect();
     let budget = runner.budget;
-    let is_clear = |cause: &TestedCause| !cause.is_doubtful();
-    let pair =
-        budget.with_half(|| pairs(&all).iter().find_map(|pair| TestedCause::test(runner, pair).filter(is_clear)));
+    let is_sure = |cause: &TestedCause| !cause.is_doubtful();
+    let pair = budget.with_half(|| pairs(&all).iter().find_map(|pair| TestedCause::test(runner, pair).filter(is_sure)));
     if pair.is_some() || all.len() < 2 {
         return pair;
     }
@@ -226,7 +243,7 @@ pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Opt
     TestedCause::test(runner, &fewest)
 }
 
-/// The pairs of the first few faults, those of the earliest first.
+/// All pairs among the first [`MAX_PAIRED`] faults, in the order (0, 1), (0, 2), (1, 2), (0, 3) and so on.
 fn pairs<'f>(faults: &[&'f Fault]) -> Vec<[&'f Fault; 2]> {
     let mut pairs = Vec::new();
     for (index, second) in faults.iter().enumerate().take(MAX_PAIRED) {

@@ -7,7 +7,7 @@ use crate::types::{NodeId, NodeSet, Process};
 pub(super) struct Swap(pub NodeId, pub NodeId);
 
 impl Swap {
-    /// Changes only faults of machines and links, and their repairs.
+    /// The step with the two nodes exchanged. Only faults of machines and links, and their repairs, are changed.
     pub(super) fn step(self, mut step: Step) -> Step {
         match &mut step {
             Step::Crash(node)

@@ -1,9 +1,13 @@
 //! One copy of the cluster on its way through a plan, in one schedule.
+//!
+//! A trial takes two kinds of steps. *Planned* steps come from the run's script, such as a crash. Between them it takes
+//! *scheduled* steps, such as the arrival of a message, which the simulator picks. After each step, a [`Watch`] checks
+//! whether the outcome is known.
 
 use super::budget::{Budget, OutOfSteps};
 use super::cluster::ExperimentCluster;
 use super::goal::{Goal, Leadership, Success, TrialOutcome, UnmetGoal};
-use super::plan::{Change, Design, PlannedStep};
+use super::plan::{AddedStep, Change, Design, PlannedStep};
 use super::swap::Swap;
 use super::watch::Watch;
 use crate::playground::timeline::Moment;
@@ -92,7 +96,7 @@ impl TrialRun {
         Moment { at: self.copy.now(), steps: Some(self.copy.steps()) }
     }
 
-    /// `None` if the copy has reached its goal, or if [`UnmetGoal`] has no name for it.
+    /// The goal that the copy has missed. `None` if it has reached its goal, or if [`UnmetGoal`] has no name for it.
     pub(super) fn unmet_goal(&self) -> Option<UnmetGoal> {
         if self.success().is_some() {
             return None;
@@ -112,11 +116,12 @@ impl TrialRun {
         }
     }
 
-    /// After how many steps of the schedule the other schedules of this changed replay get their seeds.
+    /// After how many scheduled steps the other schedules of this changed replay get their seeds: where its timing
+    /// first differs from the control's, or at the last restart before that.
     ///
-    /// They keep the run's randomness for as long as the change leaves its timing alone. Until then nothing can be
-    /// luck, and an earlier seed would only spoil what the script has timed by hand. But a restart draws the timeouts
-    /// that decide the next election, so the seed comes before that.
+    /// As long as the change leaves the timing alone, nothing can be luck, and an earlier seed would only spoil what
+    /// the script has timed by hand. But a restart draws the timeouts that decide the next election, so the seed must
+    /// come before that.
     pub(super) fn reseed_point(&self, control: &TrialRun) -> usize {
         let same_timing = self.timing.iter().zip(&control.timing).take_while(|(own, other)| own == other).count();
         self.restarts.iter().copied().rfind(|restart| *restart <= same_timing).unwrap_or(same_timing)
@@ -129,9 +134,9 @@ impl TrialRun {
         self.is_changed = !change.is_empty();
         self.reseed = reseed;
         self.reseed_if_due();
-        for (wait, step) in &change.steps {
+        for AddedStep { wait, step } in &change.steps {
             if *wait > Span::ZERO {
-                self.run_to(self.copy.now() + *wait, usize::MAX, budget)?;
+                self.run_to(self.copy.now() + *wait, None, budget)?;
             }
             if self.take(step) {
                 self.observe();
@@ -146,14 +151,15 @@ impl TrialRun {
     /// run, even if steps of the schedule are due at the same time.
     pub(super) fn wait_for(&mut self, planned: &PlannedStep, budget: &Budget) -> Result<(), OutOfSteps> {
         let steps_between = usize::try_from(planned.before - self.planned_until).unwrap_or(0);
-        let max_scheduled = match planned.when.steps {
-            Some(_) => self.scheduled_until_then + steps_between,
-            None => usize::MAX,
-        };
+        // A moment without a step number means after everything that is due at that time.
+        let max_scheduled = planned.when.steps.map(|_| self.scheduled_until_then + steps_between);
         self.run_to(planned.when.at + self.delay, max_scheduled, budget)
     }
 
-    /// Keeps the order of events on which a wrong result depends. Other goals are about time, so their steps stay put.
+    /// Delays a planned step until the event that it followed in the run has happened here too, such as an answer.
+    ///
+    /// That keeps the order of events on which a wrong result depends. Other goals are about time, so their steps stay
+    /// put.
     fn wait_for_event(&mut self, planned: &PlannedStep, budget: &Budget) -> Result<(), OutOfSteps> {
         let Some(awaited) = planned.awaited else { return Ok(()) };
         if !self.is_changed || !self.goal.is_about_correctness() {
@@ -173,13 +179,14 @@ impl TrialRun {
         Ok(())
     }
 
-    /// Plays these steps of the plan, each at its time.
+    /// Plays these steps of the plan, each at its time, until the outcome is known.
     pub(super) fn play(&mut self, plan: &[PlannedStep], change: &Change, budget: &Budget) -> Result<(), OutOfSteps> {
         for planned in plan {
             self.wait_for(planned, budget)?;
             self.wait_for_event(planned, budget)?;
             if self.outcome.is_some() {
-                // The message that such a step is timed for has come earlier here, so the step would miss it.
+                // A step that drops, copies or delays a message counts as skipped, because here that message has come
+                // earlier and the step would miss it.
                 if planned.message.is_some() {
                     self.skipped.push(planned.before);
                 }
@@ -195,13 +202,15 @@ impl TrialRun {
 
     /// Runs until the outcome is known.
     pub(super) fn finish(&mut self, budget: &Budget) -> Result<(), OutOfSteps> {
-        self.run_to(Time::END, usize::MAX, budget)
+        self.run_to(Time::END, None, budget)
     }
 
+    /// Takes one step of the plan, unless the change leaves it out. If it is no longer possible, it counts as skipped.
     fn play_step(&mut self, planned: &PlannedStep, change: &Change) {
         if change.keeps_roles_from == Some(planned.before) {
             self.swap = planned.leader.zip(self.copy.leader()).map(|(in_run, here)| Swap(in_run, here.node));
         }
+        // A request that is left out is still sent, but without its read mode.
         let is_omitted = change.omitted.contains(&planned.before);
         let is_request = matches!(planned.step, Step::Request { .. });
         if is_omitted && !is_request {
@@ -220,6 +229,7 @@ impl TrialRun {
         if planned.is_scheduled {
             self.timing.push(planned.when.at);
         }
+        // Restarts are the points at which other schedules may get their seeds.
         if matches!(planned.step, Step::Restart(_) | Step::ResumeAll) {
             self.restarts.push(self.timing.len());
         } else if planned.message.is_some() {
@@ -230,6 +240,8 @@ impl TrialRun {
         self.observe();
     }
 
+    /// The step that this copy takes for a planned one: with two nodes swapped, or adapted to a changed copy, or just
+    /// as in the run. An omitted request loses only its read mode. `None` if the copy has no such step.
     fn step_for(&self, planned: &PlannedStep, is_omitted: bool) -> Option<Step> {
         let mut step = match self.swap {
             Some(swap) if !matches!(planned.step, Step::Wake(_)) => swap.step(planned.step.clone()),
@@ -242,7 +254,7 @@ impl TrialRun {
         Some(step)
     }
 
-    /// Returns whether the step was possible.
+    /// Takes a step and adds it to the script. Returns false if it is not possible, or if the outcome is known already.
     fn take(&mut self, step: &Step) -> bool {
         let moment = self.moment();
         let is_taken = self.outcome.is_none() && self.copy.take(step);
@@ -256,6 +268,7 @@ impl TrialRun {
         self.outcome = self.watch.observe(&*self.copy);
     }
 
+    /// Switches to the seed of this schedule, once the copy has taken enough scheduled steps.
     fn reseed_if_due(&mut self) {
         let scheduled = self.timing.len();
         if let Some(Reseed { seed, .. }) = self.reseed.take_if(|reseed| reseed.after <= scheduled) {
@@ -278,16 +291,18 @@ impl TrialRun {
 
     /// Follows the schedule to the time `at`, or until the outcome is known. Steps that are due at this very time are
     /// taken only until the schedule has had `max_scheduled` in all.
-    fn run_to(&mut self, at: Time, max_scheduled: usize, budget: &Budget) -> Result<(), OutOfSteps> {
+    fn run_to(&mut self, at: Time, max_scheduled: Option<usize>, budget: &Budget) -> Result<(), OutOfSteps> {
         while self.outcome.is_none() {
             let limit = self.watch.limit();
-            let has_enough = self.timing.len() >= max_scheduled;
-            let last_due = if has_enough { at.0.checked_sub(1).map(Time) } else { Some(at) };
+            let has_enough = max_scheduled.is_some_and(|max| self.timing.len() >= max);
+            let just_before = at.0.checked_sub(1).map(Time);
+            let last_due = if has_enough { just_before } else { Some(at) };
             if let Some(due) = last_due
                 && self.step_schedule(due.min(limit), budget)?
             {
                 continue;
             }
+            // No step is due, so let time pass: to `at`, or to the limit at which the watch judges the copy.
             self.copy.take(&Step::Until(at.min(limit)));
             if at <= limit {
                 break;

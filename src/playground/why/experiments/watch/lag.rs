@@ -1,4 +1,6 @@
 //! Watches whether a node of a copy catches up, and then keeps up.
+//!
+//! A node keeps up while it knows of every commit that is older than [`MAX_LAG`]. Older commits are *overdue*.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -39,6 +41,8 @@ impl LagWatch {
         self.caught_up.map_or(self.period.end, |caught_up| caught_up.at + CALM)
     }
 
+    /// Notes new commits, and since when the node has kept up. The outcome is bad if it lags after the period has
+    /// ended.
     pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let now = copy.now();
         let committed = highest_commit(copy);
@@ -51,12 +55,12 @@ impl LagWatch {
             self.recent.pop_front();
         }
 
-        // A step that a replay has skipped may be the one that starts the node.
-        let known = if self.node.0 <= copy.count() { copy.machine(self.node).committed } else { 0 };
+        let known = if copy.has_node(self.node) { copy.machine(self.node).committed } else { 0 };
         if known < self.overdue {
             self.caught_up = None;
             return (now > self.period.end).then_some(TrialOutcome::Bad);
         }
+        // Keeping up counts only from the start of the period.
         if self.caught_up.is_none() || now <= self.period.start {
             self.caught_up = Some(TimedSlot { slot: known, at: now.max(self.period.start) });
         }

@@ -1,4 +1,7 @@
 //! Watches whether a copy has a stable leader.
+//!
+//! The goal says by which deadline a node must lead. That leader must then hold its role until `limit`, the time at
+//! which the copy is judged.
 
 use crate::playground::why::experiments::cluster::{ExperimentCluster, Leader};
 use crate::playground::why::experiments::goal::{CALM, Leadership, Success, TrialOutcome};
@@ -54,11 +57,12 @@ impl LeaderWatch {
         match self.goal {
             Leadership::Settles if self.leader.is_none() => None,
             Leadership::Settles => Some(self.changed.unwrap_or(self.started)),
-            Leadership::Wins { .. } => self.changed.max(Some(self.deadline)),
+            Leadership::Wins { .. } => Some(self.changed.map_or(self.deadline, |changed| changed.max(self.deadline))),
             _ => Some(self.deadline),
         }
     }
 
+    /// Remembers a planned leadership transfer, if the goal allows for one.
     pub(super) fn note_planned(&mut self, step: &Step, now: Time) {
         if let Leadership::Steady { transfer_time: Some(allowed), .. } = self.goal
             && let Step::AdminCommand(_, AdminCommand::Transfer(target)) = step
@@ -67,6 +71,7 @@ impl LeaderWatch {
         }
     }
 
+    /// Notes a change of leader, and moves the limit accordingly. The outcome is bad if the goal forbids that change.
     pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let leader = copy.leader();
         if leader == self.leader {
@@ -74,6 +79,7 @@ impl LeaderWatch {
         }
         let now = copy.now();
         let had_leader = self.leader.is_some() || self.is_handing_over;
+        // The change is part of a requested transfer if that has not timed out, and no other node than its target wins.
         let open_transfer = self.transfer.filter(|transfer| now <= transfer.until);
         let is_transfer = open_transfer.is_some_and(|transfer| leader.is_none_or(|new| new.node == transfer.target));
         self.is_handing_over = is_transfer && leader.is_none();
@@ -92,6 +98,8 @@ impl LeaderWatch {
         is_missed.then_some(TrialOutcome::Bad)
     }
 
+    /// Judges the copy: it is good if it has a running leader that reaches a majority. Returns `None` and moves the
+    /// limit if that leader has yet to outlast several of the longest timeouts.
     pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         let (Some(Leader { node, .. }), Some(calm_from)) = (self.leader, self.calm_from()) else {
             return Some(TrialOutcome::Bad);

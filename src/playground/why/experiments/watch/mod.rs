@@ -88,8 +88,9 @@ impl Watch {
     }
 }
 
-/// `None` until the entry or one of a later epoch is committed. In a replay, other requests can overtake that of the
-/// entry, so `awaited` moves on to the next slot whenever another entry is committed in its own.
+/// Good once the awaited entry is committed, bad once one of a later epoch has taken its place, and `None` until then.
+/// In a replay, other requests can overtake that of the entry, so `awaited` moves on to the next slot whenever another
+/// entry is committed in its own.
 fn judge_commit(awaited: &mut EntryName, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
     loop {
         let node = copy.nodes().find(|id| copy.machine(*id).committed >= awaited.slot)?;

@@ -21,7 +21,8 @@ impl RequestWatch {
         RequestWatch { request, demand, deadline, asked: None, log: RequestLog::start(start.clients(), start.now()) }
     }
 
-    /// Learns the number of a request if this step has made it.
+    /// Call it when the copy has taken the planned step `before`. If that step made the watched request, or the write
+    /// that it must see, this learns the number which the request has in this copy.
     pub(super) fn note_planned(&mut self, before: u64, copy: &dyn ExperimentCluster) {
         if matches!(self.request, RequestId::Planned { before: made_by, .. } if made_by == before) {
             self.asked = Some(copy.now());
@@ -41,6 +42,7 @@ impl RequestWatch {
         }
     }
 
+    /// Logs the clients' requests, and judges the watched one once it is answered.
     pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
         self.log.observe(copy.clients(), Stamp { at: copy.now(), steps: copy.steps() });
         let RequestId::Numbered { client, seq } = self.request else { return None };
@@ -50,7 +52,7 @@ impl RequestWatch {
         Some(self.log.find(client, seq).map_or(TrialOutcome::Bad, |request| self.judge(request, copy)))
     }
 
-    /// Call it only if the copy has ended badly.
+    /// What the client did not get, if an answer can name that. Call it only if the copy has ended badly.
     pub(crate) fn unmet_goal(&self) -> Option<UnmetGoal> {
         let RequestId::Numbered { client, seq } = self.request else { return None };
         let request = RequestName { client, seq };
@@ -64,6 +66,7 @@ impl RequestWatch {
         }
     }
 
+    /// Whether an answered request has got what the goal demands.
     fn judge(&self, request: &LoggedRequest, copy: &dyn ExperimentCluster) -> TrialOutcome {
         let Some((outcome, _)) = request.result() else { return TrialOutcome::Bad };
         let is_good = match self.demand {
@@ -77,12 +80,15 @@ impl RequestWatch {
         if is_good { TrialOutcome::Good(Success::Answered(request.clone())) } else { TrialOutcome::Bad }
     }
 
-    /// Then the trouble is still there, and has only hit the request before this one.
+    /// Whether it waited in the client's queue for a late request. Then the problem is still there, and has only hit
+    /// the request before this one.
     fn has_queued_behind_late_one(&self, request: &LoggedRequest, limit: Span) -> bool {
         let has_queued = self.asked.is_some_and(|asked| asked < request.sent.at);
         has_queued && self.log.find(request.client, request.seq - 1).is_some_and(|earlier| earlier.is_late(limit))
     }
 
+    /// Judges a get that must come after `write`: it is good unless it is stale. Missing that very write is an outcome
+    /// of its own, because it shows that the write is lost.
     fn judge_read(&self, read: &LoggedRequest, write: RequestId) -> TrialOutcome {
         let RequestId::Numbered { client, seq } = write else { return TrialOutcome::Bad };
         // A get that overlaps the write may return either value, so it would prove nothing.
