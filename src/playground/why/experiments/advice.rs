@@ -12,7 +12,7 @@ use crate::types::{NodeId, Span, Spread};
 /// An answer suggests no more options than this.
 const MAX_OPTIONS: usize = 2;
 /// The time that one membership change gets before the next one.
-const CHANGE_OF_MEMBERS: Span = Span::secs(1);
+const MEMBERSHIP_CHANGE_TIME: Span = Span::secs(1);
 /// Timeouts are tried so many times as long.
 const TIMEOUT_FACTORS: [u64; 2] = [3, 10];
 
@@ -49,7 +49,7 @@ impl Remedy {
             }
             Remedy::Rejoin { leader, node } => vec![
                 AddedStep::at_once(Step::AdminCommand(leader, AdminCommand::Remove(node))),
-                AddedStep { wait: CHANGE_OF_MEMBERS, step: Step::AdminCommand(leader, AdminCommand::Add(node)) },
+                AddedStep { wait: MEMBERSHIP_CHANGE_TIME, step: Step::AdminCommand(leader, AdminCommand::Add(node)) },
             ],
         }
     }
@@ -60,7 +60,7 @@ impl Remedy {
         let evidence = runner.compare(&Change { from, steps: self.steps(), ..Change::default() })?;
         // Any change shifts the timing, so it would pass for a cure of what happens only now and then.
         let is_usually_bad = evidence.failing >= SCHEDULES - 1;
-        (evidence.is_clear() && is_usually_bad).then_some(Advice { remedy: self, evidence })
+        (evidence.is_confirmed() && is_usually_bad).then_some(Advice { remedy: self, evidence })
     }
 }
 

@@ -49,7 +49,7 @@ impl Place {
 }
 
 /// All faults that an answer names, as noun phrases such as `the crash of n2 at 1s`.
-pub(super) struct Naming {
+pub(super) struct NamedFaults {
     /// Those that have begun the subject.
     pub origins: String,
     pub origin_count: usize,
@@ -69,7 +69,7 @@ pub(super) struct Naming {
     pub has_alternative: bool,
 }
 
-impl Naming {
+impl NamedFaults {
     /// One sentence for the faults that began the problem and one for those that kept it going. The sentence with the
     /// most useful cause comes first.
     fn text(&self, is_doubtful: bool) -> String {
@@ -84,7 +84,7 @@ impl Naming {
 
     /// Names all faults that hold up a commit: those that began the delay, and those that kept it going.
     fn delayed_commit_text(&self, is_doubtful: bool) -> String {
-        let Naming { origins, sustaining, .. } = self;
+        let NamedFaults { origins, sustaining, .. } = self;
         let verb = if is_doubtful { "may be" } else { "is" };
         if self.sustaining_count == 0 {
             format!("The commit {verb} held up by {origins}.")
@@ -125,12 +125,12 @@ impl Naming {
 }
 
 /// The main sentence, which names all causes. Unless a replay found the `first` one, it also gives that one's repair.
-pub(super) fn causes_sentence(first: &TestedCause, naming: &Naming, place: Place) -> Sentence {
+pub(super) fn causes_sentence(first: &TestedCause, naming: &NamedFaults, place: Place) -> Sentence {
     let Evidence { agreed, failing, is_replay, .. } = first.evidence;
     let schedules = SCHEDULES;
     let doubtful = first.is_doubtful();
     let causes = naming.text(doubtful);
-    let Naming { lasts, recurs, delays_commit, has_alternative: suffices, .. } = *naming;
+    let NamedFaults { lasts, recurs, delays_commit, has_alternative: suffices, .. } = *naming;
     if is_replay {
         return claim!(
             "cause-replayed"(agreed, failing, schedules, doubtful, place = place.word(), lasts, recurs, delays_commit),
@@ -286,7 +286,7 @@ fn cutoff_of(cause: &TestedCause) -> Option<(String, String)> {
 /// A fault from before the start of a replay can only be repaired there. This is the time of that start.
 fn repaired_at(cause: &TestedCause) -> Option<Time> {
     let Evidence { is_replay, ref example, .. } = cause.evidence;
-    (is_replay && example.start_steps > 0 && cause.faults.iter().any(Fault::is_repaired)).then_some(example.start)
+    (is_replay && example.start_steps > 0 && cause.faults.iter().any(Fault::needs_repair)).then_some(example.start)
 }
 
 /// The steps that an experiment leaves out of the script, or else adds to it.

@@ -83,7 +83,7 @@ impl dyn ExperimentCluster + '_ {
     }
 
     /// Whether a node leads without reaching a majority.
-    pub(super) fn is_stranded_leader(&self, node: NodeId) -> bool {
+    pub(super) fn leads_without_majority(&self, node: NodeId) -> bool {
         self.has_node(node) && self.machine(node).leads.is_some() && !self.reaches_majority(node)
     }
 

@@ -25,7 +25,7 @@ pub(super) struct Condition<'a> {
 }
 
 /// Collects the conditions of a cluster.
-struct Survey<'a, 'c> {
+struct ConditionCollector<'a, 'c> {
     cluster: &'c dyn ExperimentCluster,
     script: &'a [RecordedStep],
     found: Vec<Condition<'a>>,
@@ -37,12 +37,12 @@ pub(super) fn conditions<'a>(
     script: &'a [RecordedStep],
     normal_options: &[OptionCard],
 ) -> Vec<Condition<'a>> {
-    let mut survey = Survey { cluster, script, found: Vec::new() };
-    survey.add_machines();
-    survey.add_disks();
-    survey.add_links();
-    survey.add_options(normal_options);
-    survey.found
+    let mut collector = ConditionCollector { cluster, script, found: Vec::new() };
+    collector.add_machines();
+    collector.add_disks();
+    collector.add_links();
+    collector.add_options(normal_options);
+    collector.found
 }
 
 /// The rules of a link, as steps set them.
@@ -50,7 +50,7 @@ pub(super) fn rules(LinkRules { latency, loss, duplication, reordering }: LinkRu
     [Rule::Loss(loss), Rule::Latency(latency), Rule::Duplication(duplication), Rule::Reordering(reordering)]
 }
 
-impl<'a> Survey<'a, '_> {
+impl<'a> ConditionCollector<'a, '_> {
     fn last_step(&self, matches: &dyn Fn(&Step) -> bool) -> Option<&'a RecordedStep> {
         self.script.iter().rfind(|recorded| matches(&recorded.step))
     }

@@ -36,7 +36,7 @@ impl<'a> Designer<'a> {
     ///
     /// The first is the election of the leader under which the problem started. What was over by then is no suspect,
     /// and all replays have the same leader. The second goes back as far as the record.
-    pub(super) fn starts(&self) -> Vec<u64> {
+    pub(super) fn replay_starts(&self) -> Vec<u64> {
         let record = self.run.record;
         let earliest = self.earliest_start();
         let election = self.onset().and_then(|onset| record.last_win_before(onset));
@@ -82,10 +82,10 @@ impl<'a> Designer<'a> {
 
     /// The design whose goal is that a present problem ends: in a replay from `start`, or without one in a forward run.
     /// `None` for a problem that is over.
-    pub(super) fn recovery(&self, start: Option<u64>) -> Option<Design> {
+    pub(super) fn recovery_design(&self, start: Option<u64>) -> Option<Design> {
         let now = self.now();
-        let replay = start.map(|start| self.up_to_now(start));
-        let design = |goal| Design { goal, deadline: now + self.patience(), replay, requests: Vec::new() };
+        let replay = start.map(|start| self.replay_up_to_now(start));
+        let design = |goal| Design { goal, deadline: now + self.time_allowed(), replay, requests: Vec::new() };
         Some(match self.situation {
             Situation::NoLeader | Situation::SplitVote { .. } | Situation::Takeover { keeps_happening: true, .. } => {
                 match replay {
@@ -95,7 +95,7 @@ impl<'a> Designer<'a> {
             }
             Situation::TwoLeaders => design(Goal::Holds { state: GoodState::OneLeader, since: now }),
             Situation::Campaigning { node } => design(Goal::Holds { state: GoodState::Follows(node), since: now }),
-            Situation::Stalled { leader } => self.new_write(leader, replay, now + self.patience())?,
+            Situation::Stalled { leader } => self.new_write_design(leader, replay, now + self.time_allowed())?,
             Situation::Behind { node, slot, .. } => {
                 // A replay can commit fewer entries than the run did.
                 let slot = if replay.is_some() { FIRST_SLOT } else { slot };
@@ -106,7 +106,7 @@ impl<'a> Designer<'a> {
                 let request = self.request(name)?;
                 let demand = self.demand_for_result(request);
                 match start {
-                    Some(start) => self.replay_request(request, demand, now + self.patience(), start),
+                    Some(start) => self.replay_request(request, demand, now + self.time_allowed(), start),
                     None => design(Goal::Request { request: numbered(request), demand }),
                 }
             }
@@ -116,10 +116,10 @@ impl<'a> Designer<'a> {
 
     /// For a present problem that ends by itself: the replays whose goal is that it ends sooner. `ending` is how it
     /// ends in an unchanged forward run. There are none if the problem has taken no longer than usual.
-    pub(super) fn earlier_end(&self, ending: Option<&Success>, start: u64) -> Vec<Design> {
+    pub(super) fn earlier_end_designs(&self, ending: Option<&Success>, start: u64) -> Vec<Design> {
         let now = self.now();
         let timeout = self.run.longest_timeout();
-        let replay = self.up_to_now(start);
+        let replay = self.replay_up_to_now(start);
         let design_with = |deadline, goal| Design::replaying(replay, goal, deadline);
         // An unusually long timeout is a suspect, and so must not be the measure.
         let ordinary_election = Span(2 * timeout.min(USUAL_TIMEOUT).0);
@@ -131,7 +131,7 @@ impl<'a> Designer<'a> {
             (Situation::Campaigning { node }, _) => {
                 Some(design_with(now, Goal::Holds { state: GoodState::Follows(node), since: now }))
             }
-            (Situation::Stalled { leader }, _) => self.new_write(leader, Some(replay), now + timeout),
+            (Situation::Stalled { leader }, _) => self.new_write_design(leader, Some(replay), now + timeout),
             (Situation::Behind { node, missed, .. }, _) => {
                 let is_far_behind = missed.is_none_or(|index| self.run.record.steps[index].at + MAX_LAG < now);
                 is_far_behind.then(|| design_with(now, Goal::CatchesUp { node, slot: FIRST_SLOT, since: now }))
@@ -140,22 +140,24 @@ impl<'a> Designer<'a> {
                 let halfway_to_commit = now + Span(at.since(now).0 / 2);
                 Some(design_with(halfway_to_commit, Goal::Commits(entry)))
             }
-            (Situation::Waiting(name), _) => return self.earlier_answer(name, ending, start).unwrap_or_default(),
+            (Situation::Waiting(name), _) => {
+                return self.waiting_request_designs(name, ending, start).unwrap_or_default();
+            }
             _ => None,
         };
         design.into_iter().collect()
     }
 
     /// The replays whose goal is that the problem never arises, in the order in which to try them.
-    pub(super) fn prevention(&self, start: u64) -> Vec<Design> {
+    pub(super) fn prevention_designs(&self, start: u64) -> Vec<Design> {
         match self.situation {
             Situation::NoLeader | Situation::Takeover { .. } | Situation::TwoLeaders | Situation::Stalled { .. } => {
-                self.leadership_designs(self.steady_leadership(), start)
+                self.leadership_designs(self.steady_leader_goals(), start)
             }
             // If chance has split the votes, what matters is why there was an election at all.
             Situation::SplitVote { term } => {
                 let mut goals = vec![Leadership::Wins { epoch: term }];
-                goals.extend(self.steady_leadership());
+                goals.extend(self.steady_leader_goals());
                 self.leadership_designs(goals, start)
             }
             Situation::Behind { node, missed: Some(missed), .. }
@@ -175,11 +177,11 @@ impl<'a> Designer<'a> {
                 vec![Design { replay, ..self.replay_for_prompt_answer(request, start) }]
             }
             Situation::Uncommitted(entry) | Situation::Overwritten(entry) => {
-                let deadline = self.began.at + self.patience();
+                let deadline = self.began.at + self.time_allowed();
                 vec![Design::replaying(Replay::truncated(start, self.began.steps), Goal::Commits(entry), deadline)]
             }
             Situation::Violation => self.safety_designs(start),
-            _ => self.better_answer(start).unwrap_or_default(),
+            _ => self.answered_request_designs(start).unwrap_or_default(),
         }
     }
 
@@ -190,7 +192,7 @@ impl<'a> Designer<'a> {
             _ => self.began,
         };
         let design = |goal| {
-            let replay = Replay::truncated(start, self.last_cause_before(went_wrong).steps);
+            let replay = Replay::truncated(start, self.script_cutoff(went_wrong).steps);
             Design::replaying(replay, Goal::Leadership(goal), went_wrong.at)
         };
         goals.into_iter().map(design).collect()
@@ -199,18 +201,18 @@ impl<'a> Designer<'a> {
     /// The replays whose goal is that no guarantee is broken, up to a round time after the run's violation.
     fn safety_designs(&self, start: u64) -> Vec<Design> {
         let deadline = Time((self.began.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
-        let whole_script = Replay { start, decided: self.began.steps, is_frozen: false };
+        let whole_script = Replay { start, faults_until: self.began.steps, is_truncated: false };
         let mut designs = vec![Design::replaying(whole_script, Goal::Safe, deadline)];
         // A later wipe can break the guarantee again in every replay that includes it.
-        if self.has_later_breach(deadline) {
+        if self.has_later_broken_assumption(deadline) {
             designs.push(Design::replaying(Replay::truncated(start, self.began.steps), Goal::Safe, deadline));
         }
         designs
     }
 
     /// Whether a disk is lost or a cluster is forced between the beginning of the subject and a deadline.
-    fn has_later_breach(&self, deadline: Time) -> bool {
-        self.run.broken_assumptions().iter().any(|breach| match *breach {
+    fn has_later_broken_assumption(&self, deadline: Time) -> bool {
+        self.run.broken_assumptions().iter().any(|broken| match *broken {
             Finding::DataLost { at, .. } | Finding::ClusterForced { at, .. } => self.began.at < at && at <= deadline,
             _ => false,
         })
@@ -219,7 +221,7 @@ impl<'a> Designer<'a> {
     /// Where to cut off the script in a replay about a leader that was lost by the moment `end`. That is `end` itself,
     /// unless the leader crashed and the user then forced a timeout or healed a link. Those steps did not remove the
     /// leader, but in a replay without the crash they could, so the script then ends at the crash.
-    fn last_cause_before(&self, end: Stamp) -> Stamp {
+    fn script_cutoff(&self, end: Stamp) -> Stamp {
         let record = self.run.record;
         let last = match self.situation {
             Situation::Takeover { last, .. } => last,
@@ -228,8 +230,8 @@ impl<'a> Designer<'a> {
         };
         let elected = record.last_win_before(last).map_or(0, |won| won.step);
         let Some(crash) = (elected..last).find(|index| self.is_crash_of_leader(*index)) else { return end };
-        let mut since_crash = record.steps[crash..last].iter().filter(|event| event.number <= end.steps);
-        let Some(disturbance) = since_crash.find(|event| event.is_timer_forced || event.has(kind!(LinksHealed))) else {
+        let mut since_crash = record.steps[crash..last].iter().filter(|step| step.number <= end.steps);
+        let Some(disturbance) = since_crash.find(|step| step.is_timer_forced || step.has(kind!(LinksHealed))) else {
             return end;
         };
 
@@ -244,8 +246,8 @@ impl<'a> Designer<'a> {
     /// Whether the step at `index` crashes or pauses the winner of the latest election.
     fn is_crash_of_leader(&self, index: usize) -> bool {
         let record = self.run.record;
-        let event = &record.steps[index];
-        event.stops_a_node && record.last_win_before(index).is_some_and(|won| event.ex_leader == Some(won.node))
+        let step = &record.steps[index];
+        step.stops_a_node && record.last_win_before(index).is_some_and(|won| step.ex_leader == Some(won.node))
     }
 
     /// Whether the protocol is known to have the goal. Not all have leaders, and not every node learns of commits.
@@ -261,23 +263,23 @@ impl<'a> Designer<'a> {
     }
 
     /// How long copies get to reach a goal: 5 s, or more with long timeouts.
-    fn patience(&self) -> Span {
+    fn time_allowed(&self) -> Span {
         Span((self.run.stable_period().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
     }
 
     /// A replay of the whole script, in which any step up to the present can be a cause.
-    fn up_to_now(&self, start: u64) -> Replay {
-        Replay { start, decided: self.run.view.steps, is_frozen: false }
+    fn replay_up_to_now(&self, start: u64) -> Replay {
+        Replay { start, faults_until: self.run.view.steps, is_truncated: false }
     }
 
     /// The goals that the leader from before the problem keeps its lead, in the order in which to try them. Empty if
     /// there was no such leader.
-    fn steady_leadership(&self) -> Vec<Leadership> {
+    fn steady_leader_goals(&self) -> Vec<Leadership> {
         let record = self.run.record;
         let since = match self.onset().and_then(|onset| record.last_win_before(onset)) {
             Some(won) => won.at,
             // Some protocols have a leader from the start, and a long run can have one from before the record.
-            None if record.steps.iter().any(|event| event.has_leader || event.ex_leader.is_some()) => Time::START,
+            None if record.steps.iter().any(|step| step.has_leader || step.ex_leader.is_some()) => Time::START,
             None => return Vec::new(),
         };
         let strict = Leadership::Steady { since, transfer_time: None };
@@ -298,7 +300,7 @@ impl<'a> Designer<'a> {
 
     /// The design whose goal is that a write, sent now, gets an answer. Only a request can show whether a leader gets
     /// anything done. `None` if no client can reach all nodes.
-    fn new_write(&self, leader: NodeId, replay: Option<Replay>, deadline: Time) -> Option<Design> {
+    fn new_write_design(&self, leader: NodeId, replay: Option<Replay>, deadline: Time) -> Option<Design> {
         let present = self.original.present;
         let is_connected = |client: &&Client| {
             let me = client.id.into();
@@ -326,7 +328,7 @@ impl<'a> Designer<'a> {
 
     /// The replays whose goal is an earlier answer to a request that still waits. `ending` is the answer that it gets
     /// in an unchanged forward run.
-    fn earlier_answer(&self, name: RequestName, ending: Option<&Success>, start: u64) -> Option<Vec<Design>> {
+    fn waiting_request_designs(&self, name: RequestName, ending: Option<&Success>, start: u64) -> Option<Vec<Design>> {
         let request = self.request(name)?;
         let is_overdue = self.now().since(request.sent.at) > self.run.longest_timeout();
         let mut designs = Vec::new();
@@ -361,18 +363,23 @@ impl<'a> Designer<'a> {
     }
 
     /// For a request that got a wrong or a late answer: the replays whose goal is a correct or a timely one.
-    fn better_answer(&self, start: u64) -> Option<Vec<Design>> {
+    fn answered_request_designs(&self, start: u64) -> Option<Vec<Design>> {
         let design = match self.situation {
-            Situation::Late(name) => return self.sooner_answer(self.request(name)?, start),
+            Situation::Late(name) => return self.sooner_answer_designs(self.request(name)?, start),
             Situation::Failed(name) => {
                 let request = self.request(name)?;
-                self.replay_request(request, self.demand_for_result(request), self.began.at + self.patience(), start)
+                self.replay_request(
+                    request,
+                    self.demand_for_result(request),
+                    self.began.at + self.time_allowed(),
+                    start,
+                )
             }
             Situation::StaleRead { read, write } => {
                 let read = self.request(read)?;
                 let (write, write_step) = self.identify(self.request(write)?, start);
                 let mut design =
-                    self.replay_request(read, Demand::Fresh { write }, read.sent.at + self.patience(), start);
+                    self.replay_request(read, Demand::Fresh { write }, read.sent.at + self.time_allowed(), start);
                 design.requests.extend(write_step);
                 design
             }
@@ -384,7 +391,7 @@ impl<'a> Designer<'a> {
 
     /// The replays whose goal is that an answered request takes clearly less time than it did. `None` if it was sent
     /// before the replays begin.
-    fn sooner_answer(&self, request: &LoggedRequest, start: u64) -> Option<Vec<Design>> {
+    fn sooner_answer_designs(&self, request: &LoggedRequest, start: u64) -> Option<Vec<Design>> {
         if request.sent.steps <= start {
             return None;
         }
@@ -425,16 +432,21 @@ impl<'a> Designer<'a> {
         let (write, write_step) = self.identify(write, start);
         let goal = Goal::Request { request, demand: Demand::Fresh { write } };
         let requests = write_step.into_iter().chain([probe]).collect();
-        Some(Design { goal, deadline: self.now() + self.patience(), replay: Some(self.up_to_now(start)), requests })
+        Some(Design {
+            goal,
+            deadline: self.now() + self.time_allowed(),
+            replay: Some(self.replay_up_to_now(start)),
+            requests,
+        })
     }
 
     /// The replay whose goal is that a request of the run meets this demand by the deadline.
     fn replay_request(&self, request: &LoggedRequest, demand: Demand, deadline: Time, start: u64) -> Design {
         let (id, step) = self.identify(request, start);
-        let mut replay = self.up_to_now(start);
+        let mut replay = self.replay_up_to_now(start);
         // No step after the answer can have caused it.
         if let Some((_, answered)) = &request.answer {
-            replay.decided = answered.steps;
+            replay.faults_until = answered.steps;
         }
         let goal = Goal::Request { request: id, demand };
         Design { goal, deadline, replay: Some(replay), requests: step.into_iter().collect() }

@@ -32,7 +32,7 @@ impl FaultText<'_> {
             }
         };
         claim.values.add("step", &fault.step.to_string());
-        claim.values.add("repaired", &fault.is_repaired());
+        claim.values.add("repaired", &fault.needs_repair());
         if fault.is_partial {
             claim.values.add("partial", &true);
         }
@@ -47,7 +47,7 @@ impl FaultText<'_> {
     fn sentence(&self, fault: &Fault) -> Option<Sentence> {
         let step = fault.step.to_string();
         Some(match &fault.step {
-            Step::Crash(node) | Step::Tear(node) if fault.is_repaired() => {
+            Step::Crash(node) | Step::Tear(node) if fault.needs_repair() => {
                 claim!("down"(nodes = NodeSet::only(*node)), "{nodes} is down.")
             }
             Step::Crash(node) | Step::Tear(node) => claim!("crashes"(node), "{node} crashes."),
@@ -121,19 +121,19 @@ impl FaultText<'_> {
         let first = faults[0];
         if faults.len() == 1 {
             let remains = if first.is_partial { "what remains of " } else { "" };
-            return format!("{remains}{}", self.timeless_phrase(first));
+            return format!("{remains}{}", self.phrase_without_time(first));
         }
-        let mut victims: Vec<Process> = faults.iter().filter_map(|fault| victim(fault)).collect();
-        victims.sort_unstable();
-        victims.dedup();
-        let victims = listed(victims.into_iter().map(|victim| self.process_name(victim)));
+        let mut targets: Vec<Process> = faults.iter().filter_map(|fault| target(fault)).collect();
+        targets.sort_unstable();
+        targets.dedup();
+        let targets = listed(targets.into_iter().map(|target| self.process_name(target)));
         match &first.step {
-            Step::Pause(_) => format!("the pauses of {victims}"),
-            Step::Timeout(..) => format!("the forced timeouts of {victims}"),
+            Step::Pause(_) => format!("the pauses of {targets}"),
+            Step::Timeout(..) => format!("the forced timeouts of {targets}"),
             Step::Drop(id) => {
-                format!("the dropped {} messages from {} to {victims}", message_kind(first), self.process_name(id.from))
+                format!("the dropped {} messages from {} to {targets}", message_kind(first), self.process_name(id.from))
             }
-            _ => format!("the crashes of {victims}"),
+            _ => format!("the crashes of {targets}"),
         }
     }
 
@@ -142,7 +142,7 @@ impl FaultText<'_> {
     }
 
     /// Names one fault, without its time: `n2's crash`.
-    fn timeless_phrase(&self, fault: &Fault) -> String {
+    fn phrase_without_time(&self, fault: &Fault) -> String {
         let name = |node: &NodeId| (self.name)(*node);
         let place = |links: &Links| links_name(*links, self.name);
         let message = |MessageId { from, to, .. }: &MessageId| {
@@ -180,7 +180,7 @@ impl FaultText<'_> {
 }
 
 /// The process that a fault hits, if faults of its kind can share a phrase.
-fn victim(fault: &Fault) -> Option<Process> {
+fn target(fault: &Fault) -> Option<Process> {
     match fault.step {
         Step::Crash(node) | Step::Pause(node) | Step::Timeout(node, _) => Some(node.into()),
         Step::Drop(id) => Some(id.to),
@@ -188,7 +188,7 @@ fn victim(fault: &Fault) -> Option<Process> {
     }
 }
 
-/// Whether two faults differ only in their victims and their times.
+/// Whether two faults differ only in their targets and their times.
 fn are_alike(one: &Fault, other: &Fault) -> bool {
     match (&one.step, &other.step) {
         (Step::Drop(own), Step::Drop(id)) => own.from == id.from && one.message == other.message,

@@ -24,7 +24,7 @@ pub(super) struct Fault {
     pub message: Option<&'static str>,
     /// Whether only a part of it is still in force, such as one link of a partition.
     pub is_partial: bool,
-    pub class: Class,
+    pub class: FaultClass,
     pub undo: Change,
 }
 
@@ -36,13 +36,13 @@ impl Fault {
             when: Some(Stamp { at: recorded.when.at, steps: recorded.before + 1 }),
             message: None,
             is_partial: false,
-            class: Class::Failure,
+            class: FaultClass::Failure,
             undo: Change::omitting(recorded.before),
         }
     }
 
-    /// Whether it is in force where the copies start. Then they repair it, instead of leaving out its step.
-    pub(super) fn is_repaired(&self) -> bool {
+    /// Whether it is in force where the copies start. Then they must repair it, instead of leaving out its step.
+    pub(super) fn needs_repair(&self) -> bool {
         !self.undo.steps.is_empty()
     }
 
@@ -69,7 +69,7 @@ pub(super) fn undoing(faults: &[&Fault]) -> Change {
 
 /// A kind of fault. It decides the order in which faults are tried and told.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Class {
+pub(super) enum FaultClass {
     /// The guarantees assume that it does not happen.
     BrokenAssumption,
     /// A node, a link, a disk or a clock does not work as it should.
@@ -91,10 +91,10 @@ pub(super) enum Class {
     Background,
 }
 
-impl Class {
+impl FaultClass {
     /// The position of this class in the order in which to suspect faults when `goal` is missed, from 0.
     pub(super) fn rank(self, goal: Goal) -> usize {
-        use Class::{Background, BrokenAssumption, Failure, Message, Mode, NodeOption, Operator, Size, Timing};
+        use FaultClass::{Background, BrokenAssumption, Failure, Message, Mode, NodeOption, Operator, Size, Timing};
         // A failure may stop a cluster, but is no excuse for a wrong result: it only exposes what is set up unsafely.
         let order = if goal.is_about_correctness() {
             [BrokenAssumption, NodeOption, Mode, Failure, Message, Timing, Operator, Size, Background]
@@ -149,7 +149,11 @@ impl Normal<'_> {
                 return None;
             }
             Some(Fault {
-                class: if is_staged_timeout(planned, goal) { Class::Background } else { self.class_of(&planned.step)? },
+                class: if is_incidental_timeout(planned, goal) {
+                    FaultClass::Background
+                } else {
+                    self.class_of(&planned.step)?
+                },
                 step: planned.step.clone(),
                 when: Some(Stamp { at: planned.when.at, steps: planned.before + 1 }),
                 message: planned.message.map(|message| message.kind),
@@ -162,30 +166,30 @@ impl Normal<'_> {
 
     /// The kind of fault that a step is. `None` if it is no fault: an ordinary request, a repair, or a return to
     /// normal.
-    fn class_of(&self, step: &Step) -> Option<Class> {
+    fn class_of(&self, step: &Step) -> Option<FaultClass> {
         let usual = LinkRules::default();
         Some(match step {
-            Step::Set(name, value) if &**name == BUG && &**value != NO_BUG => Class::BrokenAssumption,
+            Step::Set(name, value) if &**name == BUG && &**value != NO_BUG => FaultClass::BrokenAssumption,
             Step::Set(name, value) => self.class_of_option(name, value)?,
             Step::SetOn(_, name, value, _) => match self.class_of_option(name, value)? {
-                Class::BrokenAssumption => Class::BrokenAssumption,
-                _ => Class::NodeOption,
+                FaultClass::BrokenAssumption => FaultClass::BrokenAssumption,
+                _ => FaultClass::NodeOption,
             },
             Step::ChangeDisk(_, DiskOp::Wipe | DiskOp::Restore, _)
-            | Step::AdminCommand(_, AdminCommand::ForceNewCluster(_)) => Class::BrokenAssumption,
+            | Step::AdminCommand(_, AdminCommand::ForceNewCluster(_)) => FaultClass::BrokenAssumption,
             Step::Drift(_, drift) if self.drift_bound.is_some_and(|bound| drift.exceeds(bound)) => {
-                Class::BrokenAssumption
+                FaultClass::BrokenAssumption
             }
-            Step::Drift(_, drift) if drift.is_off() => Class::Failure,
+            Step::Drift(_, drift) if drift.is_off() => FaultClass::Failure,
             Step::Rule(_, Rule::Latency(latency)) if latency.max <= usual.latency.max => return None,
-            Step::Rule(_, rule) if !rules(usual).contains(rule) => Class::Failure,
-            Step::Disk(_, time) if time.max > Span::ZERO => Class::Failure,
+            Step::Rule(_, rule) if !rules(usual).contains(rule) => FaultClass::Failure,
+            Step::Disk(_, time) if time.max > Span::ZERO => FaultClass::Failure,
             Step::Crash(_) | Step::Tear(_) | Step::Pause(_) | Step::Cut(_) | Step::Isolate(_) | Step::Partition(_) => {
-                Class::Failure
+                FaultClass::Failure
             }
-            Step::Request { read: Some(_), .. } => Class::Mode,
-            Step::Drop(_) | Step::Duplicate(_) | Step::Delay(..) => Class::Message,
-            Step::AdminCommand(..) | Step::Timeout(..) | Step::Align => Class::Operator,
+            Step::Request { read: Some(_), .. } => FaultClass::Mode,
+            Step::Drop(_) | Step::Duplicate(_) | Step::Delay(..) => FaultClass::Message,
+            Step::AdminCommand(..) | Step::Timeout(..) | Step::Align => FaultClass::Operator,
 
             // The guards above have found these values to be normal.
             Step::Drift(..) | Step::Rule(..) | Step::Disk(..) => return None,
@@ -204,20 +208,20 @@ impl Normal<'_> {
     }
 
     /// The kind of fault that this value of an option is. `None` if it is the normal value.
-    fn class_of_option(&self, name: &str, value: &str) -> Option<Class> {
+    fn class_of_option(&self, name: &str, value: &str) -> Option<FaultClass> {
         Some(match self.option(name).filter(|normal| normal.value != value)? {
-            OptionCard { safety: true, .. } => Class::BrokenAssumption,
-            OptionCard { kind: Kind::Span | Kind::Spread, .. } => Class::Timing,
-            OptionCard { kind: Kind::Word(_), .. } => Class::Mode,
-            OptionCard { kind: Kind::Switch, .. } if value == "false" => Class::Mode,
-            OptionCard { kind: Kind::Switch, .. } => Class::Background,
-            OptionCard { kind: Kind::Number | Kind::Share | Kind::Text, .. } => Class::Size,
+            OptionCard { safety: true, .. } => FaultClass::BrokenAssumption,
+            OptionCard { kind: Kind::Span | Kind::Spread, .. } => FaultClass::Timing,
+            OptionCard { kind: Kind::Word(_), .. } => FaultClass::Mode,
+            OptionCard { kind: Kind::Switch, .. } if value == "false" => FaultClass::Mode,
+            OptionCard { kind: Kind::Switch, .. } => FaultClass::Background,
+            OptionCard { kind: Kind::Number | Kind::Share | Kind::Text, .. } => FaultClass::Size,
         })
     }
 }
 
 /// Whether a step forces a timeout that would have come anyway, or that only sets the scene for a wrong result.
-fn is_staged_timeout(planned: &PlannedStep, goal: Goal) -> bool {
+fn is_incidental_timeout(planned: &PlannedStep, goal: Goal) -> bool {
     let Step::Timeout(_, timer) = planned.step else { return false };
     let sets_scene = planned.when.at == Time::START || planned.leader.is_none();
     let is_about_leader = matches!(goal, Goal::Leadership(_) | Goal::Holds { .. });

@@ -5,7 +5,7 @@ use crate::playground::why::subject::{EntryName, RequestName};
 use crate::types::{ClientId, NodeId, Span, Time};
 
 /// A good state counts only if it lasts this long. One lucky moment is no cure.
-pub(super) const CALM: Span = Span::secs(2);
+pub(super) const HOLD_TIME: Span = Span::secs(2);
 /// While clients write, a node that keeps up is never quite level with the leader. It may be behind by so much.
 pub(super) const MAX_LAG: Span = Span::millis(500);
 

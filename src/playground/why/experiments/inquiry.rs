@@ -9,11 +9,11 @@ use std::cmp::Reverse;
 use super::advice::{Advice, Remedy, helpful_options};
 use super::budget::Budget;
 use super::designer::Designer;
-use super::faults::{Class, Fault, Normal, undoing};
+use super::faults::{Fault, FaultClass, Normal, undoing};
 use super::goal::{Goal, LastingProblem, TrialOutcome};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES, is_majority};
-use super::search::{Suspects, TestedCause, find_combination, find_suspects, worth_naming};
+use super::search::{Suspects, TestedCause, find_combination, find_suspects, select_causes};
 use super::trial::TrialRun;
 use crate::playground::why::mechanisms::progress::not_member;
 use crate::playground::why::request_log::Stamp;
@@ -37,13 +37,13 @@ pub(super) struct Conclusions {
     pub tried: usize,
     /// Where the replays begin, if that is not the start of the run.
     pub examined_since: Option<Time>,
-    pub course: Option<Course>,
+    pub prognosis: Option<Prognosis>,
 }
 
 impl Conclusions {
     /// All faults that an answer names, each once, in the order in which the run got them.
     pub(super) fn named_faults(&self) -> Vec<&Fault> {
-        let tested = self.causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.stand_ins));
+        let tested = self.causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.alternatives));
         let mut faults: Vec<&Fault> = Vec::new();
         for fault in tested.chain(&self.leader_faults) {
             if !faults.iter().any(|known| known.is_same(fault)) {
@@ -71,8 +71,8 @@ impl Conclusions {
 }
 
 /// What happens in copies that run on unchanged.
-pub(super) enum Course {
-    /// The trouble passes by itself in so many schedules, such as in this one.
+pub(super) enum Prognosis {
+    /// The problem passes by itself in so many schedules, such as in this one.
     Passes { agreed: u64, example: Box<TrialRun> },
     /// It lasts in most schedules. Only some goals can be described as a [`LastingProblem`].
     Lasts(Option<LastingProblem>),
@@ -101,7 +101,7 @@ impl<'a> Inquiry<'a> {
         if !has_later_fault && conclusions.has_undoubted_cause() {
             return conclusions;
         }
-        let Some(mut past) = self.investigate_past(&|start| self.designer.prevention(start)) else {
+        let Some(mut past) = self.investigate_past(&|start| self.designer.prevention_designs(start)) else {
             return conclusions;
         };
 
@@ -116,10 +116,10 @@ impl<'a> Inquiry<'a> {
         };
         past.causes.retain(|cause| !is_known(cause));
         conclusions.causes.append(&mut past.causes);
-        conclusions.causes = worth_naming(conclusions.causes);
+        conclusions.causes = select_causes(conclusions.causes);
 
         // An option that would have prevented a lasting problem need not end it, so it is no advice for one.
-        let lasts = matches!(conclusions.course, Some(Course::Lasts(_)));
+        let lasts = matches!(conclusions.prognosis, Some(Prognosis::Lasts(_)));
         let has_own_advice = conclusions.tried > 0 && !conclusions.advice.is_empty();
         if !lasts && !has_own_advice {
             conclusions.advice = past.advice;
@@ -133,17 +133,17 @@ impl<'a> Inquiry<'a> {
     /// if it is over, or turns out to be no problem.
     fn investigate_present(&self) -> Option<Conclusions> {
         let original = self.designer.original;
-        let mut ahead = Runner::new(original, &self.designer.recovery(None)?, original.present, self.budget)?;
-        let failing = ahead.failing();
+        let mut forward = Runner::new(original, &self.designer.recovery_design(None)?, original.present, self.budget)?;
+        let failing = forward.failing();
         if is_majority(failing) {
-            return self.investigate_lasting(&mut ahead);
+            return self.investigate_lasting(&mut forward);
         }
 
         // It passes by itself, so no repair is needed, and what has prolonged it is in the past.
-        let example = ahead.into_controls().into_iter().find(|control| control.success().is_some())?;
-        let conclusions = self.investigate_past(&|start| self.designer.earlier_end(example.success(), start));
-        let course = Some(Course::Passes { agreed: SCHEDULES - failing, example: Box::new(example) });
-        Some(Conclusions { course, ..conclusions.unwrap_or_default() })
+        let example = forward.into_controls().into_iter().find(|control| control.success().is_some())?;
+        let conclusions = self.investigate_past(&|start| self.designer.earlier_end_designs(example.success(), start));
+        let prognosis = Some(Prognosis::Passes { agreed: SCHEDULES - failing, example: Box::new(example) });
+        Some(Conclusions { prognosis, ..conclusions.unwrap_or_default() })
     }
 
     /// Replays the run for one design after another, until one shows a cause beyond doubt. Failing that, it returns the
@@ -152,7 +152,7 @@ impl<'a> Inquiry<'a> {
     fn investigate_past(&self, designs: &dyn Fn(u64) -> Vec<Design>) -> Option<Conclusions> {
         let mut best: Option<Conclusions> = None;
         let has_cause = |best: &Option<Conclusions>| best.as_ref().is_some_and(|best| !best.causes.is_empty());
-        for start in self.designer.starts() {
+        for start in self.designer.replay_starts() {
             for design in designs(start) {
                 let Some(replay) = self.bad_replay(&design) else { continue };
                 let conclusions = self.investigate_replay(&design, replay);
@@ -175,9 +175,9 @@ impl<'a> Inquiry<'a> {
     /// Finds the faults that make one replay miss its goal, and options with which it would not.
     fn investigate_replay(&self, design: &Design, BadReplay { mut runner, faults }: BadReplay<'_>) -> Conclusions {
         let singles = find_suspects(&mut runner, &faults).test(&mut runner);
-        let mut causes = or_combination(singles, &mut runner, &faults);
+        let mut causes = with_combination_if_needed(singles, &mut runner, &faults);
         if design.goal.is_about_correctness() {
-            causes = with_joint_breaches(causes, &mut runner, &faults);
+            causes = with_joint_broken_assumptions(causes, &mut runner, &faults);
         }
 
         let mut conclusions =
@@ -194,26 +194,26 @@ impl<'a> Inquiry<'a> {
 
     /// Finds the causes of a problem that lasts. It first repairs each fault that is in force, in a forward run. Since
     /// the real cause may lie further back, it then replays the run. `None` if there turns out to be no problem.
-    fn investigate_lasting(&self, ahead: &mut Runner<'_>) -> Option<Conclusions> {
+    fn investigate_lasting(&self, forward: &mut Runner<'_>) -> Option<Conclusions> {
         let original = self.designer.original;
-        let in_force = most_suspect(self.normal.in_force(original.present, original.script), ahead.own_control().goal);
-        let mut causes = Suspects { faults: in_force.iter().collect(), are_essential: false }.test(ahead);
+        let in_force = rank_faults(self.normal.in_force(original.present, original.script), forward.baseline().goal);
+        let mut causes = Suspects { faults: in_force.iter().collect(), are_in_minimal_set: false }.test(forward);
         causes.retain(|cause| !cause.is_doubtful());
 
-        let course = Some(Course::Lasts(ahead.lasting_problem()));
-        let mut conclusions = Conclusions { tried: in_force.len(), course, ..Conclusions::default() };
+        let prognosis = Some(Prognosis::Lasts(forward.lasting_problem()));
+        let mut conclusions = Conclusions { tried: in_force.len(), prognosis, ..Conclusions::default() };
         let has_sure_repair = |cause: &TestedCause| !cause.is_doubtful() && !cause.evidence.is_replay;
-        for (round, start) in self.designer.starts().into_iter().enumerate() {
-            let mut replay = self.designer.recovery(Some(start)).and_then(|design| self.bad_replay(&design));
+        for (round, start) in self.designer.replay_starts().into_iter().enumerate() {
+            let mut replay = self.designer.recovery_design(Some(start)).and_then(|design| self.bad_replay(&design));
             if let Some(replay) = &mut replay {
-                causes = check_by_replay(causes, replay);
+                causes = merge_replay_causes(causes, replay);
             }
             // Forward runs are the same in every round, so one search for a combined repair is enough.
             if round == 0 && !causes.iter().any(has_sure_repair) {
-                causes = with_joint_repair(causes, ahead, &in_force);
+                causes = with_joint_repair(causes, forward, &in_force);
             }
             if let Some(BadReplay { runner, faults }) = &mut replay {
-                causes = or_combination(causes, runner, faults);
+                causes = with_combination_if_needed(causes, runner, faults);
                 conclusions.tried = conclusions.tried.max(faults.len());
                 conclusions.examined_since = runner.late_start();
             }
@@ -226,14 +226,14 @@ impl<'a> Inquiry<'a> {
             causes.retain(|cause| !cause.is_background());
         }
 
-        let advice = self.advise_now(ahead, &causes);
+        let advice = self.advice_for_lasting(forward, &causes);
         let is_problem = self.designer.is_goal_expected() || !causes.is_empty() || !advice.is_empty();
         is_problem.then_some(Conclusions { causes, advice, ..conclusions })
     }
 
     /// Finds what would end a lasting problem from now on: options and, for a node that lags or campaigns although no
     /// fault is left to repair, a membership change.
-    fn advise_now(&self, ahead: &mut Runner<'_>, causes: &[TestedCause]) -> Vec<Advice> {
+    fn advice_for_lasting(&self, forward: &mut Runner<'_>, causes: &[TestedCause]) -> Vec<Advice> {
         let present = self.designer.original.present;
         let is_repair = |cause: &TestedCause| !cause.evidence.is_replay && !cause.is_background();
         let mut advice = Vec::new();
@@ -243,15 +243,15 @@ impl<'a> Inquiry<'a> {
         {
             let is_outsider = not_member(self.designer.run, node).is_some();
             let remedy = if is_outsider { Remedy::Add { leader, node } } else { Remedy::Rejoin { leader, node } };
-            advice.extend(remedy.test(ahead, None));
+            advice.extend(remedy.test(forward, None));
         }
-        advice.append(&mut helpful_options(ahead, None, present, self.normal.options));
+        advice.append(&mut helpful_options(forward, None, present, self.normal.options));
         advice
     }
 
     /// For a write that may be lost: the copy in which a get that is sent now misses it, if there is one.
     pub(super) fn missed_by_new_read(&self) -> Option<TrialRun> {
-        let design = self.designer.prevention(self.designer.earliest_start()).pop()?;
+        let design = self.designer.prevention_designs(self.designer.earliest_start()).pop()?;
         self.bad_replay(&design)?.runner.into_controls().pop()
     }
 
@@ -262,7 +262,7 @@ impl<'a> Inquiry<'a> {
         let original = self.designer.original;
         let start = (original.after_steps)(window.start)?;
         let runner = Runner::new(original, design, &*start, self.budget)?;
-        let is_bad = match runner.own_control().outcome {
+        let is_bad = match runner.baseline().outcome {
             Some(TrialOutcome::Missed { .. }) => true,
             // A get without an answer does not show that a write is lost.
             Some(TrialOutcome::Bad) => !matches!(self.designer.situation, Situation::LostWrite(_)),
@@ -274,17 +274,17 @@ impl<'a> Inquiry<'a> {
 
         // The suspects are the faults in force at the start, and those that come before the outcome is decided.
         let mut faults = self.normal.in_force(&*start, original.steps_before(&*start));
-        let earlier_steps = runner.plan.partition_point(|planned| planned.before < window.decided);
+        let earlier_steps = runner.plan.partition_point(|planned| planned.before < window.faults_until);
         faults.append(&mut self.normal.planned(&runner.plan[..earlier_steps], design.goal));
-        self.designer.drop_overcome_faults(&mut faults, self.normal);
-        Some(BadReplay { runner, faults: most_suspect(faults, design.goal) })
+        self.designer.drop_recovered_faults(&mut faults, self.normal);
+        Some(BadReplay { runner, faults: rank_faults(faults, design.goal) })
     }
 }
 
 /// Looks for faults in force that end the problem only if they are repaired together. If there are any, they become the
 /// first cause, and replace both the doubtful causes and those that they include.
-fn with_joint_repair(mut causes: Vec<TestedCause>, ahead: &mut Runner<'_>, in_force: &[Fault]) -> Vec<TestedCause> {
-    let Some(joint) = find_combination(ahead, in_force).filter(|cause| !cause.is_doubtful()) else { return causes };
+fn with_joint_repair(mut causes: Vec<TestedCause>, forward: &mut Runner<'_>, in_force: &[Fault]) -> Vec<TestedCause> {
+    let Some(joint) = find_combination(forward, in_force).filter(|cause| !cause.is_doubtful()) else { return causes };
     let is_included = |fault: &Fault| fault.is_among(&joint.faults);
     // A cause that no repair can undo, such as a wiped disk, explains more than a repair that helps by accident.
     let undoubted: Vec<&TestedCause> = causes.iter().filter(|cause| !cause.is_doubtful()).collect();
@@ -293,36 +293,44 @@ fn with_joint_repair(mut causes: Vec<TestedCause>, ahead: &mut Runner<'_>, in_fo
         return causes;
     }
     causes.retain(|cause| !cause.is_doubtful() && !cause.faults.iter().all(is_included));
-    causes.insert(0, joint.with_stand_ins(ahead, in_force));
+    causes.insert(0, joint.with_alternatives(forward, in_force));
     causes
 }
 
 /// Looks for a combination of faults, unless these causes are more than guesses.
-fn or_combination(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<TestedCause> {
+fn with_combination_if_needed(
+    mut causes: Vec<TestedCause>,
+    runner: &mut Runner<'_>,
+    faults: &[Fault],
+) -> Vec<TestedCause> {
     if causes.iter().any(TestedCause::is_credible) {
         return causes;
     }
     causes.extend(find_combination(runner, faults));
-    worth_naming(causes)
+    select_causes(causes)
 }
 
 /// Tries to undo all faults that break an assumption of the protocol together, such as two wiped disks. If each of them
 /// is enough for a wrong result, none is a cause alone, and the failure that exposed them would get all the blame.
-fn with_joint_breaches(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, faults: &[Fault]) -> Vec<TestedCause> {
-    let is_breach = |fault: &&Fault| fault.class == Class::BrokenAssumption;
-    if causes.iter().flat_map(|cause| &cause.faults).any(|fault| is_breach(&fault)) {
+fn with_joint_broken_assumptions(
+    mut causes: Vec<TestedCause>,
+    runner: &mut Runner<'_>,
+    faults: &[Fault],
+) -> Vec<TestedCause> {
+    let breaks_assumption = |fault: &&Fault| fault.class == FaultClass::BrokenAssumption;
+    if causes.iter().flat_map(|cause| &cause.faults).any(|fault| breaks_assumption(&fault)) {
         return causes;
     }
-    let breaches: Vec<Fault> = faults.iter().filter(is_breach).cloned().collect();
-    let joint = find_combination(runner, &breaches);
+    let unsafe_faults: Vec<Fault> = faults.iter().filter(breaks_assumption).cloned().collect();
+    let joint = find_combination(runner, &unsafe_faults);
 
     // Without a crash there is no wipe either. If the wipes are a cause, such a crash is none of its own.
     if joint.as_ref().is_some_and(TestedCause::is_credible) {
         // A cause's trial has `skipped` the steps that were no longer possible without that cause.
-        let is_breach_step = |step: &u64| breaches.iter().any(|breach| breach.undo.from == Some(*step));
-        causes.retain(|cause| !cause.evidence.example.skipped.iter().any(is_breach_step));
+        let is_unsafe_step = |step: &u64| unsafe_faults.iter().any(|fault| fault.undo.from == Some(*step));
+        causes.retain(|cause| !cause.evidence.example.skipped.iter().any(is_unsafe_step));
     }
-    worth_naming(joint.into_iter().chain(causes).collect())
+    select_causes(joint.into_iter().chain(causes).collect())
 }
 
 /// Adds the causes that only a replay shows to the `repairable` ones, which are single faults whose repair helps. The
@@ -330,7 +338,7 @@ fn with_joint_breaches(mut causes: Vec<TestedCause>, runner: &mut Runner<'_>, fa
 ///
 /// A repair can also help by accident, for example because a restart leads to a new election. So if the replay shows a
 /// real cause, faults without which the run would have gone wrong all the same are dropped.
-fn check_by_replay(
+fn merge_replay_causes(
     mut repairable: Vec<TestedCause>,
     BadReplay { runner, faults }: &mut BadReplay<'_>,
 ) -> Vec<TestedCause> {
@@ -349,11 +357,11 @@ fn check_by_replay(
     if let [_, others @ ..] = &mut causes[..] {
         others.sort_by_key(|cause| cause.faults[0].class.rank(cause.evidence.example.goal));
     }
-    worth_naming(causes)
+    select_causes(causes)
 }
 
 /// Sorts faults by how likely their class is to spoil the goal, and then the latest first. Keeps [`MAX_FAULTS`].
-fn most_suspect(mut faults: Vec<Fault>, goal: Goal) -> Vec<Fault> {
+fn rank_faults(mut faults: Vec<Fault>, goal: Goal) -> Vec<Fault> {
     faults.sort_by_key(|fault| (fault.class.rank(goal), Reverse(fault.when.map(|when| when.at))));
     faults.truncate(MAX_FAULTS);
     faults

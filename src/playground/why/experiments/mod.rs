@@ -11,7 +11,7 @@
 //! | files | job |
 //! | --- | --- |
 //! | `designer.rs`, `goal.rs` | what would count as a good outcome, and how far back to look |
-//! | `conditions.rs`, `faults.rs`, `overcome.rs` | what can be undone |
+//! | `conditions.rs`, `faults.rs`, `recovered.rs` | what can be undone |
 //! | `inquiry.rs`, `search.rs`, `advice.rs` | which experiments to run, and what to conclude |
 //! | `runner.rs`, `budget.rs` | one experiment: a change in several schedules |
 //! | `trial.rs`, `plan.rs`, `awaited_event.rs`, `swap.rs`, `watch/`, `cluster.rs` | one copy in one schedule |
@@ -28,8 +28,8 @@ mod fault_text;
 mod faults;
 mod goal;
 mod inquiry;
-mod overcome;
 mod plan;
+mod recovered;
 mod report;
 mod result_text;
 mod runner;
@@ -56,7 +56,7 @@ use budget::Budget;
 use designer::Designer;
 use fault_text::FaultText;
 use faults::{Fault, Normal};
-use inquiry::{Course, Inquiry};
+use inquiry::{Inquiry, Prognosis};
 use report::Report;
 
 /// The run that the experiments are about.
@@ -90,7 +90,7 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
     if matches!(account.situation, Situation::Ordinary(_)) {
         return None;
     }
-    inquire(run, account.situation, account.began, original, |inquiry, mut report| {
+    with_inquiry(run, account.situation, account.began, original, |inquiry, mut report| {
         let mut conclusions = inquiry.investigate();
         if !conclusions.causes.is_empty() {
             // The steps that removed a leader are named beside the causes, without an experiment of their own.
@@ -99,7 +99,7 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
         }
         // A request that is not late yet, and that gets its answer without help, needs no explanation.
         let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
-        let passes_by_itself = matches!(conclusions.course, Some(Course::Passes { .. }));
+        let passes_by_itself = matches!(conclusions.prognosis, Some(Prognosis::Passes { .. }));
         if is_in_time && passes_by_itself && conclusions.causes.is_empty() {
             return None;
         }
@@ -114,11 +114,11 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
 /// Sends a get in a copy of the cluster, for a [`Situation::LostWrite`]. Returns the claim that it misses the write, if
 /// it does.
 pub(super) fn try_new_read(run: &Run<'_>, lost: Situation, now: Stamp, original: &Original<'_>) -> Option<Claim> {
-    inquire(run, lost, now, original, |inquiry, report| report.lost_write_claim(&inquiry.missed_by_new_read()?))
+    with_inquiry(run, lost, now, original, |inquiry, report| report.lost_write_claim(&inquiry.missed_by_new_read()?))
 }
 
 /// Sets up the experiments about a situation, with a budget of their own, and hands them to `work`.
-fn inquire<T>(
+fn with_inquiry<T>(
     run: &Run<'_>,
     situation: Situation,
     began: Stamp,

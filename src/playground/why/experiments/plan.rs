@@ -37,15 +37,15 @@ impl Design {
 pub(super) struct Replay {
     pub start: u64,
     /// No later step can have led to the outcome.
-    pub decided: u64,
+    pub faults_until: u64,
     /// Whether the script ends there. The replay then shows what began the outcome, whatever has happened since.
-    pub is_frozen: bool,
+    pub is_truncated: bool,
 }
 
 impl Replay {
     /// A replay whose script ends after the step number `end`.
     pub(super) fn truncated(start: u64, end: u64) -> Replay {
-        Replay { start, decided: end, is_frozen: true }
+        Replay { start, faults_until: end, is_truncated: true }
     }
 }
 
@@ -111,9 +111,9 @@ impl PlannedStep {
             Step::Drop(id) if self.is_drop_on_cut_link() => {
                 Some(if copy.is_cut(id.from, id.to) { Step::Drop(*id) } else { Step::Deliver(*id) })
             }
-            Step::Drop(id) => self.like_message(*id, copy).map(Step::Drop),
-            Step::Duplicate(id) => self.like_message(*id, copy).map(Step::Duplicate),
-            Step::Delay(id, span) => Some(Step::Delay(self.like_message(*id, copy)?, *span)),
+            Step::Drop(id) => self.matching_message(*id, copy).map(Step::Drop),
+            Step::Duplicate(id) => self.matching_message(*id, copy).map(Step::Duplicate),
+            Step::Delay(id, span) => Some(Step::Delay(self.matching_message(*id, copy)?, *span)),
             Step::Deliver(_) => Some(self.step.clone()),
             _ => match &self.role_text {
                 Some(text) => self.parse_with_roles(text, copy.roles()),
@@ -129,7 +129,7 @@ impl PlannedStep {
     }
 
     /// The message `id` if the copy has it, or else the oldest one of the same kind on its link.
-    fn like_message(&self, id: MessageId, copy: &dyn ExperimentCluster) -> Option<MessageId> {
+    fn matching_message(&self, id: MessageId, copy: &dyn ExperimentCluster) -> Option<MessageId> {
         let Some(MessageInRun { kind, .. }) = self.message else { return Some(id) };
         // A link that was written with a role, such as `leader->n2`, can join other nodes in the copy.
         let link_by_role = self.role_text.as_ref().and_then(|text| text.split(' ').find(|word| Roles::named_in(word)));
@@ -157,12 +157,12 @@ pub(super) fn make_plan(original: &Original<'_>, design: &Design, start: &dyn Ex
     let mut plan: Vec<PlannedStep> = original.script[already_taken..].iter().map(planned).collect();
     // `until` does not count as a step, so it would share its `before` with the next one. Time passes without it.
     plan.retain(|planned| !matches!(planned.step, Step::Until(_)));
-    if let Some(Replay { decided, is_frozen, .. }) = design.replay {
-        if is_frozen {
-            plan.retain(|planned| planned.before < decided);
+    if let Some(Replay { faults_until, is_truncated, .. }) = design.replay {
+        if is_truncated {
+            plan.retain(|planned| planned.before < faults_until);
         }
         // A run may have gone on for long after its outcome, but no replay gets that far.
-        let reachable = plan.partition_point(|planned| planned.before < decided + REPLAYED_STEPS);
+        let reachable = plan.partition_point(|planned| planned.before < faults_until + REPLAYED_STEPS);
         note_circumstances(&mut plan[..reachable], start);
     }
     for request in &design.requests {

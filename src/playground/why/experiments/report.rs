@@ -7,14 +7,14 @@ use super::Original;
 use super::advice::{Advice, Remedy};
 use super::budget::BUDGET;
 use super::cause_text::{
-    Naming, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence,
+    NamedFaults, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence,
     remedy_agreement_sentence,
 };
 use super::fault_text::{FaultText, describes};
 use super::faults::Fault;
 use super::goal::{LastingProblem, TrialOutcome};
-use super::inquiry::{Conclusions, Course};
-use super::result_text::tell_success;
+use super::inquiry::{Conclusions, Prognosis};
+use super::result_text::describe_success;
 use super::runner::{Evidence, SCHEDULES};
 use super::search::TestedCause;
 use super::trial::TrialRun;
@@ -73,7 +73,7 @@ pub(super) struct Report<'a> {
 impl Report<'_> {
     /// Adds the causes, the advice, and whether the problem would pass by itself.
     pub(super) fn add_conclusions(&mut self, conclusions: &Conclusions) {
-        let Conclusions { causes, advice, course, .. } = conclusions;
+        let Conclusions { causes, advice, prognosis, .. } = conclusions;
         self.add_causes(conclusions);
         for (index, advice) in advice.iter().enumerate() {
             let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.evidence);
@@ -95,9 +95,9 @@ impl Report<'_> {
         if causes.is_empty() {
             self.add_no_cause(conclusions);
         }
-        match course {
-            Some(Course::Passes { agreed, example }) => self.add_passing(*agreed, example),
-            Some(Course::Lasts(problem)) => self.results.lasting_problem = *problem,
+        match prognosis {
+            Some(Prognosis::Passes { agreed, example }) => self.add_passing(*agreed, example),
+            Some(Prognosis::Lasts(problem)) => self.results.lasting_problem = *problem,
             None => {}
         }
     }
@@ -135,16 +135,16 @@ impl Report<'_> {
 
     /// Sorts the faults of all causes into those that began the problem and those that only kept it going, and words
     /// both groups. `first` is the most useful cause.
-    fn name_faults(&self, conclusions: &Conclusions, first: &TestedCause, further: &[TestedCause]) -> Naming {
+    fn name_faults(&self, conclusions: &Conclusions, first: &TestedCause, further: &[TestedCause]) -> NamedFaults {
         let only_sustains = |fault: &Fault| conclusions.only_sustains(fault, self.began);
         let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) =
             conclusions.named_faults().into_iter().partition(|fault| only_sustains(fault));
-        let lasts = matches!(conclusions.course, Some(Course::Lasts(_)));
+        let lasts = matches!(conclusions.prognosis, Some(Prognosis::Lasts(_)));
         let recurs = matches!(self.situation, Situation::Takeover { .. });
         // "It happened again" cannot open an answer.
         let may_start_with_sustaining = lasts || !recurs;
         let has_further_repair = further.iter().any(|cause| !cause.evidence.is_replay);
-        Naming {
+        NamedFaults {
             origins: self.text.noun_phrase(&origins),
             origin_count: origins.len(),
             sustaining: self.text.noun_phrase(&sustaining),
@@ -153,12 +153,12 @@ impl Report<'_> {
             lasts,
             recurs,
             delays_commit: matches!(self.situation, Situation::Uncommitted(_)),
-            has_alternative: has_further_repair || !first.stand_ins.is_empty(),
+            has_alternative: has_further_repair || !first.alternatives.is_empty(),
         }
     }
 
     fn agreement_claim(&self, sentence: Sentence, evidence: &Evidence) -> Option<Claim> {
-        let result = tell_success(&evidence.example, evidence.is_replay, self.run)?;
+        let result = describe_success(&evidence.example, evidence.is_replay, self.run)?;
         Some(self.write(&sentence.because(result)))
     }
 
@@ -183,7 +183,7 @@ impl Report<'_> {
     /// Completes a sentence with how a trial has reached its goal, and attaches the trial's script. The claim gets the
     /// values of that result even if the sentence is too brief to tell it. `None` if the trial has missed its goal.
     fn claim_with_result(&self, sentence: Sentence, trial: &TrialRun, is_replay: bool) -> Option<Claim> {
-        let result = tell_success(trial, is_replay, self.run)?;
+        let result = describe_success(trial, is_replay, self.run)?;
         let (kind, values, _) = result.write(self.text.name);
         let experiment = Some(self.experiment(trial, trial.shared_steps));
         let mut claim = Claim { experiment, ..self.write(&sentence.because(result)) };
@@ -231,9 +231,9 @@ impl Report<'_> {
     }
 
     /// Says that no cause was found: as a main claim if the problem lasts and nothing helps, and else as a detail.
-    fn add_no_cause(&mut self, Conclusions { advice, tried, examined_since, course, .. }: &Conclusions) {
+    fn add_no_cause(&mut self, Conclusions { advice, tried, examined_since, prognosis, .. }: &Conclusions) {
         let tried = *tried as u64;
-        let is_lasting = matches!(course, Some(Course::Lasts(_)));
+        let is_lasting = matches!(prognosis, Some(Prognosis::Lasts(_)));
         // Without any fault, a delay such as the first election is nothing unusual, and a remedy speaks for itself.
         let is_unexplained = is_lasting && advice.is_empty();
         if tried == 0 && !is_unexplained {

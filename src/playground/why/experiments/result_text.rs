@@ -14,11 +14,11 @@ use crate::types::{NodeId, Time};
 
 /// How a copy has reached its goal. A replay gives times, and other copies the time since the moment of the
 /// question.
-pub(super) fn tell_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>) -> Option<Sentence> {
+pub(super) fn describe_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>) -> Option<Sentence> {
     let now = run.view.now;
     Some(match (trial.success()?, trial.goal) {
         (&Success::Leads { node, elected }, Goal::Leadership(goal)) if is_replay => {
-            tell_replayed_leadership(trial, goal, node, elected)
+            describe_replayed_leadership(trial, goal, node, elected)
         }
         (&Success::Leads { node, elected: Some(elected) }, _) => {
             let held = rounded(trial.moment().at.since(elected));
@@ -45,18 +45,20 @@ pub(super) fn tell_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>) -> 
                 how_soon(at, now)
             )
         }
-        (&Success::Holds { leader, at }, Goal::Holds { state, .. }) => tell_good_state(state, leader, at, is_replay),
+        (&Success::Holds { leader, at }, Goal::Holds { state, .. }) => {
+            describe_good_state(state, leader, at, is_replay)
+        }
         (&Success::Committed { slot, at }, Goal::Commits(entry)) => {
             reason!("committed-at"(slot, term = entry.epoch, at), "the entry is committed at {}", rounded_time(at))
         }
-        (Success::Answered(request), Goal::Request { demand, .. }) => tell_answer(request, demand, is_replay, now)?,
+        (Success::Answered(request), Goal::Request { demand, .. }) => describe_answer(request, demand, is_replay, now)?,
         _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee is broken up to {at}"),
     })
 }
 
 /// Says that a copy is in a good state at the time `at`. For a replay it does not say "from then on", because the state
 /// can have held long before it was watched.
-fn tell_good_state(state: GoodState, leader: NodeId, at: Time, replayed: bool) -> Sentence {
+fn describe_good_state(state: GoodState, leader: NodeId, at: Time, replayed: bool) -> Sentence {
     let when = if replayed { format!("at {}", rounded_time(at)) } else { format!("from {} on", rounded_time(at)) };
     match state {
         GoodState::Follows(node) => reason!(
@@ -74,7 +76,7 @@ fn how_soon(at: Time, now: Time) -> String {
 }
 
 /// Says when `node` leads in a replay. `elected` is `None` if it already led where the replay starts.
-fn tell_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
+fn describe_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId, elected: Option<Time>) -> Sentence {
     // A node can lead from the start of a run, but one that leads where a later replay starts was elected before.
     let since = elected.or((trial.start_steps == 0).then_some(Time::START));
     let end = trial.moment().at;
@@ -91,7 +93,7 @@ fn tell_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId, el
 }
 
 /// Says how a request was answered in a copy, with the detail that its demand is about. `None` if it has no result.
-fn tell_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now: Time) -> Option<Sentence> {
+fn describe_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now: Time) -> Option<Sentence> {
     let LoggedRequest { client, seq, .. } = *request;
     let command = &request.request.command;
     let (outcome, answered) = request.result()?;

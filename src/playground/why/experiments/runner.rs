@@ -41,7 +41,7 @@ impl Evidence {
     /// Whether the other schedules confirm that the change makes the difference.
     ///
     /// Either all schedules end well with it and at least two end badly without it, or all but one do each.
-    pub(super) fn is_clear(&self) -> bool {
+    pub(super) fn is_confirmed(&self) -> bool {
         let bad_with_change = SCHEDULES - self.good;
         match bad_with_change {
             0 => self.failing > 1,
@@ -83,7 +83,7 @@ impl<'a> Runner<'a> {
         budget: &'a Budget,
     ) -> Option<Runner<'a>> {
         let is_replay = design.replay.is_some();
-        let script_end = design.replay.filter(|replay| replay.is_frozen).map(|replay| replay.decided);
+        let script_end = design.replay.filter(|replay| replay.is_truncated).map(|replay| replay.faults_until);
         let first_omitted =
             script_end.and_then(|end| original.script.iter().find(|recorded| recorded.before >= end)).cloned();
         let mut runner = Runner {
@@ -110,7 +110,7 @@ impl<'a> Runner<'a> {
 
     /// When the copies start, if the run has had steps before.
     pub(super) fn late_start(&self) -> Option<Time> {
-        let TrialRun { start, start_steps, .. } = *self.own_control();
+        let TrialRun { start, start_steps, .. } = *self.baseline();
         (start_steps > 0).then_some(start)
     }
 
@@ -123,12 +123,12 @@ impl<'a> Runner<'a> {
     pub(super) fn lasting_problem(&self) -> Option<LastingProblem> {
         let unmet: Vec<UnmetGoal> = self.controls.iter().filter_map(TrialRun::unmet_goal).collect();
         let failing = unmet.len() as u64;
-        let TrialRun { start, deadline, .. } = *self.own_control();
+        let TrialRun { start, deadline, .. } = *self.baseline();
         is_majority(failing).then(|| LastingProblem { goal: unmet[0], failing, within: deadline.since(start) })
     }
 
-    /// The run's own schedule without a change.
-    pub(super) fn own_control(&self) -> &TrialRun {
+    /// The first control: the run's own schedule without a change.
+    pub(super) fn baseline(&self) -> &TrialRun {
         &self.controls[0]
     }
 
@@ -141,7 +141,7 @@ impl<'a> Runner<'a> {
     /// Most changes do nothing, so it gives up at once unless the run's own schedule ends well.
     pub(super) fn compare(&mut self, change: &Change) -> Option<Evidence> {
         let own = self.try_once(change).filter(|own| own.success().is_some())?;
-        let reseed_after = if self.is_replay { own.reseed_point(self.own_control()) } else { 0 };
+        let reseed_after = if self.is_replay { own.reseed_point(self.baseline()) } else { 0 };
 
         let mut trials = vec![own];
         for schedule in 1..SCHEDULES {

@@ -4,7 +4,7 @@
 //! without it. A *minimal failing set* is a set of faults that makes the run go wrong without all the others, and from
 //! which none can be taken. The suspects that remain are then tested in the other schedules.
 
-use super::faults::{Class, Fault, undoing};
+use super::faults::{Fault, FaultClass, undoing};
 use super::goal::Goal;
 use super::plan::Change;
 use super::runner::{Evidence, Runner, SCHEDULES, is_majority};
@@ -14,15 +14,15 @@ const MAX_CAUSES: usize = 5;
 /// So many faults are tried in pairs, the most suspect ones.
 const MAX_PAIRED: usize = 8;
 
-/// One fault, or several that have to be undone together.
+/// One fault, or several that have to be undone together, with the experiment which shows that undoing them helps.
 pub(super) struct TestedCause {
     /// In the order in which the run got them.
     pub faults: Vec<Fault>,
     pub evidence: Evidence,
     /// Whether it belongs to a minimal failing set.
-    pub is_essential: bool,
+    pub is_in_minimal_set: bool,
     /// Faults that could be undone in place of one of `faults`, like the fourth of four crashed nodes.
-    pub stand_ins: Vec<Fault>,
+    pub alternatives: Vec<Fault>,
 }
 
 impl TestedCause {
@@ -34,19 +34,19 @@ impl TestedCause {
         Some(TestedCause {
             faults: faults.into_iter().cloned().collect(),
             evidence,
-            is_essential: false,
-            stand_ins: Vec::new(),
+            is_in_minimal_set: false,
+            alternatives: Vec::new(),
         })
     }
 
     /// Adds as alternatives those failures among the `others` that can be undone in place of its last fault, so that
     /// the run's own schedule still ends well.
-    pub(super) fn with_stand_ins(mut self, runner: &mut Runner<'_>, others: &[Fault]) -> TestedCause {
+    pub(super) fn with_alternatives(mut self, runner: &mut Runner<'_>, others: &[Fault]) -> TestedCause {
         let kept = &self.faults[..self.faults.len() - 1];
         for other in others.iter().filter(|other| !other.is_among(&self.faults)) {
             let faults: Vec<&Fault> = kept.iter().chain([other]).collect();
-            if other.class == Class::Failure && ends_badly(runner, &undoing(&faults)) == Some(false) {
-                self.stand_ins.push(other.clone());
+            if other.class == FaultClass::Failure && ends_badly(runner, &undoing(&faults)) == Some(false) {
+                self.alternatives.push(other.clone());
             }
         }
         self
@@ -57,12 +57,12 @@ impl TestedCause {
     }
 
     pub(super) fn is_background(&self) -> bool {
-        self.faults.iter().all(|fault| fault.class == Class::Background)
+        self.faults.iter().all(|fault| fault.class == FaultClass::Background)
     }
 
     /// Whether it is more than a guess: other schedules confirm it, or the run needs it to go wrong.
     pub(super) fn is_credible(&self) -> bool {
-        self.is_essential || !self.is_doubtful()
+        self.is_in_minimal_set || !self.is_doubtful()
     }
 
     /// Whether the other schedules do not speak against it. An unsafe setting can be exposed in many ways, so for a
@@ -76,19 +76,19 @@ impl TestedCause {
     pub(super) fn is_doubtful(&self) -> bool {
         let Evidence { agreed, good, ref example, .. } = self.evidence;
         // A guarantee holds in every schedule unless its assumptions are broken, so one schedule is proof enough.
-        let is_breach = self.faults.iter().all(|fault| fault.class == Class::BrokenAssumption);
-        let restores_guarantee = matches!(example.goal, Goal::Safe) && is_breach && good == SCHEDULES;
+        let breaks_assumption = self.faults.iter().all(|fault| fault.class == FaultClass::BrokenAssumption);
+        let restores_guarantee = matches!(example.goal, Goal::Safe) && breaks_assumption && good == SCHEDULES;
         // Other faults may spoil some schedules, but that does not clear one that is harmful by itself.
-        let mostly_helps = self.is_essential && is_majority(agreed);
-        !self.evidence.is_clear() && !restores_guarantee && !mostly_helps
+        let mostly_helps = self.is_in_minimal_set && is_majority(agreed);
+        !self.evidence.is_confirmed() && !restores_guarantee && !mostly_helps
     }
 }
 
 /// Faults that may be causes, in the order of their rank.
 pub(super) struct Suspects<'f> {
     pub faults: Vec<&'f Fault>,
-    /// See [`TestedCause::is_essential`].
-    pub are_essential: bool,
+    /// See [`TestedCause::is_in_minimal_set`].
+    pub are_in_minimal_set: bool,
 }
 
 impl Suspects<'_> {
@@ -97,21 +97,21 @@ impl Suspects<'_> {
         let mut causes: Vec<TestedCause> = Vec::new();
         for fault in &self.faults {
             // Background faults come last, and count only if nothing else does.
-            let wanted = if fault.class == Class::Background { 1 } else { MAX_CAUSES };
+            let wanted = if fault.class == FaultClass::Background { 1 } else { MAX_CAUSES };
             if causes.iter().filter(|cause| cause.is_credible()).count() >= wanted {
                 break;
             }
             if let Some(cause) = TestedCause::test(runner, &[fault]) {
-                causes.push(TestedCause { is_essential: self.are_essential, ..cause });
+                causes.push(TestedCause { is_in_minimal_set: self.are_in_minimal_set, ..cause });
             }
         }
-        worth_naming(causes)
+        select_causes(causes)
     }
 }
 
 /// Chooses the causes that an answer names: the best one, even if it may be luck, and then those that are well
 /// supported.
-pub(super) fn worth_naming(mut causes: Vec<TestedCause>) -> Vec<TestedCause> {
+pub(super) fn select_causes(mut causes: Vec<TestedCause>) -> Vec<TestedCause> {
     // A mere guess stays only if all schedules end well without its faults.
     causes.retain(|cause| cause.is_credible() || cause.evidence.good == SCHEDULES);
     // First those beyond doubt, then the other credible ones, and last the guesses.
@@ -120,7 +120,7 @@ pub(super) fn worth_naming(mut causes: Vec<TestedCause>) -> Vec<TestedCause> {
         return causes;
     }
     let mut others = causes.split_off(1);
-    others.retain(|cause| !cause.is_doubtful() || (cause.is_essential && cause.is_unrefuted()));
+    others.retain(|cause| !cause.is_doubtful() || (cause.is_in_minimal_set && cause.is_unrefuted()));
     causes.append(&mut others);
     causes.truncate(MAX_CAUSES);
     causes
@@ -138,11 +138,11 @@ pub(super) fn find_suspects<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) ->
 /// Drops the necessary faults that matter only indirectly, and then, if possible, those that matter only by chance.
 fn narrow_down<'f>(runner: &mut Runner<'_>, faults: &[Fault], necessary: &[&'f Fault]) -> Suspects<'f> {
     let mut direct = necessary.to_vec();
-    direct.retain(|fault| !only_picks_victim(runner, fault, necessary));
+    direct.retain(|fault| !only_decides_target(runner, fault, necessary));
 
-    match find_essential(runner, faults, &direct) {
-        Some(essential) => Suspects { faults: essential, are_essential: true },
-        None => Suspects { faults: direct, are_essential: false },
+    match find_minimal_failing_set(runner, faults, &direct) {
+        Some(minimal) => Suspects { faults: minimal, are_in_minimal_set: true },
+        None => Suspects { faults: direct, are_in_minimal_set: false },
     }
 }
 
@@ -164,8 +164,8 @@ fn find_necessary<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Vec<&'f F
 
 /// Whether a fault matters only because it decided which node a later fault hit. After an earlier pause of n1, for
 /// example, n3 leads, and so `crash n3` hits the leader.
-fn only_picks_victim(runner: &mut Runner<'_>, fault: &Fault, necessary: &[&Fault]) -> bool {
-    let failures = necessary.iter().filter(|other| other.class == Class::Failure);
+fn only_decides_target(runner: &mut Runner<'_>, fault: &Fault, necessary: &[&Fault]) -> bool {
+    let failures = necessary.iter().filter(|other| other.class == FaultClass::Failure);
     let failure_steps = failures.filter_map(|failure| failure.undo.from);
     let is_later = |step: &u64| fault.undo.from.is_none_or(|own_step| own_step < *step);
     let Some(next_failure) = failure_steps.filter(is_later).min() else { return false };
@@ -180,7 +180,11 @@ fn only_picks_victim(runner: &mut Runner<'_>, fault: &Fault, necessary: &[&Fault
 /// timing.
 ///
 /// `None` if the run goes wrong even without any suspect, or if it does not with all of them.
-fn find_essential<'f>(runner: &mut Runner<'_>, faults: &[Fault], suspects: &[&'f Fault]) -> Option<Vec<&'f Fault>> {
+fn find_minimal_failing_set<'f>(
+    runner: &mut Runner<'_>,
+    faults: &[Fault],
+    suspects: &[&'f Fault],
+) -> Option<Vec<&'f Fault>> {
     let is_among = |fault: &Fault, some: &[&Fault]| some.iter().any(|other| other.is_same(fault));
     // Settings that are not suspected stay, since they make the cluster what it is.
     let mut removable: Vec<&Fault> = faults.iter().collect();
@@ -233,7 +237,7 @@ pub(super) fn find_combination(runner: &mut Runner<'_>, faults: &[Fault]) -> Opt
     // There are too many larger sets to try them all. This undoes everything, and then puts back what does not matter.
     let mut helps = |set: &[&Fault]| ends_badly(runner, &undoing(set)) == Some(false);
     let mut without_background = all.clone();
-    without_background.retain(|fault| fault.class != Class::Background);
+    without_background.retain(|fault| fault.class != FaultClass::Background);
     let enough = [without_background, all].into_iter().find(|set| !set.is_empty() && helps(set))?;
     let fewest = budget.with_half(|| shrink(enough, helps));
     // A single fault has had its test already.

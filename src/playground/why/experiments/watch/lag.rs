@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::ops::Range;
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{CALM, MAX_LAG, Success, TrialOutcome};
+use crate::playground::why::experiments::goal::{HOLD_TIME, MAX_LAG, Success, TrialOutcome};
 use crate::types::{NodeId, Time};
 
 /// The commit of a slot, or the moment at which the node knew of it.
@@ -38,7 +38,7 @@ impl LagWatch {
     }
 
     pub(super) fn limit(&self) -> Time {
-        self.caught_up.map_or(self.period.end, |caught_up| caught_up.at + CALM)
+        self.caught_up.map_or(self.period.end, |caught_up| caught_up.at + HOLD_TIME)
     }
 
     /// Notes new commits, and since when the node has kept up. The outcome is bad if it lags after the period has

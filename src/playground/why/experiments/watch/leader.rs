@@ -4,14 +4,14 @@
 //! which the copy is judged.
 
 use crate::playground::why::experiments::cluster::{ExperimentCluster, Leader};
-use crate::playground::why::experiments::goal::{CALM, Leadership, Success, TrialOutcome};
+use crate::playground::why::experiments::goal::{HOLD_TIME, Leadership, Success, TrialOutcome};
 use crate::protocol::AdminCommand;
 use crate::sim::Step;
 use crate::types::{NodeId, Span, Time};
 
-/// A leader must last for [`CALM`], and for so many times the longest timeout of any node. So a longer timeout, which
-/// only puts off the next disturbance, seldom passes for a cure.
-const CALM_TIMEOUTS: u64 = 5;
+/// A leader must last for [`HOLD_TIME`], and for so many times the longest timeout of any node. So a longer timeout,
+/// which only puts off the next disturbance, seldom passes for a cure.
+const HOLD_TIMEOUTS: u64 = 5;
 
 /// A leadership transfer that an operator has asked for.
 #[derive(Clone, Copy)]
@@ -48,12 +48,12 @@ impl LeaderWatch {
             transfer: None,
             is_handing_over: false,
         };
-        watch.limit = watch.calm_from().map_or(deadline, |from| from + CALM);
+        watch.limit = watch.hold_from().map_or(deadline, |from| from + HOLD_TIME);
         watch
     }
 
     /// The time from which the leader has to last. `None` while a leader may still come.
-    fn calm_from(&self) -> Option<Time> {
+    fn hold_from(&self) -> Option<Time> {
         match self.goal {
             Leadership::Settles if self.leader.is_none() => None,
             Leadership::Settles => Some(self.changed.unwrap_or(self.started)),
@@ -85,7 +85,7 @@ impl LeaderWatch {
         self.is_handing_over = is_transfer && leader.is_none();
         self.leader = leader;
         self.changed = Some(now);
-        self.limit = self.calm_from().map_or(self.deadline, |from| (from + CALM).max(now));
+        self.limit = self.hold_from().map_or(self.deadline, |from| (from + HOLD_TIME).max(now));
 
         let is_missed = match self.goal {
             Leadership::Settles | Leadership::Exists => now > self.deadline,
@@ -101,13 +101,13 @@ impl LeaderWatch {
     /// Judges the copy: it is good if it has a running leader that reaches a majority. Returns `None` and moves the
     /// limit if that leader has yet to outlast several of the longest timeouts.
     pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) -> Option<TrialOutcome> {
-        let (Some(Leader { node, .. }), Some(calm_from)) = (self.leader, self.calm_from()) else {
+        let (Some(Leader { node, .. }), Some(hold_from)) = (self.leader, self.hold_from()) else {
             return Some(TrialOutcome::Bad);
         };
         let is_paused = copy.machine(node).paused;
         let longest_timeout = copy.nodes().map(|id| copy.machine(id).timeout.0).max().unwrap_or(0);
         // A paused leader does not count, but another node may still replace it.
-        let end = if is_paused { self.deadline } else { calm_from + Span(CALM_TIMEOUTS * longest_timeout) };
+        let end = if is_paused { self.deadline } else { hold_from + Span(HOLD_TIMEOUTS * longest_timeout) };
         if end > self.limit {
             self.limit = end;
             return None;

@@ -71,7 +71,7 @@ impl RequestWatch {
         let Some((outcome, _)) = request.result() else { return TrialOutcome::Bad };
         let is_good = match self.demand {
             Demand::Result => true,
-            Demand::Service { leader } => !copy.is_stranded_leader(leader),
+            Demand::Service { leader } => !copy.leads_without_majority(leader),
             Demand::Success => outcome.is_ok(),
             Demand::Prompt(limit) => !request.is_late(limit) && !self.has_queued_behind_late_one(request, limit),
             Demand::Sooner(limit) => request.duration().is_some_and(|duration| duration <= limit),

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::playground::why::experiments::cluster::ExperimentCluster;
-use crate::playground::why::experiments::goal::{CALM, GoodState, Success, TrialOutcome};
+use crate::playground::why::experiments::goal::{GoodState, HOLD_TIME, Success, TrialOutcome};
 use crate::types::{NodeId, Time};
 
 #[derive(Clone)]
@@ -35,7 +35,7 @@ impl StateWatch {
     }
 
     pub(super) fn limit(&self) -> Time {
-        self.reached.map_or(self.period.end, |reached| reached.since + CALM)
+        self.reached.map_or(self.period.end, |reached| reached.since + HOLD_TIME)
     }
 
     /// Notes since when the state has held under one leader. The outcome is bad if it does not hold, or holds under
