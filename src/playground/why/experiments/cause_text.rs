@@ -1,6 +1,6 @@
 //! The sentences that name a cause or a remedy, and that count the schedules which agree.
 //!
-//! `claim!("kind"(values), "text", arguments)` makes a sentence with named values, which are part of the JSON output.
+//! The `claim!` macro takes a kind with named values, which are part of the JSON output, and then the English text.
 //! `{why}` stands for a clause from `result_text.rs`, which says how the changed copy ended. Of all `schedules`,
 //! `failing` ones end badly without the change, and `agreed` ones of those end well with it.
 

@@ -1,7 +1,6 @@
 //! Words how a copy has ended, as the clause for the `{why}` of a claim.
 //!
-//! `reason!("kind"(values), "text", arguments)` makes such a clause, with named values that are part of the JSON
-//! output.
+//! The `reason!` macro takes a kind with named values, which are part of the JSON output, and then the English text.
 
 use super::goal::{Demand, Goal, GoodState, Leadership, Success};
 use super::trial::TrialRun;
