@@ -84,9 +84,9 @@ test('a page that gets no socket finds out whether a room server is there, and s
   };
   assert.match(await fail(204), /blocking its live connection.*VPN/);
   assert.equal(`${page.fetch.mock.calls[0].arguments[0]}`, 'https://a.org/raft/api/ping');
-  assert.match(await fail(404), /raft-playground connection/);
+  assert.match(await fail(404), /raft-playground master/);
   assert.match(await fail(502), /is not responding/);
-  assert.match(await fail(200), /raft-playground connection/, 'a host that has a page for every path');
+  assert.match(await fail(200), /raft-playground master/, 'a host that has a page for every path');
   assert.match(await fail(), /is not responding/);
   page.socket.greet();
   assert.equal(page.banner.textContent, '');
