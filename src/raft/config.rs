@@ -3,8 +3,8 @@
 //! Raft starts with the rules of Figure 2, which beginners learn first, and its extensions are options. The preset
 //! `practice` sets those of production clusters.
 
-// `Config` is public, so a new field would break users' struct literals. New options are therefore stored in the private
-// part of `Config::bugs`, in one of two ways.
+// `Config` is public, so a new field would break users' struct literals. New options are therefore stored in the
+// private part of `Config::bugs`, in one of two ways.
 //
 // To add a rule that is on by default, and off in runs that were saved earlier (each protocol has room for 64):
 //

@@ -325,7 +325,7 @@ export interface Distribution {
   buckets: Array<Bucket>;
 }
 
-/** Why no scene follows by itself. A master stores these names. */
+/** Why no scene follows by itself. A room server stores these names. */
 export type Ending = 'calm' | 'stuck' | 'slow' | 'busy' | 'solved' | 'broken' | 'held' | 'over';
 
 /** The epoch of a node, a message or a slot: Raft's term, or a ballot. It only grows. */
