@@ -3,8 +3,7 @@
 //! The protocol reports such a step as a [`Breach`]. Some bugs cause one with every heartbeat, so this file chooses
 //! those that get a scene.
 
-use super::caption::Caption;
-use super::pointing::CaptionTarget;
+use super::caption::{Caption, CaptionTarget};
 use super::verbosity::Verbosity;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::lookup::{entry_of, epoch_of, node_of};

@@ -2,11 +2,10 @@
 
 use serde::{Serialize, Serializer};
 
-use super::pointing::CaptionTarget;
 use crate::kv::Command;
-use crate::playground::timeline::LoggedEvent;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::{Part, Value};
-use crate::types::{NodeSet, Process, Text};
+use crate::types::{NodeId, NodeSet, Process, Text};
 
 /// What a scene says, in no language. `www/core/texts/en/narration.js` has the English for each kind.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -116,5 +115,72 @@ impl Caption {
         self.values.0.retain(|(known, _)| *known != name);
         self.values.0.push((name, value));
         self
+    }
+}
+
+/// What a caption is about. Unless a variant says otherwise, it belongs to the subject of the caption.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum CaptionTarget {
+    Entry {
+        index: u64,
+    },
+    /// The entry in all logs that have it, with the number of these copies.
+    Copies {
+        index: u64,
+    },
+    /// The entry in all logs that have it, without a number.
+    CommittedEntry {
+        index: u64,
+    },
+    /// The copies of a Multi-Paxos slot, of which the subject need not have one.
+    ChosenSlot {
+        slot: u64,
+    },
+    Entries {
+        first: u64,
+        last: u64,
+    },
+    RemovedEntry {
+        index: u64,
+        term: u64,
+    },
+    RemovedEntries {
+        first: u64,
+        last: u64,
+    },
+    /// The entry of `leader` that the subject lacks.
+    Mismatch {
+        leader: NodeId,
+        index: u64,
+    },
+    /// The tracked write in whichever logs have it.
+    TrackedWrite {
+        index: u64,
+        term: u64,
+    },
+    /// The same, with the number of its copies.
+    TrackedWriteCopies {
+        index: u64,
+        term: u64,
+    },
+    Store,
+    /// Those of all running nodes.
+    AllStores,
+    CommitIndexes(NodeSet),
+    Servers(NodeSet),
+}
+
+impl CaptionTarget {
+    /// For a caption that says just what the event says.
+    pub(super) fn of_event(event: &EventData) -> Option<CaptionTarget> {
+        match *event {
+            EventData::EntrySkipped { index, .. } => Some(CaptionTarget::Entry { index }),
+            EventData::EntriesRemoved { first, last, .. } => Some(CaptionTarget::RemovedEntries { first, last }),
+            EventData::LogMismatch { from, index, .. } => Some(CaptionTarget::Mismatch { leader: from, index }),
+            EventData::SlotAccepted { slot } => Some(CaptionTarget::Entry { index: slot }),
+            EventData::SlotChosen { slot, .. } => Some(CaptionTarget::ChosenSlot { slot }),
+            EventData::SlotApplied => Some(CaptionTarget::Store),
+            _ => None,
+        }
     }
 }

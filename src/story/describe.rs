@@ -4,10 +4,9 @@
 //! and claims no more than that: an injected bug can win or commit without a majority, and then the sentence must not
 //! speak of one.
 
-use super::caption::Caption;
+use super::caption::{Caption, CaptionTarget};
 use super::highlights::{Highlight, Rank};
 use super::payload::name_payload;
-use super::pointing::CaptionTarget;
 use super::situation::{lacking_majority, sides};
 use super::tracked_write::{Fate, TrackedWrite, is_retry};
 use crate::check::LINEARIZABILITY;

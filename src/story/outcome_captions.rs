@@ -3,10 +3,9 @@
 //! An outcome never ends a scene, because stored runs rely on where scenes end. It takes over the caption of the scene
 //! in which it arises. If that scene has greater news, an outcome that lasts is postponed to the next one.
 
-use super::caption::Caption;
+use super::caption::{Caption, CaptionTarget};
 use super::describe::SceneContext;
 use super::highlights::{Highlight, Memory, Rank};
-use super::pointing::CaptionTarget;
 use super::situation::lacking_majority;
 use super::tracked_write::is_retry;
 use crate::playground::Playground;

@@ -3,79 +3,11 @@
 //! A caption names a [`CaptionTarget`], and this file finds it in the picture. Most captions point at nothing. A crash or an
 //! election shows by itself, but one box among fifty does not.
 
-use super::caption::Caption;
-use crate::playground::timeline::EventData;
+use super::caption::{Caption, CaptionTarget};
 use crate::playground::view::lookup::{entry_of, holders_of, node_of, nodes_where};
 use crate::playground::view::{DetailedView, View};
 use crate::scenario::{Pointer, PointerKind, TimedPointer};
 use crate::types::{NodeId, NodeSet};
-
-/// What a caption is about. Unless a variant says otherwise, it belongs to the subject of the caption.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) enum CaptionTarget {
-    Entry {
-        index: u64,
-    },
-    /// The entry in all logs that have it, with the number of these copies.
-    Copies {
-        index: u64,
-    },
-    /// The entry in all logs that have it, without a number.
-    CommittedEntry {
-        index: u64,
-    },
-    /// The copies of a Multi-Paxos slot, of which the subject need not have one.
-    ChosenSlot {
-        slot: u64,
-    },
-    Entries {
-        first: u64,
-        last: u64,
-    },
-    RemovedEntry {
-        index: u64,
-        term: u64,
-    },
-    RemovedEntries {
-        first: u64,
-        last: u64,
-    },
-    /// The entry of `leader` that the subject lacks.
-    Mismatch {
-        leader: NodeId,
-        index: u64,
-    },
-    /// The tracked write in whichever logs have it.
-    TrackedWrite {
-        index: u64,
-        term: u64,
-    },
-    /// The same, with the number of its copies.
-    TrackedWriteCopies {
-        index: u64,
-        term: u64,
-    },
-    Store,
-    /// Those of all running nodes.
-    AllStores,
-    CommitIndexes(NodeSet),
-    Servers(NodeSet),
-}
-
-impl CaptionTarget {
-    /// For a caption that says just what the event says.
-    pub(super) fn of_event(event: &EventData) -> Option<CaptionTarget> {
-        match *event {
-            EventData::EntrySkipped { index, .. } => Some(CaptionTarget::Entry { index }),
-            EventData::EntriesRemoved { first, last, .. } => Some(CaptionTarget::RemovedEntries { first, last }),
-            EventData::LogMismatch { from, index, .. } => Some(CaptionTarget::Mismatch { leader: from, index }),
-            EventData::SlotAccepted { slot } => Some(CaptionTarget::Entry { index: slot }),
-            EventData::SlotChosen { slot, .. } => Some(CaptionTarget::ChosenSlot { slot }),
-            EventData::SlotApplied => Some(CaptionTarget::Store),
-            _ => None,
-        }
-    }
-}
 
 /// `shown` has a view before the steps of the scene and one after each. The pointer appears at the `cue`, and without
 /// one at the end. There is none unless the entries that it frames stay in their places from then on.

@@ -3,8 +3,7 @@
 
 use std::cmp::Reverse;
 
-use super::caption::Caption;
-use super::pointing::CaptionTarget;
+use super::caption::{Caption, CaptionTarget};
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::view::lookup::{epoch_of, nodes_where};

@@ -6,8 +6,7 @@
 //!
 //! All of this changes only what scenes say, and never where they end.
 
-use super::caption::Caption;
-use super::pointing::CaptionTarget;
+use super::caption::{Caption, CaptionTarget};
 use crate::kv::Command;
 use crate::playground::Playground;
 use crate::playground::view::lookup::{entry_of, epoch_of, nodes_where};

@@ -322,14 +322,14 @@ mod tests {
     // Under another name, so that the manual's list of kinds does not include these examples.
     use crate::protocol::{Sentence, node_id, sentence as event};
 
-    /// The kinds in a generated section of the manual, which a test compares with the source, each with its values.
-    fn documented(section: &str) -> Vec<(&'static str, Vec<&'static str>)> {
-        let manual = include_str!("../../../docs/kinds.md");
+    /// The names of the values of each kind in a section of the manual. Another test compares that with the source.
+    fn documented(section: &str) -> Vec<(String, Vec<String>)> {
+        let manual = std::fs::read_to_string("docs/kinds.md").expect("the manual");
         let (_, rest) = manual.split_once(&format!("\n## {section}\n")).expect(section);
         let items = rest.split("\n## ").next().expect("a section").lines().filter_map(|line| line.strip_prefix("- `"));
-        let kind_and_values = |item: &'static str| {
+        let kind_and_values = |item: &str| {
             let (kind, values) = item.split_once('`').expect("a closing backtick");
-            (kind, values.split([':', ',', ' ']).collect())
+            (kind.to_string(), values.split([':', ',', ' ']).map(String::from).collect())
         };
         items.map(kind_and_values).collect()
     }
@@ -337,7 +337,7 @@ mod tests {
     fn assert_documented(fields: &[(&str, &[&str])], section: &str) {
         let documented = documented(section);
         for (kind, fields) in fields {
-            let has_all = |values: &[&str]| fields.iter().all(|field| values.contains(field));
+            let has_all = |values: &[String]| fields.iter().all(|field| values.contains(&field.to_string()));
             let exists = documented.iter().any(|(known, values)| known == kind && has_all(values));
             assert!(exists, "no event or reason `{kind}` has the values {fields:?}");
         }
