@@ -6,7 +6,6 @@
 //! Some outcomes last for a while (`states`), and others happen in a single step (`steps`).
 //! `www/test/outcomes.test.js` compares the captions of random runs with an independent check.
 
-mod events;
 mod states;
 mod steps;
 
